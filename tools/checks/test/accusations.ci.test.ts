@@ -5,8 +5,8 @@ import { firstMistake } from '@lockstep/test-harness/trace';
 import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { createHash } from 'node:crypto';
 import { afterAll, expect, test } from 'vitest';
-import { engine } from '../../cli/src/shared/harness.ts';
 import { needGo } from '../../go/test/example.ts';
+import { engine } from '../../grader/src/runs/local-engine.ts';
 import { correctDesigns, type Design } from '../src/search/designs.ts';
 
 /** A missed deadline may have any cause, so the explainers hold nothing back. */

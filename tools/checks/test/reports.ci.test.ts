@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { loadImplementation } from '../../cli/src/code/load.ts';
 import { runRecorded } from '../../cli/src/replay/run-again.ts';
 import { findLab } from '../../cli/src/shared/choose.ts';
-import { engine } from '../../cli/src/shared/harness.ts';
+import { engine } from '../../grader/src/runs/local-engine.ts';
 import { readLessons, withMistake } from '../src/solutions/lessons.ts';
 
 const labs = await engine.discoverLabs();

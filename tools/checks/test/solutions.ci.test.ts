@@ -5,9 +5,9 @@ import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findLab } from '../../cli/src/shared/choose.ts';
 import { culpritOf } from '../../cli/src/shared/code-frame.ts';
-import { engine } from '../../cli/src/shared/harness.ts';
 import { isNotImplemented } from '../../cli/src/test/pick-failure.ts';
 import { DEFAULT_SEEDS } from '../../cli/src/test/seed-option.ts';
+import { engine } from '../../grader/src/runs/local-engine.ts';
 import {
   checkMistakes,
   checkPasses,

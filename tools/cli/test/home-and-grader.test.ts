@@ -6,11 +6,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { engine } from '../../grader/src/runs/local-engine.ts';
 import { makeRow, makeTest } from '../../grader/test/helpers.ts';
 import { termsOf } from '../src/course/terms.ts';
 import { findLab } from '../src/shared/choose.ts';
 import { scoringOf, withHidden, withoutHidden } from '../src/shared/course-scoring.ts';
-import { engine } from '../src/shared/harness.ts';
 import { idleRaft, lockstep, makeFolder, writeFiles } from './run-cli.ts';
 
 const labs = await discoverLabs();

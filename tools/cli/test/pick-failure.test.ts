@@ -1,7 +1,7 @@
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
-import type { WrittenFailure } from '../src/test/failures.ts';
+import type { WrittenFailure } from '../src/shared/write-failures.ts';
 import { scriptedFirst, shortestFailures } from '../src/test/pick-failure.ts';
 import { inHandoutOrder } from '../src/test/handout-order.ts';
 import { earlyReport, LastFailures } from '../src/test/last-failures.ts';

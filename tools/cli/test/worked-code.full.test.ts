@@ -3,11 +3,11 @@ import { inDialect, otherLanguage } from '@lockstep/grader/runs/languages';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
+import { engine } from '../../grader/src/runs/local-engine.ts';
 import { SeedCheck } from '../../grader/src/runs/seed-check.ts';
 import { loadSuites } from '../src/code/load.ts';
 import { buildWorked } from '../src/grade/worked-code.ts';
 import { findLab } from '../src/shared/choose.ts';
-import { engine } from '../src/shared/harness.ts';
 
 const labs = await engine.discoverLabs();
 

@@ -2,7 +2,7 @@ import type { Sources } from '@lockstep/test-harness/load';
 import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
 import { isShown } from './config/grading.ts';
 import { refuseFault, type LabTask } from './grade-lab.ts';
-import { withRaceCheck } from './points/ceiling.ts';
+import { withRaceCheck } from './points/apply-ceiling.ts';
 import type { LabResult } from './results.ts';
 import { testsOf } from './runs/implementation.ts';
 import { otherLanguage } from './runs/languages.ts';

@@ -1,6 +1,9 @@
 import { explanationSchema, phraseSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 import { CREDIT_POLICIES } from './points/credit.ts';
+import { adviceSchema, ceilingSchema, raceCheckSchema } from './points/schemas.ts';
+
+export { raceCheckSchema };
 
 /** The version of `results.json`. It changes when an old reader would misread the new format. */
 export const RESULTS_VERSION = 'lockstep-results/2';
@@ -94,33 +97,6 @@ const test = z.strictObject({
   note: z.string().exactOptional(),
 });
 
-const ceiling = z
-  .strictObject({
-    percent: z.number().describe("The cap, as a percentage of the lab's possible points."),
-    test: z.string().describe('A test in which a run violated a safety property.'),
-    property: z.string().describe('That property.'),
-    before: z.number().describe('The points without the cap.'),
-  })
-  .describe("Present if `safetyCeiling` or `raceCeiling` lowered the lab's points.");
-
-/** The outcome of a check for data races. */
-export const raceCheckSchema = z
-  .strictObject({
-    runs: z.int().describe('How many runs were checked.'),
-    races: z
-      .array(
-        z.strictObject({
-          message: z.string(),
-          phrase: phraseSchema.exactOptional(),
-          test: z.string(),
-          seed: z.string().exactOptional().describe('Absent if seeds are hidden.'),
-        }),
-      )
-      .describe('One race for each variable.'),
-    problem: z.string().exactOptional().describe("Why the code couldn't be checked."),
-  })
-  .describe('For a submission in Go: the check for data races. They cost points only with `raceCeiling`.');
-
 const gradedTest = z.strictObject({
   id: z.string(),
   part: z
@@ -163,7 +139,7 @@ const labResult = z.strictObject({
     ),
   points: z.number(),
   possible: z.number(),
-  ceiling: ceiling.exactOptional(),
+  ceiling: ceilingSchema.exactOptional(),
   late: late
     .exactOptional()
     .describe(
@@ -189,15 +165,7 @@ const labResult = z.strictObject({
     .exactOptional()
     .describe("The tests that don't apply to a submission in Go. The other tests share their points."),
   advice: z
-    .array(
-      z.strictObject({
-        test: z.string(),
-        property: z.string().describe('The demand that the first of these runs missed.'),
-        sentence: z.string().exactOptional().describe('What to change. Reports leave out advice without it.'),
-        runs: z.int().describe('How many runs of the test missed a demand.'),
-        seed: z.string().exactOptional().describe("That run's seed. Absent if seeds are hidden."),
-      }),
-    )
+    .array(adviceSchema)
     .exactOptional()
     .describe(
       "Demands that a submission in Go missed, but that MIT's lab doesn't make. They cost no points.",

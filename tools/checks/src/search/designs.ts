@@ -8,8 +8,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { loadImplementation, type ImplementationOptions } from '../../../cli/src/code/load.ts';
-import { engine } from '../../../cli/src/shared/harness.ts';
 import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { ROOT } from '../files.ts';
 import { writeSources } from '../solutions/folders.ts';
 

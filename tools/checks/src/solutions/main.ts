@@ -4,8 +4,8 @@ import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/ru
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { engine } from '../../../cli/src/shared/harness.ts';
 import { DEFAULT_SEEDS } from '../../../cli/src/test/seed-option.ts';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { checkMistakes, checkPasses, checkPoints, checkPrevious, testsSoFar, type Claim } from './check.ts';
 import { carry, pack, unpack } from './folders.ts';
 import { readLessons } from './lessons.ts';

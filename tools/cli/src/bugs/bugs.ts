@@ -1,10 +1,10 @@
 import { homeSeed, jobBase, ReferenceShelf, runMany, testsOf, type Loaded } from '@lockstep/grader';
 import { ChildKeeper, type Job, type LabInfo } from '@lockstep/test-harness/runner';
 import type { z } from 'zod';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { buildWithBug } from '../code/load.ts';
 import { findLab, generalOf } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine } from '../shared/harness.ts';
 import { asInternalError } from '../shared/internal-error.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';

@@ -39,3 +39,8 @@ function read(file: string, name: string): Bug {
     throw error;
   }
 }
+
+/** The file of a bug in a lab's catalogue. */
+export function bugFile({ folder }: LabInfo, bug: string): string {
+  return join(folder, 'bugs', `${bug}.json`);
+}

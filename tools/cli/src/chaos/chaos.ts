@@ -2,15 +2,16 @@ import { ChaosRefused, ClusterFailed, DEFAULT_FAULTS, FAULT_KINDS, runChaos } fr
 import type { ChaosOptions, ChaosOutcome, CountedFault, FaultKind, RedisAddress } from '@lockstep/chaos';
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { checkHistory } from '../check/check.ts';
 import { chooseCode } from '../code/choose-code.ts';
+import { codeOf, describeCode } from '../code/cluster-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { onlySimulated } from '../code/other-language.ts';
 import { readPassword } from '../run/first-line.ts';
-import { codeOf, describeCode } from '../run/run.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine, shortPath } from '../shared/harness.ts';
+import { shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { wordsOf } from '../shared/options.ts';

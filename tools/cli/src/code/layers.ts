@@ -5,10 +5,11 @@ import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { findLab } from '../shared/choose.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 import { BrokenWork, UsageError } from '../shared/exit.ts';
-import { engine, shortPath } from '../shared/harness.ts';
+import { shortPath } from '../shared/harness.ts';
 import { buildWork } from './build-work.ts';
 import { ownWork, withModule } from './own-work.ts';
 

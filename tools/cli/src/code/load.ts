@@ -1,5 +1,3 @@
-import { suiteFiles } from '@lockstep/grader/config/suite-files';
-import { BadGrading } from '@lockstep/grader/config/bad-grading';
 import type { Loaded, Source } from '@lockstep/grader/runs/implementation';
 import { parseBug } from '@lockstep/test-harness/load';
 import {
@@ -11,6 +9,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { listSuites } from '../../../grader/src/config/list-suites.ts';
 import { findLab } from '../shared/choose.ts';
 import { BrokenWork, UsageError } from '../shared/exit.ts';
 import { shortPath } from '../shared/harness.ts';
@@ -48,7 +47,7 @@ export async function loadImplementation(
   if (options.impl?.endsWith('.ts') === true && existsSync(join(dirname(options.impl), lab.entry))) {
     throw new UsageError(`--impl takes a folder: ${shortPath(resolve(dirname(options.impl)))}`);
   }
-  const suites = filesOf(options.suite ?? []);
+  const suites = listSuites(options.suite ?? [], process.cwd(), UsageError);
   const whole = await loadSuites(lab, suites);
   if (options.reference === true && !hasReference(lab))
     throw new UsageError(`Your course's edition has no reference for ${lab.id}.`);
@@ -115,16 +114,6 @@ function layerOf(file: string): string | undefined {
 function catalogueOf(file: string, { layers }: LabInfo): string | undefined {
   const lab = basename(dirname(dirname(file)));
   return layers.find((layer) => layer === lab);
-}
-
-/** Expands folders to the suite files in them. */
-function filesOf(suites: readonly string[]): string[] {
-  try {
-    return suiteFiles(suites, process.cwd());
-  } catch (error) {
-    if (error instanceof BadGrading) throw new UsageError(error.message);
-    throw error;
-  }
 }
 
 /** Adds the tests in these suite files to the lab. */

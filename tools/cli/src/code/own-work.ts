@@ -4,6 +4,7 @@ import {
   isStarterFile,
   LANGUAGE_FILES,
   PACKAGE_LABS,
+  REPO_ROOT,
   type CoursePackage,
   type LabInfo,
 } from '@lockstep/test-harness/runner';
@@ -11,7 +12,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../shared/exit.ts';
-import { ownCommand, REPO_ROOT } from '../shared/harness.ts';
+import { ownCommand } from '../shared/harness.ts';
 import { readFiles, readText } from '../shared/read-files.ts';
 
 type LabNames = Pick<LabInfo, 'id' | 'entry' | 'folder'>;

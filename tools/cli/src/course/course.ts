@@ -9,14 +9,15 @@ import {
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { languageNamed } from '../language/language.ts';
 import { translate } from '../language/translate.ts';
-import { refreshTypes, withSettings } from '../new/new.ts';
 import { COURSE_STARTER, editedStarter, starterFiles } from '../new/starter.ts';
+import { refreshTypes, withSettings } from '../new/work-settings.ts';
 import { findLab } from '../shared/choose.ts';
 import { LACKING_COMMANDS } from '../shared/edition.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine, shortPath } from '../shared/harness.ts';
+import { shortPath } from '../shared/harness.ts';
 import { importedLabs } from '../shared/imported-labs.ts';
 import { said, type Io } from '../shared/io.ts';
 import { wordsOf } from '../shared/options.ts';

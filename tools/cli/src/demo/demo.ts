@@ -3,18 +3,19 @@ import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/run
 import { describeFailure, makeFailure, Phrases, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { loadImplementation } from '../code/load.ts';
 import { runRecorded } from '../replay/run-again.ts';
 import { chooseTests } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { replayCommand } from '../shared/failure-view.ts';
-import { engine, ownCommand } from '../shared/harness.ts';
+import { ownCommand } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { showWhy, withNames } from '../shared/listing.ts';
 import { suggest } from '../shared/nearest.ts';
 import { renderTable } from '../shared/table.ts';
-import { writeFailures } from '../test/failures.ts';
+import { writeFailures } from '../shared/write-failures.ts';
 import { DEMOS, type Demo } from './demos.ts';
 import { drawOperations } from './operations.ts';
 

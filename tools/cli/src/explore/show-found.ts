@@ -1,10 +1,10 @@
 import { failureContext, jobBase, type Loaded } from '@lockstep/grader';
 import { runJob, type AskedRun, type Row, type TestInfo } from '@lockstep/test-harness/runner';
 import { makeFailure } from '@lockstep/test-harness/trace';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { showFailure } from '../shared/failure-view.ts';
-import { engine } from '../shared/harness.ts';
 import type { Io } from '../shared/io.ts';
-import { writeFailures } from '../test/failures.ts';
+import { writeFailures } from '../shared/write-failures.ts';
 
 /** Repeats a failing run with recording, writes its failure file, and prints it. */
 export async function showFound(

@@ -8,10 +8,10 @@ import {
   type ReadConfig,
 } from '@lockstep/grader';
 import { workedSteps } from '@lockstep/site';
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { engine, REPO_ROOT } from '../shared/harness.ts';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { readFiles, readText } from '../shared/read-files.ts';
 import { readSolution } from '../solution/stored.ts';
 import { releasedIn, releasedSteps } from '../course/solutions.ts';

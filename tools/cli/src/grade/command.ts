@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import type { Io } from '../shared/io.ts';
 import { collect, GRADER_SEEDS, parseCount } from '../shared/options.ts';
-import type { GradeOptions } from './grade.ts';
+import type { GradeOptions } from './prepare.ts';
 
 /** Adds `lockstep grade`. */
 export function addGrade(program: Command, io: Io, settle: (status: number) => void): void {

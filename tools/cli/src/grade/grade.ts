@@ -1,86 +1,45 @@
 import {
   hasEarlierRules,
-  classBefore,
   compareWithExpected,
   copySources,
   expectedSchema,
-  findSubmissions,
-  gradedAgain,
   gradeIntoFolder,
-  makeGrading,
-  matchClass,
-  NO_CONFIG,
   notesOnOutdatedTerm,
-  notesOnTermDays,
-  notesOnUnnamedConfigs,
-  notesOnUnnamedLists,
   previewClass,
-  readGradingConfig,
-  readResults,
   ResultsFolder,
-  suiteFiles,
   withControlRuns,
-  type Baseline,
   type ClassList,
   type Difference,
   type Expected,
   type FolderGrade,
   type Grading,
   type Preview,
-  type ReadConfig,
   type Results,
 } from '@lockstep/grader';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { loadSuites } from '../code/load.ts';
-import { findLab } from '../shared/choose.ts';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { FULL_DISK, isFullDisk } from '../shared/full-disk.ts';
-import { engine } from '../shared/harness.ts';
 import { isStudentEdition } from '../shared/installation.ts';
 import { writeErrorDetails } from '../shared/internal-error.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
-import { suggest } from '../shared/nearest.ts';
-import { defaultJobs, GRADER_SEEDS } from '../shared/options.ts';
-import { speechOf } from '../shared/page-language.ts';
+import { defaultJobs } from '../shared/options.ts';
 import { count, renderTable } from '../shared/table.ts';
 import { withUsageErrors } from '../shared/usage-errors.ts';
-import { baselineOf } from './baseline.ts';
 import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
 import { showClass } from './class-table.ts';
-import { notesOnHiddenChecks } from './hidden-checks.ts';
-import { belowFor, withOwnLayers } from './own-layers.ts';
+import { withOwnLayers } from './own-layers.ts';
+import { earlierResults, prepareGrading, type GradeOptions, type Prepared } from './prepare.ts';
 import { showPreview } from './preview-table.ts';
+import { speechOf } from './speech.ts';
 import { describeSandbox, withRunsWhere } from './with-queue.ts';
 import { buildWorked } from './worked-code.ts';
-
-/** The options of `lockstep grade`. */
-export interface GradeOptions {
-  readonly config?: string;
-  readonly lab?: readonly string[];
-  readonly seeds?: number;
-  readonly suite?: readonly string[];
-  readonly jobs?: number;
-  readonly queue?: string;
-  readonly out: string;
-  readonly fresh?: true;
-  readonly storedOnly?: true;
-  readonly below?: 'reference' | 'own';
-  readonly json?: true;
-  readonly ndjson?: true;
-  readonly untilDecided?: true;
-  readonly hardestFirst?: string;
-  readonly expect?: string;
-  readonly student?: readonly string[];
-  readonly dryRun?: true;
-  readonly sources?: string;
-  readonly compare?: string;
-}
 
 /** Grades a class. */
 export async function grade(io: Io, paths: readonly string[], options: GradeOptions): Promise<number> {
@@ -159,107 +118,6 @@ function previewOf(
   });
 }
 
-interface Prepared {
-  readonly read: ReadConfig;
-  readonly list: ClassList;
-  readonly grading: Grading;
-  readonly baselines: ReadonlyMap<string, Baseline>;
-}
-
-/** Finds the submissions and reads the settings. */
-export async function prepareGrading(
-  paths: readonly string[],
-  labs: readonly LabInfo[],
-  folder: ResultsFolder,
-  options: GradeOptions,
-  expected?: Expected,
-): Promise<Prepared> {
-  const read: ReadConfig = options.config === undefined ? NO_CONFIG : readGradingConfig(options.config);
-  const { config } = read;
-  const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
-  const list = await findSubmissions(
-    engine,
-    paths,
-    labs,
-    ids?.map((id) => findLab(labs, id)),
-  );
-  const before = gradedAgain(folder, list.submissions, options.student);
-  const graded = ids === undefined ? withLabsOf(before, list, labs) : list;
-  const grading = await makeGrading({
-    labs: graded.labs,
-    read,
-    seeds: options.seeds ?? config.seeds ?? before?.seeds ?? GRADER_SEEDS,
-    untilDecided: options.untilDecided ?? before?.untilDecided ?? false,
-    hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
-    suites: suitesOf(options.suite ?? [], graded.labs),
-    below: belowFor(graded.labs, options.below),
-    env: process.env,
-    before: classBefore(folder, list.submissions),
-    expected,
-    out: folder.path,
-    submissions: list.submissions,
-    isDryRun: options.dryRun === true,
-    withSuites: loadSuites,
-  });
-  const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
-  const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
-  const unnamed =
-    options.config === undefined
-      ? notesOnUnnamedConfigs([
-          '.',
-          ...(isClass ? paths.flatMap((path) => [path, dirname(resolve(path))]) : []),
-        ])
-      : notesOnUnnamedLists(read);
-  const notes = [
-    ...grading.notes,
-    ...unnamed,
-    ...(isSeenByStudent(list, graded.labs) ? [] : await notesOnHiddenChecks(labs, grading)),
-    ...notesOnLabs(config, labs),
-    ...(matched?.doubt === undefined ? [] : [matched.doubt]),
-    ...(matched === undefined ? [] : notesOnTermDays(grading.termDays, matched)),
-  ];
-  const baselines = new Map<string, Baseline>();
-  for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
-    baselines.set(lab.id, await baselineOf(lab, labs, read));
-  return { read, list: graded, grading: { ...grading, notes }, baselines };
-}
-
-/** A student reads the output of a workflow on their push, and of their course's edition. It mustn't name a match. */
-function isSeenByStudent({ submissions }: ClassList, labs: readonly LabInfo[]): boolean {
-  const isEdition = labs.some(({ reference }) => !existsSync(reference));
-  return submissions.length === 1 && (isEdition || process.env['GITHUB_ACTIONS'] === 'true');
-}
-
-/** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
-function notesOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
-  const known = labs.map(({ id }) => id);
-  const others = Object.keys(config.labs ?? {}).filter((id) => !known.includes(id));
-  return others.map((id) => `grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
-}
-
-/** A regrade uses all of the class's labs, even if the submission has work for only some of them. */
-function withLabsOf(before: Results | undefined, list: ClassList, labs: readonly LabInfo[]): ClassList {
-  const ids = before?.labs.map(({ id }) => id) ?? [];
-  const isPart = list.labs.every(({ id }) => ids.includes(id));
-  return isPart ? { ...list, labs: labs.filter(({ id }) => ids.includes(id)) } : list;
-}
-
-/** Parses `--suite LAB=PATH`. With a single lab, `--suite PATH` is enough. */
-function suitesOf(choices: readonly string[], labs: readonly LabInfo[]): Record<string, string[]> {
-  const suites: Record<string, string[]> = {};
-  for (const choice of choices) {
-    const named = labs.find(({ id }) => choice.startsWith(`${id}=`));
-    const lab = named ?? (labs.length === 1 ? labs[0] : undefined);
-    if (lab === undefined) {
-      const ids = labs.map(({ id }) => id).join(', ');
-      throw new UsageError(`Which lab is --suite ${choice} for (${ids})? Write it as LAB=PATH.`);
-    }
-    const path = named === undefined ? choice : choice.slice(named.id.length + 1);
-    (suites[lab.id] ??= []).push(...suiteFiles([path], process.cwd()));
-  }
-  return suites;
-}
-
 async function run(
   io: Io,
   labs: readonly LabInfo[],
@@ -305,13 +163,6 @@ async function run(
   } finally {
     progress.end();
   }
-}
-
-function earlierResults(file: string): Results {
-  const isFolder = statSync(file, { throwIfNoEntry: false })?.isDirectory() === true;
-  const results = readResults(isFolder ? join(file, 'results.json') : file);
-  if (results !== undefined) return results;
-  throw new UsageError(`Can't read results from ${file}. Pass the results.json of an earlier grading.`);
 }
 
 /** Sends messages to stderr, for when stdout carries JSON. */

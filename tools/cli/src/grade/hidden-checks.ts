@@ -1,21 +1,7 @@
-import type { Grading } from '@lockstep/grader';
-import { jobBase, ReferenceShelf, testsOf, type Loaded } from '@lockstep/grader/runs/implementation';
+import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
 import { runMany } from '@lockstep/grader/runs/run-many';
-import type { LabInfo } from '@lockstep/test-harness/runner';
 import { STRICT_CHECKS } from '../../../../test-harness/simulator/src/suite/check-log.ts';
-import { engine } from '../shared/harness.ts';
-
-/** Warns about a grading's hidden tests that pass without checking. */
-export async function notesOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<string[]> {
-  const references = new ReferenceShelf(engine, labs);
-  const notes: string[] = [];
-  for (const { lab, hidden, suites } of plans) {
-    const tests = testsOf(lab).flatMap(({ id }) => (hidden.has(id) ? id : []));
-    if (tests.length > 0 && (await references.bundleIfThere(lab.id)) !== undefined)
-      notes.push(...(await notesOnChecks({ ...(await references.load(lab)), suites }, tests)));
-  }
-  return notes;
-}
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 
 /**
  * Warns about tests that pass, but would fail as a student's own, for example with an `expect` that has no matcher.

@@ -1,7 +1,7 @@
 import type { Engine, FolderOptions } from '@lockstep/grader';
 import { bubblewrapRefusal, osWalls, type LabInfo } from '@lockstep/test-harness/runner';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { UsageError } from '../shared/exit.ts';
-import { engine } from '../shared/harness.ts';
 import { defaultJobs } from '../shared/options.ts';
 
 /** The engine that executes the runs, and how many submissions it takes at once. */

@@ -1,10 +1,9 @@
 import { testsOf, type Engine, type LabPlan } from '@lockstep/grader';
 import { inDialect, otherLanguage } from '@lockstep/grader/runs/languages';
 import { workedSteps } from '@lockstep/site';
-import type { BuildOutcome, Bundle } from '@lockstep/test-harness/runner';
+import { REPO_ROOT, type BuildOutcome, type Bundle } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import type { WorkedCode } from '../../../grader/src/runs/seed-check.ts';
-import { REPO_ROOT } from '../shared/harness.ts';
 import { readSolution } from '../solution/stored.ts';
 
 const NAME = 'worked solution';

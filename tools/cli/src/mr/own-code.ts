@@ -1,7 +1,7 @@
 import { toNodeModule } from '@lockstep/test-harness/runner';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { loadImplementation } from '../code/load.ts';
 import { findLab } from '../shared/choose.ts';
-import { engine } from '../shared/harness.ts';
 
 /** Builds a submission's coordinator and workers as a Node module. */
 export async function codeIn(impl: string): Promise<string> {

@@ -1,19 +1,20 @@
-import { IS_CHECKOUT, type LabInfo } from '@lockstep/test-harness/runner';
+import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
-import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { toJson, workFolder } from '@lockstep/grader';
-import { API_FOLDER, type Files } from '@lockstep/site/formats';
+import { workFolder } from '@lockstep/grader';
+import type { Files } from '@lockstep/site/formats';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { workAround } from '../code/own-work.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine, isInside, nextCommand, REPO_ROOT, shortPath, shellWord } from '../shared/harness.ts';
+import { isInside, nextCommand, shortPath, shellWord } from '../shared/harness.ts';
 import { said, type Io, type Speech } from '../shared/io.ts';
-import { submissionCompilerOptions } from '../shared/submission-types.ts';
-import { showStep } from '../test/next-step.ts';
+import { showStep } from '../test/handout-order.ts';
 import { withComments } from './comments.ts';
-import { editedStarter, starterFiles, translatedFiles } from './starter.ts';
+import { editedStarter, starterFiles } from './starter.ts';
 import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
+import { refreshTypes, VITEST_FILE, VITEST_SETTINGS, withSettings } from './work-settings.ts';
 
 /** Creates a work folder for a lab. */
 export async function makeWork(io: Io, labId: string, folder: string | undefined): Promise<number> {
@@ -147,21 +148,6 @@ export function writeWork(
   return written;
 }
 
-/** Adds the settings for editors and vitest to the code of a work folder. */
-export function withSettings(code: Files): Files {
-  return {
-    ...code,
-    'tsconfig.json': toJson(SETTINGS),
-    '.vscode/launch.json': toJson(launchSettings()),
-    [VITEST_FILE]: VITEST_SETTINGS,
-  };
-}
-
-/** The sources of `@lockstep/api`, with comments in the user's language. */
-export function contractFiles(io: Speech): Files {
-  return translatedFiles(io, join(REPO_ROOT, 'libs/api/src'));
-}
-
 /** For each path, a function that writes the file. */
 type Makers = Readonly<Record<string, (file: string) => void>>;
 
@@ -182,53 +168,6 @@ function addFiles(target: string, makers: Makers): Written {
     throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
   }
   return { added, kept };
-}
-
-/** Copies the sources of `@lockstep/api` into a work folder, so that an editor finds them wherever the folder is. */
-export function refreshTypes(io: Io, work: string): void {
-  const folder = join(work, API_FOLDER);
-  rmSync(folder, { recursive: true, force: true });
-  for (const [path, text] of Object.entries(contractFiles(io))) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
-}
-
-/** The tsconfig.json for editors. It doesn't affect how the code runs. */
-const SETTINGS = {
-  compilerOptions: submissionCompilerOptions(`./${API_FOLDER}`),
-  include: ['**/*.ts', `${API_FOLDER}/globals.d.ts`],
-  // Tests import more than the code may.
-  exclude: ['**/*.lockstep.ts', '**/*.test.ts'],
-};
-
-const VITEST_FILE = 'vitest.config.mjs';
-
-/** Without settings of its own, vitest would use those of a folder further up. */
-const VITEST_SETTINGS = `import { fileURLToPath } from 'node:url';
-
-const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
-
-export default { resolve: { alias: { '@lockstep/api': api } } };
-`;
-
-/** A VS Code configuration that attaches to `lockstep replay --inspect-brk`. */
-function launchSettings(): object {
-  return {
-    version: '0.2.0',
-    configurations: [
-      {
-        name: 'Attach to lockstep replay --inspect-brk',
-        type: 'node',
-        request: 'attach',
-        port: 9229,
-        timeout: 60_000,
-        sourceMaps: true,
-        resolveSourceMapLocations: null,
-        skipFiles: ['<node_internals>/**'],
-      },
-    ],
-  };
 }
 
 function showWritten(io: Io, target: string, { added, kept }: Written): void {

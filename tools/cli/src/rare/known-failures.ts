@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import * as z from 'zod';
-import { DATA_RACE } from '../../../grader/src/runs/races.ts';
+import { DATA_RACE } from '../../../grader/src/points/ceiling.ts';
 import { outputFolder, outputFoldersOf } from '../code/output-folder.ts';
 import { rootOf } from '../code/own-work.ts';
 

@@ -10,7 +10,7 @@ import { shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import type { Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
-import { writeFailures } from '../test/failures.ts';
+import { writeFailures } from '../shared/write-failures.ts';
 import { longerThan } from '../test/seed-option.ts';
 import { CHECK_MS, checkFix, showUnchecked } from './check-fix.ts';
 import { asKnown, knownFailures } from './known-failures.ts';

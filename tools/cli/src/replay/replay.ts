@@ -13,7 +13,7 @@ import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import type { Window } from '../shared/listing.ts';
 import { whileSaying } from '../shared/progress.ts';
-import { writeFailures } from '../test/failures.ts';
+import { writeFailures } from '../shared/write-failures.ts';
 import { showEvents, showLogs } from './events.ts';
 import { runAgain, runDebugged, runRecorded, type DebuggerStop } from './run-again.ts';
 import { failureOfShared, readSharedRun } from './shared-run.ts';

@@ -1,10 +1,8 @@
 import { changedByLooks, jobBase, type Loaded } from '@lockstep/grader';
 import { runJob, type AskedRun, type Job, type Row } from '@lockstep/test-harness/runner';
 import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
+import type { Context } from '../shared/failure-source.ts';
 import { asInternalError } from '../shared/internal-error.ts';
-
-/** The part of a failure file that identifies the code and the suite. */
-export type Context = Omit<FailureContext, 'test'>;
 
 /** Where the debugger stops. */
 export interface DebuggerStop {

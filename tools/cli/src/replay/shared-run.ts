@@ -8,15 +8,15 @@ import type { AskedRun, Row } from '@lockstep/test-harness/runner';
 import { failureFileName, makeFailure, visibleText } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
+import { bugFile } from '../bugs/catalogue.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { loadImplementation } from '../code/load.ts';
 import { keepCode } from '../code/recorded-code.ts';
 import { chooseTests, findLab, labFor } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
-import { bugFile } from '../site/shown-runs.ts';
 import { runRecorded } from './run-again.ts';
 import { showPass } from './show-pass.ts';
 

@@ -9,9 +9,9 @@ import {
 import { plainName } from '@lockstep/test-harness/text';
 import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { resolve } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { isShrinkable, showFailure } from '../shared/failure-view.ts';
-import { engine } from '../shared/harness.ts';
 import { asInternalError } from '../shared/internal-error.ts';
 import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';

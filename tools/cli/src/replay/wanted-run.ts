@@ -8,6 +8,7 @@ import {
 } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { outputFolder } from '../code/output-folder.ts';
@@ -17,7 +18,7 @@ import { chooseTests, findLab, labFor, testIds } from '../shared/choose.ts';
 import { COURSE_NAME } from '../shared/course-tests.ts';
 import { UsageError } from '../shared/exit.ts';
 import { lookFor, whatChanged, whatToLoad } from '../shared/failure-source.ts';
-import { engine, isInside } from '../shared/harness.ts';
+import { isInside } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 import { loadOwnTests } from '../test/own-tests.ts';
 import { askedRun, contextOf } from './run-again.ts';

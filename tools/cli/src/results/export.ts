@@ -10,9 +10,9 @@ import {
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { speechOf } from '../grade/speech.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
-import { speechOf } from '../shared/page-language.ts';
 import { renderTable } from '../shared/table.ts';
 import { showChanges } from './changes.ts';
 import { readRows } from './rows.ts';

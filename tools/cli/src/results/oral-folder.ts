@@ -3,7 +3,7 @@ import { REPORT, writeFailure } from '@lockstep/grader/output/failure-pages';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { speechOf } from '../shared/page-language.ts';
+import type { speechOf } from '../grade/speech.ts';
 
 type Speech = ReturnType<typeof speechOf>['speech'];
 

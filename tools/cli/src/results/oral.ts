@@ -10,12 +10,13 @@ import {
 import { pageOf } from '@lockstep/grader/output/failure-pages';
 import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
+import { speechOf } from '../grade/speech.ts';
 import { EXIT } from '../shared/exit.ts';
-import { engine, shortPath } from '../shared/harness.ts';
+import { shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
-import { speechOf } from '../shared/page-language.ts';
 import { count } from '../shared/table.ts';
 import { OralFolder } from './oral-folder.ts';
 import { findQuestions, type Work } from './questions.ts';

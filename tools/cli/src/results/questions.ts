@@ -12,7 +12,7 @@ import {
   type TestInfo,
 } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { engine } from '../shared/harness.ts';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { removalsIn, type Removal } from './removals.ts';
 
 /** The questions for each student and lab. */

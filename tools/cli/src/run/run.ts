@@ -1,15 +1,15 @@
 import { ClusterRefused, runCluster } from '@lockstep/cluster';
-import type { Code, Machines, RunClusterOptions } from '@lockstep/cluster';
-import type { Loaded } from '@lockstep/grader';
+import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
-import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
+import { codeOf, describeCode, SYSTEMS } from '../code/cluster-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { onlySimulated } from '../code/other-language.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
-import { engine, shortPath } from '../shared/harness.ts';
+import { shortPath } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { demandUnix } from '../shared/real-processes.ts';
@@ -29,16 +29,6 @@ export interface RunOptions extends Pick<ImplementationOptions, 'impl' | 'with'>
   readonly peers?: Machines['peers'];
   readonly secretFile?: string;
 }
-
-/** The system for each lab. All replicated logs run as `raft`. */
-const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {
-  kv: 'kv',
-  shardkv: 'shardkv',
-  dynamo: 'dynamo',
-  raft: 'raft',
-  paxos: 'raft',
-  zab: 'raft',
-};
 
 const DEFAULT_SERVERS = 3;
 const DEFAULT_GROUPS = 2;
@@ -106,23 +96,4 @@ function readMachines({ node, peers, secretFile, servers }: RunOptions): Machine
     throw new UsageError('Leave out --servers: --peers already sets the number of servers.');
   const secret = secretFile === undefined ? {} : { secret: readFirstLine('secret', secretFile) };
   return { node, peers, ...secret };
-}
-
-/** Says whose code runs in each layer, because the default is ours even inside a solution's folder. */
-export function describeCode(io: Io, code: Readonly<Record<string, Code>>): string {
-  const layers = Object.entries(code).map(([id, { bundle }]) => `${id} = ${visibleText(bundle.name)}`);
-  return said(io, `code: ${layers.join(', ')}`);
-}
-
-/** Converts an implementation and its lower layers to the format that `runCluster` expects. */
-export function codeOf(id: string, { bundle, source, layers }: Loaded): Record<string, Code> {
-  const own = source.kind === 'folder' ? source.path : undefined;
-  // Any replicated log can serve as the `raft` layer, including Paxos and Zab.
-  const code: Record<string, Code> =
-    SYSTEMS[id] === 'raft'
-      ? { raft: { bundle, source: own ?? (id === 'raft' ? 'reference' : `reference of ${id}`) } }
-      : { [id]: { bundle, source: own ?? 'reference' } };
-  for (const [name, layer] of Object.entries(layers))
-    code[name] = { bundle: layer.bundle, source: layer.path ?? 'reference' };
-  return code;
 }

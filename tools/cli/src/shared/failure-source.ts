@@ -1,9 +1,13 @@
 import { COMPARED_MAJORS, type Bundle } from '@lockstep/test-harness/runner';
-import { NotAFailureFile, parseFailure, type Failure } from '@lockstep/test-harness/trace';
+import {
+  NotAFailureFile,
+  parseFailure,
+  type Failure,
+  type FailureContext,
+} from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { ImplementationOptions } from '../code/load.ts';
-import type { Context } from '../replay/run-again.ts';
 import { UsageError } from './exit.ts';
 
 /** Reads a failure file. Throws a {@link UsageError} if the file is missing or isn't a failure file. */
@@ -163,3 +167,6 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
   }
   return changed;
 }
+
+/** The part of a failure file that identifies the code and the suite. */
+export type Context = Omit<FailureContext, 'test'>;

@@ -1,30 +1,7 @@
-import type { Engine } from '@lockstep/grader/runs/engine';
-import {
-  buildReference,
-  buildSources,
-  discoverLabs,
-  IS_CHECKOUT,
-  readSubmission,
-  REPO_ROOT,
-  runIdentity,
-  runJob,
-} from '@lockstep/test-harness/runner';
+import { IS_CHECKOUT, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Io } from './io.ts';
-
-/** The engine that builds and runs code on this machine. */
-export const engine: Engine = {
-  discoverLabs,
-  readSubmission,
-  buildSources,
-  buildReference,
-  runIdentity,
-  runJob,
-};
-
-/** The root of the repository or of the installed package. */
-export { REPO_ROOT };
 
 const LAUNCHER = 'tools/cli/bin/lockstep.mjs';
 

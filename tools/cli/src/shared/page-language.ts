@@ -1,15 +1,7 @@
-import type { PageSpeech } from '@lockstep/grader';
 import { describeFailure, Phrases, shownTexts, textsOfFilm, worded } from '@lockstep/test-harness/trace';
 import type { FailureReport, PhraseOfText } from '@lockstep/test-harness/trace';
 import type { RunView, WordedFailure } from '@lockstep/viewer';
-import { said, type Io, type Speech } from './io.ts';
-
-/** Returns the language options for the grader's pages. Empty for English. */
-export function speechOf(io: Io): { readonly speech?: PageSpeech } {
-  const { page, say } = io;
-  if (page === undefined || say === undefined) return {};
-  return { speech: { tag: page.tag, say, sayRun: (view) => inLanguage(io, view) } };
-}
+import { said, type Speech } from './io.ts';
 
 /** Returns the translations of a run's texts, keyed by the English. */
 export function wordsOf(io: Speech, phrases: readonly PhraseOfText[]): Record<string, string> {

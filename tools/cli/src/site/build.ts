@@ -12,16 +12,17 @@ import { referenceAsset, type Code } from '@lockstep/site/formats';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import RAFT_GUIDE from '../../../../labs/raft/picture/playground.json' with { type: 'json' };
 import RAFT_RECORDINGS from '../../../../labs/raft/picture/recordings.json' with { type: 'json' };
+import { engine } from '../../../grader/src/runs/local-engine.ts';
+import { bugFile } from '../bugs/catalogue.ts';
 import { buildWithBug } from '../code/load.ts';
 import { LANGUAGES } from '../language/language.ts';
 import { lessonWords, speech } from '../language/translate.ts';
 import { findLab } from '../shared/choose.ts';
-import { engine } from '../shared/harness.ts';
 import { wordsOf } from '../shared/page-language.ts';
 import { textsIn } from './content.ts';
 import { helpFor } from './help.ts';
 import { sitePrograms } from './programs.ts';
-import { bugFile, ShownRuns } from './shown-runs.ts';
+import { ShownRuns } from './shown-runs.ts';
 import { testTypes } from './test-types.ts';
 
 /**

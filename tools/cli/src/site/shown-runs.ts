@@ -1,8 +1,9 @@
 import type { Action, AskedRun, ShownRun } from '@lockstep/site/formats';
 import { hasReference, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
+import { bugFile } from '../bugs/catalogue.ts';
 import { DEMOS, type Demo } from '../demo/demos.ts';
 import { chooseTests, type TestChoice } from '../shared/choose.ts';
 import { UsageError } from '../shared/exit.ts';
@@ -13,11 +14,6 @@ const TEXT = { type: 'string' } as const;
 const OPTIONS = { impl: TEXT, part: TEXT, patch: TEXT, seed: TEXT, test: TEXT, with: TEXT };
 /** The seeds that `lockstep test` uses by default. */
 const SEEDS = ['1', '2', '3', '4', '5'];
-
-/** The file of a bug in a lab's catalogue. */
-export function bugFile({ folder }: LabInfo, bug: string): string {
-  return join(folder, 'bugs', `${bug}.json`);
-}
 
 /** A course's handout may name tests that the teacher has left out. */
 function testsKept(lab: LabInfo, choice: TestChoice): TestInfo[] {

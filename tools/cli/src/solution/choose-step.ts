@@ -1,11 +1,9 @@
 import { workedSteps, type WorkedStep } from '@lockstep/site';
 import { findStep, type Step } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import type { Chosen } from '../code/choose-code.ts';
 import { UsageError } from '../shared/exit.ts';
 import type { Io } from '../shared/io.ts';
 import { readSteps } from '../test/handout-order.ts';
-import type { TestOptions } from '../test/prepare.ts';
 import { readSolution } from './stored.ts';
 
 /** A step and its neighbours in the handout. */
@@ -26,18 +24,6 @@ export function chooseStep(io: Io, lab: LabInfo, typed: string): ChosenStep {
     );
   const at = steps.indexOf(step);
   return { step, previous: steps[at - 1], next: steps[at + 1] };
-}
-
-/** Turns `test --step` into `--test` with the step's tests. */
-export function withTestsOfStep(
-  io: Io,
-  { lab, options }: Chosen<TestOptions>,
-  typed: string,
-): Chosen<TestOptions> {
-  const { id, tests } = chooseStep(io, lab, typed).step;
-  if (tests.length === 0) throw new UsageError(`Step ${id} has no tests of its own.`);
-  const refusal = new UsageError("The handout's steps are for TypeScript. In Go, use --part or -run.");
-  return { lab, options: { ...options, step: id, test: tests.join(), refusal } };
 }
 
 /** Returns our solution to a step, or explains that this edition doesn't have it. */

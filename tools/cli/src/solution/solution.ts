@@ -1,7 +1,8 @@
 import { diffOf } from '@lockstep/site';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT } from '../shared/exit.ts';
-import { engine, nextCommand } from '../shared/harness.ts';
+import { nextCommand } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 import { chooseStep, solutionTo } from './choose-step.ts';
 

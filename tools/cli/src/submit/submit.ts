@@ -7,6 +7,7 @@ import { LANGUAGE_FILES, readSubmission, type LabInfo } from '@lockstep/test-har
 import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, resolve } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { layersToHandIn, loadLayers } from '../code/layers.ts';
 import { loadOtherLanguage } from '../code/other-language.ts';
@@ -14,7 +15,7 @@ import { isStarter } from '../code/own-work.ts';
 import { knownFailures } from '../rare/known-failures.ts';
 import { suggestLooking } from '../shared/course-scoring.ts';
 import { BrokenWork, EXIT, UsageError } from '../shared/exit.ts';
-import { engine, ownCommand, shortPath, shellWord } from '../shared/harness.ts';
+import { ownCommand, shortPath, shellWord } from '../shared/harness.ts';
 import { outdatedInstallation } from '../shared/installation.ts';
 import { said, type Io } from '../shared/io.ts';
 import { LOOK_MINUTES } from '../test/seed-option.ts';

@@ -1,7 +1,8 @@
 import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
 import { runMany } from '@lockstep/grader/runs/run-many';
 import type { Row } from '@lockstep/test-harness/runner';
-import { engine, ownCommand, shellWord } from '../shared/harness.ts';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
+import { ownCommand, shellWord } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 
 /** Runs that fail with the given layers, but pass with the reference layers. */

@@ -1,7 +1,7 @@
 import { describeFailure, textShape, wrap } from '@lockstep/test-harness/trace';
 import { replayCommand } from '../shared/failure-view.ts';
 import { said, type Io } from '../shared/io.ts';
-import type { WrittenFailure } from './failures.ts';
+import type { WrittenFailure } from '../shared/write-failures.ts';
 
 /** The list's height, unless the names alone need more. */
 const ROWS = 13;

@@ -158,7 +158,7 @@ async function run(io: Io, given: readonly string[], options: TestOptions): Prom
     const areSeveral = Math.max(given.length, ids.length) > 1 || (isFound && forOne === undefined);
     early ??= start(ids, areSeveral);
     if (options.step !== undefined)
-      chosen[0] = (await import('../solution/choose-step.ts')).withTestsOfStep(io, chosen[0], options.step);
+      chosen[0] = (await import('./step-option.ts')).withTestsOfStep(io, chosen[0], options.step);
     if (looksOnly(options))
       return await (await import('./several.ts')).lookAtEach(io, labs, chosen, options.minutes ?? 0);
     if (areSeveral) return await (await import('./several.ts')).testSeveral(io, labs, chosen, options, early);
@@ -170,7 +170,7 @@ async function run(io: Io, given: readonly string[], options: TestOptions): Prom
 
 /** Loads only the lab under test, to save time. With --with or --patch, any lab may be needed. */
 async function labsFor(ids: readonly string[], options: TestOptions): Promise<readonly LabInfo[]> {
-  const { engine } = await import('../shared/harness.ts');
+  const { engine } = await import('../../../grader/src/runs/local-engine.ts');
   const isPlain = ids.length === 1 && options.with === undefined && options.patch === undefined;
   const labs = isPlain ? await engine.discoverLabs(ids[0]) : [];
   return labs.length === 0 ? engine.discoverLabs() : labs;

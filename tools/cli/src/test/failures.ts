@@ -1,46 +1,21 @@
-import { toJson, writeWhole } from '@lockstep/grader/files';
 import { recordFailures } from '@lockstep/grader/runs/artefacts';
-import type { Loaded } from '@lockstep/grader/runs/implementation';
 import type { Row } from '@lockstep/test-harness/runner';
-import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
-import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
-import { rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { outputFolder } from '../code/output-folder.ts';
-import { keepCode } from '../code/recorded-code.ts';
-import { remember } from '../rare/known-failures.ts';
+import type { Failure } from '@lockstep/test-harness/trace';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { testIds } from '../shared/choose.ts';
-import { showFailure, viewCommands } from '../shared/failure-view.ts';
-import { engine } from '../shared/harness.ts';
+import { showFailure } from '../shared/failure-view.ts';
 import { asInternalError } from '../shared/internal-error.ts';
 import { CODE_CHANGED } from '../shared/interrupt.ts';
-import { said, type Io } from '../shared/io.ts';
+import type { Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
-import { inLanguage } from '../shared/page-language.ts';
 import { whileSaying } from '../shared/progress.ts';
+import { writeFailures, type WriteOptions, type WrittenFailure } from '../shared/write-failures.ts';
 import { blameLayer, showBlamedLayer } from './blame-layer.ts';
 import { isOwnRun, type SuiteRun } from './prepare.ts';
 import type { Tested } from './results.ts';
 
 /** After Ctrl-C, the user waits at most this long for a report. */
 const AFTER_INTERRUPT_MS = 10_000;
-
-/** A failure and the file that it was written to. */
-export interface WrittenFailure {
-  readonly failure: Failure;
-  /** The path as a user would type it. Absent if the file couldn't be written. */
-  readonly file?: string;
-  /** The path of its page. Absent if the file couldn't be written, or if the run wasn't recorded. */
-  readonly page?: string;
-}
-
-interface WriteOptions {
-  readonly hasPages?: boolean;
-  /** Leaves the file and page of an earlier recording as they are. */
-  readonly keepsFiles?: boolean;
-  /** Whether a test's failure is worth remembering. Default: true. */
-  readonly isRare?: ((test: string) => boolean) | undefined;
-}
 
 /** Records the failure to start with, and prints its report. */
 export async function explainFirst(
@@ -97,43 +72,4 @@ export async function saveFailures(
   const failures = await whileSaying(io, what, record());
   const ordered = failing.flatMap((row) => failures.filter(({ test }) => test.id === row.test));
   return writeFailures(io, ordered, loaded, { hasPages: isRecorded, isRare });
-}
-
-/**
- * Writes each failure's file and page, and a copy of the failing code, to `failures` in the {@link outputFolder}.
- */
-export async function writeFailures(
-  io: Io,
-  failures: readonly Failure[],
-  loaded: Loaded,
-  { hasPages = true, keepsFiles = false, isRare }: WriteOptions = {},
-): Promise<WrittenFailure[]> {
-  const folder = join(outputFolder(loaded), 'failures');
-  let hasWarned = false;
-  const written: WrittenFailure[] = [];
-  for (const failure of failures) {
-    const file = join(folder, failureFileName(failure.test.id, failure.seed));
-    try {
-      if (!keepsFiles) writeWhole(resolve(file), toJson(failure));
-      if (written.length === 0) keepCode(folder, loaded);
-      if (isRare?.(failure.test.id) !== false) remember(loaded, failure);
-      const page = file.replace(/json$/, 'html');
-      if (!hasPages) {
-        // A page from an earlier command would show another run.
-        if (!keepsFiles) rmSync(resolve(page), { force: true });
-        written.push({ failure, file });
-        continue;
-      }
-      writeWhole(
-        resolve(page),
-        await renderRunPage(inLanguage(io, viewOfFailure(failure, viewCommands(io, failure, file)))),
-      );
-      written.push({ failure, file, page });
-    } catch (error) {
-      if (!hasWarned) io.err(said(io, `Can't write failure files to ${folder}: ${(error as Error).message}`));
-      hasWarned = true;
-      written.push({ failure });
-    }
-  }
-  return written;
 }

@@ -2,6 +2,8 @@ import { stepsOf, type Step } from '@lockstep/site/handout/steps';
 import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { shortPath } from '../shared/harness.ts';
+import { said, type Io } from '../shared/io.ts';
 
 /**
  * Returns the path of a lab's handout, in this language if it's translated. A course's repository has its own copy in
@@ -44,4 +46,10 @@ export function inHandoutOrder<T extends Pick<TestInfo, 'id'>>(tests: readonly T
   const positionOf = ({ id }: T): number =>
     listed.includes(id) ? listed.indexOf(id) : listed.length + `${handout}\`${id}\``.indexOf(`\`${id}\``);
   return parts.flatMap((part) => part.tests.toSorted((a, b) => positionOf(a) - positionOf(b)));
+}
+
+/** Names a step, with its place in the handout. */
+export function showStep(io: Io, lab: LabInfo, step: Step): void {
+  const path = findHandout(lab, io.page?.tag) ?? lab.folder;
+  io.out(said(io, `Work on step ${step.id}, "${step.title}" (${shortPath(path)}:${step.line}).`));
 }

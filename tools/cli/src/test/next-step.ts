@@ -10,7 +10,7 @@ import { said, type Io } from '../shared/io.ts';
 import { whileSaying } from '../shared/progress.ts';
 import { storedSteps } from '../solution/stored.ts';
 import { firstUnfinished } from './earlier-steps.ts';
-import { findHandout, readSteps } from './handout-order.ts';
+import { findHandout, readSteps, showStep } from './handout-order.ts';
 import { stepCommand } from './prepare.ts';
 import type { Tested } from './results.ts';
 import type { TestReport } from './suite-report.ts';
@@ -104,12 +104,6 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   const isStuck = isShown && shown.verdict.status === 'fail' && unbegunIn(shown.verdict) === undefined;
   if (isStuck && storedSteps(lab.folder).includes(step.id))
     io.out(said(io, `If its hints don't help: ${nextCommand(io, `solution ${lab.id} --step ${step.id}`)}`));
-}
-
-/** Names a step, with its place in the handout. */
-export function showStep(io: Io, lab: LabInfo, step: Step): void {
-  const path = findHandout(lab, io.page?.tag) ?? lab.folder;
-  io.out(said(io, `Work on step ${step.id}, "${step.title}" (${shortPath(path)}:${step.line}).`));
 }
 
 function findLimits(io: Io, lab: LabInfo): string | undefined {

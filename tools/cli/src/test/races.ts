@@ -3,10 +3,10 @@ import { RACE_VARIABLE, type Bundle, type ChildKeeper, type Row } from '@lockste
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import assert from 'node:assert/strict';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { oneRunEach } from '../../../grader/src/runs/races.ts';
 import { loadOtherLanguage, withRaceVariable } from '../code/other-language.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
-import { engine } from '../shared/harness.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { Progress } from '../shared/progress.ts';

@@ -1,5 +1,6 @@
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { join, parse } from 'node:path';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { isInGo, type Chosen } from '../code/choose-code.ts';
 import { withRaceVariable } from '../code/other-language.ts';
 import { showIfOurs } from '../code/whose.ts';
@@ -7,7 +8,6 @@ import { keepLooking } from '../rare/keep-looking.ts';
 import { withKnownFailures } from '../rare/repeat-known.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 import { BrokenWork, EXIT } from '../shared/exit.ts';
-import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { formatPoints, outOf, renderTable } from '../shared/table.ts';

@@ -1,5 +1,3 @@
-import { raceCheckSchema } from '@lockstep/grader/results';
-import { findCeiling } from '@lockstep/grader/points/ceiling';
 import { creditFor } from '@lockstep/grader/points/credit';
 import { dividePoints } from '@lockstep/grader/points/shares';
 import { avoidedNote, isAvoidable, isVoid, missedSituations } from '@lockstep/grader/points/situations';
@@ -8,8 +6,10 @@ import { keyOf } from '@lockstep/grader/runs/run-many';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { failureVerdictSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
+import { DATA_RACE, findCeiling } from '../../../grader/src/points/ceiling.ts';
 import { AWARDED } from '../../../grader/src/points/remedies.ts';
-import { DATA_RACE, type RaceCheck } from '../../../grader/src/runs/races.ts';
+import { raceCheckSchema } from '../../../grader/src/points/schemas.ts';
+import type { RaceCheck } from '../../../grader/src/runs/races.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 
 /** The format version of `lockstep test --json`. */

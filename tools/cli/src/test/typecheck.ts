@@ -6,6 +6,7 @@ import {
   dependencyFolder,
   PERMISSION_FLAG,
   readFlags,
+  REPO_ROOT,
   WaitingChildren,
   type LabInfo,
 } from '@lockstep/test-harness/runner';
@@ -13,7 +14,6 @@ import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readWork } from '../code/build-work.ts';
-import { REPO_ROOT } from '../shared/harness.ts';
 import { submissionCompilerOptions } from '../shared/submission-types.ts';
 import type { TypeCheckError, TypeCheckRequest } from './type-check-child.ts';
 

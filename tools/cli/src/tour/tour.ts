@@ -1,7 +1,8 @@
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { demo } from '../demo/demo.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT } from '../shared/exit.ts';
-import { engine, ownCommand } from '../shared/harness.ts';
+import { ownCommand } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 import { DEFAULT_SEEDS } from '../test/seed-option.ts';
 import { test } from '../test/test.ts';

@@ -1,7 +1,7 @@
 import { visibleText } from '@lockstep/test-harness/trace';
+import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { withQueueErrors, describeSandbox } from '../grade/with-queue.ts';
 import { EXIT } from '../shared/exit.ts';
-import { engine } from '../shared/harness.ts';
 import { interruptible } from '../shared/interrupt.ts';
 import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';

@@ -33,7 +33,7 @@ vi.mock('../../src/course/handouts.ts', async (original) => ({
   ...(await original<object>()),
   STUDENT_PAGES: [],
 }));
-vi.mock('../../src/new/new.ts', async (original) => ({
+vi.mock('../../src/new/work-settings.ts', async (original) => ({
   ...(await original<object>()),
   refreshTypes: () => undefined,
 }));
@@ -52,7 +52,7 @@ afterAll(() => {
   vi.doUnmock('node:child_process');
   vi.doUnmock('../../src/course/edition.ts');
   vi.doUnmock('../../src/course/handouts.ts');
-  vi.doUnmock('../../src/new/new.ts');
+  vi.doUnmock('../../src/new/work-settings.ts');
   vi.doUnmock('../../src/shared/imported-labs.ts');
   vi.doUnmock('../../src/grade/baseline.ts');
   vi.doUnmock('../../src/results/questions.ts');
@@ -60,7 +60,7 @@ afterAll(() => {
   vi.resetModules();
 });
 
-const { engine } = await import('../../src/shared/harness.ts');
+const { engine } = await import('../../../grader/src/runs/local-engine.ts');
 Object.assign(engine, (await import('./world.ts')).engine);
 
 interface Teacher {

@@ -3,7 +3,7 @@ import { isOtherSource } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
 import { parseMoment } from '../points/moments.ts';
-import { UNREADABLE_WORK } from './evidence.ts';
+import { UNREADABLE_WORK } from './entry.ts';
 import { exportNameOf, type ExportName } from './export-names.ts';
 import type { Person } from './submission.ts';
 

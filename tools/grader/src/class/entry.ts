@@ -2,7 +2,6 @@ import { ARCHIVE_NAME, show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { posix } from 'node:path';
-import { UNREADABLE_WORK } from './evidence.ts';
 import { squeeze } from './names.ts';
 
 /** The folder that `lockstep new` makes for a lab in a clone of the course. */
@@ -115,3 +114,7 @@ function describeMissing(entry: string, names: readonly string[], places: readon
   }
   return `There is no ${entry}; there is ${names.length === 1 ? 'only ' : ''}${show(names[0] ?? '')}.`;
 }
+
+/** Files that probably contain a student's work, but in a format that we can't read. */
+export const UNREADABLE_WORK =
+  /\.(rar|7z|zipx|gz|xz|bz2|zst|txz|tbz2?|ipynb|[mc]?js|tsx|ts\.\w+|go\.(?!mod$|sum$|work$|zip$|tar$|tgz$)\w+)$/i;

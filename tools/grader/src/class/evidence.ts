@@ -5,14 +5,12 @@ import { parseExtension } from '../points/moments.ts';
 import { DAY_MS } from '../points/zones.ts';
 import { squeeze, tokensOf, withoutZeros, wordsOf } from './names.ts';
 
+export { UNREADABLE_WORK } from './entry.ts';
+
 /*
  * A student without a submission gets 0 only if their deadline has passed and there is no sign that they handed
  * something in. The functions here look for such signs and describe each in a sentence.
  */
-
-/** Files that probably contain a student's work, but in a format that we can't read. */
-export const UNREADABLE_WORK =
-  /\.(rar|7z|zipx|gz|xz|bz2|zst|txz|tbz2?|ipynb|[mc]?js|tsx|ts\.\w+|go\.(?!mod$|sum$|work$|zip$|tar$|tgz$)\w+)$/i;
 
 /** Tells the teacher about such a file next to work that was graded. */
 export function noteOnIgnored(file: string): string {

@@ -1,7 +1,8 @@
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
 import { plainKey } from '../config/tables.ts';
-import { evidenceInList, mentions, noteOnIgnored, UNREADABLE_WORK } from './evidence.ts';
+import { UNREADABLE_WORK } from './entry.ts';
+import { evidenceInList, mentions, noteOnIgnored } from './evidence.ts';
 import { squeeze, withoutZeros, wordsOf } from './names.ts';
 import type { Person, Submission } from './submissions.ts';
 import { isNamedIn, ownerInBrightspace, ownerOfName } from './typed-names.ts';

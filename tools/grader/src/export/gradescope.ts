@@ -1,5 +1,6 @@
 import { visibleLines } from '@lockstep/test-harness/trace';
-import { describeCappedPoints, describeCeiling } from '../points/ceiling.ts';
+import { describeCappedPoints } from '../points/apply-ceiling.ts';
+import { describeCeiling } from '../points/ceiling.ts';
 import { shortPoints, sum } from '../points/credit.ts';
 import { describeDaysLeft } from '../points/term-needs.ts';
 import { count } from '../count.ts';

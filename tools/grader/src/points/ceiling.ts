@@ -1,8 +1,6 @@
 import type { Row } from '@lockstep/test-harness/runner';
-import type { LabPlan } from '../config/plan.ts';
-import type { LabResult } from '../results.ts';
-import { DATA_RACE, type RaceCheck } from '../runs/races.ts';
-import { roundPoints, shortPoints } from './credit.ts';
+import type { z } from 'zod';
+import type { ceilingSchema } from './schemas.ts';
 import type { ScoredFailure, TestScore } from './score.ts';
 
 /*
@@ -11,7 +9,7 @@ import type { ScoredFailure, TestScore } from './score.ts';
  */
 
 /** The cap on a lab's points, and the violation that triggered it. */
-export type Ceiling = NonNullable<LabResult['ceiling']>;
+export type Ceiling = z.infer<typeof ceilingSchema>;
 
 /** Judges report misuse of a lab's API, such as a malformed reply, under this property. It isn't a safety property. */
 const API_MISUSE = 'contract';
@@ -28,7 +26,10 @@ export function isUnsafe({ kind, property }: Pick<ScoredFailure, 'kind' | 'prope
  * @param rows all runs, not just the failure that each test reports.
  */
 export function findCeiling(
-  { safetyCeiling: percent, hidden }: Pick<LabPlan, 'safetyCeiling' | 'hidden'>,
+  {
+    safetyCeiling: percent,
+    hidden,
+  }: { readonly safetyCeiling?: number; readonly hidden: ReadonlySet<string> },
   scores: readonly Pick<TestScore, 'id' | 'status'>[],
   rows: readonly Pick<Row, 'test' | 'verdict'>[],
 ): Omit<Ceiling, 'before'> | undefined {
@@ -42,25 +43,6 @@ export function findCeiling(
   return ceilings.find(({ test }) => !hidden.has(test)) ?? ceilings[0];
 }
 
-/** Adds the outcome of the check for data races to a result. Of two ceilings, the lower one applies. */
-export function withRaceCheck(lab: LabResult, raceCheck: RaceCheck, percent: number | undefined): LabResult {
-  const [race] = raceCheck.races;
-  if (race === undefined || percent === undefined || percent >= (lab.ceiling?.percent ?? 100))
-    return { ...lab, raceCheck };
-  return {
-    ...lab,
-    raceCheck,
-    ceiling: { percent, test: race.test, property: DATA_RACE, before: lab.points },
-  };
-}
-
-/** Caps the lab's points. If the points are already below the cap, the result has no `ceiling`. */
-export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
-  if (ceiling === undefined) return lab;
-  const most = roundPoints((lab.possible * ceiling.percent) / 100);
-  return lab.points <= most ? lab : { ...lab, points: most, ceiling: { ...ceiling, before: lab.points } };
-}
-
 /** Explains a ceiling to the student. */
 export function describeCeiling({ percent, test, property }: Ceiling): string {
   if (property === DATA_RACE)
@@ -68,7 +50,5 @@ export function describeCeiling({ percent, test, property }: Ceiling): string {
   return `The code violated a safety property (${property}) in ${test}, so the lab is capped at ${percent} %.`;
 }
 
-/** Describes how many points the safety ceiling removed. */
-export function describeCappedPoints({ lab, points }: LabResult, { before }: Ceiling): string {
-  return `The safety ceiling lowers ${lab} from ${shortPoints(before)} to ${shortPoints(points)} points.`;
-}
+/** The property that a run of the build for data races fails with. */
+export const DATA_RACE = 'data race';

@@ -1,10 +1,10 @@
 import { headline } from '@lockstep/test-harness/trace';
 import { byName } from '../files.ts';
+import { DATA_RACE } from './ceiling.ts';
 import { shortPoints } from './credit.ts';
 import { isSameRow } from '../output/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
 import { formatPoints } from '../report/language.ts';
-import { DATA_RACE } from '../runs/races.ts';
 
 /** A student whose points changed. */
 export interface PointsChange {

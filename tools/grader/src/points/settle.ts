@@ -7,8 +7,8 @@ import type { Override } from '../config/overrides.ts';
 import { plainKey } from '../config/tables.ts';
 import { daysLeft } from '../config/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
+import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
-import { applyCeiling } from './ceiling.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
 import { roundPoints, shortPoints, sum } from './credit.ts';
 import {

@@ -2,7 +2,7 @@
  * Fixing a bug in a reference changes the runs of all code on top of it. So a run of an earlier release is repeated
  * with the fix undone. We edit the bundle, because a students' edition has no sources.
  */
-import type { Bundle } from '@lockstep/test-harness/runner';
+import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import type { Loaded } from '../runs/implementation.ts';
 import { RELEASES } from './releases.ts';
@@ -44,4 +44,14 @@ function former(bundle: Bundle, lab: string): Bundle {
   const js = FIXES.reduce((text, { now, before }) => text.replace(now, before), bundle.js);
   if (js === bundle.js) return bundle;
   return { ...bundle, js, hash: BEFORE_FIXES.at(-1)?.[lab]?.runs?.reference ?? bundle.hash };
+}
+
+/** A run that a released version stored. The current version may produce a different trace for it. */
+export interface ReleasedRow extends Row {
+  readonly isOfRelease: true;
+}
+
+/** True if a released version stored the run, so repeating it may give a different trace. */
+export function isOfRelease(row: Row): row is ReleasedRow {
+  return 'isOfRelease' in row;
 }

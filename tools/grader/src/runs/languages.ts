@@ -13,8 +13,9 @@ import {
 import { plainName } from '@lockstep/test-harness/text';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { z } from 'zod';
+import type { adviceSchema } from '../points/schemas.ts';
 import { adviceOf, demandsMissedBy, isAvoidable } from '../points/situations.ts';
-import type { LabResult } from '../results.ts';
 import { testsOf } from './implementation.ts';
 
 /** Reports whether a submission is in a language other than TypeScript. */
@@ -115,7 +116,7 @@ export const ADVICE_TITLE = 'Advice, which costs no points:';
 
 export { adviceOf };
 
-type Advice = NonNullable<LabResult['advice']>[number];
+type Advice = z.infer<typeof adviceSchema>;
 
 /** Lists the demands that each test's runs missed, with the first such run. */
 export function listAdvice(

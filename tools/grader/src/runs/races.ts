@@ -4,17 +4,16 @@
  */
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import { worded, type Sentence } from '@lockstep/test-harness/trace';
+import type { z } from 'zod';
 import { count } from '../count.ts';
-import type { LabResult } from '../results.ts';
+import { DATA_RACE } from '../points/ceiling.ts';
+import type { raceCheckSchema } from '../points/schemas.ts';
 import type { Engine } from './engine.ts';
 import { jobBase, type Loaded } from './implementation.ts';
 import { runMany, type RunManyOptions, type RunRequest } from './run-many.ts';
 
 /** The outcome of a check for data races. */
-export type RaceCheck = NonNullable<LabResult['raceCheck']>;
-
-/** The property that a run of the second build fails with. */
-export const DATA_RACE = 'data race';
+export type RaceCheck = z.infer<typeof raceCheckSchema>;
 
 /** A run takes two or three times as long with the check. So the sample has only this share of the events. */
 const SHARE = 1 / 20;

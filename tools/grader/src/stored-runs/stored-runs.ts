@@ -1,9 +1,12 @@
 import type { Job, Row, Searched } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
+import type { ReleasedRow } from '../released/former-references.ts';
 import type { Engine, EngineOutcome } from '../runs/engine.ts';
 import { isCorrected, RELEASES, type Release } from '../released/index.ts';
 import { digest, Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
+
+export { isOfRelease } from '../released/former-references.ts';
 
 /*
  * A run is a pure function of the implementation, Lockstep's programs, the test and the seed, so it can be cached.
@@ -42,16 +45,6 @@ export function withStoredRuns(engine: Engine, folder: string, options: StoredRu
       return engine.runJob(await builds.whole(job), onRow, how);
     },
   };
-}
-
-/** A run that a released version stored. The current version may produce a different trace for it. */
-interface ReleasedRow extends Row {
-  readonly isOfRelease: true;
-}
-
-/** True if a released version stored the run, so repeating it may give a different trace. */
-export function isOfRelease(row: Row): row is ReleasedRow {
-  return 'isOfRelease' in row;
 }
 
 /** One test's stored runs: those of this version, and those of earlier releases, newest first. */

@@ -1,0 +1,33 @@
+import type { Code, RunClusterOptions } from '@lockstep/cluster';
+import type { Loaded } from '@lockstep/grader';
+import { visibleText } from '@lockstep/test-harness/text';
+import { said, type Io } from '../shared/io.ts';
+
+/** The system for each lab. All replicated logs run as `raft`. */
+export const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {
+  kv: 'kv',
+  shardkv: 'shardkv',
+  dynamo: 'dynamo',
+  raft: 'raft',
+  paxos: 'raft',
+  zab: 'raft',
+};
+
+/** Says whose code runs in each layer, because the default is ours even inside a solution's folder. */
+export function describeCode(io: Io, code: Readonly<Record<string, Code>>): string {
+  const layers = Object.entries(code).map(([id, { bundle }]) => `${id} = ${visibleText(bundle.name)}`);
+  return said(io, `code: ${layers.join(', ')}`);
+}
+
+/** Converts an implementation and its lower layers to the format that `runCluster` expects. */
+export function codeOf(id: string, { bundle, source, layers }: Loaded): Record<string, Code> {
+  const own = source.kind === 'folder' ? source.path : undefined;
+  // Any replicated log can serve as the `raft` layer, including Paxos and Zab.
+  const code: Record<string, Code> =
+    SYSTEMS[id] === 'raft'
+      ? { raft: { bundle, source: own ?? (id === 'raft' ? 'reference' : `reference of ${id}`) } }
+      : { [id]: { bundle, source: own ?? 'reference' } };
+  for (const [name, layer] of Object.entries(layers))
+    code[name] = { bundle: layer.bundle, source: layer.path ?? 'reference' };
+  return code;
+}

@@ -1,0 +1,28 @@
+import type { LabResult } from '../results.ts';
+import type { RaceCheck } from '../runs/races.ts';
+import { DATA_RACE, type Ceiling } from './ceiling.ts';
+import { roundPoints, shortPoints } from './credit.ts';
+
+/** Adds the outcome of the check for data races to a result. Of two ceilings, the lower one applies. */
+export function withRaceCheck(lab: LabResult, raceCheck: RaceCheck, percent: number | undefined): LabResult {
+  const [race] = raceCheck.races;
+  if (race === undefined || percent === undefined || percent >= (lab.ceiling?.percent ?? 100))
+    return { ...lab, raceCheck };
+  return {
+    ...lab,
+    raceCheck,
+    ceiling: { percent, test: race.test, property: DATA_RACE, before: lab.points },
+  };
+}
+
+/** Caps the lab's points. If the points are already below the cap, the result has no `ceiling`. */
+export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
+  if (ceiling === undefined) return lab;
+  const most = roundPoints((lab.possible * ceiling.percent) / 100);
+  return lab.points <= most ? lab : { ...lab, points: most, ceiling: { ...ceiling, before: lab.points } };
+}
+
+/** Describes how many points the safety ceiling removed. */
+export function describeCappedPoints({ lab, points }: LabResult, { before }: Ceiling): string {
+  return `The safety ceiling lowers ${lab} from ${shortPoints(before)} to ${shortPoints(points)} points.`;
+}
