@@ -1,4 +1,5 @@
-import { jobBase, shrinkFailure, type Loaded } from '@lockstep/grader';
+import { jobBase, type Loaded } from '@lockstep/runs';
+import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
 import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import type { AskedRun } from '@lockstep/test-harness/runner';
 import { readingSizeOf, type ReadingSize } from '@lockstep/test-harness/shrink';

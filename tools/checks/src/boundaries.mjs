@@ -38,9 +38,10 @@ const RELEASED_ENTRIES = [
   '^test-harness/simulator/src/(?:explain/index|failure/(?:failure-file|index)|text/index)\\.ts$',
   '^test-harness/simulator/src/suite/(?:properties|verdict|words)\\.ts$',
   '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
-  '^tools/cli/src/shared/choose\\.ts$',
-  '^tools/grader/src/(?:config/plan|grade-class|index|regrade|runs/artefacts|score-lab|stored-runs/stored-runs)\\.ts$',
+  '^tools/cli/src/(?:shared/choose|replay/(?:shared|wanted)-run)\\.ts$',
+  '^tools/grader/src/(?:config/plan|grade-class|index|regrade|score-lab|stored-runs/stored-runs)\\.ts$',
   '^tools/mr/src/same-job\\.ts$',
+  '^tools/runs/src/failures/artefacts\\.ts$',
   '^tools/site/src/formats\\.ts$',
 ];
 

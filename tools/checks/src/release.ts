@@ -25,7 +25,7 @@ async function recordOf(lab: LabInfo): Promise<object> {
 }
 
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { version: string };
-const file = `tools/grader/src/released/release-${version}.json`;
+const file = `tools/runs/src/released/release-${version}.json`;
 if (existsSync(join(ROOT, file))) {
   console.error(`${version} is released already. Run "npm version minor --no-git-tag-version" first.`);
   process.exit(1);

@@ -1,12 +1,12 @@
 /* What correct code does too is no evidence. So we fail its runs at their very end, and read the explanations. */
 import { jobBase, testsOf } from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
 import { ChildKeeper, runJob, type Job, type Row } from '@lockstep/test-harness/runner';
 import { firstMistake } from '@lockstep/test-harness/trace';
 import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { createHash } from 'node:crypto';
 import { afterAll, expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import { correctDesigns, type Design } from '../src/search/designs.ts';
 
 /** A missed deadline may have any cause, so the explainers hold nothing back. */

@@ -1,3 +1,4 @@
+import { engine } from '@lockstep/runs';
 import { describeFailure } from '@lockstep/test-harness/trace';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +7,6 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { loadImplementation } from '../../cli/src/code/load.ts';
 import { runRecorded } from '../../cli/src/replay/run-again.ts';
 import { findLab } from '../../cli/src/shared/choose.ts';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import { readLessons, withMistake } from '../src/solutions/lessons.ts';
 
 const labs = await engine.discoverLabs();

@@ -1,4 +1,4 @@
-import { recordFailures } from '@lockstep/grader/runs/artefacts';
+import { engine, recordFailures } from '@lockstep/runs';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { firstMistake, LineIndex } from '@lockstep/test-harness/trace';
 import { inThisTurn } from '@lockstep/test-harness/vitest';
@@ -7,7 +7,6 @@ import { findLab } from '../../cli/src/shared/choose.ts';
 import { culpritOf } from '../../cli/src/shared/code-frame.ts';
 import { isNotImplemented } from '../../cli/src/test/pick-failure.ts';
 import { DEFAULT_SEEDS } from '../../cli/src/test/seed-option.ts';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import {
   checkMistakes,
   checkPasses,

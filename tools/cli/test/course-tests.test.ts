@@ -1,4 +1,4 @@
-import { inDialect, otherLanguage } from '@lockstep/grader/runs/languages';
+import { inDialect, otherLanguage } from '@lockstep/runs';
 import { discoverLabs, PACKAGE_LABS, type LabInfo } from '@lockstep/test-harness/runner';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

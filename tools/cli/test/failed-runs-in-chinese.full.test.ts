@@ -1,11 +1,11 @@
 import { failureContext } from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
 import { makeFailure, readMessage, shownTexts, type Failure } from '@lockstep/test-harness/trace';
 import type { Row } from '@lockstep/test-harness/runner';
 import { viewOf } from '@lockstep/viewer';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import { pageWords, translate } from '../src/language/translate.ts';
 import properties from '../src/language/zh-cn/properties.json';
 import { runRecorded } from '../src/replay/run-again.ts';

@@ -1,4 +1,4 @@
-import { inDialect } from '@lockstep/grader/runs/languages';
+import { inDialect } from '@lockstep/runs';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
 import { courseTests } from '../../go/src/course-tests.ts';

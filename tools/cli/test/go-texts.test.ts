@@ -1,11 +1,5 @@
 import { testsOf } from '@lockstep/grader';
-import {
-  describeAdvice,
-  inDialect,
-  listAdvice,
-  otherLanguage,
-  usefulAdvice,
-} from '@lockstep/grader/runs/languages';
+import { describeAdvice, inDialect, listAdvice, otherLanguage, usefulAdvice } from '@lockstep/runs';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { EDITIONS } from '../../go/src/editions.ts';

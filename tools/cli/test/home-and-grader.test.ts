@@ -1,12 +1,11 @@
 import { graderSeed, homeSeed, readGradingConfig, testsOf, toJson } from '@lockstep/grader';
-import { inDialect, otherLanguage } from '@lockstep/grader/runs/languages';
+import { engine, inDialect, otherLanguage } from '@lockstep/runs';
 import { discoverLabs, withCourseTerms, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import { makeRow, makeTest } from '../../grader/test/helpers.ts';
 import { termsOf } from '../src/course/terms.ts';
 import { findLab } from '../src/shared/choose.ts';

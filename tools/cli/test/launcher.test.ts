@@ -43,6 +43,6 @@ describe('the launcher', () => {
     load('main.mjs');
     const text = [...loaded].map((name) => files.get(name)).join('');
     expect(text).toContain('node_modules/commander/');
-    expect(text).not.toMatch(/^\/\/ (node_modules\/zod|tools\/grader|runner)\//m);
+    expect(text).not.toMatch(/^\/\/ (node_modules\/zod|tools\/(grader|runs)|runner)\//m);
   });
 });

@@ -1,7 +1,7 @@
+import { chanceOfLuck } from '@lockstep/runs';
 import { readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { chanceOfLuck } from '../src/rare/fix-evidence.ts';
 import { lockstep, makeFolder, unluckyRaft, writeFiles } from './run-cli.ts';
 
 const TEST = 'raft/0/one-server';

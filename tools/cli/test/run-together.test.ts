@@ -1,8 +1,7 @@
-import type { Engine } from '@lockstep/grader/runs/engine';
+import { engine as realEngine, type Engine } from '@lockstep/runs';
 import { ChildKeeper, type Job, type Row } from '@lockstep/test-harness/runner';
 import { setImmediate as later } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { engine as realEngine } from '../../grader/src/runs/local-engine.ts';
 import { LabQueue, runTogether, type LabOutcome } from '../src/test/run-together.ts';
 
 interface Settings {

@@ -1,10 +1,10 @@
 import { failureContext, jobBase } from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
 import { discoverLabs, runJob, type Row } from '@lockstep/test-harness/runner';
 import { makeFailure, type Failure } from '@lockstep/test-harness/trace';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import { loadImplementation } from '../src/code/load.ts';
 import { labsSchema } from '../src/labs/labs.ts';
 import { findLab } from '../src/shared/choose.ts';

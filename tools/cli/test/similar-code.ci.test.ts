@@ -1,8 +1,8 @@
+import { engine } from '@lockstep/runs';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReadConfig } from '@lockstep/grader';
 import { expect, test } from 'vitest';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import { findMatches } from '../../grader/src/similarity/matches.ts';
 import { GivenCode } from '../../grader/src/similarity/work.ts';
 import { disguised, STYLES } from '../../grader/test/disguises.ts';

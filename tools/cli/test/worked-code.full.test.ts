@@ -1,9 +1,8 @@
 import { makeGrading, NO_CONFIG, ReferenceShelf, testsOf } from '@lockstep/grader';
-import { inDialect, otherLanguage } from '@lockstep/grader/runs/languages';
+import { engine, inDialect, otherLanguage } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
-import { engine } from '../../grader/src/runs/local-engine.ts';
 import { SeedCheck } from '../../grader/src/runs/seed-check.ts';
 import { loadSuites } from '../src/code/load.ts';
 import { buildWorked } from '../src/grade/worked-code.ts';

@@ -1,3 +1,4 @@
+import type { Engine } from '@lockstep/runs';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import type { Submission } from './class/submissions.ts';
@@ -8,7 +9,6 @@ import { gradeClass } from './grade-class.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { Regrade } from './regrade.ts';
 import type { LabResult, Times } from './results.ts';
-import type { Engine } from './runs/engine.ts';
 import type { BuildWorked } from './runs/seed-check.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 

@@ -1,3 +1,22 @@
+import {
+  byName,
+  findCeiling,
+  inDialect,
+  languageOf,
+  listAdvice,
+  locateEntry,
+  misplacedWork,
+  otherLanguage,
+  ReferenceShelf,
+  roundPoints,
+  safeFolderName,
+  sum,
+  testsOf,
+  type Engine,
+  type Loaded,
+  type LoadedLayer,
+  type TestScore,
+} from '@lockstep/runs';
 import PQueue from 'p-queue';
 import { show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
@@ -13,21 +32,14 @@ import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
 import { DIALECT_RULES, languageAsReleased } from './released/index.ts';
 import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.ts';
-import type { Engine } from './runs/engine.ts';
-import { byName, safeFolderName } from './files.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
-import { ReferenceShelf, testsOf, type Loaded, type LoadedLayer } from './runs/implementation.ts';
-import { inDialect, languageOf, listAdvice, otherLanguage } from './runs/languages.ts';
 import { TIMES_VERSION } from './results.ts';
 import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
-import type { TestScore } from './points/score.ts';
-import { findCeiling } from './points/ceiling.ts';
 import { anyPolicy, checkLists, refuseUnknownStudents } from './points/check-lists.ts';
 import { settle } from './points/settle.ts';
-import { locateEntry, misplacedWork } from './class/entry.ts';
 import { runningExtension } from './class/evidence.ts';
 import { lastCommitMs } from './class/last-commit.ts';
 import { matchClass, othersOf, type Identity, type MatchedClass } from './class/match.ts';
@@ -38,7 +50,6 @@ import { placeOf } from './class/replacements.ts';
 import type { Submission } from './class/submissions.ts';
 import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
-import { roundPoints, sum } from './points/credit.ts';
 import { allowanceOf, describeOutOfTime, ranOutOfTime } from './config/allowance.ts';
 import { SeedCheck, type BuildWorked } from './runs/seed-check.ts';
 import { emptyFileIn, forReview, nothing, refusal, resultOf, unscored } from './unscored.ts';

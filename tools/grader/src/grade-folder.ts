@@ -1,10 +1,9 @@
-import { byName } from './files.ts';
+import { byName, testsOf, type Engine } from '@lockstep/runs';
 import { rmSync } from 'node:fs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
 import { BadGrading } from './config/bad-grading.ts';
-import type { Engine } from './runs/engine.ts';
 import {
   describeGrading,
   gradeClass,
@@ -15,7 +14,6 @@ import {
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { hasWork, lostRows, mergeRows } from './output/merge-rows.ts';
 import { checkHiddenTests } from './runs/hidden-tests.ts';
-import { testsOf } from './runs/implementation.ts';
 import { withSpareCores } from './runs/spare-cores.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { isClass, Regrade } from './regrade.ts';

@@ -1,13 +1,25 @@
+import {
+  assess,
+  dividePoints,
+  jobBase,
+  keyOf,
+  recordFailures,
+  runMany,
+  scoreBroken,
+  testsOf,
+  type Engine,
+  type Evidence,
+  type Loaded,
+  type ReferenceShelf,
+  type RunRequest,
+  type RunsOutcome,
+  type TestScore,
+  type UndividedScore,
+} from '@lockstep/runs';
 import { ChildKeeper, type Row, type RunDefect, type TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
-import { recordFailures } from './runs/artefacts.ts';
-import type { Engine } from './runs/engine.ts';
-import { jobBase, testsOf, type Loaded, type ReferenceShelf } from './runs/implementation.ts';
-import { keyOf, runMany, type RunRequest, type RunsOutcome } from './runs/run-many.ts';
-import { assess, scoreBroken, type Evidence, type TestScore } from './points/score.ts';
-import { dividePoints, type UndividedScore } from './points/shares.ts';
 import type { SeedCheck } from './runs/seed-check.ts';
 
 /** The inputs for scoring one implementation in one lab. */

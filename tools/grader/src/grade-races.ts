@@ -1,12 +1,10 @@
+import { checkRaces, oneRunEach, otherLanguage, sampleForRaces, testsOf } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
 import { isShown } from './config/grading.ts';
 import { refuseFault, type LabTask } from './grade-lab.ts';
 import { withRaceCheck } from './points/apply-ceiling.ts';
 import type { LabResult } from './results.ts';
-import { testsOf } from './runs/implementation.ts';
-import { otherLanguage } from './runs/languages.ts';
-import { checkRaces, oneRunEach, sampleForRaces } from './runs/races.ts';
 
 /**
  * Adds the check for data races to the result of a submission in Go. If races cost points, every test is checked, as

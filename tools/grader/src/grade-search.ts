@@ -1,11 +1,8 @@
+import { assess, dividePoints, failedAspect, jobBase, recordFailures } from '@lockstep/runs';
 import type { Searched } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
 import { isShown } from './config/grading.ts';
 import { refuseFault, withoutSecretSeeds, type LabScores, type LabTask } from './grade-lab.ts';
-import { assess } from './points/score.ts';
-import { dividePoints, failedAspect } from './points/shares.ts';
-import { recordFailures } from './runs/artefacts.ts';
-import { jobBase } from './runs/implementation.ts';
 import { missesLimit, MOST_REPLACEMENTS, noteOnReplaced } from './runs/seed-check.ts';
 
 /**

@@ -1,5 +1,55 @@
-export { changedByLooks, firstDifference, recordFailures } from './runs/artefacts.ts';
-export type { Recordings, RecordOptions } from './runs/artefacts.ts';
+export {
+  shrinkFailure,
+  type FailingRun,
+  type ShrinkFailureOptions,
+} from '@lockstep/runs/failures/shrink-failure';
+export {
+  assess,
+  changedByLooks,
+  checkRaces,
+  creditFor,
+  describeRaceCheck,
+  failureContext,
+  firstDifference,
+  graderSeed,
+  homeSeed,
+  isVoid,
+  jobBase,
+  keyOf,
+  locateEntry,
+  nodeMajor,
+  raceCheckOf,
+  recordFailures,
+  ReferenceShelf,
+  runMany,
+  safeFolderName,
+  sampleForRaces,
+  secretSeed,
+  testsOf,
+  toJson,
+  wilson95,
+  workFolder,
+  writeWhole,
+  type Assessment,
+  type Costs,
+  type Credit,
+  type Engine,
+  type Evidence,
+  type Interval,
+  type Loaded,
+  type LoadedLayer,
+  type Located,
+  type RaceCheck,
+  type Recordings,
+  type RecordOptions,
+  type RunManyOptions,
+  type RunRequest,
+  type RunsOutcome,
+  type ScoredFailure,
+  type ScoredRun,
+  type Source,
+  type TestScore,
+} from '@lockstep/runs';
 export {
   adjustmentsOf,
   adjustmentsOfLab,
@@ -28,10 +78,6 @@ export type { Roster, RosterEntry } from './config/roster.ts';
 export { GRADING_VERSION, gradingSchema } from './config/schema.ts';
 export type { GradingConfig, LabConfig, RosterColumns } from './config/schema.ts';
 export { BadGrading } from './config/bad-grading.ts';
-export { creditFor } from './points/credit.ts';
-export type { Credit } from './points/credit.ts';
-export { locateEntry, workFolder } from './class/entry.ts';
-export type { Located } from './class/entry.ts';
 export { findSubmissions, NothingToGrade } from './class/submissions.ts';
 export type { ClassList, Person, Submission } from './class/submissions.ts';
 export { matchClass, meantPerhaps } from './class/match.ts';
@@ -40,13 +86,11 @@ export { causeOf, forTeacher } from './report/cause.ts';
 export { findFailingRun } from './failing-run.ts';
 export { homeOptions } from './export/home-commands.ts';
 export { studentsOnly } from './class/select-students.ts';
-export type { Engine } from './runs/engine.ts';
 export { compareWithExpected, EXPECTED_VERSION, expectedSchema } from './points/expected.ts';
 export type { Difference, Expected } from './points/expected.ts';
 export { EXPORT_FORMATS, exportResults } from './export/formats.ts';
 export type { ExportFormat } from './export/formats.ts';
 export type { Exported, ExportInput, GradebookChange } from './export/export-input.ts';
-export { safeFolderName, toJson, writeWhole } from './files.ts';
 export { gradeClass } from './grade-class.ts';
 export { gradeIntoFolder } from './grade-folder.ts';
 export { scoreLab } from './score-lab.ts';
@@ -55,8 +99,6 @@ export { classBefore, gradedAgain } from './regrade.ts';
 export type { FolderGrade, FolderOptions } from './grade-folder.ts';
 export { readResults, ResultsFolder } from './output/results-folder.ts';
 export type { Graded, GradeOptions, GradeProgress } from './grade-class.ts';
-export { failureContext, jobBase, nodeMajor, ReferenceShelf, testsOf } from './runs/implementation.ts';
-export type { Loaded, LoadedLayer, Source } from './runs/implementation.ts';
 export { lateness } from './points/late.ts';
 export type { Lateness, LatePolicy } from './points/late.ts';
 export { previewClass } from './preview.ts';
@@ -70,18 +112,6 @@ export type { Question, Sheet } from './report/oral-pages.tsx';
 export { renderReport } from './report/page.tsx';
 export { RESULTS_VERSION, resultsSchema, TIMES_VERSION, timesSchema } from './results.ts';
 export type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
-export type { Costs } from './runs/deal.ts';
-export { keyOf, runMany } from './runs/run-many.ts';
-export type { RunManyOptions, RunRequest, RunsOutcome } from './runs/run-many.ts';
-export { assess, isVoid } from './points/score.ts';
-export type { Assessment, Evidence, ScoredFailure, ScoredRun, TestScore } from './points/score.ts';
-export { shrinkFailure } from './runs/shrink-failure.ts';
-export type { FailingRun, ShrinkFailureOptions } from './runs/shrink-failure.ts';
-export { graderSeed, homeSeed, secretSeed } from './runs/seeds.ts';
 export { withStoredRuns } from './stored-runs/stored-runs.ts';
 export { ownCode } from './similarity/own-code.ts';
 export type { Baseline, KnownCode, Similarity } from './similarity/similarity.ts';
-export { wilson95 } from './points/credit.ts';
-export type { Interval } from './points/credit.ts';
-export { checkRaces, describeRaceCheck, raceCheckOf, sampleForRaces } from './runs/races.ts';
-export type { RaceCheck } from './runs/races.ts';

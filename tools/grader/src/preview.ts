@@ -1,15 +1,13 @@
+import { jobBase, ReferenceShelf, sum, testsOf, type Engine } from '@lockstep/runs';
 import type { AskedRun, LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
 import type { FolderOptions } from './grade-folder.ts';
 import { Regrade } from './regrade.ts';
 import { searchOf } from './config/search-plan.ts';
-import type { Engine } from './runs/engine.ts';
 import { gradeClass, type GradeOptions } from './grade-class.ts';
 import { checkHiddenTests } from './runs/hidden-tests.ts';
-import { jobBase, ReferenceShelf, testsOf } from './runs/implementation.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
-import { sum } from './points/credit.ts';
 import type { SubmissionResult } from './results.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 import { UNMEASURED } from './stored-runs/without-runs.ts';

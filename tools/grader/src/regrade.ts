@@ -1,3 +1,4 @@
+import type { Engine } from '@lockstep/runs';
 import { relative } from 'node:path';
 import { matchClass, type MatchedClass } from './class/match.ts';
 import { placeOf, Replacements } from './class/replacements.ts';
@@ -18,7 +19,6 @@ import {
 } from './output/merge-rows.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import type { Results, SubmissionResult } from './results.ts';
-import type { Engine } from './runs/engine.ts';
 import { hasEarlierRules, hasOtherSeeds } from './released/index.ts';
 import { refuseShiftedOverrides } from './points/override-worth.ts';
 

@@ -1,7 +1,6 @@
+import { adviceSchema, ceilingSchema, CREDIT_POLICIES, raceCheckSchema } from '@lockstep/runs';
 import { explanationSchema, phraseSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
-import { CREDIT_POLICIES } from './points/credit.ts';
-import { adviceSchema, ceilingSchema, raceCheckSchema } from './points/schemas.ts';
 
 export { raceCheckSchema };
 

@@ -1,12 +1,9 @@
+import type { Credit, Engine, Loaded, ReferenceShelf, TestScore } from '@lockstep/runs';
 import type { Limits, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { scoreLab as scorePlan } from './grade-lab.ts';
-import type { Credit } from './points/credit.ts';
-import type { TestScore } from './points/score.ts';
-import type { Engine } from './runs/engine.ts';
-import type { Loaded, ReferenceShelf } from './runs/implementation.ts';
 import { CURRENT_RELEASE } from './released/index.ts';
 
 /** Options for {@link scoreLab}. */

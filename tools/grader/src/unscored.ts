@@ -1,13 +1,12 @@
 /* Results for work that couldn't be scored. */
+import { sum, testsOf } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, LabInfo } from '@lockstep/test-harness/runner';
 import { runningExtension } from './class/evidence.ts';
 import type { Absent } from './class/match.ts';
 import { followImports } from './class/plain-code.ts';
 import type { Grading } from './config/grading.ts';
-import { sum } from './points/credit.ts';
 import type { LabResult, SubmissionResult } from './results.ts';
-import { testsOf } from './runs/implementation.ts';
 
 /** Code that doesn't build earns 0, unless one of its files is empty. That usually means that the upload failed. */
 export function refusal(

@@ -1,3 +1,4 @@
+import { findCeiling } from '@lockstep/runs';
 import { strFromU8, unzipSync } from 'fflate';
 import { beforeEach, expect, test } from 'vitest';
 import {
@@ -9,7 +10,6 @@ import {
   renderReport,
   type GradingConfig,
 } from '../src/index.ts';
-import { findCeiling } from '../src/points/ceiling.ts';
 import { makeLab, makeTest, rowOf, ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
 
 const LAB = {

@@ -1,3 +1,4 @@
+import { inDialect, otherLanguage } from '@lockstep/runs';
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import assert from 'node:assert/strict';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -7,7 +8,6 @@ import type { LabConfig } from '../src/config/schema.ts';
 import { reportedTests } from '../src/export/one-row.ts';
 import { languageAsReleased } from '../src/released/index.ts';
 import { bySuite } from '../src/report/by-suite.ts';
-import { inDialect, otherLanguage } from '../src/runs/languages.ts';
 import { makeTest, makeToyGrading, rowOf, ToyClass, type How } from './helpers.ts';
 
 async function labNamed(name: string): Promise<LabInfo> {

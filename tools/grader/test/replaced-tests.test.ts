@@ -1,3 +1,4 @@
+import { CURRENT_RELEASE, RELEASED_TESTS, RELEASES } from '@lockstep/runs/released';
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { planLab, type PlanInput } from '../src/config/plan.ts';
@@ -10,8 +11,7 @@ import {
 } from '../src/index.ts';
 import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '../src/released/corrected-verdicts.ts';
 import { classTests } from '../src/released/class-tests.ts';
-import RELEASE_1_4_0 from '../src/released/release-1.4.0.json';
-import { CURRENT_RELEASE, RELEASED_TESTS, RELEASES } from '../src/released/releases.ts';
+import RELEASE_1_4_0 from '../../runs/src/released/release-1.4.0.json';
 import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass } from './helpers.ts';
 
 const GENERAL = 'raft/E/worlds';

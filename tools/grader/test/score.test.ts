@@ -1,3 +1,4 @@
+import { scoreBroken } from '@lockstep/runs';
 import { describe, expect, test } from 'vitest';
 import {
   assess,
@@ -9,7 +10,6 @@ import {
   type Evidence,
   type ScoredRun,
 } from '../src/index.ts';
-import { scoreBroken } from '../src/points/score.ts';
 import { makeRow, type Outcome as AnyOutcome } from './helpers.ts';
 
 type Outcome = Exclude<AnyOutcome, 'test-throws'>;

@@ -1,4 +1,4 @@
-import { isVoid } from '@lockstep/grader';
+import { isVoid } from '@lockstep/runs';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 
 /** What we keep of a passing run of the unchanged code. */

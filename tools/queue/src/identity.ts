@@ -1,7 +1,7 @@
+import type { Engine } from '@lockstep/runs';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { osWalls, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
-import type { Engine } from '@lockstep/grader';
 import * as z from 'zod';
 import { digest } from './store.ts';
 

@@ -1,5 +1,5 @@
+import type { Engine } from '@lockstep/runs';
 import { availableParallelism, hostname } from 'node:os';
-import type { Engine } from '@lockstep/grader';
 import type { Job, LabInfo } from '@lockstep/test-harness/runner';
 import { Queue, QueueEvents } from 'bullmq';
 import type { Redis } from 'ioredis';

@@ -1,7 +1,7 @@
+import type { Engine } from '@lockstep/runs';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Engine } from '@lockstep/grader';
 import { osWalls, type LabInfo } from '@lockstep/test-harness/runner';
 import { UnrecoverableError, WaitingError, Worker, type Job as Queued } from 'bullmq';
 import type { Redis } from 'ioredis';

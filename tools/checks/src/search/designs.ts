@@ -1,5 +1,6 @@
 /* All the code that we call correct. */
-import { expectedSchema, ReferenceShelf, type Loaded } from '@lockstep/grader';
+import { expectedSchema } from '@lockstep/grader';
+import { engine, ReferenceShelf, type Loaded } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/site';
 import { parseBug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -9,7 +10,6 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { loadImplementation, type ImplementationOptions } from '../../../cli/src/code/load.ts';
 import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { ROOT } from '../files.ts';
 import { writeSources } from '../solutions/folders.ts';
 

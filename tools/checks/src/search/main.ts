@@ -1,6 +1,5 @@
 /* `npm run search` looks for seeds with which correct code loses points. */
-import { failureContext, testsOf } from '@lockstep/grader';
-import { writeWhole } from '@lockstep/grader/files';
+import { engine, failureContext, testsOf, writeWhole } from '@lockstep/runs';
 import { makeFailure } from '@lockstep/test-harness/trace';
 import { TURNS } from '@lockstep/test-harness/vitest';
 import { Command, InvalidArgumentError, Option } from 'commander';
@@ -14,7 +13,6 @@ import { showFailure } from '../../../cli/src/shared/failure-view.ts';
 import { interruptible } from '../../../cli/src/shared/interrupt.ts';
 import { processIo } from '../../../cli/src/shared/io.ts';
 import { writeFailures } from '../../../cli/src/shared/write-failures.ts';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { ROOT } from '../files.ts';
 import { missingPrograms } from '../programs.ts';
 import { correctDesigns, type Design } from './designs.ts';

@@ -1,7 +1,6 @@
-import { jobBase, testsOf, type Engine, type Loaded } from '@lockstep/grader';
+import { jobBase, nextTurn, SeedTurns, testsOf, type Engine, type Loaded } from '@lockstep/runs';
 import { ChildKeeper } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
-import { nextTurn, SeedTurns } from '../../../grader/src/runs/time-shares.ts';
 import { SHARES, type Design } from './designs.ts';
 import { ENOUGH_FAILURES, Tally, type Finding } from './tally.ts';
 

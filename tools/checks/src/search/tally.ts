@@ -1,8 +1,6 @@
-import { isVoid } from '@lockstep/grader';
+import { demandsMissedBy, isVoid, weightOf } from '@lockstep/runs';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { BoundResult } from '@lockstep/test-harness/suite';
-import { demandsMissedBy } from '../../../grader/src/points/situations.ts';
-import { weightOf } from '../../../grader/src/runs/time-shares.ts';
 import type { Design } from './designs.ts';
 
 /** The run that came closest to a limit. */

@@ -1,11 +1,11 @@
 /** `npm run steps` edits and checks the labs' worked solutions; see labs/README.md. */
 import { withStoredRuns } from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
 import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { DEFAULT_SEEDS } from '../../../cli/src/test/seed-option.ts';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { checkMistakes, checkPasses, checkPoints, checkPrevious, testsSoFar, type Claim } from './check.ts';
 import { carry, pack, unpack } from './folders.ts';
 import { readLessons } from './lessons.ts';

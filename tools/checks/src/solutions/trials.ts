@@ -1,13 +1,13 @@
+import { scoreLab } from '@lockstep/grader';
 import {
   homeSeed,
   isVoid,
   jobBase,
   ReferenceShelf,
-  scoreLab,
   type Engine,
   type Loaded,
   type TestScore,
-} from '@lockstep/grader';
+} from '@lockstep/runs';
 import type { Files } from '@lockstep/site/formats';
 import { ChildKeeper, type LabInfo, type Row, type TestInfo } from '@lockstep/test-harness/runner';
 

@@ -59,7 +59,7 @@ function sourceTexts(root: string): Text[] {
       const source = readFileSync(join(root, path), 'utf8');
       const dictionary = /^tools\/(?:viewer\/src\/page|site)\//.test(path)
         ? 'page'
-        : /^tools\/(?:cli|grader)\//.test(path)
+        : /^tools\/(?:cli|grader|runs)\//.test(path)
           ? 'program'
           : 'none';
       const literals = literalsIn(path, source).map(({ text, line, isTranslated }): Text => ({

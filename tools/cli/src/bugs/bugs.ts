@@ -1,7 +1,6 @@
-import { homeSeed, jobBase, ReferenceShelf, runMany, testsOf, type Loaded } from '@lockstep/grader';
+import { engine, homeSeed, jobBase, ReferenceShelf, runMany, testsOf, type Loaded } from '@lockstep/runs';
 import { ChildKeeper, type Job, type LabInfo } from '@lockstep/test-harness/runner';
 import type { z } from 'zod';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { buildWithBug } from '../code/load.ts';
 import { findLab, generalOf } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';

@@ -1,4 +1,4 @@
-import { wilson95 } from '@lockstep/grader';
+import { wilson95 } from '@lockstep/runs';
 import { phraseSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 import { GRADER_SEEDS } from '../shared/options.ts';

@@ -1,8 +1,8 @@
 import { ChaosRefused, ClusterFailed, DEFAULT_FAULTS, FAULT_KINDS, runChaos } from '@lockstep/chaos';
 import type { ChaosOptions, ChaosOutcome, CountedFault, FaultKind, RedisAddress } from '@lockstep/chaos';
+import { engine } from '@lockstep/runs';
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { checkHistory } from '../check/check.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { codeOf, describeCode } from '../code/cluster-code.ts';

@@ -1,5 +1,4 @@
-import { locateEntry, workFolder } from '@lockstep/grader/class/entry';
-import { holdsGo, inDialect, languageOf } from '@lockstep/grader/runs/languages';
+import { holdsGo, inDialect, languageOf, locateEntry, workFolder } from '@lockstep/runs';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import { readSubmission, type LabInfo, type Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';

@@ -1,4 +1,4 @@
-import { locateEntry } from '@lockstep/grader/class/entry';
+import { locateEntry } from '@lockstep/runs';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import {
   buildSources,

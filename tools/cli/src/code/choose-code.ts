@@ -1,5 +1,5 @@
 /* Decides which labs and whose code a command means. Each command asks once, and then loads what it got. */
-import { holdsGo } from '@lockstep/grader/runs/languages';
+import { holdsGo } from '@lockstep/runs';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, PACKAGE_LABS, type CoursePackage, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';

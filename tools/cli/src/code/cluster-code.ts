@@ -1,5 +1,5 @@
 import type { Code, RunClusterOptions } from '@lockstep/cluster';
-import type { Loaded } from '@lockstep/grader';
+import type { Loaded } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../shared/io.ts';
 

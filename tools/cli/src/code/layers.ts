@@ -1,11 +1,8 @@
-import { workFolder } from '@lockstep/grader/class/entry';
-import { ReferenceShelf, type LoadedLayer } from '@lockstep/grader/runs/implementation';
-import { holdsGo } from '@lockstep/grader/runs/languages';
+import { engine, holdsGo, ReferenceShelf, workFolder, type LoadedLayer } from '@lockstep/runs';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { findLab } from '../shared/choose.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 import { BrokenWork, UsageError } from '../shared/exit.ts';

@@ -1,4 +1,4 @@
-import type { Loaded, Source } from '@lockstep/grader/runs/implementation';
+import { listSuites, type Loaded, type Source } from '@lockstep/runs';
 import { parseBug } from '@lockstep/test-harness/load';
 import {
   buildReference,
@@ -9,7 +9,6 @@ import {
 } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import { listSuites } from '../../../grader/src/config/list-suites.ts';
 import { findLab } from '../shared/choose.ts';
 import { BrokenWork, UsageError } from '../shared/exit.ts';
 import { shortPath } from '../shared/harness.ts';

@@ -1,5 +1,4 @@
-import type { Loaded } from '@lockstep/grader/runs/implementation';
-import { holdsGo, inDialect, languageOf } from '@lockstep/grader/runs/languages';
+import { holdsGo, inDialect, languageOf, type Loaded } from '@lockstep/runs';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import {
   MissingCompiler,

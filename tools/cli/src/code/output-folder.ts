@@ -1,5 +1,5 @@
 /* A repository in Go keeps its failures in the cache. Inside it, a file's name stands for that long path. */
-import type { Loaded } from '@lockstep/grader/runs/implementation';
+import type { Loaded } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';

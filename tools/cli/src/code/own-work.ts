@@ -1,5 +1,4 @@
-import { workFolder } from '@lockstep/grader/class/entry';
-import { holdsGo } from '@lockstep/grader/runs/languages';
+import { holdsGo, workFolder } from '@lockstep/runs';
 import {
   isStarterFile,
   LANGUAGE_FILES,

@@ -1,12 +1,9 @@
-import { writeWhole } from '@lockstep/grader/files';
-import { ReferenceShelf, type Loaded } from '@lockstep/grader/runs/implementation';
-import { otherLanguage } from '@lockstep/grader/runs/languages';
+import { engine, otherLanguage, ReferenceShelf, writeWhole, type Loaded } from '@lockstep/runs';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimes } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import type { KnownFailure } from '../rare/known-failures.ts';
 import { testIds } from '../shared/choose.ts';
 import { UsageError } from '../shared/exit.ts';

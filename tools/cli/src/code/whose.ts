@@ -1,4 +1,4 @@
-import type { Loaded } from '@lockstep/grader';
+import type { Loaded } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { shellWord } from '../shared/harness.ts';

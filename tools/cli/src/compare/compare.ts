@@ -1,12 +1,13 @@
+import { renderComparisonPage } from '@lockstep/grader';
 import {
+  engine,
   failureContext,
   jobBase,
   ReferenceShelf,
-  renderComparisonPage,
   runMany,
   writeWhole,
   type Loaded,
-} from '@lockstep/grader';
+} from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { plainName } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
@@ -14,7 +15,6 @@ import { renderRunPage } from '@lockstep/viewer';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { z } from 'zod';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { loadImplementation } from '../code/load.ts';
 import { runRecorded } from '../replay/run-again.ts';

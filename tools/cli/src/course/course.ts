@@ -1,4 +1,5 @@
-import { readGradingConfig, toJson, type ReadConfig } from '@lockstep/grader';
+import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
+import { engine, toJson } from '@lockstep/runs';
 import {
   COURSE_TERMS,
   IS_CHECKOUT,
@@ -9,7 +10,6 @@ import {
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { languageNamed } from '../language/language.ts';
 import { translate } from '../language/translate.ts';
 import { COURSE_STARTER, editedStarter, starterFiles } from '../new/starter.ts';

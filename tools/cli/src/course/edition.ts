@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/grader';
+import { writeWhole } from '@lockstep/runs';
 import { prebuiltReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /* A write-ahead log for a course's files. Half an update would look like the teacher's edits to the next one. */
-import { writeWhole } from '@lockstep/grader';
+import { writeWhole } from '@lockstep/runs';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { BYTES, mergeLines } from './merge-lines.ts';

@@ -1,7 +1,7 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
-import { makeGrading, testsOf, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
+import { makeGrading, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
 import { toLocal } from '@lockstep/grader/points/zones';
-import { otherLanguage } from '@lockstep/grader/runs/languages';
+import { otherLanguage, testsOf } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,4 +1,4 @@
-import { toJson } from '@lockstep/grader';
+import { toJson } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 
 /** Where a course has its {@link SITE_WORKFLOW}. */

@@ -1,9 +1,8 @@
-import { failureContext, type Loaded } from '@lockstep/grader';
+import { engine, failureContext, type Loaded } from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { describeFailure, makeFailure, Phrases, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { loadImplementation } from '../code/load.ts';
 import { runRecorded } from '../replay/run-again.ts';
 import { chooseTests } from '../shared/choose.ts';

@@ -1,4 +1,4 @@
-import { jobBase, type Loaded } from '@lockstep/grader';
+import { jobBase, type Loaded } from '@lockstep/runs';
 import {
   overridesOf,
   explore as exploreScenario,

@@ -1,8 +1,6 @@
-import type { Loaded } from '@lockstep/grader';
-import { describeSkipped } from '@lockstep/grader/runs/languages';
+import { describeSkipped, engine, type Loaded } from '@lockstep/runs';
 import { describeSchedule, type ExploreReport } from '@lockstep/test-harness/explore';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { showIfOurs } from '../code/whose.ts';

@@ -1,9 +1,8 @@
-import { jobBase, nodeMajor, type Loaded } from '@lockstep/grader';
+import { engine, jobBase, nodeMajor, type Loaded } from '@lockstep/runs';
 import type { SearchReport, SearchState } from '@lockstep/test-harness/explore';
 import { runJob, searchCode, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { readCatalogue } from '../bugs/catalogue.ts';
 import { isStated } from '../bugs/kill-rate.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';

@@ -1,7 +1,6 @@
-import { failureContext, jobBase, type Loaded } from '@lockstep/grader';
+import { engine, failureContext, jobBase, type Loaded } from '@lockstep/runs';
 import { runJob, type AskedRun, type Row, type TestInfo } from '@lockstep/test-harness/runner';
 import { makeFailure } from '@lockstep/test-harness/trace';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { showFailure } from '../shared/failure-view.ts';
 import type { Io } from '../shared/io.ts';
 import { writeFailures } from '../shared/write-failures.ts';

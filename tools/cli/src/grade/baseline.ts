@@ -7,11 +7,11 @@ import {
   type KnownCode,
   type ReadConfig,
 } from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/site';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { readFiles, readText } from '../shared/read-files.ts';
 import { readSolution } from '../solution/stored.ts';
 import { releasedIn, releasedSteps } from '../course/solutions.ts';

@@ -16,12 +16,12 @@ import {
   type Preview,
   type Results,
 } from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { FULL_DISK, isFullDisk } from '../shared/full-disk.ts';
 import { isStudentEdition } from '../shared/installation.ts';

@@ -1,7 +1,5 @@
-import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
-import { runMany } from '@lockstep/grader/runs/run-many';
+import { engine, jobBase, runMany, type Loaded } from '@lockstep/runs';
 import { STRICT_CHECKS } from '../../../../test-harness/simulator/src/suite/check-log.ts';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 
 /**
  * Warns about tests that pass, but would fail as a student's own, for example with an `expect` that has no matcher.

@@ -1,5 +1,6 @@
 /* A students' edition may lack the reference of a lower layer. The student's own code then stands in. */
-import type { Engine, Grading } from '@lockstep/grader';
+import type { Grading } from '@lockstep/grader';
+import type { Engine } from '@lockstep/runs';
 import { buildFolder, hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { ownWork } from '../code/own-work.ts';

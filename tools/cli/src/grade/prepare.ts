@@ -19,11 +19,10 @@ import {
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import { ReferenceShelf, testsOf } from '@lockstep/grader/runs/implementation';
+import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { loadSuites } from '../code/load.ts';
 import { findLab } from '../shared/choose.ts';
 import { UsageError } from '../shared/exit.ts';

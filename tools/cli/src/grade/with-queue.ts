@@ -1,6 +1,6 @@
-import type { Engine, FolderOptions } from '@lockstep/grader';
+import type { FolderOptions } from '@lockstep/grader';
+import { engine, type Engine } from '@lockstep/runs';
 import { bubblewrapRefusal, osWalls, type LabInfo } from '@lockstep/test-harness/runner';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { UsageError } from '../shared/exit.ts';
 import { defaultJobs } from '../shared/options.ts';
 

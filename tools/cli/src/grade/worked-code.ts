@@ -1,5 +1,5 @@
-import { testsOf, type Engine, type LabPlan } from '@lockstep/grader';
-import { inDialect, otherLanguage } from '@lockstep/grader/runs/languages';
+import type { LabPlan } from '@lockstep/grader';
+import { inDialect, otherLanguage, testsOf, type Engine } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/site';
 import { REPO_ROOT, type BuildOutcome, type Bundle } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
+import { engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { EXIT } from '../shared/exit.ts';
 import { said, type Io } from '../shared/io.ts';
 import { count, formatPoints, renderTable } from '../shared/table.ts';

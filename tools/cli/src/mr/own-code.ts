@@ -1,5 +1,5 @@
+import { engine } from '@lockstep/runs';
 import { toNodeModule } from '@lockstep/test-harness/runner';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { loadImplementation } from '../code/load.ts';
 import { findLab } from '../shared/choose.ts';
 

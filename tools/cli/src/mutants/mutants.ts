@@ -1,4 +1,3 @@
-import { homeSeed, toJson, writeWhole } from '@lockstep/grader';
 import {
   account,
   explains,
@@ -17,6 +16,7 @@ import {
   type Mutant,
   type Outcome,
 } from '@lockstep/mutants';
+import { engine, homeSeed, toJson, writeWhole } from '@lockstep/runs';
 import {
   buildSources,
   readReference,
@@ -30,7 +30,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { basename, join, resolve } from 'node:path';
 import * as z from 'zod';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { loadLayers } from '../code/layers.ts';
 import { chooseTests, generalOf } from '../shared/choose.ts';

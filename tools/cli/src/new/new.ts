@@ -1,10 +1,9 @@
+import { engine, workFolder } from '@lockstep/runs';
 import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { workFolder } from '@lockstep/grader';
 import type { Files } from '@lockstep/site/formats';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { workAround } from '../code/own-work.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';

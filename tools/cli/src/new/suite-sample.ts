@@ -1,4 +1,4 @@
-import { toJson } from '@lockstep/grader';
+import { toJson } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';

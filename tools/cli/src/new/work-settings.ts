@@ -1,4 +1,4 @@
-import { toJson } from '@lockstep/grader';
+import { toJson } from '@lockstep/runs';
 import { API_FOLDER, type Files } from '@lockstep/site/formats';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,10 +1,16 @@
 /* Any edit changes what a seed does, so one pass proves little. The old code shows how many seeds a failure needs. */
-import { recordFailures } from '@lockstep/grader/runs/artefacts';
-import type { Loaded } from '@lockstep/grader/runs/implementation';
+import {
+  chanceOfLuck,
+  CLEAR,
+  engine,
+  ENOUGH,
+  isUnsafe,
+  recordFailures,
+  type Comparison,
+  type Loaded,
+} from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { headline, visibleText, wrap } from '@lockstep/test-harness/trace';
-import { isUnsafe } from '../../../grader/src/points/ceiling.ts';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { withRecordedCode } from '../code/recorded-code.ts';
 import { allTests } from '../shared/choose.ts';
 import { replayCommand } from '../shared/failure-view.ts';
@@ -12,7 +18,6 @@ import { said, type Io } from '../shared/io.ts';
 import { whileSaying } from '../shared/progress.ts';
 import { count } from '../shared/table.ts';
 import { writeFailures, type WrittenFailure } from '../shared/write-failures.ts';
-import { chanceOfLuck, CLEAR, ENOUGH, type Comparison } from './fix-evidence.ts';
 import { saveNote, type KnownFailure } from './known-failures.ts';
 import { probeOf, tryNewSeeds, withDeadline, type Probe } from './new-seeds.ts';
 

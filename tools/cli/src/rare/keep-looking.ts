@@ -1,7 +1,6 @@
+import { DATA_RACE, isUnsafe, weightOf } from '@lockstep/runs';
 import { RACE_VARIABLE, type Row } from '@lockstep/test-harness/runner';
 import { visibleText, wrap } from '@lockstep/test-harness/trace';
-import { DATA_RACE, isUnsafe } from '../../../grader/src/points/ceiling.ts';
-import { weightOf } from '../../../grader/src/runs/time-shares.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 import { EXIT } from '../shared/exit.ts';
 import { CODE_CHANGED } from '../shared/interrupt.ts';

@@ -1,13 +1,11 @@
 /* The failures that a solution has had. Each has its own small file, so commands that run at once lose none. */
-import { toJson, writeWhole } from '@lockstep/grader/files';
-import type { Loaded } from '@lockstep/grader/runs/implementation';
+import { DATA_RACE, toJson, writeWhole, type Loaded } from '@lockstep/runs';
 import { RACE_VARIABLE } from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import * as z from 'zod';
-import { DATA_RACE } from '../../../grader/src/points/ceiling.ts';
 import { outputFolder, outputFoldersOf } from '../code/output-folder.ts';
 import { rootOf } from '../code/own-work.ts';
 

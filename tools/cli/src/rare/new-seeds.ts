@@ -1,9 +1,14 @@
-import { isVoid } from '@lockstep/grader/points/situations';
-import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
-import { runMany } from '@lockstep/grader/runs/run-many';
+import {
+  engine,
+  isVoid,
+  jobBase,
+  runMany,
+  SeedTurns,
+  weightOf,
+  type Loaded,
+  type SeedTaker,
+} from '@lockstep/runs';
 import { ChildKeeper, type Row, type TestInfo } from '@lockstep/test-harness/runner';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
-import { SeedTurns, weightOf, type SeedTaker } from '../../../grader/src/runs/time-shares.ts';
 import { faultOf } from '../shared/internal-error.ts';
 
 /** Each turn sends the code to a child again, and a program in Go has megabytes. */

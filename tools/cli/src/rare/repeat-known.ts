@@ -1,8 +1,6 @@
-import { jobBase } from '@lockstep/grader/runs/implementation';
-import { keyOf, runMany } from '@lockstep/grader/runs/run-many';
+import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { keepLonger } from '../code/recorded-code.ts';
 import { testIds } from '../shared/choose.ts';
 import { EXIT } from '../shared/exit.ts';

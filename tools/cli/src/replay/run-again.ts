@@ -1,4 +1,4 @@
-import { changedByLooks, jobBase, type Loaded } from '@lockstep/grader';
+import { changedByLooks, jobBase, type Loaded } from '@lockstep/runs';
 import { runJob, type AskedRun, type Job, type Row } from '@lockstep/test-harness/runner';
 import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
 import type { Context } from '../shared/failure-source.ts';

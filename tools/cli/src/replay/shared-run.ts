@@ -1,6 +1,5 @@
-import { withFormerReferences, type Loaded } from '@lockstep/grader';
-import { toJson, writeWhole } from '@lockstep/grader/files';
-import { failureContext } from '@lockstep/grader/runs/implementation';
+import { engine, failureContext, toJson, writeWhole, type Loaded } from '@lockstep/runs';
+import { withFormerReferences } from '@lockstep/runs/released';
 import type { Files } from '@lockstep/site/formats';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
 import { decodeText, digestSources } from '@lockstep/test-harness/load';
@@ -8,7 +7,6 @@ import type { AskedRun, Row } from '@lockstep/test-harness/runner';
 import { failureFileName, makeFailure, visibleText } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { bugFile } from '../bugs/catalogue.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { loadImplementation } from '../code/load.ts';

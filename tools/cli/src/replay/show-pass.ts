@@ -1,4 +1,4 @@
-import { isAvoidable, missedSituations } from '@lockstep/grader/points/situations';
+import { isAvoidable, missedSituations } from '@lockstep/runs';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { allTests } from '../shared/choose.ts';

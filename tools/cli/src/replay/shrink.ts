@@ -1,4 +1,5 @@
-import { failureContext, shrinkFailure, toJson, writeWhole, type Loaded } from '@lockstep/grader';
+import { engine, failureContext, toJson, writeWhole, type Loaded } from '@lockstep/runs';
+import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
 import {
   readingSizeOf,
   type ReadingSize,
@@ -9,7 +10,6 @@ import {
 import { plainName } from '@lockstep/test-harness/text';
 import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { isShrinkable, showFailure } from '../shared/failure-view.ts';
 import { asInternalError } from '../shared/internal-error.ts';

@@ -1,4 +1,5 @@
-import { failureContext, hadFormerReferences, withFormerReferences, type Loaded } from '@lockstep/grader';
+import { engine, failureContext, type Loaded } from '@lockstep/runs';
+import { hadFormerReferences, withFormerReferences } from '@lockstep/runs/released';
 import type { AskedRun, LabInfo } from '@lockstep/test-harness/runner';
 import {
   failureFileName,
@@ -8,7 +9,6 @@ import {
 } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { outputFolder } from '../code/output-folder.ts';

@@ -4,21 +4,24 @@ import {
   forTeacher,
   fullName,
   homeOptions,
-  safeFolderName,
-  toJson,
-  writeWhole,
   type LabResult,
   type SubmissionResult,
   type TestResult,
 } from '@lockstep/grader';
+import {
+  DATA_RACE,
+  describeCeiling,
+  describeRace,
+  engine,
+  safeFolderName,
+  toJson,
+  writeWhole,
+} from '@lockstep/runs';
 import { failureFileName, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { basename, join } from 'node:path';
 import { isSearch } from '../../../grader/src/config/search-plan.ts';
 import { pageOf } from '../../../grader/src/output/failure-pages.ts';
-import { DATA_RACE, describeCeiling } from '../../../grader/src/points/ceiling.ts';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
-import { describeRace } from '../../../grader/src/runs/races.ts';
 import { prepareGrading } from '../grade/prepare.ts';
 import { speechOf } from '../grade/speech.ts';
 import { buildWorked } from '../grade/worked-code.ts';

@@ -3,10 +3,10 @@ import {
   checkTermDays,
   EXPORT_FORMATS,
   exportResults,
-  writeWhole,
   type Exported,
   type ExportFormat,
 } from '@lockstep/grader';
+import { writeWhole } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,5 +1,6 @@
-import { renderAnswers, renderSheet, safeFolderName, toJson, writeWhole, type Sheet } from '@lockstep/grader';
+import { renderAnswers, renderSheet, type Sheet } from '@lockstep/grader';
 import { REPORT, writeFailure } from '@lockstep/grader/output/failure-pages';
+import { safeFolderName, toJson, writeWhole } from '@lockstep/runs';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,16 +1,8 @@
-import {
-  fullName,
-  fullNameIn,
-  ReferenceShelf,
-  safeFolderName,
-  testsOf,
-  type LabResult,
-  type Question,
-} from '@lockstep/grader';
+import { fullName, fullNameIn, type LabResult, type Question } from '@lockstep/grader';
 import { pageOf } from '@lockstep/grader/output/failure-pages';
+import { engine, ReferenceShelf, safeFolderName, testsOf } from '@lockstep/runs';
 import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { speechOf } from '../grade/speech.ts';
 import { EXIT } from '../shared/exit.ts';
 import { shortPath } from '../shared/harness.ts';

@@ -2,8 +2,8 @@
  * A line that every run needs can be explained from the line alone. So a question is about a line that most tests
  * pass without, and that matters only under some fault.
  */
-import { homeSeed, jobBase, recordFailures, runMany, type Loaded } from '@lockstep/grader';
 import { solutionSources } from '@lockstep/mutants';
+import { engine, homeSeed, jobBase, recordFailures, runMany, type Loaded } from '@lockstep/runs';
 import {
   changedPlaces,
   ChildKeeper,
@@ -12,7 +12,6 @@ import {
   type TestInfo,
 } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { removalsIn, type Removal } from './removals.ts';
 
 /** The questions for each student and lab. */

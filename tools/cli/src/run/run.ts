@@ -1,8 +1,8 @@
 import { ClusterRefused, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
+import { engine } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { codeOf, describeCode, SYSTEMS } from '../code/cluster-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';

@@ -1,6 +1,5 @@
-import { replacedTestsMatching, restoreTests } from '@lockstep/grader/released/index';
-import { testsOf } from '@lockstep/grader/runs/implementation';
-import { describeSkipped } from '@lockstep/grader/runs/languages';
+import { describeSkipped, testsOf } from '@lockstep/runs';
+import { replacedTestsMatching, restoreTests } from '@lockstep/runs/released';
 import { PACKAGE_LABS, type CoursePackage, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { inOurNames } from './course-tests.ts';
 import { UsageError } from './exit.ts';

@@ -1,5 +1,5 @@
 /* Lets students choose tests by the names and parts of MIT's course. */
-import { testsOf } from '@lockstep/grader/runs/implementation';
+import { testsOf } from '@lockstep/runs';
 import type { CourseTest, LabInfo } from '@lockstep/test-harness/runner';
 import type { TestChoice } from './choose.ts';
 import { UsageError } from './exit.ts';

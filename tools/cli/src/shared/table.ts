@@ -54,4 +54,4 @@ export function outOf(io: Pick<Io, 'say'>, n: string | number, all: string | num
   return `${what === '' ? '' : said(io, `${what}: `)}${n}/${all}`;
 }
 
-export { count } from '@lockstep/grader/count';
+export { count } from '@lockstep/runs/count';

@@ -1,5 +1,4 @@
-import { toJson, writeWhole } from '@lockstep/grader/files';
-import type { Loaded } from '@lockstep/grader/runs/implementation';
+import { toJson, writeWhole, type Loaded } from '@lockstep/runs';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { rmSync } from 'node:fs';

@@ -1,4 +1,4 @@
-import { ReferenceShelf } from '@lockstep/grader/runs/implementation';
+import { engine, ReferenceShelf } from '@lockstep/runs';
 import {
   assembleSite,
   lessonAsset,
@@ -12,7 +12,6 @@ import { referenceAsset, type Code } from '@lockstep/site/formats';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import RAFT_GUIDE from '../../../../labs/raft/picture/playground.json' with { type: 'json' };
 import RAFT_RECORDINGS from '../../../../labs/raft/picture/recordings.json' with { type: 'json' };
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { bugFile } from '../bugs/catalogue.ts';
 import { buildWithBug } from '../code/load.ts';
 import { LANGUAGES } from '../language/language.ts';

@@ -1,9 +1,8 @@
-import { writeWhole } from '@lockstep/grader/files';
+import { engine, writeWhole } from '@lockstep/runs';
 import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { editedStarter } from '../new/starter.ts';
 import { EXIT, UsageError } from '../shared/exit.ts';
 import { shortPath } from '../shared/harness.ts';

@@ -1,5 +1,5 @@
+import { engine } from '@lockstep/runs';
 import { diffOf } from '@lockstep/site';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT } from '../shared/exit.ts';
 import { nextCommand } from '../shared/harness.ts';

@@ -1,13 +1,11 @@
-import { locateEntry, testsOf, workFolder } from '@lockstep/grader';
 import { otherVersions } from '@lockstep/grader/class/other-versions';
-import { otherLanguage } from '@lockstep/grader/runs/languages';
+import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
 import { archiveOf, submittedFiles, withLayers } from '@lockstep/site/archive';
 import type { Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, resolve } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { chooseCode } from '../code/choose-code.ts';
 import { layersToHandIn, loadLayers } from '../code/layers.ts';
 import { loadOtherLanguage } from '../code/other-language.ts';

@@ -1,10 +1,4 @@
-import {
-  ADVICE_TITLE,
-  describeAdvice,
-  listAdvice,
-  otherLanguage,
-  usefulAdvice,
-} from '@lockstep/grader/runs/languages';
+import { ADVICE_TITLE, describeAdvice, listAdvice, otherLanguage, usefulAdvice } from '@lockstep/runs';
 import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { skippedOf, type TestChoice } from '../shared/choose.ts';

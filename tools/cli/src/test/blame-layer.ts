@@ -1,7 +1,5 @@
-import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
-import { runMany } from '@lockstep/grader/runs/run-many';
+import { engine, jobBase, runMany, type Loaded } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { ownCommand, shellWord } from '../shared/harness.ts';
 import { said, type Io } from '../shared/io.ts';
 

@@ -170,7 +170,7 @@ async function run(io: Io, given: readonly string[], options: TestOptions): Prom
 
 /** Loads only the lab under test, to save time. With --with or --patch, any lab may be needed. */
 async function labsFor(ids: readonly string[], options: TestOptions): Promise<readonly LabInfo[]> {
-  const { engine } = await import('../../../grader/src/runs/local-engine.ts');
+  const { engine } = await import('@lockstep/runs');
   const isPlain = ids.length === 1 && options.with === undefined && options.patch === undefined;
   const labs = isPlain ? await engine.discoverLabs(ids[0]) : [];
   return labs.length === 0 ? engine.discoverLabs() : labs;

@@ -1,4 +1,4 @@
-import type { Costs } from '@lockstep/grader/runs/deal';
+import type { Costs } from '@lockstep/runs';
 import { keepNote, readNote } from '@lockstep/test-harness/programs';
 import type { Row } from '@lockstep/test-harness/runner';
 

@@ -1,8 +1,6 @@
-import { jobBase } from '@lockstep/grader/runs/implementation';
-import { runMany } from '@lockstep/grader/runs/run-many';
+import { engine, jobBase, runMany } from '@lockstep/runs';
 import { HARDER_FAULTS, OPTIONAL, type Step } from '@lockstep/site/handout/steps';
 import type { Row } from '@lockstep/test-harness/runner';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { allTests } from '../shared/choose.ts';
 import { defaultJobs } from '../shared/options.ts';
 import type { Tested } from './results.ts';

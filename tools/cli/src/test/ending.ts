@@ -1,7 +1,7 @@
+import { describeCeiling } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { resolve } from 'node:path';
-import { describeCeiling } from '../../../grader/src/points/ceiling.ts';
 import { unlessAround } from '../code/own-work.ts';
 import { FIRST_STEPS } from '../shared/choose.ts';
 import { scoringOf, suggestLooking } from '../shared/course-scoring.ts';

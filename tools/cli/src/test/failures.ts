@@ -1,7 +1,6 @@
-import { recordFailures } from '@lockstep/grader/runs/artefacts';
+import { engine, recordFailures } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { testIds } from '../shared/choose.ts';
 import { showFailure } from '../shared/failure-view.ts';
 import { asInternalError } from '../shared/internal-error.ts';

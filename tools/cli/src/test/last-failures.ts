@@ -1,4 +1,4 @@
-import { keyOf, type RunRequest } from '@lockstep/grader/runs/run-many';
+import { keyOf, type RunRequest } from '@lockstep/runs';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { describeFailure, wrap } from '@lockstep/test-harness/trace';

@@ -1,8 +1,6 @@
-import { keyOf, runMany } from '@lockstep/grader/runs/run-many';
-import { jobBase } from '@lockstep/grader/runs/implementation';
+import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { showLogs } from '../replay/events.ts';
 import { said, type Io } from '../shared/io.ts';
 import type { SuiteRun } from './prepare.ts';

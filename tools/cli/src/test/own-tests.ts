@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/grader/files';
+import { writeWhole } from '@lockstep/runs';
 import { ARCHIVE_NAME, digestSources, isIgnored, SOURCE_OR_TEST } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';

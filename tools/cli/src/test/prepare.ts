@@ -1,5 +1,4 @@
-import { jobBase, type Loaded } from '@lockstep/grader/runs/implementation';
-import type { RunRequest } from '@lockstep/grader/runs/run-many';
+import { jobBase, type Loaded, type RunRequest } from '@lockstep/runs';
 import type { CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { lstatSync, rmSync } from 'node:fs';

@@ -1,10 +1,16 @@
-import { checkRaces, describeRaceCheck, raceCheckOf, sampleForRaces, type RaceCheck } from '@lockstep/grader';
+import {
+  checkRaces,
+  describeRaceCheck,
+  engine,
+  oneRunEach,
+  raceCheckOf,
+  sampleForRaces,
+  type RaceCheck,
+} from '@lockstep/runs';
 import { RACE_VARIABLE, type Bundle, type ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import assert from 'node:assert/strict';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
-import { oneRunEach } from '../../../grader/src/runs/races.ts';
 import { loadOtherLanguage, withRaceVariable } from '../code/other-language.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 import { said, saidVerdict, type Io } from '../shared/io.ts';

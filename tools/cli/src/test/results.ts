@@ -1,4 +1,4 @@
-import { toJson, writeWhole } from '@lockstep/grader/files';
+import { toJson, writeWhole } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { resolve } from 'node:path';

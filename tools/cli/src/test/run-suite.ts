@@ -1,8 +1,5 @@
-import { isVoid, seedsLeft } from '@lockstep/grader/points/situations';
-import { jobBase } from '@lockstep/grader/runs/implementation';
-import { keyOf, runMany, type RunRequest } from '@lockstep/grader/runs/run-many';
+import { engine, isVoid, jobBase, keyOf, runMany, seedsLeft, type RunRequest } from '@lockstep/runs';
 import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { said, type Io } from '../shared/io.ts';
 import { defaultJobs } from '../shared/options.ts';
 import { Progress } from '../shared/progress.ts';

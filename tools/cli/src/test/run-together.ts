@@ -1,5 +1,4 @@
-import type { Engine } from '@lockstep/grader/runs/engine';
-import { runMany, type RunRequest, type RunsOutcome } from '@lockstep/grader/runs/run-many';
+import { runMany, type Engine, type RunRequest, type RunsOutcome } from '@lockstep/runs';
 import type { ChildKeeper, Job, Row } from '@lockstep/test-harness/runner';
 
 /** The runs of one lab, and the code to test. */

@@ -1,4 +1,4 @@
-import { homeSeed } from '@lockstep/grader/runs/seeds';
+import { homeSeed } from '@lockstep/runs';
 import { randomInt } from 'node:crypto';
 import { UsageError } from '../shared/exit.ts';
 import { DEFAULT_SEEDS, RANDOM } from './seed-option.ts';

@@ -1,6 +1,6 @@
+import { engine } from '@lockstep/runs';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { join, parse } from 'node:path';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { isInGo, type Chosen } from '../code/choose-code.ts';
 import { withRaceVariable } from '../code/other-language.ts';
 import { showIfOurs } from '../code/whose.ts';

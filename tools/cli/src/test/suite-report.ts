@@ -1,15 +1,22 @@
-import { creditFor } from '@lockstep/grader/points/credit';
-import { dividePoints } from '@lockstep/grader/points/shares';
-import { avoidedNote, isAvoidable, isVoid, missedSituations } from '@lockstep/grader/points/situations';
-import { nodeMajor, type Loaded } from '@lockstep/grader/runs/implementation';
-import { keyOf } from '@lockstep/grader/runs/run-many';
+import {
+  avoidedNote,
+  AWARDED,
+  creditFor,
+  DATA_RACE,
+  dividePoints,
+  findCeiling,
+  isAvoidable,
+  isVoid,
+  keyOf,
+  missedSituations,
+  nodeMajor,
+  raceCheckSchema,
+  type Loaded,
+  type RaceCheck,
+} from '@lockstep/runs';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { failureVerdictSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
-import { DATA_RACE, findCeiling } from '../../../grader/src/points/ceiling.ts';
-import { AWARDED } from '../../../grader/src/points/remedies.ts';
-import { raceCheckSchema } from '../../../grader/src/points/schemas.ts';
-import type { RaceCheck } from '../../../grader/src/runs/races.ts';
 import { scoringOf } from '../shared/course-scoring.ts';
 
 /** The format version of `lockstep test --json`. */

@@ -1,4 +1,4 @@
-import { engine } from '../../../grader/src/runs/local-engine.ts';
+import { engine } from '@lockstep/runs';
 import { demo } from '../demo/demo.ts';
 import { findLab } from '../shared/choose.ts';
 import { EXIT } from '../shared/exit.ts';

@@ -1,5 +1,5 @@
+import { engine } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/trace';
-import { engine } from '../../../grader/src/runs/local-engine.ts';
 import { withQueueErrors, describeSandbox } from '../grade/with-queue.ts';
 import { EXIT } from '../shared/exit.ts';
 import { interruptible } from '../shared/interrupt.ts';

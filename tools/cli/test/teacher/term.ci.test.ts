@@ -60,7 +60,7 @@ afterAll(() => {
   vi.resetModules();
 });
 
-const { engine } = await import('../../../grader/src/runs/local-engine.ts');
+const { engine } = await import('@lockstep/runs');
 Object.assign(engine, (await import('./world.ts')).engine);
 
 interface Teacher {

@@ -1,9 +1,9 @@
+import { UNREADABLE_WORK } from '@lockstep/runs';
 import { ARCHIVE_NAME, decodeText, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
 import { parseMoment } from '../points/moments.ts';
-import { UNREADABLE_WORK } from './entry.ts';
 import { exportNameOf, type ExportName } from './export-names.ts';
 import type { Person } from './submission.ts';
 

@@ -1,9 +1,9 @@
+import { UNREADABLE_WORK } from '@lockstep/runs';
 import { readdirSync, readFileSync, existsSync, type Dirent } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
-import { UNREADABLE_WORK } from './entry.ts';
 import { noteOnIgnored } from './evidence.ts';
 import { exportNameOf, readExportNames, type ExportName } from './export-names.ts';
 import { METADATA, readGradescope, type GradescopeEntry } from './gradescope.ts';

@@ -1,17 +1,14 @@
+import { languageOf, locateEntry, safeFolderName, writeWhole, type Engine } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
-import { locateEntry } from './entry.ts';
 import { matchClass } from './match.ts';
 import type { Grading } from '../config/grading.ts';
 import { handedInMs } from '../points/settle.ts';
 import type { Baseline } from '../similarity/similarity.ts';
 import { plainCode } from './plain-code.ts';
 import type { Submission } from './submissions.ts';
-import type { Engine } from '../runs/engine.ts';
-import { languageOf } from '../runs/languages.ts';
-import { safeFolderName, writeWhole } from '../files.ts';
 
 /** Dolos requires a time for each file. */
 const NO_TIME = new Date(0).toISOString();

@@ -1,11 +1,11 @@
+import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../config/roster.ts';
 import { deadlineOf, type LatePolicy } from '../points/late.ts';
 import { parseExtension } from '../points/moments.ts';
 import { DAY_MS } from '../points/zones.ts';
-import { squeeze, tokensOf, withoutZeros, wordsOf } from './names.ts';
 
-export { UNREADABLE_WORK } from './entry.ts';
+export { UNREADABLE_WORK } from '@lockstep/runs';
 
 /*
  * A student without a submission gets 0 only if their deadline has passed and there is no sign that they handed

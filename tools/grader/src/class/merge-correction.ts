@@ -1,9 +1,8 @@
+import { isInOtherLanguage, locateEntry } from '@lockstep/runs';
 import { basename, posix } from 'node:path';
 import { placedOver, Refusal, show, type Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, type Handin, type LabInfo } from '@lockstep/test-harness/runner';
 import type { LabPlan } from '../config/plan.ts';
-import { isInOtherLanguage } from '../runs/languages.ts';
-import { locateEntry } from './entry.ts';
 import { followImports } from './plain-code.ts';
 import { earlierName } from './renamed-files.ts';
 

@@ -1,8 +1,8 @@
+import { COURSE, UNREADABLE_WORK, workFolder } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { COURSE, UNREADABLE_WORK, workFolder } from './entry.ts';
 import { followImports, hashOfCode, plainCode } from './plain-code.ts';
 
 /** What the teacher should know about other versions of the file that would be graded. */

@@ -1,3 +1,11 @@
+import {
+  isInOtherLanguage,
+  locateEntry,
+  safeFolderName,
+  toJson,
+  writeWhole,
+  type Engine,
+} from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import { ARCHIVE_NAME, show, type Sources } from '@lockstep/test-harness/load';
@@ -5,12 +13,8 @@ import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
 import { BadGrading } from '../config/bad-grading.ts';
 import type { LabPlan } from '../config/plan.ts';
-import { safeFolderName, toJson, writeWhole } from '../files.ts';
 import type { SubmissionResult, Times } from '../results.ts';
-import type { Engine } from '../runs/engine.ts';
 import { ClassFolder } from './class-folder.ts';
-import { isInOtherLanguage } from '../runs/languages.ts';
-import { locateEntry } from './entry.ts';
 import { hasEntry, mergeCorrection, withHelperNames } from './merge-correction.ts';
 import { followImports, hashOfCode, hashOfFiles } from './plain-code.ts';
 import type { Submission } from './submission.ts';

@@ -1,13 +1,10 @@
-import { byName } from '../files.ts';
+import { byName, holdsGo, languageOf, locateEntry, workFolder, type Engine } from '@lockstep/runs';
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
-import type { Engine } from '../runs/engine.ts';
-import { holdsGo, languageOf } from '../runs/languages.ts';
 import { platformOfArchive } from './class-archive.ts';
 import { classItems, archiveWithin, ClassFolder, type ClassItem } from './class-folder.ts';
-import { locateEntry, workFolder } from './entry.ts';
 import { exportNameOf, readExportNames, type ExportName } from './export-names.ts';
 import { METADATA, readGradescope, readAutograder } from './gradescope.ts';
 import { importsOf } from './renamed-files.ts';

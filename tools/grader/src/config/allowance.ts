@@ -1,6 +1,5 @@
+import { sum, testsOf } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
-import { sum } from '../points/credit.ts';
-import { testsOf } from '../runs/implementation.ts';
 import type { Grading } from './grading.ts';
 import type { LabPlan } from './plan.ts';
 

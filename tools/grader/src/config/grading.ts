@@ -1,13 +1,10 @@
+import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
 import { BadGrading } from './bad-grading.ts';
-import { otherLanguage } from '../runs/languages.ts';
 import { ANY_EDITION } from '../runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import type { Submission } from '../class/submissions.ts';
-import type { Credit } from '../points/credit.ts';
 import { testsNamedIn, type Expected } from '../points/expected.ts';
-import { testsOf } from '../runs/implementation.ts';
-import { secretCheck } from '../runs/seeds.ts';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import type { ResultsHeader } from '../output/merge-rows.ts';
 import type { Results } from '../results.ts';

@@ -1,10 +1,9 @@
+import { graderSeed, secretSeed, testsOf } from '@lockstep/runs';
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
-import { graderSeed, secretSeed } from '../runs/seeds.ts';
 import { partsAsReleased } from '../released/dialect-rules.ts';
 import { classTests, CURRENT_RELEASE } from '../released/index.ts';
 import { fitsPattern, patternsOf } from './patterns.ts';
-import { testsOf } from '../runs/implementation.ts';
 import type { GradingConfig, LabConfig } from './schema.ts';
 import { planSearch, searchPart, type SearchPlan } from './search-plan.ts';
 import { BadGrading } from './bad-grading.ts';

@@ -1,7 +1,7 @@
+import { MIN_SECRET_LENGTH } from '@lockstep/runs';
 import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
 import type { $ZodIssue } from 'zod/v4/core';
-import { MIN_SECRET_LENGTH } from '../runs/seeds.ts';
 import { gradingSchema, type GradingConfig } from './schema.ts';
 import { BadGrading } from './bad-grading.ts';
 import { readBytes, readText } from './tables.ts';

@@ -1,9 +1,9 @@
+import { testsOf } from '@lockstep/runs';
 import { matchClass } from '../class/match.ts';
 import type { Submission } from '../class/submissions.ts';
 import { isSameRow, testIdsOf } from '../output/merge-rows.ts';
 import { handedInMs } from '../points/settle.ts';
 import type { Results } from '../results.ts';
-import { testsOf } from '../runs/implementation.ts';
 import type { Grading } from './grading.ts';
 
 /**

@@ -1,5 +1,5 @@
+import { CREDIT_POLICIES } from '@lockstep/runs';
 import * as z from 'zod';
-import { CREDIT_POLICIES } from '../points/credit.ts';
 
 /** The version of `grading.yaml`. */
 export const GRADING_VERSION = 'lockstep-grading/1';

@@ -2,12 +2,12 @@
  * The term's late days. Each result records which days would save it points, so the balance can be worked out anew
  * from the first assignment on, whatever was graded last.
  */
+import { sum } from '@lockstep/runs';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import type { MatchedClass } from '../class/match.ts';
 import type { Person } from '../class/submission.ts';
 import { testIdsOf } from '../output/merge-rows.ts';
-import { sum } from '../points/credit.ts';
 import { latePolicy, textOfPolicy } from '../points/late.ts';
 import { needsOf, spendDays } from '../points/term-needs.ts';
 import { resultsSchema, type Results, type SubmissionResult } from '../results.ts';

@@ -1,5 +1,5 @@
+import { toJson } from '@lockstep/runs';
 import { BadGrading } from '../config/bad-grading.ts';
-import { toJson } from '../files.ts';
 import type { Results } from '../results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { explain, onlyRow, refuseUngraded, reportedTests } from './one-row.ts';

@@ -1,6 +1,5 @@
-import { squeeze, tokensOf } from '../class/names.ts';
+import { squeeze, sum, tokensOf } from '@lockstep/runs';
 import { BadGrading } from '../config/bad-grading.ts';
-import { sum } from '../points/credit.ts';
 import type { Results } from '../results.ts';
 
 type Lab = Results['labs'][number];

@@ -1,5 +1,5 @@
+import { toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
-import { toJson } from '../files.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
 import { explain, reportedTests, type ReportedTest } from './one-row.ts';

@@ -1,3 +1,4 @@
+import { shortPoints } from '@lockstep/runs';
 import { toClassroom50 } from './classroom50.ts';
 import { toCtrf } from './ctrf.ts';
 import type { Exported, ExportInput } from './export-input.ts';
@@ -14,7 +15,6 @@ import {
 import { selectLabs } from './select-labs.ts';
 import { toStudentPages } from './student-pages.tsx';
 import { fullName } from '../class/row-names.ts';
-import { shortPoints } from '../points/credit.ts';
 
 interface Format {
   /** A short description for the list of formats. */

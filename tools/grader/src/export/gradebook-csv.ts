@@ -1,5 +1,5 @@
+import { shortPoints } from '@lockstep/runs';
 import { stringify } from 'csv-stringify/sync';
-import { shortPoints } from '../points/credit.ts';
 import { byMember } from '../points/members.ts';
 import { hasScore } from '../points/settle.ts';
 import type { SubmissionResult } from '../results.ts';

@@ -1,10 +1,7 @@
+import { count, describeCeiling, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
-import { describeCeiling } from '../points/ceiling.ts';
-import { shortPoints, sum } from '../points/credit.ts';
 import { describeDaysLeft } from '../points/term-needs.ts';
-import { count } from '../count.ts';
-import { toJson } from '../files.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
 import { explain, onlyRow, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';

@@ -1,3 +1,12 @@
+import {
+  ADVICE_TITLE,
+  AWARDED,
+  describeAdvice,
+  describeRace,
+  describeRaceCheck,
+  describeSkipped,
+  usefulAdvice,
+} from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { describeFailure, headline } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../config/bad-grading.ts';
@@ -5,11 +14,8 @@ import { isSearch } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
 import type { ExportInput } from './export-input.ts';
 import { say } from '../report/language.ts';
-import { ADVICE_TITLE, describeAdvice, describeSkipped, usefulAdvice } from '../runs/languages.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
-import { describeRace, describeRaceCheck } from '../runs/races.ts';
 import { fullName } from '../class/row-names.ts';
-import { AWARDED } from '../points/remedies.ts';
 
 /**
  * Returns the only row of the results, for a format that needs a score. An autograder gives 0 for an unreadable file,

@@ -1,3 +1,4 @@
+import { roundPoints } from '@lockstep/runs';
 import { basename } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
 import { evidenceInList } from '../class/evidence.ts';
@@ -5,7 +6,6 @@ import { findInRoster, readRoster, type Roster } from '../config/roster.ts';
 import { GRADE, headerFor, ID, MAXIMUM, ROSTER_HEADERS } from '../config/roster-columns.ts';
 import { BadGrading } from '../config/bad-grading.ts';
 import { adviceOnAmount, parseAmount, plainHeader, readTable, type Table } from '../config/tables.ts';
-import { roundPoints } from '../points/credit.ts';
 import { byMember } from '../points/members.ts';
 import type { Results, SubmissionResult } from '../results.ts';
 import { labOfColumn, namesLab, type Column } from './column-lab.ts';

@@ -1,5 +1,5 @@
+import { roundPoints, sum } from '@lockstep/runs';
 import { BadGrading } from '../config/bad-grading.ts';
-import { roundPoints, sum } from '../points/credit.ts';
 import { hasScore } from '../points/settle.ts';
 import type { LabResult, Results, SubmissionResult } from '../results.ts';
 

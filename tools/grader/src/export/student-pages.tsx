@@ -1,8 +1,8 @@
+import { safeFolderName } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
 import { readExportNames } from '../class/export-names.ts';
-import { safeFolderName } from '../files.ts';
 import { renderDocument } from '../report/document.tsx';
 import { describeHandedIn, outOf, say, speaking, formatPoints, type PageSpeech } from '../report/language.ts';
 import { LabRemarks } from '../report/lab-remarks.tsx';

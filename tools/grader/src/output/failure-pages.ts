@@ -1,7 +1,7 @@
+import { toJson, writeWhole } from '@lockstep/runs';
 import { basename, dirname, join, relative } from 'node:path';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
-import { toJson, writeWhole } from '../files.ts';
 import type { PageSpeech } from '../report/language.ts';
 
 /** The file name of the class report in a results folder. */

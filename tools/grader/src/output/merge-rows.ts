@@ -1,4 +1,4 @@
-import { byName } from '../files.ts';
+import { byName } from '@lockstep/runs';
 import type { Results, SubmissionResult } from '../results.ts';
 
 /* Merges a regrade of some students into their class's results. */

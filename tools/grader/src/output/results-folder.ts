@@ -1,8 +1,8 @@
+import { safeFolderName, toJson, writeWhole } from '@lockstep/runs';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../config/bad-grading.ts';
-import { safeFolderName, toJson, writeWhole } from '../files.ts';
 import type { Graded } from '../grade-class.ts';
 import type { PageSpeech } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';

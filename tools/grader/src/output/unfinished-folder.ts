@@ -1,7 +1,7 @@
+import { writeWhole } from '@lockstep/runs';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
-import { writeWhole } from '../files.ts';
 import type { PageSpeech } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
 import type { Results } from '../results.ts';

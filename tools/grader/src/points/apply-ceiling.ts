@@ -1,7 +1,5 @@
+import { DATA_RACE, roundPoints, shortPoints, type Ceiling, type RaceCheck } from '@lockstep/runs';
 import type { LabResult } from '../results.ts';
-import type { RaceCheck } from '../runs/races.ts';
-import { DATA_RACE, type Ceiling } from './ceiling.ts';
-import { roundPoints, shortPoints } from './credit.ts';
 
 /** Adds the outcome of the check for data races to a result. Of two ceilings, the lower one applies. */
 export function withRaceCheck(lab: LabResult, raceCheck: RaceCheck, percent: number | undefined): LabResult {

@@ -1,6 +1,5 @@
+import { count, sum } from '@lockstep/runs';
 import type { LabResult, SubmissionResult } from '../results.ts';
-import { count } from '../count.ts';
-import { sum } from './credit.ts';
 
 /** One thing besides the tests that changed a score. */
 export interface Adjustment {

@@ -1,7 +1,5 @@
+import { byName, DATA_RACE, shortPoints } from '@lockstep/runs';
 import { headline } from '@lockstep/test-harness/trace';
-import { byName } from '../files.ts';
-import { DATA_RACE } from './ceiling.ts';
-import { shortPoints } from './credit.ts';
 import { isSameRow } from '../output/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
 import { formatPoints } from '../report/language.ts';

@@ -1,12 +1,8 @@
 /* What `drop` and `award` mean for scores and overrides. */
+import { AWARDED, testsOf, type TestScore } from '@lockstep/runs';
 import type { Override } from '../config/overrides.ts';
 import type { LabPlan } from '../config/plan.ts';
 import type { Results } from '../results.ts';
-import { testsOf } from '../runs/implementation.ts';
-import type { TestScore } from './score.ts';
-
-/** The note on an awarded test that didn't pass. */
-export const AWARDED = "Everyone gets this test's points.";
 
 /** True unless the test is dropped or awarded. Only then can its runs cost points or trigger a ceiling. */
 export function isAtStake({ dropped = [], awarded = [] }: LabPlan, test: string): boolean {

@@ -1,3 +1,4 @@
+import { roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { noteOnDraft } from '../class/evidence.ts';
 import type { Identity } from '../class/match.ts';
@@ -10,7 +11,6 @@ import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
 import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
-import { roundPoints, shortPoints, sum } from './credit.ts';
 import {
   deadlineOf,
   endsBeforeDue,

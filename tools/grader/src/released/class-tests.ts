@@ -1,10 +1,19 @@
+import { testsOf } from '@lockstep/runs';
+import {
+  reclaimPoints,
+  RELEASES,
+  replacedTestsMatching,
+  restoreTests,
+  scoredTestsOf,
+  scoringOf,
+  searchesOf,
+  successorsOf,
+  type ReleasedTest,
+} from '@lockstep/runs/released';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { fitsPattern, patternsOf } from '../config/patterns.ts';
 import type { LabConfig } from '../config/schema.ts';
-import { testsOf } from '../runs/implementation.ts';
 import { costsAsReleased } from './former-costs.ts';
-import { RELEASES, scoredTestsOf, scoringOf, searchesOf, type ReleasedTest } from './releases.ts';
-import { reclaimPoints, replacedTestsMatching, restoreTests, successorsOf } from './replaced-tests.ts';
 
 /** How the tests of one class differ from the current ones. */
 export interface ClassTests {

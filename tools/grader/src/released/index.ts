@@ -9,12 +9,20 @@
  * - **To correct a test** that failed correct code, add its id to the newest list in `corrected-verdicts.ts`. The
  *   grader then runs its stored failures again. Stored passes stay, so a stricter test costs an older class nothing.
  * - **To fix a reference** in a way that changes trace hashes, say in `former-references.ts` how to undo the fix.
+ *
+ * That file and the JSON files are in `tools/runs/src/released`. `paths` keeps the import paths of what has moved.
  */
 
 export { classTests, type ClassTests } from './class-tests.ts';
 export { isCorrected } from './corrected-verdicts.ts';
 export { DIALECT_RULES, hasEarlierRules, languageAsReleased } from './dialect-rules.ts';
-export { hadFormerReferences, withFormerReferences } from './former-references.ts';
+export {
+  CURRENT_RELEASE,
+  hadFormerReferences,
+  RELEASES,
+  replacedTestsMatching,
+  restoreTests,
+  withFormerReferences,
+  type Release,
+} from '@lockstep/runs/released';
 export { hasOtherSeeds } from './released-seeds.ts';
-export { CURRENT_RELEASE, RELEASES, type Release } from './releases.ts';
-export { replacedTestsMatching, restoreTests } from './replaced-tests.ts';

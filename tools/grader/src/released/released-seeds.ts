@@ -1,6 +1,6 @@
+import { RELEASES } from '@lockstep/runs/released';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { LabResult, Results } from '../results.ts';
-import { RELEASES } from './releases.ts';
 import { Shelf } from '../stored-runs/shelf.ts';
 
 /** The part of a lab's plan that determines its seeds. */

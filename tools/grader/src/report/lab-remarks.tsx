@@ -1,9 +1,15 @@
+import {
+  ADVICE_TITLE,
+  describeAdvice,
+  describeRace,
+  describeRaceCheck,
+  describeSkipped,
+  usefulAdvice,
+} from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import type { LabResult } from '../results.ts';
-import { ADVICE_TITLE, describeAdvice, describeSkipped, usefulAdvice } from '../runs/languages.ts';
 import { say } from './language.ts';
-import { describeRace, describeRaceCheck } from '../runs/races.ts';
 
 /** The facts about a submission in another language besides its tests. */
 export function LabRemarks({ result }: { readonly result: LabResult }): VNode {

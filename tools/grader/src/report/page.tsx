@@ -1,6 +1,6 @@
+import { count } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
-import { count } from '../count.ts';
 import { hasWork } from '../output/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../results.ts';
 import type { Similarity } from '../similarity/similarity.ts';

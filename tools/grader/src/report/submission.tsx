@@ -1,10 +1,10 @@
+import { describeCeiling } from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
-import { describeCeiling } from '../points/ceiling.ts';
 import { describeDaysLeft } from '../points/term-needs.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
 import { FailureText } from './failure-text.tsx';

@@ -1,9 +1,9 @@
 /* An edition decides which tests count. So a class has one edition, and no student's code may choose another. */
+import type { Engine } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Dialect, LabInfo, Language } from '@lockstep/test-harness/runner';
 import type { Submission } from '../class/submissions.ts';
 import type { SubmissionResult } from '../results.ts';
-import type { Engine } from './engine.ts';
 
 /** The setting that grades each student by the edition of their own code. */
 export const ANY_EDITION = 'any';

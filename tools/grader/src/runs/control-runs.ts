@@ -1,7 +1,5 @@
+import { jobBase, otherLanguage, ReferenceShelf, type Engine, type EngineOutcome } from '@lockstep/runs';
 import type { Dialect, Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
-import type { Engine, EngineOutcome } from './engine.ts';
-import { jobBase, ReferenceShelf } from './implementation.ts';
-import { otherLanguage } from './languages.ts';
 
 /*
  * A run that loses its process may be the fault of the submission, or of the machine: a memory limit that is too low, a

@@ -1,9 +1,7 @@
+import { jobBase, ReferenceShelf, runMany, testsOf, type Engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { BadGrading } from '../config/bad-grading.ts';
 import type { Grading } from '../config/grading.ts';
-import type { Engine } from './engine.ts';
-import { jobBase, ReferenceShelf, testsOf } from './implementation.ts';
-import { runMany } from './run-many.ts';
 
 /** Runs the hidden tests on the references. Throws {@link BadGrading} if one fails, because nobody could pass it. */
 export async function checkHiddenTests(

@@ -1,10 +1,7 @@
+import { jobBase, keyOf, runMany, spareIndex, type Engine, type ReferenceShelf } from '@lockstep/runs';
 import type { AskedRun, Bundle, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
 import type { LabPlan } from '../config/plan.ts';
-import type { Engine } from './engine.ts';
-import { jobBase, type ReferenceShelf } from './implementation.ts';
-import { keyOf, runMany } from './run-many.ts';
-import { spareIndex } from './seeds.ts';
 
 /*
  * A seed is unfair if our own solution fails it. Everyone who misses a limit on that seed gets the same replacement.

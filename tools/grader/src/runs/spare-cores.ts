@@ -1,6 +1,5 @@
+import { keyOf, type Engine, type EngineOutcome } from '@lockstep/runs';
 import { ChildKeeper, type Job, type Row, type RunJobOptions } from '@lockstep/test-harness/runner';
-import type { Engine, EngineOutcome } from './engine.ts';
-import { keyOf } from './run-many.ts';
 
 /*
  * Some cores are idle once there are fewer submissions left than cores. We use them as helpers. A job executes its

@@ -1,6 +1,6 @@
+import { sum } from '@lockstep/runs';
 import { findInRoster, type Roster } from '../config/roster.ts';
 import { isSameRow } from '../output/merge-rows.ts';
-import { sum } from '../points/credit.ts';
 import type { Coverage, Results, SubmissionResult } from '../results.ts';
 import { findMatches, LEAST_FINGERPRINTS, MATCH_SHARE, type Match, type Prints } from './matches.ts';
 import { passagesOf } from './passages.ts';

@@ -1,4 +1,4 @@
-import { count } from '../count.ts';
+import { count } from '@lockstep/runs';
 import type { Coverage } from '../results.ts';
 import type { SimilarPair } from './similarity.ts';
 

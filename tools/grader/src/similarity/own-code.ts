@@ -1,9 +1,8 @@
+import { COURSE, isInOtherLanguage, languageOf, locateEntry, misplacedWork } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import { readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
-import { COURSE, locateEntry, misplacedWork } from '../class/entry.ts';
 import { followImports } from '../class/plain-code.ts';
 import type { Submission } from '../class/submissions.ts';
-import { isInOtherLanguage, languageOf } from '../runs/languages.ts';
 import type { Files } from './tokens.ts';
 
 const SCRIPT = /\.[cm]?[jt]sx?$/i;

@@ -1,7 +1,7 @@
+import { safeFolderName, writeWhole } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { safeFolderName, writeWhole } from '../files.ts';
 import type { LabResult } from '../results.ts';
 import type { Files } from './tokens.ts';
 

@@ -1,8 +1,8 @@
+import type { Engine } from '@lockstep/runs';
 import { join } from 'node:path';
 import { digestSources, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, Bundle, Job, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
-import type { Engine } from '../runs/engine.ts';
 import { appendLine, readLines } from './lines.ts';
 import { digest } from './shelf.ts';
 

@@ -1,12 +1,12 @@
+import type { Engine, EngineOutcome } from '@lockstep/runs';
+import type { ReleasedRow } from '@lockstep/runs/released';
 import type { Job, Row, Searched } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
-import type { ReleasedRow } from '../released/former-references.ts';
-import type { Engine, EngineOutcome } from '../runs/engine.ts';
 import { isCorrected, RELEASES, type Release } from '../released/index.ts';
 import { digest, Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
 
-export { isOfRelease } from '../released/former-references.ts';
+export { isOfRelease } from '@lockstep/runs/released';
 
 /*
  * A run is a pure function of the implementation, Lockstep's programs, the test and the seed, so it can be cached.

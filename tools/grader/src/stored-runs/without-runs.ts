@@ -1,6 +1,6 @@
+import type { Engine } from '@lockstep/runs';
 import type { AskedRun, Row } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
-import type { Engine } from '../runs/engine.ts';
 
 const NO_COUNTERS = { calls: 0, messages: 0, bytes: 0, events: 0, timers: 0, diskWrites: 0, diskBytes: 0 };
 

@@ -1,6 +1,6 @@
 /* Repeats failed seeds and tries new seeds. These runs never change a result or its points. */
+import { SeedTurns, weightOf } from '@lockstep/runs/seeds/time-shares';
 import { say } from '@lockstep/viewer/page/words';
-import { SeedTurns, weightOf } from '../../../grader/src/runs/time-shares.ts';
 import type { AskedRun, LabSummary, Outcome, TestSummary } from '../formats.ts';
 import { Runner, stackOf, type Subject } from './runner.ts';
 

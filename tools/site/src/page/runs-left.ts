@@ -1,4 +1,4 @@
-import { seedsLeft } from '../../../grader/src/points/situations.ts';
+import { seedsLeft } from '@lockstep/runs/points/situations';
 import type { TestRun } from './testing.ts';
 
 /** How many more runs a test needs. As in the grader, another seed replaces a void run, unless it's the chosen seed. */

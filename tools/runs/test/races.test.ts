@@ -1,6 +1,6 @@
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
-import { PRONE_TO_RACES, raceCheckOf, sampleForRaces } from '../src/runs/races.ts';
+import { PRONE_TO_RACES, raceCheckOf, sampleForRaces } from '../src/running/races.ts';
 
 function runs(part: string, count: number, events: number, more: object = {}): Row[] {
   const run = (_: unknown, i: number): object => ({

@@ -4,7 +4,7 @@
  */
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import type { Loaded } from '../runs/implementation.ts';
+import type { Loaded } from '../running/implementation.ts';
 import { RELEASES } from './releases.ts';
 
 /** The releases up to 1.3.0. */

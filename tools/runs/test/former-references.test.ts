@@ -1,6 +1,7 @@
 import * as runner from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
-import { jobBase, ReferenceShelf, withFormerReferences } from '../src/index.ts';
+import { withFormerReferences } from '../src/released/former-references.ts';
+import { jobBase, ReferenceShelf } from '../src/running/implementation.ts';
 
 test.each([
   ['raft', 'D/snapshot-install', 'a2fb5b26b4b0f805'],

@@ -291,3 +291,6 @@ function done(
   };
   return { next: 'done', score };
 }
+
+/** The note on an awarded test that didn't pass. */
+export const AWARDED = "Everyone gets this test's points.";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { locateEntry } from '../src/class/entry.ts';
+import { locateEntry } from '../src/sources/entry.ts';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 
 const raft = { id: 'raft', entry: 'raft.ts' } as LabInfo;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { assess, type ScoredRun } from '../src/index.ts';
+import { assess } from '../src/points/score.ts';
 import { dividePoints, type UndividedScore } from '../src/points/shares.ts';
+import type { ScoredRun } from '../src/points/situations.ts';
 
 const COSTS = [['calls for a put', 'calls per put in any world'], ['bytes']];
 const PASS: ScoredRun = { seed: '1', verdict: { status: 'pass' }, reached: [] };

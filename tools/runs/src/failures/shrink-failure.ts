@@ -1,7 +1,7 @@
 import { buildReference, ChildKeeper, runJob, type AskedRun, type Row } from '@lockstep/test-harness/runner';
 import { shrink, type Candidate, type Shrunk, type ShrinkProgress } from '@lockstep/test-harness/shrink';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { jobBase, type Loaded } from './implementation.ts';
+import { jobBase, type Loaded } from '../running/implementation.ts';
 
 /** The maximum number of runs for shrinking one failure. */
 const MAX_RUNS = 4_000;

@@ -8,11 +8,10 @@ import {
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
 import { RUNAWAY } from '../points/shares.ts';
-import { isOfRelease } from '../released/former-references.ts';
-import type { Engine } from './engine.ts';
-import { keyOf } from './run-many.ts';
-import { failureContext, jobBase, type Loaded } from './implementation.ts';
-import { withFormerReferences } from '../released/index.ts';
+import { isOfRelease, withFormerReferences } from '../released/former-references.ts';
+import type { Engine } from '../running/engine.ts';
+import { failureContext, jobBase, type Loaded } from '../running/implementation.ts';
+import { keyOf } from '../running/run-many.ts';
 
 /** How many runs one job records. Recordings are large, and a job holds all of its recordings until it ends. */
 const BATCH = 4;

@@ -1,0 +1,7 @@
+export {
+  changedByLooks,
+  firstDifference,
+  recordFailures,
+  type Recordings,
+  type RecordOptions,
+} from '@lockstep/runs';

@@ -1,0 +1,1 @@
+export { deal, type Costs } from '@lockstep/runs';

@@ -1,0 +1,1 @@
+export type { Engine, EngineOutcome } from '@lockstep/runs';

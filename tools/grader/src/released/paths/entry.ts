@@ -1,0 +1,8 @@
+export {
+  COURSE,
+  locateEntry,
+  misplacedWork,
+  UNREADABLE_WORK,
+  workFolder,
+  type Located,
+} from '@lockstep/runs';

@@ -1,0 +1,1 @@
+export { byName, safeFolderName, toJson, writeWhole } from '@lockstep/runs';

@@ -1,0 +1,1 @@
+export { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';

@@ -1,0 +1,1 @@
+export { reclaimPoints, replacedTestsMatching, restoreTests, successorsOf } from '@lockstep/runs/released';

@@ -1,0 +1,1 @@
+export { keyOf, runMany, type RunManyOptions, type RunRequest, type RunsOutcome } from '@lockstep/runs';

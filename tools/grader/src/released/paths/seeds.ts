@@ -1,0 +1,1 @@
+export { graderSeed, homeSeed, MIN_SECRET_LENGTH, secretCheck, secretSeed, spareIndex } from '@lockstep/runs';

@@ -1,0 +1,5 @@
+export {
+  shrinkFailure,
+  type FailingRun,
+  type ShrinkFailureOptions,
+} from '@lockstep/runs/failures/shrink-failure';

@@ -1,0 +1,30 @@
+/**
+ * Runs tests and scores them, at home and in the grader. Shrinking has a path of its own, because few commands load it.
+ * So do the files that a browser uses.
+ *
+ * @packageDocumentation
+ */
+export * from './count.ts';
+export * from './failures/artefacts.ts';
+export * from './files.ts';
+export * from './points/ceiling.ts';
+export * from './points/credit.ts';
+export * from './points/schemas.ts';
+export * from './points/score.ts';
+export * from './points/shares.ts';
+export * from './points/situations.ts';
+export * from './running/deal.ts';
+export * from './running/engine.ts';
+export * from './running/implementation.ts';
+export * from './running/languages.ts';
+export * from './running/local-engine.ts';
+export * from './running/races.ts';
+export * from './running/run-many.ts';
+export * from './seeds/fix-evidence.ts';
+export * from './seeds/seeds.ts';
+export * from './seeds/time-shares.ts';
+export * from './sources/entry.ts';
+export * from './sources/list-suites.ts';
+export * from './sources/names.ts';
+// shares.ts has another type of this name.
+export type { Costs } from './running/deal.ts';

@@ -1,0 +1,3 @@
+export * from './former-references.ts';
+export * from './releases.ts';
+export * from './replaced-tests.ts';
