@@ -4,8 +4,8 @@
  * runner, simulator, libs. A lab's suite never imports an implementation; the runner passes one in.
  */
 
-/** A package's tests. `tools/cli/src/test` is a command's source. */
-const TEST = '(?<!/src)/test/';
+/** A package's tests. `tools/cli/src/commands/test` is a command's source. */
+const TEST = '(?<!/commands)/test/';
 const STARTER = '^labs/[^/]+/starter/';
 /** Captures a file's package, which rules refer to as $1. */
 const PACKAGE =
@@ -38,7 +38,7 @@ const RELEASED_ENTRIES = [
   '^test-harness/simulator/src/(?:explain/index|failure/(?:failure-file|index)|text/index)\\.ts$',
   '^test-harness/simulator/src/suite/(?:properties|verdict|words)\\.ts$',
   '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
-  '^tools/cli/src/(?:shared/choose|replay/(?:shared|wanted)-run)\\.ts$',
+  '^tools/cli/src/(?:commands/replay/shared-run|failures/wanted-run|labs/choose)\\.ts$',
   '^tools/grader/src/(?:config/plan|grade-class|index|regrade|score-lab|stored-runs/stored-runs)\\.ts$',
   '^tools/mr/src/same-job\\.ts$',
   '^tools/runs/src/failures/artefacts\\.ts$',

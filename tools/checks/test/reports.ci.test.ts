@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { loadImplementation } from '../../cli/src/code/load.ts';
-import { runRecorded } from '../../cli/src/replay/run-again.ts';
-import { findLab } from '../../cli/src/shared/choose.ts';
+import { runRecorded } from '../../cli/src/failures/run-again.ts';
+import { findLab } from '../../cli/src/labs/choose.ts';
 import { readLessons, withMistake } from '../src/solutions/lessons.ts';
 
 const labs = await engine.discoverLabs();

@@ -4,7 +4,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { processIo } from '../../cli/src/shared/io.ts';
+import { processIo } from '../../cli/src/terminal/io.ts';
 import { correctDesigns, SHARES, type Design } from '../src/search/designs.ts';
 import { keepFailedSeed, readFailedSeeds } from '../src/search/failed-seeds.ts';
 import { report } from '../src/search/report.ts';

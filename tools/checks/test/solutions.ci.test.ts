@@ -3,10 +3,10 @@ import { discoverLabs } from '@lockstep/test-harness/runner';
 import { firstMistake, LineIndex } from '@lockstep/test-harness/trace';
 import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { findLab } from '../../cli/src/shared/choose.ts';
-import { culpritOf } from '../../cli/src/shared/code-frame.ts';
-import { isNotImplemented } from '../../cli/src/test/pick-failure.ts';
-import { DEFAULT_SEEDS } from '../../cli/src/test/seed-option.ts';
+import { findLab } from '../../cli/src/labs/choose.ts';
+import { culpritOf } from '../../cli/src/failures/code-frame.ts';
+import { isNotImplemented } from '../../cli/src/testing/pick-failure.ts';
+import { DEFAULT_SEEDS } from '../../cli/src/terminal/seed-option.ts';
 import {
   checkMistakes,
   checkPasses,

@@ -4,7 +4,7 @@ import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readSolution } from '../../cli/src/solution/stored.ts';
+import { readSolution } from '../../cli/src/labs/stored.ts';
 import { makeFolder, writeFiles } from '../../cli/test/run-cli.ts';
 import { makeLab } from '../../grader/test/helpers.ts';
 import { carry, pack, unpack } from '../src/solutions/folders.ts';

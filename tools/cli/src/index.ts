@@ -1,3 +1,3 @@
-export { EXIT } from './shared/exit.ts';
+export { EXIT } from './terminal/exit.ts';
 export { run } from './run.ts';
-export { suiteReportSchema } from './test/suite-report.ts';
+export { suiteReportSchema } from './testing/suite-report.ts';

@@ -1,14 +1,14 @@
 import { visibleText } from '@lockstep/test-harness/text';
 import { CommanderError } from 'commander';
+import { withGoFlags } from './commands/test/go-flags.ts';
 import { languageIn, languageOf, type Language } from './language/language.ts';
 import { makeProgram } from './program.ts';
-import { EXIT, UsageError } from './shared/exit.ts';
-import { FULL_DISK, isFullDisk } from './shared/full-disk.ts';
-import { isStudentEdition, outdatedInstallation } from './shared/installation.ts';
-import { InternalError, writeErrorDetails } from './shared/internal-error.ts';
-import { said, type Io } from './shared/io.ts';
-import { listHint } from './shared/list-hint.ts';
-import { withGoFlags } from './test/go-flags.ts';
+import { FULL_DISK, isFullDisk } from './system/full-disk.ts';
+import { isStudentEdition, outdatedInstallation } from './system/installation.ts';
+import { EXIT, UsageError } from './terminal/exit.ts';
+import { InternalError, writeErrorDetails } from './terminal/internal-error.ts';
+import { said, type Io } from './terminal/io.ts';
+import { listHint } from './terminal/list-hint.ts';
 
 /** Runs one command and returns its exit status. Never rejects, and never prints a stack trace of Lockstep. */
 export async function run(args: readonly string[], given: Io): Promise<number> {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { grade } from '../src/grade/grade.ts';
+import { grade } from '../src/commands/grade/grade.ts';
 import { makeFolder, quietIo } from './run-cli.ts';
 
 test("grading one assignment with the term's settings names the labs that nobody handed in", async () => {

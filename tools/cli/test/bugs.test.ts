@@ -6,14 +6,14 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { changesBetween } from '../src/bugs/carry-over.ts';
-import { findBug, tryBug, type RunTests } from '../src/bugs/kill-rate.ts';
-import { refreshBugs } from '../src/bugs/refresh.ts';
-import { reportOf } from '../src/bugs/report.ts';
-import { ReferenceRuns } from '../src/bugs/unreached.ts';
-import { showBugs } from '../src/bugs/view.ts';
-import { EXIT } from '../src/shared/exit.ts';
-import type { Io } from '../src/shared/io.ts';
+import { changesBetween } from '../src/commands/bugs/carry-over.ts';
+import { findBug, tryBug, type RunTests } from '../src/failures/kill-rate.ts';
+import { refreshBugs } from '../src/commands/bugs/refresh.ts';
+import { reportOf } from '../src/commands/bugs/report.ts';
+import { ReferenceRuns } from '../src/commands/bugs/unreached.ts';
+import { showBugs } from '../src/commands/bugs/view.ts';
+import { EXIT } from '../src/terminal/exit.ts';
+import type { Io } from '../src/terminal/io.ts';
 import { quietIo } from './run-cli.ts';
 
 const bug: Bug = {

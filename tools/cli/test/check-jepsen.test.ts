@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { createColors } from 'picocolors';
 import { afterAll, describe, expect, test } from 'vitest';
-import { checkHistory, type CheckOptions } from '../src/check/check.ts';
-import { entriesOf } from '../src/check/jepsen/entries.ts';
-import { processIo } from '../src/shared/io.ts';
+import { checkHistory, type CheckOptions } from '../src/histories/check.ts';
+import { entriesOf } from '../src/histories/jepsen/entries.ts';
+import { processIo } from '../src/terminal/io.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-jepsen-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createColors } from 'picocolors';
 import { afterAll, describe, expect, test } from 'vitest';
-import { checkSchema } from '../src/check/report.ts';
-import type { Io } from '../src/shared/io.ts';
+import { checkSchema } from '../src/commands/check/report.ts';
+import type { Io } from '../src/terminal/io.ts';
 import { run } from '../src/run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-check-'));

@@ -1,6 +1,6 @@
 import type { Failure } from '@lockstep/test-harness/trace';
 import { expect, test } from 'vitest';
-import { showCodeFrame } from '../src/shared/code-frame.ts';
+import { showCodeFrame } from '../src/failures/code-frame.ts';
 import { quietIo } from './run-cli.ts';
 
 /** The frame for a violation that a device detected in the call on line 2. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { makeProgram } from '../src/program.ts';
-import { listHint } from '../src/shared/list-hint.ts';
+import { listHint } from '../src/terminal/list-hint.ts';
 import { lockstep, makeFolder, quietIo } from './run-cli.ts';
 
 test.each([

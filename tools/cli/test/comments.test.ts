@@ -1,8 +1,8 @@
 import { displayWidth } from '@lockstep/test-harness/trace';
 import { expect, test } from 'vitest';
 import { speech } from '../src/language/translate.ts';
-import { withComments } from '../src/new/comments.ts';
-import { contractFiles } from '../src/new/work-settings.ts';
+import { withComments } from '../src/labs/comments.ts';
+import { contractFiles } from '../src/labs/work-settings.ts';
 
 const codeOf = (source: string): string => source.replace(/\/\/.*|\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ');
 

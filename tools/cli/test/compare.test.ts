@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { comparisonSchema, figuresOf } from '../src/compare/figures.ts';
+import { comparisonSchema, figuresOf } from '../src/commands/compare/figures.ts';
 import { lockstep, makeFolder } from './run-cli.ts';
 
 const pass = { status: 'pass' } as const;

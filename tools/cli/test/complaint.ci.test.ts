@@ -11,8 +11,8 @@ import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { textsInZip } from '../../grader/test/helpers.ts';
-import { placeAmong } from '../src/grade/baseline.ts';
-import { readFiles } from '../src/shared/read-files.ts';
+import { placeAmong } from '../src/grading/baseline.ts';
+import { readFiles } from '../src/system/read-files.ts';
 import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
 const SECRET = 'the secret of this course';

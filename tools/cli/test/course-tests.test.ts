@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { needGo, planted } from '../../go/test/example.ts';
 import { cacheWith } from '../../go/test/module-cache.ts';
-import { chooseTests, findLab, type TestChoice } from '../src/shared/choose.ts';
-import { ownCommand } from '../src/shared/harness.ts';
-import { withGoFlags } from '../src/test/go-flags.ts';
+import { chooseTests, findLab, type TestChoice } from '../src/labs/choose.ts';
+import { ownCommand } from '../src/terminal/shell.ts';
+import { withGoFlags } from '../src/commands/test/go-flags.ts';
 import { lockstep, lockstepProcess, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
 const [labs, go] = [await discoverLabs(), await otherLanguage()];

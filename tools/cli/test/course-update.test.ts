@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { create } from 'tar';
 import { describe, expect, test } from 'vitest';
 import { makeLab } from '../../grader/test/helpers.ts';
-import { finishWrites } from '../src/course/journal.ts';
-import { planUpdate, type Update } from '../src/course/merge.ts';
-import { readPrevious } from '../src/course/previous.ts';
-import { SITE_WORKFLOW_PATH } from '../src/course/texts.ts';
-import { marked } from '../src/course/values.ts';
-import { COURSE_STARTER, editedStarter, starterFiles } from '../src/new/starter.ts';
+import { finishWrites } from '../src/commands/course/journal.ts';
+import { planUpdate, type Update } from '../src/commands/course/merge.ts';
+import { readPrevious } from '../src/commands/course/previous.ts';
+import { SITE_WORKFLOW_PATH } from '../src/commands/course/texts.ts';
+import { marked } from '../src/commands/course/values.ts';
+import { COURSE_STARTER, editedStarter, starterFiles } from '../src/labs/starter.ts';
 import { makeFolder, writeFiles } from './run-cli.ts';
 
 const BASE = 'title\n\npoints: 14\n\nsteps\n';

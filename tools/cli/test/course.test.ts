@@ -4,10 +4,10 @@ import { list } from 'tar';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { makeLab } from '../../grader/test/helpers.ts';
-import { isInEdition, packEdition } from '../src/course/edition.ts';
-import { handoutText } from '../src/course/handouts.ts';
-import { SITE_WORKFLOW, workflowText } from '../src/course/texts.ts';
-import { demandJobs } from '../src/mr/demand-jobs.ts';
+import { isInEdition, packEdition } from '../src/commands/course/edition.ts';
+import { handoutText } from '../src/commands/course/handouts.ts';
+import { SITE_WORKFLOW, workflowText } from '../src/commands/course/texts.ts';
+import { demandJobs } from '../src/commands/mr/demand-jobs.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
 
 const [raft, kv, mapreduce] = ['raft', 'kv', 'mapreduce'].map((id) => ({

@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { pageWords, translate } from '../src/language/translate.ts';
 import properties from '../src/language/zh-cn/properties.json';
-import { runRecorded } from '../src/replay/run-again.ts';
-import { findLab } from '../src/shared/choose.ts';
-import { showFailure } from '../src/shared/failure-view.ts';
-import type { Io } from '../src/shared/io.ts';
+import { runRecorded } from '../src/failures/run-again.ts';
+import { findLab } from '../src/labs/choose.ts';
+import { showFailure } from '../src/failures/failure-view.ts';
+import type { Io } from '../src/terminal/io.ts';
 import { loadImplementation } from '../src/code/load.ts';
-import { inLanguage } from '../src/shared/page-language.ts';
+import { inLanguage } from '../src/language/page-language.ts';
 import { quietIo, ROOT } from './run-cli.ts';
 
 /** A bug that fails early, for each lab that has its own sentences. */

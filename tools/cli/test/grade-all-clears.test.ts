@@ -2,9 +2,9 @@ import { compareWithExpected, EXPECTED_VERSION } from '@lockstep/grader';
 import { mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { makeLab, makeTest, ToyClass } from '../../grader/test/helpers.ts';
-import { showChanges } from '../src/grade/changes-table.ts';
-import { grade } from '../src/grade/grade.ts';
-import { exportCommand, type ExportOptions } from '../src/results/export.ts';
+import { showChanges } from '../src/commands/grade/changes-table.ts';
+import { grade } from '../src/commands/grade/grade.ts';
+import { exportCommand, type ExportOptions } from '../src/commands/results/export.ts';
 import { quietIo } from './run-cli.ts';
 
 function exported(format: string, options: ExportOptions): string {

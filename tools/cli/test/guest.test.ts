@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createColors } from 'picocolors';
 import { describe, expect, test } from 'vitest';
-import type { Io } from '../src/shared/io.ts';
+import type { Io } from '../src/terminal/io.ts';
 import { run } from '../src/run.ts';
 import { ROOT } from './run-cli.ts';
 

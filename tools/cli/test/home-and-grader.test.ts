@@ -7,9 +7,9 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { makeRow, makeTest } from '../../grader/test/helpers.ts';
-import { termsOf } from '../src/course/terms.ts';
-import { findLab } from '../src/shared/choose.ts';
-import { scoringOf, withHidden, withoutHidden } from '../src/shared/course-scoring.ts';
+import { termsOf } from '../src/commands/course/terms.ts';
+import { findLab } from '../src/labs/choose.ts';
+import { scoringOf, withHidden, withoutHidden } from '../src/labs/course-scoring.ts';
 import { idleRaft, lockstep, makeFolder, writeFiles } from './run-cli.ts';
 
 const labs = await discoverLabs();

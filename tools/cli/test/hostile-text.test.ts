@@ -2,10 +2,10 @@ import { visibleLines } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { UsageError } from '../src/shared/exit.ts';
-import { InternalError } from '../src/shared/internal-error.ts';
-import type { Io } from '../src/shared/io.ts';
-import { Progress } from '../src/shared/progress.ts';
+import { UsageError } from '../src/terminal/exit.ts';
+import { InternalError } from '../src/terminal/internal-error.ts';
+import type { Io } from '../src/terminal/io.ts';
+import { Progress } from '../src/terminal/progress.ts';
 import { run } from '../src/run.ts';
 import { idleRaft, lockstep, makeFolder, quietIo, type Outcome } from './run-cli.ts';
 

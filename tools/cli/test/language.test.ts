@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { languageIn, languageOf } from '../src/language/language.ts';
 import { speech, translate } from '../src/language/translate.ts';
 import { makeProgram } from '../src/program.ts';
-import { replayCommand } from '../src/shared/failure-view.ts';
+import { replayCommand } from '../src/failures/failure-view.ts';
 import { RAFT } from '../../../labs/raft/src/words.ts';
 import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
 

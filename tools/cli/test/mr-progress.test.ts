@@ -1,7 +1,7 @@
 import type { JobProgress } from '@lockstep/api';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { parseBytes } from '../src/shared/options.ts';
-import { MrProgress } from '../src/mr/progress.ts';
+import { parseBytes } from '../src/terminal/options.ts';
+import { MrProgress } from '../src/commands/mr/progress.ts';
 import { quietIo } from './run-cli.ts';
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['performance'] }));

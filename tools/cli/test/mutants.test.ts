@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { mutantsSchema } from '../src/mutants/mutants.ts';
+import { mutantsSchema } from '../src/commands/mutants/mutants.ts';
 import { lockstep, makeFolder } from './run-cli.ts';
 
 describe('lockstep mutants', () => {

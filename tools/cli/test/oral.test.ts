@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { codeWithoutComments, removalsIn } from '../src/results/removals.ts';
+import { codeWithoutComments, removalsIn } from '../src/commands/results/removals.ts';
 import { idleRaft, lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 const SETTINGS =

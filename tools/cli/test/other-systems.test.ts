@@ -4,9 +4,9 @@ import { homedir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { cacheFolder } from '../../../test-harness/runner/src/places.mjs';
-import { describeSandbox } from '../src/grade/with-queue.ts';
-import { expandHome } from '../src/shared/home.ts';
-import { needsPolling } from '../src/test/watch.ts';
+import { describeSandbox } from '../src/grading/with-queue.ts';
+import { expandHome } from '../src/terminal/home.ts';
+import { needsPolling } from '../src/testing/watch.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 test('a leading ~ means the home folder in paths, and nowhere else', () => {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { discoverLabs, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
-import { loadOwnTests } from '../src/test/own-tests.ts';
+import { loadOwnTests } from '../src/code/own-tests.ts';
 import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
 const MINE = `import { expect, test } from '@lockstep/lab-kv/test';

@@ -6,9 +6,9 @@ import { makeRow } from '../../grader/test/helpers.ts';
 import { chooseCode } from '../src/code/choose-code.ts';
 import { layerFolders } from '../src/code/layers.ts';
 import { findOwnWork, placeAmong, workAround } from '../src/code/own-work.ts';
-import { showPass } from '../src/replay/show-pass.ts';
-import { findLab } from '../src/shared/choose.ts';
-import { UsageError } from '../src/shared/exit.ts';
+import { showPass } from '../src/failures/show-pass.ts';
+import { findLab } from '../src/labs/choose.ts';
+import { UsageError } from '../src/terminal/exit.ts';
 import { idleRaft, lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
 
 const labs = await discoverLabs();

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { Pace } from '../src/grade/pace.ts';
+import { Pace } from '../src/commands/grade/pace.ts';
 
 const MINUTE = 60_000;
 let now = 0;

@@ -1,10 +1,10 @@
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
-import { chooseTests } from '../src/shared/choose.ts';
-import { toJUnit } from '../src/test/junit.ts';
-import { nearest, suggest } from '../src/shared/nearest.ts';
-import { parseTime } from '../src/shared/options.ts';
-import type { SuiteReport } from '../src/test/suite-report.ts';
+import { chooseTests } from '../src/labs/choose.ts';
+import { toJUnit } from '../src/testing/junit.ts';
+import { nearest, suggest } from '../src/terminal/nearest.ts';
+import { parseTime } from '../src/terminal/options.ts';
+import type { SuiteReport } from '../src/testing/suite-report.ts';
 
 describe('names', () => {
   const names = ['raft', 'kv', 'shardkv', 'mapreduce', 'primary-backup'];

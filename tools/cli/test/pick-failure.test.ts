@@ -1,14 +1,14 @@
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
-import type { WrittenFailure } from '../src/shared/write-failures.ts';
-import { scriptedFirst, shortestFailures } from '../src/test/pick-failure.ts';
-import { inHandoutOrder } from '../src/test/handout-order.ts';
-import { earlyReport, LastFailures } from '../src/test/last-failures.ts';
-import { firstUnwritten } from '../src/test/unwritten.ts';
-import { showCauses } from '../src/test/causes.ts';
-import type { TestReport } from '../src/test/suite-report.ts';
-import { showSuite } from '../src/test/suite-table.ts';
+import type { WrittenFailure } from '../src/failures/write-failures.ts';
+import { scriptedFirst, shortestFailures } from '../src/testing/pick-failure.ts';
+import { inHandoutOrder } from '../src/labs/handout-order.ts';
+import { earlyReport, LastFailures } from '../src/testing/last-failures.ts';
+import { firstUnwritten } from '../src/testing/unwritten.ts';
+import { showCauses } from '../src/testing/causes.ts';
+import type { TestReport } from '../src/testing/suite-report.ts';
+import { showSuite } from '../src/testing/suite-table.ts';
 import { quietIo } from './run-cli.ts';
 
 function testOf(id: string): TestInfo {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Io } from '../src/shared/io.ts';
-import { Progress, whileSaying } from '../src/shared/progress.ts';
+import type { Io } from '../src/terminal/io.ts';
+import { Progress, whileSaying } from '../src/terminal/progress.ts';
 import { quietIo } from './run-cli.ts';
 
 let lines: string[] = [];

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { extract } from 'tar';
 import { expect, test } from 'vitest';
-import { readPrevious } from '../src/course/previous.ts';
+import { readPrevious } from '../src/commands/course/previous.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
-import { unmarked } from '../src/course/values.ts';
+import { unmarked } from '../src/commands/course/values.ts';
 
 /**
  * A course that 5d3e282a made with `--config`, with a teacher's edits to its README, handout and starter. To keep it

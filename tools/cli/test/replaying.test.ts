@@ -2,10 +2,10 @@ import { Phrases } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { replay } from '../src/replay/replay.ts';
-import { interruptible } from '../src/shared/interrupt.ts';
-import { rowColumns } from '../src/shared/io.ts';
-import { showWindow } from '../src/shared/listing.ts';
+import { replay } from '../src/commands/replay/replay.ts';
+import { interruptible } from '../src/terminal/interrupt.ts';
+import { rowColumns } from '../src/terminal/io.ts';
+import { showWindow } from '../src/failures/listing.ts';
 import { lockstep, makeFolder, quietIo, ROOT, writeFiles, type Outcome } from './run-cli.ts';
 
 /** A run with interesting messages, crashes and elections. It's the same on every machine. */

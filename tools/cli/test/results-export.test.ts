@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { exportCommand } from '../src/results/export.ts';
+import { exportCommand } from '../src/commands/results/export.ts';
 import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
 
 const SAMPLE = join(ROOT, 'tools/grader/test/fixtures/released-class/out');

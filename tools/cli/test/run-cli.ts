@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { vi } from 'vitest';
 import { shareChildren } from '../../../test-harness/runner/src/process/child-keeper.ts';
 import { run } from '../src/run.ts';
-import { processIo, type Io } from '../src/shared/io.ts';
+import { processIo, type Io } from '../src/terminal/io.ts';
 
 /** The root of the repository. */
 export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));

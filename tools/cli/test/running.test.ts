@@ -6,11 +6,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { loadImplementation } from '../src/code/load.ts';
-import { labsSchema } from '../src/labs/labs.ts';
-import { findLab } from '../src/shared/choose.ts';
-import { showFailure } from '../src/shared/failure-view.ts';
-import { suiteReportSchema, type SuiteReport } from '../src/test/suite-report.ts';
-import { listLines } from '../src/test/unexecuted.ts';
+import { labsSchema } from '../src/commands/labs/labs.ts';
+import { findLab } from '../src/labs/choose.ts';
+import { showFailure } from '../src/failures/failure-view.ts';
+import { suiteReportSchema, type SuiteReport } from '../src/testing/suite-report.ts';
+import { listLines } from '../src/testing/unexecuted.ts';
 import { idleRaft, lockstep, makeFolder, quietIo, type Outcome, ROOT } from './run-cli.ts';
 
 const ELECTION = 'raft/A/initial-election';

@@ -3,8 +3,8 @@ import { discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadImplementation } from '../src/code/load.ts';
-import { showFound } from '../src/explore/show-found.ts';
-import { processIo } from '../src/shared/io.ts';
+import { showFound } from '../src/commands/explore/show-found.ts';
+import { processIo } from '../src/terminal/io.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
 
 test('a failure that a search found is shown even if the recorded run passes', async () => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { findMatches } from '../../grader/src/similarity/matches.ts';
 import { GivenCode } from '../../grader/src/similarity/work.ts';
 import { disguised, STYLES } from '../../grader/test/disguises.ts';
-import { baselineOf } from '../src/grade/baseline.ts';
+import { baselineOf } from '../src/grading/baseline.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 const LABS = await engine.discoverLabs();

@@ -2,8 +2,8 @@ import { discoverLabs } from '@lockstep/test-harness/runner';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { chooseParts, releasedDiffs } from '../src/course/solutions.ts';
-import { readFiles } from '../src/shared/read-files.ts';
+import { chooseParts, releasedDiffs } from '../src/labs/solutions.ts';
+import { readFiles } from '../src/system/read-files.ts';
 import { idleRaft, lockstep, makeFolder, writeFiles } from './run-cli.ts';
 
 test('a solution is shown only after a warning', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { shellWord } from '../src/shared/harness.ts';
-import { wordsOf } from '../src/shared/options.ts';
-import { demandUnix } from '../src/shared/real-processes.ts';
+import { shellWord } from '../src/terminal/shell.ts';
+import { wordsOf } from '../src/terminal/options.ts';
+import { demandUnix } from '../src/system/real-processes.ts';
 
 describe('what people type', () => {
   test.each([

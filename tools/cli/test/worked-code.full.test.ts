@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
 import { SeedCheck } from '../../grader/src/runs/seed-check.ts';
 import { loadSuites } from '../src/code/load.ts';
-import { buildWorked } from '../src/grade/worked-code.ts';
-import { findLab } from '../src/shared/choose.ts';
+import { buildWorked } from '../src/grading/worked-code.ts';
+import { findLab } from '../src/labs/choose.ts';
 
 const labs = await engine.discoverLabs();
 

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { tarballManifest } from '../../cli/src/shared/manifest.ts';
+import { tarballManifest } from '../../cli/src/system/manifest.ts';
 
 /** Writes the `lockstep` tarball into a folder, and returns its path. */
 export async function packLockstep(root: string, target: string): Promise<string> {

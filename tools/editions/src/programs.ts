@@ -23,8 +23,8 @@ import { PAGE_PROGRAM } from '@lockstep/viewer';
 import { readIndex } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
 import { BUILD_PROGRAM, labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
 import { bundleCommandLine } from '../../cli/bin/checkout.mjs';
-import { sitePrograms } from '../../cli/src/site/programs.ts';
-import { TYPES_PROGRAM } from '../../cli/src/test/typecheck.ts';
+import { sitePrograms } from '../../cli/src/labs/site-programs.ts';
+import { TYPES_PROGRAM } from '../../cli/src/testing/typecheck.ts';
 import { lessonAsset, recordedLessons } from '../../site/src/index.ts';
 import { compileLibraries } from './libraries.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { COMPARED_MAJORS, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { tarballManifest } from '../../cli/src/shared/manifest.ts';
+import { tarballManifest } from '../../cli/src/system/manifest.ts';
 import { emptyFolder } from './installed.ts';
 
 const words = z.record(z.string(), z.string());

@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { unmarked } from '../../cli/src/course/values.ts';
+import { unmarked } from '../../cli/src/commands/course/values.ts';
 import { suiteWith } from '../../cli/test/own-suite.ts';
 import { copyExample, install, lockstep, packed, projectWith } from './installed.ts';
 

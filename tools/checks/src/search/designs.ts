@@ -9,7 +9,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { loadImplementation, type ImplementationOptions } from '../../../cli/src/code/load.ts';
-import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
+import { readSolution, storedSteps } from '../../../cli/src/labs/stored.ts';
 import { ROOT } from '../files.ts';
 import { writeSources } from '../solutions/folders.ts';
 

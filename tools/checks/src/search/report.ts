@@ -1,5 +1,5 @@
-import type { Io } from '../../../cli/src/shared/io.ts';
-import { renderTable, type Column } from '../../../cli/src/shared/table.ts';
+import type { Io } from '../../../cli/src/terminal/io.ts';
+import { renderTable, type Column } from '../../../cli/src/terminal/table.ts';
 import type { Design } from './designs.ts';
 import type { Approach, Finding, Tally } from './tally.ts';
 

@@ -2,7 +2,7 @@
 import { TURNS } from '@lockstep/test-harness/vitest';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import type { Io } from '../../../cli/src/shared/io.ts';
+import type { Io } from '../../../cli/src/terminal/io.ts';
 import { ROOT } from '../files.ts';
 
 /** vitest's filters for the test files that depend on the turn or the first seed, by what they repeat. */

@@ -1,7 +1,7 @@
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { readSteps } from '../../../cli/src/test/handout-order.ts';
-import { stepOfFailure } from '../../../cli/src/test/next-step.ts';
-import { DEFAULT_SEEDS } from '../../../cli/src/test/seed-option.ts';
+import { readSteps } from '../../../cli/src/labs/handout-order.ts';
+import { stepOfFailure } from '../../../cli/src/testing/next-step.ts';
+import { DEFAULT_SEEDS } from '../../../cli/src/terminal/seed-option.ts';
 import { withMistake, type Lesson } from './lessons.ts';
 import type { Trials } from './trials.ts';
 

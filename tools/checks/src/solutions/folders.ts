@@ -5,8 +5,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { readFiles } from '../../../cli/src/shared/read-files.ts';
-import { compareSteps, diffPath, readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
+import { readFiles } from '../../../cli/src/system/read-files.ts';
+import { compareSteps, diffPath, readSolution, storedSteps } from '../../../cli/src/labs/stored.ts';
 
 const STARTER = 'starter';
 

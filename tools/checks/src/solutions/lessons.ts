@@ -5,8 +5,8 @@ import { applyBug, parseBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readFiles } from '../../../cli/src/shared/read-files.ts';
-import { readSolution, storedSteps } from '../../../cli/src/solution/stored.ts';
+import { readFiles } from '../../../cli/src/system/read-files.ts';
+import { readSolution, storedSteps } from '../../../cli/src/labs/stored.ts';
 
 const ONLY_HARDER_FAULTS = 'only harder faults';
 

@@ -5,7 +5,7 @@ import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/ru
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { DEFAULT_SEEDS } from '../../../cli/src/test/seed-option.ts';
+import { DEFAULT_SEEDS } from '../../../cli/src/terminal/seed-option.ts';
 import { checkMistakes, checkPasses, checkPoints, checkPrevious, testsSoFar, type Claim } from './check.ts';
 import { carry, pack, unpack } from './folders.ts';
 import { readLessons } from './lessons.ts';

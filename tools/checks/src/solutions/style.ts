@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { submissionCompilerOptions } from '../../../cli/src/shared/submission-types.ts';
+import { submissionCompilerOptions } from '../../../cli/src/labs/submission-types.ts';
 import { unpack } from './folders.ts';
 
 const FORMAT = ['-c', join(REPO_ROOT, '.oxfmtrc.json'), '**/*.ts'];

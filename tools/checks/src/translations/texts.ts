@@ -1,11 +1,11 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { DEMOS } from '../../../cli/src/demo/demos.ts';
-import { withComments } from '../../../cli/src/new/comments.ts';
+import { DEMOS } from '../../../cli/src/labs/demos.ts';
+import { withComments } from '../../../cli/src/labs/comments.ts';
 import { makeProgram } from '../../../cli/src/program.ts';
-import { exitStatuses } from '../../../cli/src/shared/exit-help.ts';
-import { processIo } from '../../../cli/src/shared/io.ts';
+import { exitStatuses } from '../../../cli/src/terminal/exit-help.ts';
+import { processIo } from '../../../cli/src/terminal/io.ts';
 import { lessonsOf } from '../../../site/src/build/lessons.ts';
 import { playgroundOf } from '../../../site/src/build/playgrounds.ts';
 import { textsOfLesson } from '../../../site/src/lesson/lesson.ts';
@@ -54,7 +54,7 @@ function sourceTexts(root: string): Text[] {
   return ['labs', 'libs', 'test-harness', 'tools']
     .flatMap((folder) => filesIn(join(root, folder)))
     .map((path) => relative(root, path).replaceAll('\\', '/'))
-    .filter((path) => /\.tsx?$/.test(path) && !/(?<!src)\/test\/|\/zh-cn\/|^tools\/checks\//i.test(path))
+    .filter((path) => /\.tsx?$/.test(path) && !/(?<!commands)\/test\/|\/zh-cn\/|^tools\/checks\//i.test(path))
     .flatMap((path) => {
       const source = readFileSync(join(root, path), 'utf8');
       const dictionary = /^tools\/(?:viewer\/src\/page|site)\//.test(path)

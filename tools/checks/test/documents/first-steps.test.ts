@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { translate } from '../../../cli/src/language/translate.ts';
-import { withComments } from '../../../cli/src/new/comments.ts';
+import { withComments } from '../../../cli/src/labs/comments.ts';
 import { lockstep, makeFolder, ROOT } from '../../../cli/test/run-cli.ts';
 
 /** The first section of a lab's handout. */

@@ -12,13 +12,13 @@ import { EXPLAINED_VERSION, explainedSchema } from '@lockstep/mutants';
 import { FAILURE_VERSION, failureSchema } from '@lockstep/test-harness/trace';
 import { SHARED_RUN_VERSION, sharedRunSchema } from '../../../site/src/shared-run.ts';
 import { z } from 'zod';
-import { BUGS_VERSION, bugsSchema } from '../../../cli/src/bugs/report.ts';
-import { CHECK_VERSION } from '../../../cli/src/check/check.ts';
-import { checkSchema } from '../../../cli/src/check/report.ts';
-import { COMPARISON_VERSION, comparisonSchema } from '../../../cli/src/compare/figures.ts';
-import { LABS_VERSION, labsSchema } from '../../../cli/src/labs/labs.ts';
-import { MUTANTS_VERSION, mutantsSchema } from '../../../cli/src/mutants/mutants.ts';
-import { suiteReportSchema, TEST_VERSION } from '../../../cli/src/test/suite-report.ts';
+import { BUGS_VERSION, bugsSchema } from '../../../cli/src/commands/bugs/report.ts';
+import { CHECK_VERSION } from '../../../cli/src/histories/check.ts';
+import { checkSchema } from '../../../cli/src/commands/check/report.ts';
+import { COMPARISON_VERSION, comparisonSchema } from '../../../cli/src/commands/compare/figures.ts';
+import { LABS_VERSION, labsSchema } from '../../../cli/src/commands/labs/labs.ts';
+import { MUTANTS_VERSION, mutantsSchema } from '../../../cli/src/commands/mutants/mutants.ts';
+import { suiteReportSchema, TEST_VERSION } from '../../../cli/src/testing/suite-report.ts';
 
 interface Format {
   readonly version: string;

@@ -3,9 +3,9 @@ import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import { readSubmission, type LabInfo, type Language } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { chooseTests, labFor, type TestChoice } from '../shared/choose.ts';
-import { BrokenWork, UsageError } from '../shared/exit.ts';
-import { ownCommand } from '../shared/harness.ts';
+import { chooseTests, labFor, type TestChoice } from '../labs/choose.ts';
+import { BrokenWork, UsageError } from '../terminal/exit.ts';
+import { ownCommand } from '../terminal/shell.ts';
 import { isBegun, withModule } from './own-work.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { Code, RunClusterOptions } from '@lockstep/cluster';
 import type { Loaded } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/text';
-import { said, type Io } from '../shared/io.ts';
+import { said, type Io } from '../terminal/io.ts';
 
 /** The system for each lab. All replicated logs run as `raft`. */
 export const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {

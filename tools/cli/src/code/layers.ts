@@ -3,10 +3,10 @@ import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { findLab } from '../shared/choose.ts';
-import { scoringOf } from '../shared/course-scoring.ts';
-import { BrokenWork, UsageError } from '../shared/exit.ts';
-import { shortPath } from '../shared/harness.ts';
+import { findLab } from '../labs/choose.ts';
+import { scoringOf } from '../labs/course-scoring.ts';
+import { BrokenWork, UsageError } from '../terminal/exit.ts';
+import { shortPath } from '../terminal/shell.ts';
 import { buildWork } from './build-work.ts';
 import { ownWork, withModule } from './own-work.ts';
 

@@ -9,9 +9,9 @@ import {
 } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import { findLab } from '../shared/choose.ts';
-import { BrokenWork, UsageError } from '../shared/exit.ts';
-import { shortPath } from '../shared/harness.ts';
+import { findLab } from '../labs/choose.ts';
+import { BrokenWork, UsageError } from '../terminal/exit.ts';
+import { shortPath } from '../terminal/shell.ts';
 import { buildWork } from './build-work.ts';
 import { loadLayers, mixedLayers } from './layers.ts';
 import { loadOtherLanguage, type LanguageOptions } from './other-language.ts';

@@ -12,11 +12,11 @@ import {
 import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { testIds } from '../shared/choose.ts';
-import { scoringOf, withHidden, withoutHidden } from '../shared/course-scoring.ts';
-import { BrokenWork, UsageError } from '../shared/exit.ts';
-import type { Io } from '../shared/io.ts';
-import { whileSaying } from '../shared/progress.ts';
+import { testIds } from '../labs/choose.ts';
+import { scoringOf, withHidden, withoutHidden } from '../labs/course-scoring.ts';
+import { BrokenWork, UsageError } from '../terminal/exit.ts';
+import type { Io } from '../terminal/io.ts';
+import { whileSaying } from '../terminal/progress.ts';
 import { withModule } from './own-work.ts';
 
 /** A submission in another language, ready to run. */

@@ -4,7 +4,7 @@ import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { isInside } from '../shared/harness.ts';
+import { isInside } from '../terminal/shell.ts';
 import { placeAmong, rootOf, withModule } from './own-work.ts';
 
 /** Returns the folder for a command's own files. That is never inside a submission in another language. */

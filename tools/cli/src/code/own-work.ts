@@ -10,9 +10,9 @@ import {
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { UsageError } from '../shared/exit.ts';
-import { ownCommand } from '../shared/harness.ts';
-import { readFiles, readText } from '../shared/read-files.ts';
+import { readFiles, readText } from '../system/read-files.ts';
+import { UsageError } from '../terminal/exit.ts';
+import { ownCommand } from '../terminal/shell.ts';
 
 type LabNames = Pick<LabInfo, 'id' | 'entry' | 'folder'>;
 

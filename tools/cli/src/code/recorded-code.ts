@@ -4,10 +4,10 @@ import type { Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimes } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
-import type { KnownFailure } from '../rare/known-failures.ts';
-import { testIds } from '../shared/choose.ts';
-import { UsageError } from '../shared/exit.ts';
-import { findSuites } from '../shared/failure-source.ts';
+import { testIds } from '../labs/choose.ts';
+import { UsageError } from '../terminal/exit.ts';
+import { findSuites } from './failure-source.ts';
+import type { KnownFailure } from './known-failures.ts';
 import { loadSuites } from './load.ts';
 
 /** The folder for saved bundles, next to the failure files. Each file is named after the bundle's hash. */

@@ -1,8 +1,8 @@
 import type { Loaded } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
-import { shellWord } from '../shared/harness.ts';
-import { said, type Io } from '../shared/io.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { shellWord } from '../terminal/shell.ts';
 import type { ImplementationOptions } from './load.ts';
 import { findOwnWork } from './own-work.ts';
 

@@ -1,6 +1,6 @@
 import { fill, type Phrase, type Sentence, type Words } from '@lockstep/sentences';
 import { reword } from '@lockstep/sentences';
-import type { Speech } from '../shared/io.ts';
+import type { Speech } from '../terminal/io.ts';
 import type { Language } from './language.ts';
 import type { Pattern, Translations } from './translations.ts';
 import { CHINESE } from './zh-cn/index.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { EXIT, UsageError } from '../../src/shared/exit.ts';
-import type { Io } from '../../src/shared/io.ts';
+import { EXIT, UsageError } from '../../src/terminal/exit.ts';
+import type { Io } from '../../src/terminal/io.ts';
 import { makeFolder, quietIo, writeFiles } from '../run-cli.ts';
 import { stopped, type Stop } from './interruption.ts';
 import { Model } from './model.ts';

@@ -1,11 +1,11 @@
 /* The teacher's actions around grades, each with what must hold after it. */
 import type { Results } from '@lockstep/grader';
 import { expect } from 'vitest';
-import { grade } from '../../src/grade/grade.ts';
-import { answer } from '../../src/results/answer.ts';
-import { exportCommand } from '../../src/results/export.ts';
-import { oral } from '../../src/results/oral.ts';
-import { EXIT } from '../../src/shared/exit.ts';
+import { grade } from '../../src/commands/grade/grade.ts';
+import { answer } from '../../src/commands/results/answer.ts';
+import { exportCommand } from '../../src/commands/results/export.ts';
+import { oral } from '../../src/commands/results/oral.ts';
+import { EXIT } from '../../src/terminal/exit.ts';
 import type { Desk, Seen } from './desk.ts';
 import type { Stop } from './interruption.ts';
 import { givenBy, maximumOf, type Facts, type Grade } from './model.ts';

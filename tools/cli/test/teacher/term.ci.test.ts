@@ -23,23 +23,23 @@ vi.mock('node:child_process', async (original) => {
     args.some((arg) => arg.endsWith('prepare.ts')) ? { status: 0 } : real.spawnSync(file, args, options);
   return { ...real, spawnSync };
 });
-vi.mock('../../src/course/edition.ts', async (original) => {
-  const real = await original<typeof import('../../src/course/edition.ts')>();
+vi.mock('../../src/commands/course/edition.ts', async (original) => {
+  const real = await original<typeof import('../../src/commands/course/edition.ts')>();
   const packEdition: typeof real.packEdition = async (_, ...rest) =>
     real.packEdition((await import('./world.ts')).PACKAGE, ...rest);
   return { ...real, packEdition };
 });
-vi.mock('../../src/course/handouts.ts', async (original) => ({
+vi.mock('../../src/commands/course/handouts.ts', async (original) => ({
   ...(await original<object>()),
   STUDENT_PAGES: [],
 }));
-vi.mock('../../src/new/work-settings.ts', async (original) => ({
+vi.mock('../../src/labs/work-settings.ts', async (original) => ({
   ...(await original<object>()),
   refreshTypes: () => undefined,
 }));
-vi.mock('../../src/shared/imported-labs.ts', () => ({ importedLabs: () => [] }));
-vi.mock('../../src/grade/baseline.ts', () => ({ baselineOf: () => ({ known: [], given: [] }) }));
-vi.mock('../../src/results/questions.ts', () => ({
+vi.mock('../../src/labs/imported-labs.ts', () => ({ importedLabs: () => [] }));
+vi.mock('../../src/grading/baseline.ts', () => ({ baselineOf: () => ({ known: [], given: [] }) }));
+vi.mock('../../src/commands/results/questions.ts', () => ({
   findQuestions: async (...given: Parameters<typeof import('./world.ts').findQuestions>) =>
     (await import('./world.ts')).findQuestions(...given),
 }));
@@ -50,12 +50,12 @@ vi.hoisted(() => vi.resetModules());
 afterAll(() => {
   vi.doUnmock('node:fs');
   vi.doUnmock('node:child_process');
-  vi.doUnmock('../../src/course/edition.ts');
-  vi.doUnmock('../../src/course/handouts.ts');
-  vi.doUnmock('../../src/new/work-settings.ts');
-  vi.doUnmock('../../src/shared/imported-labs.ts');
-  vi.doUnmock('../../src/grade/baseline.ts');
-  vi.doUnmock('../../src/results/questions.ts');
+  vi.doUnmock('../../src/commands/course/edition.ts');
+  vi.doUnmock('../../src/commands/course/handouts.ts');
+  vi.doUnmock('../../src/labs/work-settings.ts');
+  vi.doUnmock('../../src/labs/imported-labs.ts');
+  vi.doUnmock('../../src/grading/baseline.ts');
+  vi.doUnmock('../../src/commands/results/questions.ts');
   vi.doUnmock('@lockstep/viewer');
   vi.resetModules();
 });

@@ -6,7 +6,7 @@ import { parseFailure } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeLab, makeTest, ScriptedEngine } from '../../../grader/test/helpers.ts';
-import type { Findings, Work } from '../../src/results/questions.ts';
+import type { Findings, Work } from '../../src/commands/results/questions.ts';
 import { makeFolder, ROOT } from '../run-cli.ts';
 
 /** The term's assignments, in order. */

@@ -1,0 +1,172 @@
+import { COMPARED_MAJORS, type Bundle } from '@lockstep/test-harness/runner';
+import {
+  NotAFailureFile,
+  parseFailure,
+  type Failure,
+  type FailureContext,
+} from '@lockstep/test-harness/trace';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { UsageError } from '../terminal/exit.ts';
+import type { ImplementationOptions } from './load.ts';
+
+/** Reads a failure file. Throws a {@link UsageError} if the file is missing or isn't a failure file. */
+export function readFailure(file: string): Failure {
+  let text: string;
+  try {
+    text = readFileSync(resolve(file), 'utf8');
+  } catch {
+    // `lockstep test` lists failures by file name, without the folder.
+    const listed = join('.lockstep', 'failures', file);
+    throw existsSync(listed)
+      ? new UsageError(`Can't read ${file}. Did you mean ${listed}?`)
+      : new UsageError(`Can't read ${file}. Check that the file exists.`);
+  }
+  try {
+    return parseFailure(text);
+  } catch (error) {
+    const besidePage = file.replace(/\.html$/, '.json');
+    if (besidePage !== file && existsSync(besidePage))
+      throw new UsageError(`${file} is the page for a failure. Use the failure file instead: ${besidePage}.`);
+    if (besidePage !== file)
+      throw new UsageError(
+        `${file} is a page, so open it in a browser. To repeat a run of simulate(), run its test with LOCKSTEP_SEED.`,
+      );
+    const why: string = `${file} ${error instanceof Error ? error.message : ''}.`;
+    if (error instanceof NotAFailureFile) throw new UsageError(why);
+    throw error;
+  }
+}
+
+/** True if the file has only the verdict, and the run has to be repeated to explain it. */
+export function awaitsRecording({ trace, traceHash }: Failure): boolean {
+  return trace === null && traceHash !== '';
+}
+
+/**
+ * Returns the options for loading the code that failed, or the code in `impl` if that is given.
+ *
+ * @param tests the ids of the lab's own tests.
+ */
+export function whatToLoad(
+  failure: Failure,
+  file: string,
+  tests: readonly string[],
+  { impl, debug = false, env = failure.source.env }: Pick<ImplementationOptions, 'impl' | 'debug' | 'env'>,
+): ImplementationOptions {
+  const { source, layers } = failure;
+  const own = impl ?? (source.kind === 'folder' ? findPath(source.path ?? '.', file) : undefined);
+  const below = Object.entries(layers).flatMap(([id, { path, lab }]) => {
+    const choice = path === undefined ? lab : findPath(path, file);
+    return choice === undefined ? [] : [`${id}=${choice}`];
+  });
+  return {
+    ...(own === undefined ? {} : { impl: own }),
+    ...(own !== undefined || source.patch === undefined ? {} : { patch: findPath(source.patch, file) }),
+    ...(env && { env }),
+    ...(failure.dialect === undefined
+      ? {}
+      : { edition: failure.dialect.edition, testsIn: () => [failure.test.id] }),
+    with: below,
+    suite: findSuites(failure, file, tests),
+    debug,
+  };
+}
+
+/**
+ * Finds the suite files that a failure needs. A built-in test needs none, although older failure files list them.
+ *
+ * @param tests the ids of the lab's own tests.
+ */
+export function findSuites({ suites, test }: Failure, file: string, tests: readonly string[]): string[] {
+  if (tests.includes(test.id)) return [];
+  return suites.map((path) => {
+    const found = lookFor(path, file);
+    if (found !== undefined) return found;
+    throw new UsageError(`The test ${test.id} belongs to the suite ${path}, which wasn't found.`);
+  });
+}
+
+/** Matches the start of a failure file's path, which is the folder where `lockstep test` ran. */
+const OWN_FOLDER = /^(.*?)[\\/]\.lockstep[\\/]/;
+
+/** Finds the code that a failure file refers to. */
+function findPath(path: string, file: string): string {
+  const found = lookFor(path, file);
+  if (found !== undefined) return found;
+  throw new UsageError(
+    `The failure came from ${path}, which wasn't found. Use --impl FOLDER to say where the code is.`,
+  );
+}
+
+/** Resolves a path against the folder where the test ran, then the current folder, then the file's ancestors. */
+export function lookFor(path: string, file: string): string | undefined {
+  const home = OWN_FOLDER.exec(resolve(file))?.[1];
+  const written = home === undefined ? undefined : resolve(home, path);
+  if (written !== undefined && written !== resolve(path) && existsSync(written)) return written;
+  if (existsSync(resolve(path))) return path;
+  for (let folder = dirname(resolve(file)); ; folder = dirname(folder)) {
+    if (existsSync(resolve(folder, path))) return resolve(folder, path);
+    if (dirname(folder) === folder) return undefined;
+  }
+}
+
+function hasSameEnv(failure: Failure, now: Context): boolean {
+  return JSON.stringify(failure.source.env) === JSON.stringify(now.source.env);
+}
+
+/**
+ * In another language, the hash also depends on `--env`, and on which files a version of Lockstep compiles. If those
+ * may differ, only the sources in the failure file can show a change.
+ */
+function hasOtherCode(failure: Failure, now: Context, bundle: Bundle | undefined): boolean {
+  if (now.implementation.hash === failure.implementation.hash) return false;
+  if (failure.dialect === undefined || (failure.runIdentity === now.runIdentity && hasSameEnv(failure, now)))
+    return true;
+  const { sources = [], sourcesContent = [] } = JSON.parse(bundle?.map ?? '{}') as Partial<
+    Record<'sources' | 'sourcesContent', string[]>
+  >;
+  return (failure.lines?.files ?? []).some(
+    ({ path, text }) => (sourcesContent[sources.indexOf(path)] ?? text) !== text,
+  );
+}
+
+/** Lists what has changed since the failure was recorded. If nothing has, the replay must be identical. */
+export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): string[] {
+  const changed: string[] = [];
+  if (!hasSameEnv(failure, now))
+    changed.push('The failure was recorded with other values for --env, so runs may differ.');
+  if (hasOtherCode(failure, now, bundle)) {
+    changed.push(
+      'The code has changed since the failure was recorded, so this is a new run with the same seed.',
+    );
+  }
+  for (const [id, layer] of Object.entries(failure.layers)) {
+    if (now.layers[id]?.hash !== layer.hash)
+      changed.push(`The ${id} layer has changed since the failure was recorded.`);
+  }
+  const uncompared = [failure.nodeMajor, now.nodeMajor].filter((major) => !COMPARED_MAJORS.includes(major));
+  if (failure.nodeMajor !== now.nodeMajor && uncompared.length > 0) {
+    changed.push(
+      `The failure was recorded on Node ${failure.nodeMajor} and this is Node ${now.nodeMajor}, so runs ` +
+        'may differ.',
+    );
+  } else if (failure.dialect && now.dialect && failure.dialect.compiler !== now.dialect.compiler) {
+    changed.push(
+      `The failure was recorded with ${failure.dialect.compiler} and this is ${now.dialect.compiler}, so ` +
+        'runs may differ.',
+    );
+  } else if (failure.runIdentity !== now.runIdentity) {
+    changed.push('The harness or the suite has changed since the failure was recorded, so runs may differ.');
+  }
+  if (failure.contract !== now.contract) {
+    changed.push(
+      `The failure was recorded with the contract ${failure.contract}, but the lab now uses ` +
+        `${now.contract}.`,
+    );
+  }
+  return changed;
+}
+
+/** The part of a failure file that identifies the code and the suite. */
+export type Context = Omit<FailureContext, 'test'>;

@@ -1,0 +1,24 @@
+import type { Command } from 'commander';
+import type { CheckOptions } from '../../histories/check.ts';
+import type { Io } from '../../terminal/io.ts';
+import { parseCount } from '../../terminal/options.ts';
+
+/** Adds `lockstep check`. */
+export function addCheck(program: Command, io: Io, settle: (status: number) => void): void {
+  program
+    .command('check')
+    .description('Check whether a recorded history is linearizable.')
+    .argument('<history>', 'JSON lines or a Jepsen history (see docs/histories.md), or - for standard input')
+    .option(
+      '--model <name>',
+      'the data type to check the history against (default: kv, or the one that fits a Jepsen history)',
+    )
+    .option('--initial <value>', 'the value that each register starts with (default: null)')
+    .option('--limit-ms <n>', 'give up after this many milliseconds and report "unknown"', parseCount)
+    .option('--html <file>', 'draw the history in a self-contained HTML file')
+    .option('--json', 'print JSON (lockstep-check/1, see docs/results-schema.md)')
+    .action(async (file: string, options: CheckOptions) => {
+      const { checkHistory } = await import('../../histories/check.ts');
+      settle(await checkHistory(io, file, options));
+    });
+}

@@ -1,0 +1,244 @@
+import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
+import { engine, toJson } from '@lockstep/runs';
+import {
+  COURSE_TERMS,
+  IS_CHECKOUT,
+  REPO_ROOT,
+  type CourseTerms,
+  type LabInfo,
+} from '@lockstep/test-harness/runner';
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { withUsageErrors } from '../../grading/usage-errors.ts';
+import { findLab } from '../../labs/choose.ts';
+import { importedLabs } from '../../labs/imported-labs.ts';
+import { chooseParts, releasedDiffs, releasedIn, type ReleasedParts } from '../../labs/solutions.ts';
+import { COURSE_STARTER, editedStarter, starterFiles } from '../../labs/starter.ts';
+import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
+import { languageNamed } from '../../language/language.ts';
+import { translate } from '../../language/translate.ts';
+import { LACKING_COMMANDS } from '../../system/edition.ts';
+import { readText } from '../../system/read-files.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { wordsOf } from '../../terminal/options.ts';
+import { shortPath } from '../../terminal/shell.ts';
+import { commandsLackingIn, packEdition, type Edition } from './edition.ts';
+import { courseHandout, isLimitsPage, isOfHandout, STUDENT_PAGES, studentPage } from './handouts.ts';
+import { finishWrites, writeTogether } from './journal.ts';
+import { planUpdate, type Texts } from './merge.ts';
+import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
+import { reportCourse, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
+import { refusePrivateFiles, termsOf } from './terms.ts';
+import { manifestText, projectTexts } from './texts.ts';
+
+/** The options of `lockstep course`. */
+export interface CourseOptions {
+  readonly config?: string;
+  /** Ids, separated by commas. */
+  readonly labs?: string;
+  readonly reference?: string;
+  readonly solutions?: string;
+  readonly update?: true;
+}
+
+/** Creates a course repository, or updates an existing one. */
+export function makeCourse(io: Io, folder: string, options: CourseOptions): Promise<number> {
+  return withUsageErrors(() => writeCourse(io, resolve(folder), options));
+}
+
+async function writeCourse(io: Io, target: string, options: CourseOptions): Promise<number> {
+  const all = await engine.discoverLabs();
+  const read = readConfig(target, options);
+  const finished = finishWrites(target);
+  if (finished !== undefined && finished.length > 0)
+    io.out(said(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
+  if (finished === undefined || options.update === true) checkFolder(target, options.update === true);
+  const manifest = readManifest(target);
+  const previous = await readPrevious(target, all, manifest.dependencies?.['lockstep']);
+  const labs = chooseLabs(all, previous, options, read);
+  const given = givenReferences(target, options).map((id) => findLab(all, id));
+  const own = labs.filter((lab) => !given.includes(lab));
+  const layers = labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)));
+  const released = Object.entries(releasedIn(target)).filter(([id]) => labs.some((lab) => lab.id === id));
+  const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
+  const terms = new Map([...previous.terms, ...(read === undefined ? [] : await termsOf(read, labs))]);
+  const edition = {
+    own,
+    below: [...new Set([...given, ...layers])].filter((lab) => !own.includes(lab)),
+    released: releasedDiffs(labs, solutions),
+  };
+  warnOfReferences(io, edition, given, previous);
+  const handouts = handoutsOf(labs, edition, terms);
+  const update = planUpdate(target, previous.texts, new Map([...projectTexts(labs), ...handouts]));
+  const texts = new Map([
+    ...handouts,
+    ...startersOf(io, target, labs, previous),
+    ...[...update.bases].map(([path, text]) => [ORIGINALS + path, text] as const),
+    ...[...terms].map(([id, one]) => [`labs/${id}/${COURSE_TERMS}`, toJson(one)] as const),
+    [LACKING_COMMANDS, toJson(commandsLackingIn(edition))],
+  ]);
+  if (IS_CHECKOUT) makePrograms(io);
+  const tarball = await packEdition(REPO_ROOT, { ...edition, texts }, join(target, 'lockstep'));
+  const writes = new Map(update.writes);
+  for (const lab of labs.filter((one) => !previous.labs.includes(one)))
+    for (const [name, text] of Object.entries(withSettings(starterFiles(io, lab))))
+      if (!existsSync(join(target, 'work', lab.id, name)))
+        writes.set(`work/${lab.id}/${name}`, Buffer.from(text));
+  writeTogether(
+    target,
+    writes.set('package.json', Buffer.from(newManifest(target, tarball, given, solutions))),
+  );
+  for (const work of labs.map(({ id }) => join(target, 'work', id)))
+    if (existsSync(work)) refreshTypes(io, work);
+  for (const name of previous.tarballs) if (name !== tarball) rmSync(join(target, 'lockstep', name));
+  for (const [id, part] of Object.entries(solutions))
+    io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
+  reportTerms(io, labs, terms, read, options.update === true);
+  if (options.update === true) reportUpdate(io, target, labs, previous, update);
+  else reportCourse(io, target, edition, labs, options.config);
+  return EXIT.ok;
+}
+
+/** Returns the teacher's starters for the edition, by path. In a student's copy, `work` holds their solutions. */
+function startersOf(io: Io, target: string, labs: readonly LabInfo[], previous: Previous): Texts {
+  const texts = new Map<string, string>();
+  for (const lab of labs) {
+    const path = `labs/${lab.id}/${COURSE_STARTER}`;
+    const [edited, before] = [editedStarter(target, lab), previous.files.get(path)];
+    const text = existsSync(join(target, 'work', lab.id)) ? edited && toJson(edited) : before;
+    if (text === undefined) continue;
+    texts.set(path, text);
+    if (text !== before)
+      io.out(
+        said(
+          io,
+          `The site and "lockstep new" now give students the code in work/${lab.id} as their starter.`,
+        ),
+      );
+  }
+  return texts;
+}
+
+function readConfig(target: string, { config }: CourseOptions): ReadConfig | undefined {
+  if (config === undefined) return undefined;
+  const read = readGradingConfig(config);
+  refusePrivateFiles(config, read, target);
+  return read;
+}
+
+/** The fields of the course's package.json that an update reads. */
+interface CourseManifest {
+  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly lockstep?: { readonly references?: readonly string[]; readonly solutions?: ReleasedParts };
+}
+
+function readManifest(target: string, otherwise = '{}'): CourseManifest {
+  const path = join(target, 'package.json');
+  return JSON.parse(existsSync(path) ? readText(path) : otherwise) as CourseManifest;
+}
+
+/** Lists the labs whose references are given to students, including those added by earlier commands. */
+function givenReferences(target: string, { reference }: CourseOptions): string[] {
+  return [...new Set([...(readManifest(target).lockstep?.references ?? []), ...wordsOf(reference ?? '')])];
+}
+
+function newManifest(
+  target: string,
+  tarball: string,
+  given: readonly LabInfo[],
+  solutions: ReleasedParts,
+): string {
+  const manifest = readManifest(target, manifestText(tarball, '>=20.20'));
+  const dependencies = { ...manifest.dependencies, lockstep: `file:lockstep/${tarball}` };
+  const references = given.map(({ id }) => id);
+  const { references: _, solutions: __, ...others } = manifest.lockstep ?? {};
+  const lockstep = {
+    ...others,
+    ...(references.length > 0 && { references }),
+    ...(Object.keys(solutions).length > 0 && { solutions }),
+  };
+  return toJson({
+    ...manifest,
+    dependencies,
+    lockstep: Object.keys(lockstep).length > 0 ? lockstep : undefined,
+  });
+}
+
+/** Returns the handouts with their pictures and the pages that they link to, by path. */
+function handoutsOf(
+  labs: readonly LabInfo[],
+  edition: Edition,
+  terms: ReadonlyMap<string, CourseTerms>,
+): Texts {
+  const texts = new Map<string, string>();
+  const setting = { labs, references: edition.below.map(({ id }) => id), lacks: commandsLackingIn(edition) };
+  for (const lab of labs) {
+    for (const name of readdirSync(lab.folder).filter(isOfHandout)) {
+      const text = readText(join(lab.folder, name));
+      const language = languageNamed(name.split('.')[1] ?? '') ?? 'en';
+      const own = { ...setting, terms: terms.get(lab.id), say: (one: string) => translate(one, language) };
+      texts.set(`labs/${lab.id}/${name}`, name.endsWith('.md') ? courseHandout(text, lab, own) : text);
+    }
+  }
+  for (const page of STUDENT_PAGES.filter((one) => existsSync(join(REPO_ROOT, one))))
+    texts.set(page, studentPage(readText(join(REPO_ROOT, page))));
+  // Paxos and Zab have Raft's limits, even in a course without Raft.
+  for (const id of importedLabs(REPO_ROOT, labs)) {
+    const folder = join(REPO_ROOT, 'labs', id);
+    for (const name of readdirSync(folder).filter(isLimitsPage))
+      texts.set(`labs/${id}/${name}`, readText(join(folder, name)));
+  }
+  return texts;
+}
+
+/**
+ * Returns the named labs, or all labs. An update keeps the course's existing labs, because dropping one could publish
+ * its reference. It adds only those of `--labs`, because the settings may have labs for later in the term.
+ */
+function chooseLabs(
+  all: readonly LabInfo[],
+  previous: Previous,
+  { labs, update }: CourseOptions,
+  read: ReadConfig | undefined,
+): LabInfo[] {
+  const configured = Object.keys(read?.config.labs ?? {}).map((id) => findLab(all, id));
+  const isNew = update !== true && previous.labs.length === 0;
+  const named = labs === undefined && isNew ? configured : wordsOf(labs ?? '').map((id) => findLab(all, id));
+  if (isNew && named.length === 0) return [...all];
+  // The order stays the same, so that an update only appends to the README's table.
+  const order = [...(previous.texts.get('README.md') ?? '').matchAll(/\(labs\/([\w-]+)\/README/g)];
+  const listed = order.flatMap(([, id]) => previous.labs.filter((lab) => lab.id === id));
+  return [...new Set([...listed, ...previous.labs, ...named])];
+}
+
+function checkFolder(target: string, isUpdate: boolean): void {
+  const names = existsSync(target) ? readdirSync(target).filter((name) => name !== '.git') : [];
+  const isCourse = names.includes('lockstep') && names.includes('labs');
+  if (isUpdate && !isCourse) {
+    throw new UsageError(`${shortPath(target)} isn't a course created by "lockstep course".`);
+  }
+  if (!isUpdate && isCourse) {
+    throw new UsageError(`${shortPath(target)} already contains a course. Use --update to update it.`);
+  }
+  // An interrupted command may have left only its tarball.
+  const isStarted =
+    names.join() === 'lockstep' &&
+    readdirSync(join(target, 'lockstep')).every((name) => /^(lockstep-students-|unfinished-)/.test(name));
+  if (!isUpdate && names.length > 0 && !isStarted) {
+    throw new UsageError(`${shortPath(target)} is not empty. Choose a new or empty folder for the course.`);
+  }
+}
+
+/** A checkout has no prebuilt programs, so build them now. */
+function makePrograms(io: Io): void {
+  io.err(`lockstep: ${said(io, "building the programs for the students' edition")}`);
+  const script = join(REPO_ROOT, 'tools/editions/src/prepare.ts');
+  const { status, stderr } = spawnSync(process.execPath, ['--import', 'tsx', script], {
+    cwd: REPO_ROOT,
+    encoding: 'utf8',
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
+  if (status !== 0) throw new Error(`can't build the programs: ${stderr}`);
+}

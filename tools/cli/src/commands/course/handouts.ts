@@ -1,0 +1,158 @@
+/* Makes a handout true for one course: its links, commands, parts and points. */
+import {
+  withCourseTerms,
+  type CourseTerms,
+  type LabInfo,
+  type PartInfo,
+} from '@lockstep/test-harness/runner';
+import { basename } from 'node:path';
+import { count, formatPoints } from '../../terminal/table.ts';
+import { marked } from './values.ts';
+
+/** What a handout's text depends on. */
+export interface HandoutSetting {
+  /** The labs of the course. */
+  readonly labs: readonly LabInfo[];
+  /** The ids of the labs whose references the students have. */
+  readonly references: readonly string[];
+  /** The commands that the edition lacks. */
+  readonly lacks: readonly string[];
+  readonly terms: CourseTerms | undefined;
+  /** Translates into the handout's language. */
+  readonly say: (text: string) => string;
+}
+
+/** Reports whether a file in a lab's folder is a handout, in any language, or one of its pictures. */
+export function isOfHandout(name: string): boolean {
+  return /^README(\.[\w-]+)?\.md$|\.svg$/.test(name);
+}
+
+/** Reports whether a file in a lab's folder is the reference page with its limits, in any language. */
+export function isLimitsPage(name: string): boolean {
+  return /^limits(\.[\w-]+)?\.md$/.test(name);
+}
+
+/** The pages of `docs` that a course has. */
+export const STUDENT_PAGES = ['docs/own-tests.md', 'docs/zh-CN/own-tests.md'];
+
+/** Adapts one of those pages. The section for teachers is its last, and the only one with links. */
+export function studentPage(text: string): string {
+  return text.slice(0, text.lastIndexOf('\n## '));
+}
+
+/** Adapts a handout to a course's files. Links to files that the course lacks become plain text. */
+export function handoutText(text: string, lab: LabInfo, labs: readonly LabInfo[]): string {
+  return text.replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
+    if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
+    if (STUDENT_PAGES.some((page) => target.replace(/#.*/, '').endsWith(page))) return whole;
+    const api = /^\.\.\/\.\.\/libs\/api\/src\/(.*)$/.exec(target);
+    if (api !== null) return `[${label}](../../work/${lab.id}/.lockstep-api/${api[1] ?? ''})`;
+    const other = /^\.\.\/([^/]+)\/README(\.[\w-]+)?\.md/.exec(target);
+    return other !== null && labs.some(({ id }) => id === other[1]) ? whole : label;
+  });
+}
+
+/** A passage that only some courses get. A marker on a line of its own takes that line with it. */
+const PASSAGE = /<!-- needs (\S+) -->\n{0,2}([^]*?)(?:\n<!-- \/needs -->\n(\n?)|<!-- \/needs -->)/g;
+/** The second table of a handout lists its parts. */
+const PARTS_TABLE = /(?:^\|.*\n)*^\| A \|.*\n(?:\|.*\n)*/m;
+
+/** Returns the handout as the students of a course get it. */
+export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetting): string {
+  const { labs, references, lacks, terms, say } = setting;
+  const ownLayers = lab.layers.filter((id) => !references.includes(id));
+  const lacking = [
+    ...lacks,
+    ...(ownLayers.length > 0 ? ['our-layers'] : []),
+    ...(ownLayers.length > 0 || terms !== undefined ? ['default-grading'] : []),
+  ];
+  let text = handoutText(stock, lab, labs).replace(PASSAGE, (_, need: string, passage: string, gap = '') =>
+    lacking.includes(need) ? '' : `${passage}${gap}`,
+  );
+  const graded = terms === undefined ? lab.parts : withCourseTerms(lab, terms).parts;
+  const kept = new Set(graded.flatMap(({ tests }) => tests.map(({ id }) => id)));
+  const dropped = lab.parts.flatMap(({ tests }) => tests.flatMap(({ id }) => (kept.has(id) ? [] : [id])));
+  if (terms !== undefined)
+    text = withTerms(withoutTests(withParts(text, lab, graded, say), dropped), terms, say);
+  const notes = [
+    ...ownLayers.map(
+      (id) => `Your tests run on your own ${id}, so it also needs any optional methods that a part uses.`,
+    ),
+    ...(terms?.rules ?? []),
+    ...(dropped.some((id) => text.includes(`\`${id}\``))
+      ? ['This course leaves out some of the tests that this handout mentions.']
+      : []),
+  ];
+  const list = notes.map((note) => `- ${say(note)}\n`).join('');
+  return list === '' ? text : text.replace(PARTS_TABLE, (table) => `${table}\n${list}`);
+}
+
+/** Sets each part's points. An ungraded part stays only if a graded one follows, which builds on it. */
+function withParts(
+  text: string,
+  lab: LabInfo,
+  graded: readonly PartInfo[],
+  say: HandoutSetting['say'],
+): string {
+  const last = lab.parts.findLastIndex(({ id }) => graded.some((part) => part.id === id));
+  // With only another language's tests, the settings say nothing about these parts.
+  if (last === -1) return text;
+  const gone = lab.parts.slice(last + 1).map(({ id }) => id);
+  return lab.parts.reduce(
+    (all, { id }) => {
+      const row = new RegExp(`^(\\| ${id} \\|.*\\| )[\\d.]+ \\|\\n`, 'm');
+      const heading = `^## (?:Part ${id}:|${id} 部分：)`;
+      const section = new RegExp(`${heading}[^]*?(?=^## |$(?![^]))`, 'm');
+      if (gone.includes(id))
+        return all.replace(PARTS_TABLE, (table) => table.replace(row, '')).replace(section, '');
+      const tests = graded.find((part) => part.id === id)?.tests ?? [];
+      const points = Number(formatPoints(tests.reduce((sum, test) => sum + test.points, 0)));
+      const worth = say(points === 0 ? 'no points' : count(points, 'point'));
+      return all
+        .replace(PARTS_TABLE, (table) =>
+          table.replace(row, (_, start: string) => `${start}${marked(`points-${id}`, points)} |\n`),
+        )
+        .replace(
+          new RegExp(`(${heading}.*[(（]).*([)）])$`, 'm'),
+          (_, start, end) => `${start}${marked(`part-${id}`, worth)}${end}`,
+        );
+    },
+    withoutHours(text, gone),
+  );
+}
+
+/** Corrects a row such as `| time | about 25 hours: A 5, B 20 |`. */
+function withoutHours(text: string, gone: readonly string[]): string {
+  return text.replace(
+    /(?<=^\|[^|]*\|\D*)\d+(\D*)(A \d+(?:(, |，)[B-Z] \d+)+)/m,
+    (_, unit, list: string, comma: string) => {
+      const kept = list.split(comma).filter((one) => !gone.includes(one.charAt(0)));
+      return `${kept.reduce((sum, one) => sum + Number(one.slice(2)), 0)}${unit}${kept.join(comma)}`;
+    },
+  );
+}
+
+/** Takes tests out of the steps' lists. */
+function withoutTests(text: string, dropped: readonly string[]): string {
+  const lists = /(Tests: ?|对应测试：)((?:\s*`[^`]+`(?:,|、|\sand|\s?和)?)+)([.。])( ?)/g;
+  return text.replace(lists, (whole, label: string, list: string, end: string, space: string) => {
+    const all = list.match(/`[^`]+`/g) ?? [];
+    const kept = all.filter((name) => !dropped.includes(name.slice(1, -1)));
+    if (kept.length === all.length) return whole;
+    return kept.length === 0 ? '' : `${label}${kept.join(end === '.' ? ', ' : '、')}${end}${space}`;
+  });
+}
+
+/** Adds the due date to the first table, and the hidden tests to the table of parts. */
+function withTerms(text: string, { due, hiddenPoints }: CourseTerms, say: HandoutSetting['say']): string {
+  const dated =
+    due === undefined
+      ? text
+      : text.replace(/^\|---\|---\|\n/m, (rule) => `${rule}| ${say('due')} | ${marked('due', due)} |\n`);
+  if (hiddenPoints === 0) return dated;
+  return dated.replace(PARTS_TABLE, (table) => {
+    const blanks = ' |'.repeat((/^\| A .*/m.exec(table)?.[0].split('|').length ?? 5) - 5);
+    const points = marked('hidden', formatPoints(hiddenPoints));
+    return `${table}| | ${say("the grader's hidden tests")} |${blanks} ${points} |\n`;
+  });
+}

@@ -1,0 +1,114 @@
+import { COURSE_TERMS, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { list } from 'tar';
+import { UsageError } from '../../terminal/exit.ts';
+import { shortPath } from '../../terminal/shell.ts';
+import { isEditionFile, referencePath } from './edition.ts';
+import { handoutText, isLimitsPage, isOfHandout } from './handouts.ts';
+import type { Texts } from './merge.ts';
+import { projectTexts, SITE_WORKFLOW_PATH } from './texts.ts';
+
+/** The folder of the students' edition with our unedited texts, from which the next update merges. */
+export const ORIGINALS = 'originals/';
+
+/** What the last `lockstep course` put into a course. */
+export interface Previous {
+  /** The names of the tarballs. */
+  readonly tarballs: readonly string[];
+  readonly labs: readonly LabInfo[];
+  /** The labs whose folders the teacher has deleted since. They aren't among {@link labs}. */
+  readonly removed: readonly LabInfo[];
+  /** The labs whose references the students have. */
+  readonly references: readonly LabInfo[];
+  readonly terms: ReadonlyMap<string, CourseTerms>;
+  readonly texts: Texts;
+  /** All text files of the edition's labs. */
+  readonly files: Texts;
+}
+
+/**
+ * Reads a course's edition. For a new course, everything is empty.
+ *
+ * @param current the tarball that the course's package.json names.
+ */
+export async function readPrevious(target: string, all: readonly LabInfo[], current = ''): Promise<Previous> {
+  const folder = join(target, 'lockstep');
+  const tarballs = existsSync(folder) ? readdirSync(folder).filter(isEditionFile) : [];
+  const name =
+    tarballs.find((one) => current.endsWith(one)) ??
+    (existsSync(join(target, 'labs')) ? tarballs[0] : undefined);
+  const files = name === undefined ? new Map<string, string>() : await unpack(join(folder, name));
+  const originals = new Map(
+    [...files].flatMap(([path, text]) =>
+      path.startsWith(ORIGINALS) ? [[path.slice(ORIGINALS.length), text]] : [],
+    ),
+  );
+  const has = (path: string): boolean => existsSync(join(target, path));
+  const shipped = all.filter(({ id }) =>
+    originals.size > 0
+      ? originals.has(`labs/${id}/README.md`)
+      : has(`labs/${id}/README.md`) || (files.has(`labs/${id}/README.md`) && has(`work/${id}`)),
+  );
+  const present = shipped.filter(({ id }) => has(`labs/${id}`) || has(`work/${id}`));
+  // Without a lower layer as a lab, the course would need our solution to it.
+  const labs = shipped.filter((lab) => present.some((one) => one === lab || one.layers.includes(lab.id)));
+  const removed = shipped.filter((lab) => !labs.includes(lab));
+  const texts = originals.size > 0 ? originals : releasedTexts(files, labs);
+  const terms = labs.flatMap(({ id }) => {
+    const text = files.get(`labs/${id}/${COURSE_TERMS}`);
+    return text === undefined ? [] : [[id, JSON.parse(text) as CourseTerms] as const];
+  });
+  return {
+    tarballs,
+    labs,
+    removed,
+    references: all.filter((lab) => files.has(referencePath(lab))),
+    terms: new Map(terms),
+    texts: new Map([...texts].filter(([path]) => !removed.some(({ id }) => path.startsWith(`labs/${id}/`)))),
+    files,
+  };
+}
+
+/** Earlier releases left out the end of a handout from this heading on. */
+const QUESTIONS = /^## (Questions|问题)\n[^]*/m;
+
+/** Earlier releases kept no originals, but their editions have the handouts that the course's were made from. */
+function releasedTexts(files: Texts, labs: readonly LabInfo[]): Texts {
+  if (files.size === 0) return files;
+  const texts = projectTexts(labs);
+  // An edition has the code of the release that wrote the course. The first releases wrote no such workflow.
+  if (![...files.values()].some((text) => text.includes(SITE_WORKFLOW_PATH)))
+    texts.delete(SITE_WORKFLOW_PATH);
+  for (const [path, text] of files) {
+    const [, id, name = ''] = /^labs\/([^/]+)\/([^/]+)$/.exec(path) ?? [];
+    const lab = labs.find((one) => one.id === id);
+    if (isLimitsPage(name)) texts.set(path, text);
+    else if (lab !== undefined && isOfHandout(name))
+      texts.set(path, name.endsWith('.md') ? handoutText(text.replace(QUESTIONS, ''), lab, labs) : text);
+  }
+  return texts;
+}
+
+async function unpack(file: string): Promise<Map<string, string>> {
+  const files = new Map<string, string>();
+  try {
+    await list({
+      file,
+      strict: true,
+      onReadEntry(entry) {
+        const chunks: Buffer[] = [];
+        entry.on('data', (chunk) => chunks.push(chunk));
+        entry.on('end', () =>
+          files.set(entry.path.replace(/^package\//, ''), Buffer.concat(chunks).toString()),
+        );
+      },
+    });
+  } catch (error) {
+    throw new UsageError(
+      `Can't read ${shortPath(file)}: ${(error as Error).message}. Restore it from Git, because the update needs ` +
+        'it to find your edits.',
+    );
+  }
+  return files;
+}

@@ -1,0 +1,160 @@
+import type { ReadConfig } from '@lockstep/grader';
+import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
+import { visibleLines } from '@lockstep/test-harness/text';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { readFiles } from '../../system/read-files.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { ownCommand, shellWord, shortPath } from '../../terminal/shell.ts';
+import type { Edition } from './edition.ts';
+import { CONFLICT, type Update } from './merge.ts';
+import type { Previous } from './previous.ts';
+
+/**
+ * Warns about our code that gives away a lab: code that this command ships, and code that students already have.
+ *
+ * @param given the labs whose references the teacher has asked for.
+ */
+export function warnOfReferences(
+  io: Io,
+  { own, below }: Edition,
+  given: readonly LabInfo[],
+  previous: Previous,
+): void {
+  const warn = (text: string): void => io.err(io.errColors.yellow(said(io, text)));
+  for (const lab of below.filter((one) => !previous.references.includes(one))) {
+    if (!given.includes(lab))
+      warn(
+        `Warning: this course needs our ${lab.id}, so students get its reference as readable JavaScript. It stays ` +
+          `in your Git history. If they will ever write ${lab.id}, add it with --labs before you commit.`,
+      );
+    for (const other of own.filter((one) => sharesCode(lab, one)))
+      warn(`Warning: the reference of ${lab.id} contains part of our solution to ${other.id}.`);
+  }
+  const added = own.filter((one) => !previous.labs.includes(one));
+  for (const lab of added.filter((one) => previous.references.some((shipped) => sharesCode(shipped, one))))
+    warn(
+      `Warning: an earlier version of this course contained reference code that solves some or all of ${lab.id}. ` +
+        'If you have committed that version, students can find the code in your Git history.',
+    );
+}
+
+function sharesCode(one: LabInfo, other: LabInfo): boolean {
+  const foldersOf = ({ reference, libraries }: LabInfo): string[] =>
+    [reference, ...Object.values(libraries)].map((path) => path.replace(/(.*)[\\/]src[\\/].*/, '$1'));
+  return foldersOf(one).some((folder) => foldersOf(other).includes(folder));
+}
+
+/** Names the labs that the settings didn't apply to, and those of the settings that students don't get. */
+export function reportTerms(
+  io: Io,
+  labs: readonly LabInfo[],
+  terms: ReadonlyMap<string, CourseTerms>,
+  read: ReadConfig | undefined,
+  isUpdate: boolean,
+): void {
+  const say = (text: string): void => io.out(said(io, text));
+  const listed = read?.config.labs;
+  if (read === undefined && terms.size > 0)
+    say('The graded tests, points and due dates are unchanged. To change them, use --config.');
+  for (const { id } of labs) {
+    if (!terms.has(id) && (terms.size > 0 || read !== undefined))
+      say(`${id} has our points and no due date. To set yours, list it in grading.yaml and use --config.`);
+    else if (listed !== undefined && !(id in listed))
+      say(
+        `The settings don't list ${id}, so it keeps its points and due date. To remove it, delete labs/${id} ` +
+          `and work/${id}, and update again.`,
+      );
+  }
+  for (const id of Object.keys(listed ?? {}).filter((one) => isUpdate && !labs.some((lab) => lab.id === one)))
+    say(`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
+}
+
+/** Says what an update did, and shows its conflicts. */
+export function reportUpdate(
+  io: Io,
+  target: string,
+  labs: readonly LabInfo[],
+  previous: Previous,
+  { added, deleted, merged, conflicts, misstated }: Update,
+): void {
+  const say = (text: string): void => io.out(said(io, text));
+  say(`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
+  if (merged.length > 0) say(`Kept your edits in ${merged.join(', ')}.`);
+  if (deleted.length > 0) say(`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
+  const isOfNewLab = (path: string): boolean =>
+    labs.some((lab) => !previous.labs.includes(lab) && path.startsWith(`labs/${lab.id}/`));
+  const others = added.filter((path) => !isOfNewLab(path));
+  if (others.length > 0) say(`Added these files: ${others.join(', ')}.`);
+  for (const { id } of previous.removed.filter((lab) => !labs.includes(lab)))
+    say(`Removed ${id} from the course, because you deleted its folders.`);
+  for (const lab of labs) {
+    if (!previous.labs.includes(lab)) say(`Added ${lab.title}, with its starter in work/${lab.id}.`);
+    else if (!existsSync(join(target, 'labs', lab.id, 'README.md')))
+      say(
+        `labs/${lab.id}/README.md is deleted, but the course still has that lab, so its site shows our handout.`,
+      );
+    else if (hasNewStarter(lab, previous))
+      say(
+        `Our starter of ${lab.id} has changed, but work/${lab.id} is unchanged. "lockstep new" writes the new one.`,
+      );
+  }
+  for (const { path, theirs, ours } of misstated)
+    say(visibleLines(`${path} says "${theirs}", but the grader goes by "${ours}".`));
+  for (const [path, passages] of conflicts) {
+    io.out('');
+    if (!existsSync(join(target, path + CONFLICT))) {
+      say(`${path} still has the markers of a conflict.`);
+      continue;
+    }
+    say(
+      `Conflict: you and an update changed the same lines of ${path}. It has your version of those lines, ` +
+        'and all other changes.',
+    );
+    if (passages !== '') io.out(visibleLines(passages));
+    say(
+      `${path}${CONFLICT} shows both versions. Correct ${path} if you need to, and then delete ${path}${CONFLICT}.`,
+    );
+  }
+  if (conflicts.size > 0) io.out('');
+  say(
+    conflicts.size > 0
+      ? 'Resolve the conflicts before you commit.'
+      : 'Commit and push the changes. Students then pull and run "npm install".',
+  );
+}
+
+function hasNewStarter({ id, folder }: LabInfo, { files }: Previous): boolean {
+  return Object.entries(readFiles(join(folder, 'starter'))).some(
+    ([path, text]) => files.has(`labs/${id}/lab.ts`) && files.get(`labs/${id}/starter/${path}`) !== text,
+  );
+}
+
+/**
+ * Says what a new course has, and what to do next.
+ *
+ * @param config the path of `grading.yaml`, if the teacher gave one.
+ */
+export function reportCourse(
+  io: Io,
+  target: string,
+  { own }: Edition,
+  labs: readonly LabInfo[],
+  config?: string,
+): void {
+  const path = shortPath(target);
+  const layered = labs.filter(({ layers }) => own.some(({ id }) => layers.includes(id)));
+  io.out(said(io, `Wrote the course to ${path}: ${labs.map(({ title }) => said(io, title)).join(', ')}.`));
+  for (const { title, layers } of layered) {
+    io.out(said(io, `${title} runs on the student's own ${layers.join(', ')}.`));
+  }
+  io.out('');
+  io.out(said(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
+  const settings = config === undefined ? '' : ` --config ${shellWord(config)}`;
+  io.out(`  ${ownCommand()} grade CLASS --lab ${labs[0]?.id ?? 'raft'}${settings}`);
+  if (layered.length > 0) {
+    const [id = 'raft'] = layered[0]?.layers ?? [];
+    const command = `${ownCommand()} course ${path} --update --reference ${id}`;
+    io.out(said(io, `After the deadline for ${id}, run "${command}" to add our compiled reference.`));
+  }
+}

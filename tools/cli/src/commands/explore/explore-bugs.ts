@@ -1,0 +1,95 @@
+import type { ExploreReport } from '@lockstep/test-harness/explore';
+import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import { fit, plainName, visibleText } from '@lockstep/test-harness/text';
+import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
+import { isStated } from '../../failures/kill-rate.ts';
+import { readCatalogue, type CataloguedBug } from '../../labs/catalogue.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { interruptible } from '../../terminal/interrupt.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { count, renderTable } from '../../terminal/table.ts';
+import { exploreOne, type ExploringOptions } from './explore-scenario.ts';
+
+/** The options of a search for catalogued bugs. */
+interface HuntOptions extends ImplementationOptions, ExploringOptions {
+  readonly bug: readonly string[];
+}
+
+/** The scenario that exposed a bug, and its report. */
+interface Find {
+  readonly scenario: TestInfo;
+  readonly report: ExploreReport;
+  readonly message: string;
+}
+
+/**
+ * Explores the scenarios for each bug until a run violates one of the properties that the bug lists. Returns status 1
+ * if a bug isn't found.
+ */
+export async function exploreBugs(
+  io: Io,
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  scenarios: readonly TestInfo[],
+  options: HuntOptions,
+): Promise<number> {
+  if (options.impl !== undefined || options.patch !== undefined) {
+    throw new UsageError(
+      "--bug tests the reference with that bug applied, so it can't be combined with --impl or --patch.",
+    );
+  }
+  const bugs = readCatalogue(lab, options.bug);
+  const rows: string[][] = [];
+  let found = 0;
+  for (const catalogued of bugs) {
+    const { id } = catalogued.bug;
+    const find = await interruptible((signal) =>
+      findBug(io, labs, lab, scenarios, catalogued, options, signal),
+    );
+    if (find === 'interrupted') return EXIT.interrupted;
+    const outcome = find === undefined ? 'not found' : `found in ${count(find.report.schedules, 'schedule')}`;
+    io.err(`${id}: ${said(io, outcome)}`);
+    rows.push(rowOf(io, id, find));
+    if (find !== undefined) found++;
+  }
+  const columns = ['bug', 'scenario', 'schedules', 'orders', 'what breaks'].map((title) => ({
+    title: said(io, title),
+  }));
+  io.out(renderTable(io, columns, rows));
+  io.out(io.colors.bold(said(io, `${found} of ${count(bugs.length, 'bug')} found.`)));
+  return found === bugs.length ? EXIT.ok : EXIT.failed;
+}
+
+async function findBug(
+  io: Io,
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  scenarios: readonly TestInfo[],
+  { file, bug }: CataloguedBug,
+  options: HuntOptions,
+  signal: AbortSignal,
+): Promise<Find | 'interrupted' | undefined> {
+  const loaded = await loadImplementation(labs, lab, { ...options, patch: file });
+  for (const scenario of scenarios) {
+    const report = await exploreOne(io, loaded, scenario, options, signal, (result) => isStated(bug, result));
+    if (report === undefined) return 'interrupted';
+    const stated = report.found.find(({ result }) => isStated(bug, result));
+    if (stated?.result.verdict.status !== 'fail') continue;
+    const { property, message } = stated.result.verdict;
+    return { scenario, report, message: `${plainName(property)}: ${message}` };
+  }
+  return undefined;
+}
+
+function rowOf(io: Io, id: string, find: Find | undefined): string[] {
+  if (find === undefined) return [id, said(io, 'none'), '', '', said(io, 'not found')];
+  const { scenario, report, message } = find;
+  const name = scenario.id.split('/').at(-1) ?? scenario.id;
+  return [
+    id,
+    name,
+    String(report.schedules),
+    String(report.classes),
+    fit(visibleText(said(io, message)), Math.max(30, io.columns - 80)),
+  ];
+}

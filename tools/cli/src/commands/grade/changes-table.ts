@@ -1,0 +1,86 @@
+import {
+  comparePoints,
+  fullName,
+  fullNameIn,
+  groupChanges,
+  type PointsChange,
+  type Results,
+} from '@lockstep/grader';
+import { visibleText } from '@lockstep/test-harness/text';
+import { said, type Io } from '../../terminal/io.ts';
+import { count, formatPoints, renderTable } from '../../terminal/table.ts';
+
+/** If many students' points changed for the same reason, print only this many names. */
+const SHOWN = 3;
+
+/** Lists the students whose points differ from an earlier grading, with the reasons. */
+export function showChanges(io: Io, before: Results, after: Results): void {
+  const everybody = [...after.submissions, ...before.submissions];
+  const changes = comparePoints(before, after).map((one) => ({
+    ...one,
+    name: fullNameIn(everybody, one.name),
+  }));
+  const [old, own] = [before, after].map(({ labs }) =>
+    labs
+      .map(({ id }) => id)
+      .sort()
+      .join(', '),
+  );
+  const ungraded = after.submissions.filter(({ status }) => status !== 'graded').map(fullName);
+  io.out('');
+  if (old !== own) io.out(said(io, `The earlier results are for ${old}, but these are for ${own}.`));
+  if (ungraded.length > 0)
+    io.out(visibleText(said(io, `These students have no points to compare: ${ungraded.join(', ')}.`)));
+  if (changes.length === 0) {
+    if (old === own && ungraded.length < after.submissions.length) io.out(said(io, 'No points changed.'));
+    return;
+  }
+  const points = (value: number | undefined): string => (value === undefined ? '–' : formatPoints(value));
+  const { common, single } = groupChanges(changes);
+  const shared = common.map(({ cause, names, difference = 0 }) => [
+    `${visibleText(names.slice(0, SHOWN).join(', '))}${said(io, ` and ${names.length - SHOWN} more`)}`,
+    difference === 0 ? '' : `${difference > 0 ? '+' : ''}${formatPoints(difference)}`,
+    visibleText(said(io, cause)),
+  ]);
+  const rows = single.flatMap((change) =>
+    (change.causes.length === 0 ? [''] : change.causes).map((cause, i) => [
+      i === 0 ? visibleText(change.name) : '',
+      i === 0 ? `${points(change.before)} → ${points(change.after)}` : '',
+      visibleText(said(io, cause)),
+    ]),
+  );
+  io.out(
+    renderTable(
+      io,
+      [
+        { title: said(io, 'changed') },
+        { title: said(io, 'points'), align: 'right' },
+        { title: said(io, 'why') },
+      ],
+      [...shared, ...rows],
+    ),
+  );
+  const unscored = [
+    ...ungraded,
+    ...before.submissions.filter(({ status }) => status !== 'graded').map(fullName),
+  ];
+  showDifferences(
+    io,
+    changes.filter(({ name }) => !unscored.includes(name)),
+  );
+  io.out(said(io, `${count(changes.length, 'result')} of ${after.submissions.length} changed`));
+}
+
+/** The table groups students by cause, so it doesn't show everyone's difference. The largest ones come first. */
+function showDifferences(io: Io, changes: readonly PointsChange[]): void {
+  const listOf = (sign: number): string =>
+    changes
+      .map(({ name, before = NaN, after = NaN }) => ({ name, by: sign * (after - before) }))
+      .filter(({ by }) => by >= 0.005)
+      .sort((a, b) => b.by - a.by)
+      .map(({ name, by }) => `${visibleText(name)} ${sign > 0 ? '+' : '-'}${formatPoints(by)}`)
+      .join('; ');
+  const [gained, lost] = [listOf(1), listOf(-1)];
+  if (gained !== '') io.out(said(io, `Gained points: ${gained}`));
+  if (lost !== '') io.out(said(io, `Lost points: ${lost}`));
+}

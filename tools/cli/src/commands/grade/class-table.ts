@@ -1,0 +1,224 @@
+import {
+  adjustmentsOf,
+  adjustmentsOfLab,
+  adjustmentsOfTotal,
+  causeOf,
+  formatArithmetic,
+  fullName,
+  fullNameIn,
+  isRoutineNote,
+  type Adjustment,
+  type FolderGrade,
+  type LabResult,
+  type Results,
+  type Similarity,
+  type SubmissionResult,
+} from '@lockstep/grader';
+import { fit, visibleText } from '@lockstep/test-harness/trace';
+import { join } from 'node:path';
+import { describeRemedies } from '../../../../grader/src/points/remedies.ts';
+import { describeCoverage, describeGroup } from '../../../../grader/src/similarity/describe.ts';
+import { groupsOf } from '../../../../grader/src/similarity/rings.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { count, formatPoints, outOf, renderTable } from '../../terminal/table.ts';
+import { whose } from './preview-table.ts';
+
+/** With more lines than this, the table pushes the earlier output off the screen. */
+const SCREEN_LINES = 12;
+
+/**
+ * Prints the results table, with one line per submission and lab.
+ *
+ * @param warnings the notes on the settings, which were printed before the grading.
+ */
+export function showClass(
+  io: Io,
+  { results: all, updated, similarity }: FolderGrade,
+  out: string,
+  warnings: readonly string[] = [],
+): void {
+  const own = all.submissions.filter(({ name }) => updated.has(name));
+  const results = own.length === 0 ? all : { ...all, submissions: own };
+  const hasLabs = results.labs.length > 1;
+  const nameColumns = Math.min(32, Math.max(10, ...results.submissions.map(({ name }) => name.length)));
+  // Show names too, because nobody recognizes a student by a platform id.
+  const students = results.submissions.map((row) =>
+    row.students?.some(({ name }) => name !== undefined) === true ? fit(visibleText(whose(row)), 24) : '',
+  );
+  const studentColumns = Math.max(0, ...students.map((text) => (text === '' ? 0 : text.length + 2)));
+  const room = Math.max(24, io.columns - nameColumns - studentColumns - (hasLabs ? 44 : 34));
+  const rows = results.submissions.flatMap((submission, row) =>
+    linesOf(io, submission, room).map(({ lab, cells }, i) => [
+      i === 0 ? fit(visibleText(submission.name), nameColumns) : '',
+      ...(studentColumns > 0 ? [i === 0 ? (students[row] ?? '') : ''] : []),
+      ...(hasLabs ? [lab] : []),
+      ...cells,
+    ]),
+  );
+  const columns = [
+    { title: said(io, 'submission') },
+    ...(studentColumns > 0 ? [{ title: said(io, 'student') }] : []),
+    ...(hasLabs ? [{ title: said(io, 'lab') }] : []),
+    { title: said(io, 'points'), align: 'right' as const },
+    { title: said(io, 'tests'), align: 'right' as const },
+    { title: said(io, 'why') },
+  ];
+  io.out(renderTable(io, columns, rows));
+  const others = all.submissions.length - results.submissions.length;
+  if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
+  for (const line of describeRemedies(all)) io.out(visibleText(said(io, line)));
+  showNotes(io, results.submissions);
+  showReviews(io, results.submissions);
+  if (similarity !== undefined) showSimilarity(io, similarity, all);
+  if (rows.length > SCREEN_LINES && warnings.length > 0)
+    io.err(['', ...warnings.map((note) => visibleText(said(io, note)))].join('\n'));
+  io.out('');
+  io.out(said(io, `Report:  ${join(out, 'report.html')}`));
+  io.out(said(io, `Results: ${join(out, 'results.json')}`));
+}
+
+interface Line {
+  readonly lab: string;
+  /** The points, the tests and the reasons. */
+  readonly cells: readonly string[];
+}
+
+/**
+ * A submission's lines in the table. With several labs, the total gets its own line if it isn't simply their sum.
+ *
+ * @param room the width for the reasons. The arithmetic is never cut off.
+ */
+function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
+  const { labs, status } = submission;
+  const why = (points: number, adjustments: readonly Adjustment[], rest = ''): string => {
+    const arithmetic = formatArithmetic(points, adjustments, (cause) => said(io, cause));
+    const left = arithmetic === '' ? room : Math.max(12, room - arithmetic.length - 2);
+    return [arithmetic, fit(visibleText(rest), left)].filter((text) => text !== '').join('; ');
+  };
+  const total = pointsOf(io, status === 'graded', submission);
+  const lines = labs.map((lab) => {
+    const isAlone = labs.length === 1;
+    const hasPoints = isAlone ? status === 'graded' : lab.status !== 'not-graded' && lab.needsReview !== true;
+    const adjustments = isAlone ? adjustmentsOf(submission) : adjustmentsOfLab(lab);
+    const score = isAlone ? submission : lab;
+    const reasons = why(score.points, hasPoints ? adjustments : [], whatHappened(io, lab));
+    return { lab: lab.lab, cells: [pointsOf(io, hasPoints, score), testsOf(io, lab), reasons] };
+  });
+  const adjustments = labs.length === 1 || status !== 'graded' ? [] : adjustmentsOfTotal(submission);
+  if (adjustments.length === 0) return lines;
+  return [...lines, { lab: said(io, 'total'), cells: [total, '', why(submission.points, adjustments)] }];
+}
+
+/** How many routine notes to print, and how many names per note. The report has the rest. */
+const SHOWN = { notes: 10, names: 3 };
+
+/** Prints each distinct note once, with the submissions it applies to. Routine notes come first, and may be cut. */
+function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
+  const names = new Map<string, string[]>();
+  for (const row of submissions)
+    for (const note of row.notes ?? []) names.set(note, [...(names.get(note) ?? []), fullName(row)]);
+  if (names.size > 0) io.out('');
+  const show = (note: string): void =>
+    io.out(visibleText(`${shortList(io, names.get(note) ?? [], SHOWN.names)}: ${said(io, note)}`));
+  const routine = [...names.keys()].filter(isRoutineNote);
+  routine.slice(0, SHOWN.notes).forEach(show);
+  if (routine.length > SHOWN.notes)
+    io.out(said(io, `${count(routine.length - SHOWN.notes, 'further note')} in the report`));
+  for (const note of names.keys()) if (!isRoutineNote(note)) show(note);
+}
+
+/** Prints the full reason for each student who gets no score, because the table truncates long reasons. */
+function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
+  const names = new Map<string, string[]>();
+  for (const row of submissions) {
+    const { status, labs } = row;
+    const reason = labs.find((lab) => lab.needsReview === true || lab.status === 'not-graded')?.reason;
+    if (status === 'not-graded' && reason !== undefined && reason !== 'Interrupted.')
+      names.set(reason, [...(names.get(reason) ?? []), fullName(row)]);
+  }
+  if (names.size === 0) return;
+  io.out('');
+  io.out(said(io, 'These students get no score in the gradebook until you review them:'));
+  for (const [reason, all] of names) io.out(visibleText(`${all.join(', ')}: ${said(io, reason)}`));
+}
+
+/** How many groups to print, and how many of those who weren't compared. The report has the rest. */
+const SIMILAR = { groups: 10, names: 10 };
+
+function showSimilarity(
+  io: Io,
+  { pairs }: Similarity,
+  { submissions, similarity: coverage = [] }: Results,
+): void {
+  const nameOf = (name: string): string => fullNameIn(submissions, name);
+  const say = (text: string): string => said(io, text);
+  const list = (names: readonly string[]): string => shortList(io, names.map(nameOf), SIMILAR.names);
+  const groups = groupsOf(pairs);
+  io.out('');
+  io.out(say('Similar code'));
+  for (const one of coverage) {
+    const own = groups.filter(([{ lab }]) => lab === one.lab);
+    const lines = own
+      .slice(0, SIMILAR.groups)
+      .map((group) => describeGroup(group, { say, list: (all) => all.map(nameOf).join(', ') }));
+    if (own.length > lines.length)
+      lines.push(say(`${count(own.length - lines.length, 'further group')} in the report`));
+    if (own.length === 0 && one.compared.length > 0)
+      lines.push(say('No similar code was found in what was compared.'));
+    for (const line of [...lines, ...describeCoverage(one, { say, list })])
+      io.out(visibleText(coverage.length > 1 ? `  ${one.lab}: ${line}` : `  ${line}`));
+  }
+  if (groups.length > 0) io.out(say('The report shows the matches side by side. No points were changed.'));
+}
+
+function shortList(io: Io, names: readonly string[], most: number): string {
+  const more = names.length - most;
+  return `${names.slice(0, most).join(', ')}${more > 0 ? said(io, ` and ${more} more`) : ''}`;
+}
+
+/** Summarizes a submission in one line of the progress log. */
+export function scoreLine(io: Io, { status, points, possible, labs }: SubmissionResult): string {
+  const reason = labs.find((lab) => lab.reason !== undefined)?.reason?.split('\n')[0];
+  const score =
+    status === 'not-graded' ? 'not graded' : `${formatPoints(points)} of ${formatPoints(possible)} points`;
+  return said(io, score) + (reason === undefined ? '' : ` (${visibleText(said(io, reason))})`);
+}
+
+function pointsOf(
+  io: Io,
+  hasPoints: boolean,
+  { points, possible }: Pick<LabResult, 'points' | 'possible'>,
+): string {
+  const { colors } = io;
+  if (!hasPoints) return colors.yellow('?');
+  const text = outOf(io, formatPoints(points), formatPoints(possible));
+  if (points === possible) return colors.green(text);
+  return points === 0 ? colors.red(text) : colors.yellow(text);
+}
+
+function testsOf(io: Io, { status, tests }: LabResult): string {
+  if (status !== 'graded') return '–';
+  return outOf(io, tests.filter((test) => test.status === 'pass').length, tests.length);
+}
+
+/** Explains lost points: why the lab didn't run, or which properties failed most often. */
+function whatHappened(io: Io, { status, reason, tests, raceCheck }: LabResult): string {
+  if (status === 'not-graded') return `${said(io, 'not graded')}: ${said(io, reason ?? '')}`;
+  if (reason !== undefined) return said(io, reason);
+  const faults = tests.filter((test) => test.status === 'suite-fault').length;
+  const counts = new Map<string, number>();
+  for (const { failure } of tests) {
+    if (failure === undefined) continue;
+    const what = causeOf(failure);
+    counts.set(what, (counts.get(what) ?? 0) + 1);
+  }
+  const reasons = [...counts]
+    .sort(([, a], [, b]) => b - a)
+    .map(([what, n]) => (n === 1 ? said(io, what) : `${said(io, what)} (${n})`));
+  const races = raceCheck?.races.length ?? 0;
+  // The table cuts off the end of the list.
+  if (races > 0) reasons.unshift(said(io, count(races, 'data race')));
+  if (faults > 0)
+    reasons.push(said(io, `${count(faults, 'test')} not counted because of a problem in the suite`));
+  return reasons.join(', ');
+}

@@ -1,0 +1,230 @@
+import {
+  hasEarlierRules,
+  compareWithExpected,
+  copySources,
+  expectedSchema,
+  gradeIntoFolder,
+  notesOnOutdatedTerm,
+  previewClass,
+  ResultsFolder,
+  withControlRuns,
+  type ClassList,
+  type Difference,
+  type Expected,
+  type FolderGrade,
+  type Grading,
+  type Preview,
+  type Results,
+} from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { visibleText } from '@lockstep/test-harness/text';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { withOwnLayers } from '../../grading/own-layers.ts';
+import { earlierResults, prepareGrading, type GradeOptions, type Prepared } from '../../grading/prepare.ts';
+import { speechOf } from '../../grading/speech.ts';
+import { withUsageErrors } from '../../grading/usage-errors.ts';
+import { describeSandbox, withRunsWhere } from '../../grading/with-queue.ts';
+import { buildWorked } from '../../grading/worked-code.ts';
+import { FULL_DISK, isFullDisk } from '../../system/full-disk.ts';
+import { isStudentEdition } from '../../system/installation.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { writeErrorDetails } from '../../terminal/internal-error.ts';
+import { interruptible } from '../../terminal/interrupt.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { defaultJobs } from '../../terminal/options.ts';
+import { count, renderTable } from '../../terminal/table.ts';
+import { showChanges } from './changes-table.ts';
+import { ClassProgress } from './class-progress.ts';
+import { showClass } from './class-table.ts';
+import { showPreview } from './preview-table.ts';
+
+/** Grades a class. */
+export async function grade(io: Io, paths: readonly string[], options: GradeOptions): Promise<number> {
+  if (options.dryRun === true && (options.expect ?? options.compare) !== undefined)
+    throw new UsageError("A dry run gives no points, so it can't check --expect or --compare.");
+  const labs = await engine.discoverLabs();
+  const expected = options.expect === undefined ? undefined : readExpected(options.expect);
+  // Read this first, because this grading may overwrite the same file.
+  const compared = options.compare === undefined ? undefined : earlierResults(options.compare);
+  const folder = new ResultsFolder(options.out, speechOf(io).speech);
+  const before = compared ?? (hasEarlierRules(folder.results) ? folder.results : undefined);
+  const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options, expected));
+  const { list, grading } = prepared;
+  if (options.sources !== undefined) {
+    const graded = grading.plans.map(({ lab }) => lab);
+    const written = await copySources(engine, list.submissions, graded, resolve(options.sources), prepared);
+    io.err(said(io, `The sources of ${count(written, 'submission')} are in ${options.sources}.`));
+  }
+  if (options.dryRun === true) {
+    if (options.queue !== undefined) {
+      throw new UsageError(
+        '--dry-run can only estimate for this machine. Leave out --queue, and use --jobs to set the number ' +
+          'of parallel jobs.',
+      );
+    }
+    const jobs = options.jobs ?? defaultJobs();
+    const preview = await withUsageErrors(() => previewOf(labs, list, grading, folder, options, jobs));
+    showPreview(io, preview, jobs);
+    for (const note of [...grading.notes, ...(preview.notes ?? [])]) io.err(visibleText(said(io, note)));
+    return EXIT.ok;
+  }
+  const [graded, isInterrupted] = await interruptible(async (signal) => {
+    const result = await withUsageErrors(() => run(io, labs, prepared, folder, options, signal));
+    return [result, signal.aborted] as const;
+  });
+  if (graded.faults.length > 0) writeErrorDetails(graded.faults.join('\n\n'));
+  const isForPrograms = options.json === true || options.ndjson === true;
+  if (options.json === true) io.out(JSON.stringify(graded.results, null, 2));
+  else if (!isForPrograms) showClass(io, graded, options.out, grading.notes);
+  const kept = graded.results.submissions.length - graded.updated.size;
+  if (before !== undefined && !isInterrupted)
+    showChanges(isForPrograms ? toErrors(io) : io, before, graded.results);
+  if ((before ?? expected) !== undefined && kept > 0 && !isInterrupted)
+    io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
+  const warnings = [
+    ...(options.lab === undefined && list.submissions.length > 1 ? notesOnAbsentLabs(graded.results) : []),
+    ...(grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : []),
+  ];
+  for (const note of warnings) io.err(io.errColors.yellow(visibleText(said(io, note))));
+  return settle(io, graded, expected, isInterrupted);
+}
+
+/** Without --lab, a term's settings grade the labs of its other assignments too. */
+function notesOnAbsentLabs({ labs, submissions }: Results): string[] {
+  const rows = submissions.flatMap((row) => row.labs);
+  const absent = labs.filter(({ id }) => rows.every(({ lab, status }) => lab !== id || status === 'missing'));
+  if (absent.length === 0 || absent.length === labs.length) return [];
+  return [
+    `These labs count towards the total, but nobody handed them in: ${absent.map(({ id }) => id).join(', ')}. ` +
+      'To grade only one assignment, add --lab.',
+  ];
+}
+
+function previewOf(
+  labs: readonly LabInfo[],
+  { submissions }: ClassList,
+  grading: Grading,
+  folder: ResultsFolder,
+  { student }: GradeOptions,
+  jobs: number,
+): Promise<Preview> {
+  const students = student === undefined ? {} : { students: student };
+  return previewClass(withOwnLayers(engine, grading), labs, submissions, grading, folder, {
+    jobs,
+    ...students,
+  });
+}
+
+async function run(
+  io: Io,
+  labs: readonly LabInfo[],
+  { list: { submissions }, grading, baselines }: Prepared,
+  folder: ResultsFolder,
+  options: GradeOptions,
+  signal: AbortSignal,
+): Promise<FolderGrade> {
+  // Node lets the heap grow to several times the live data. The child processes need that memory.
+  setFlagsFromString('--heap-growing-percent=30');
+  const progress = new ClassProgress(io);
+  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
+  progress.line(
+    said(
+      io,
+      `grading ${count(submissions.length, 'submission')} with ${count(grading.seeds, 'seed')} per test`,
+    ),
+  );
+  // With a queue, each worker prints its own sandbox.
+  if (options.queue === undefined) for (const line of describeSandbox()) progress.line(said(io, line));
+  for (const note of grading.notes) io.err(visibleText(said(io, note)));
+  if (submissions.length > 1)
+    io.err(said(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));
+  try {
+    return await withRunsWhere(options, labs, say, (engine, pace) =>
+      gradeIntoFolder(withOwnLayers(withControlRuns(engine), grading), labs, submissions, grading, folder, {
+        ...pace,
+        signal,
+        baselines,
+        // A students' edition has at most the first steps of a solution.
+        buildWorked: isStudentEdition() || options.storedOnly === true ? undefined : buildWorked,
+        ...(options.student === undefined ? {} : { students: options.student }),
+        // A workflow may upload the whole folder, where students can read it.
+        keepsPrivateRuns: process.env['GITHUB_ACTIONS'] !== 'true',
+        isStoredOnly: options.storedOnly === true,
+        isFresh: options.fresh === true,
+        onSetAside: say,
+        onWait: say,
+        progress,
+        ...(options.ndjson === true ? { onResult: (result) => io.out(JSON.stringify(result)) } : {}),
+      }),
+    );
+  } finally {
+    progress.end();
+  }
+}
+
+/** Sends messages to stderr, for when stdout carries JSON. */
+function toErrors(io: Io): Io {
+  return { ...io, out: (text) => io.err(text) };
+}
+
+function readExpected(file: string): Expected {
+  let json: unknown;
+  try {
+    json = JSON.parse(readFileSync(resolve(file), 'utf8'));
+  } catch (error) {
+    throw new UsageError(`Can't read expected scores from ${file}: ${(error as Error).message}`);
+  }
+  const parsed = expectedSchema.safeParse(json);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  throw new UsageError(
+    `${file} isn't a valid file of expected scores: at "${issue?.path.join('.') ?? ''}", ` +
+      `${issue?.message ?? ''}`,
+  );
+}
+
+function settle(
+  io: Io,
+  { results, hasKeptEarlier }: FolderGrade,
+  expected: Expected | undefined,
+  isInterrupted: boolean,
+): number {
+  if (isInterrupted) {
+    const what =
+      hasKeptEarlier === true
+        ? 'interrupted; the earlier results are unchanged. Run the same command to continue.'
+        : 'interrupted; the results so far have been saved.';
+    io.err(`lockstep: ${said(io, what)}`);
+    return EXIT.interrupted;
+  }
+  const differences = expected === undefined ? [] : compareWithExpected(results, expected);
+  if (expected !== undefined) showDifferences(io, differences);
+  // Students with an unreadable file also count as not graded, but they don't make the command fail.
+  const ungraded = results.submissions.filter(({ status }) => status === 'not-graded');
+  if (ungraded.some(({ labs }) => labs.some(({ status }) => status === 'not-graded'))) {
+    const what = "some students weren't graded, through no fault of their own; see the table.";
+    io.err(`lockstep: ${said(io, what)}`);
+    if (ungraded.some(({ labs }) => labs.some(({ reason }) => isFullDisk(reason))))
+      io.err(said(io, FULL_DISK));
+    return EXIT.fault;
+  }
+  return differences.length > 0 ? EXIT.failed : EXIT.ok;
+}
+
+function showDifferences(io: Io, differences: readonly Difference[]): void {
+  if (differences.length === 0) {
+    io.err(said(io, 'All scores match the expected ones.'));
+    return;
+  }
+  io.err(said(io, 'These scores differ from the expected ones:'));
+  const columns = ['submission', 'lab', 'expected', 'actual'].map((title) => ({
+    title: said(io, title),
+  }));
+  const rows = differences.map(({ submission, lab, expected, actual }) =>
+    [submission, lab, expected, actual].map(visibleText),
+  );
+  io.err(renderTable(io, columns, rows));
+}

@@ -1,0 +1,92 @@
+import { MARKED_LATE, type Preview, type SubmissionResult } from '@lockstep/grader';
+import { fit, visibleText } from '@lockstep/test-harness/text';
+import { said, type Io } from '../../terminal/io.ts';
+import { count, renderTable } from '../../terminal/table.ts';
+import { duration } from './duration.ts';
+
+/** Prints a dry run: one line per submission or absent student, then the estimated time. */
+export function showPreview(
+  io: Io,
+  { submissions, runs, known, estimatedMs, untimed = 0, isIncomplete }: Preview,
+  jobs: number,
+): void {
+  const rows = submissions.map((row) => [
+    fit(visibleText(row.name), 32),
+    fit(visibleText(whose(row)), 28),
+    stateOf(io, row),
+    visibleText([...reasonsOf(row), ...(row.notes ?? [])].map((text) => said(io, text)).join(' ')),
+  ]);
+  const columns = ['submission', 'student', 'state', 'notes'].map((title) => ({
+    title: said(io, title),
+  }));
+  io.out(renderTable(io, columns, rows));
+  io.out('');
+  const of = (status: string): number => submissions.filter((row) => worst(row) === status).length;
+  const late = submissions.filter((row) => row.late !== undefined || isMarkedLate(row)).length;
+  const [ready, missing, refused] = ['graded', 'missing', 'refused'].map(of);
+  io.out(
+    said(io, `${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`),
+  );
+  const marked = submissions.filter(isMarkedLate).length;
+  if (marked > 0)
+    io.out(
+      said(
+        io,
+        `${marked} marked as late without a time; for a penalty, list the times (see "Late work" in docs/grading.md)`,
+      ),
+    );
+  const open = submissions.filter(({ status }) => status === 'not-graded').length;
+  if (open > 0) io.out(said(io, `${open} will get no score in the gradebook until you review them`));
+  if (untimed > 0) {
+    io.out(said(io, `${count(untimed, 'run')} to do in Go. To estimate their time, grade one submission.`));
+    if (untimed === runs) return;
+  }
+  if (isIncomplete === true) {
+    io.out(said(io, `${count(runs - untimed, 'run')} to do. To estimate their time, grade one submission.`));
+    return;
+  }
+  const [more, time, beside] = [
+    count(runs - untimed, 'run'),
+    duration(estimatedMs / jobs),
+    count(jobs, 'job'),
+  ];
+  io.out(
+    known === 0
+      ? said(io, `${more} to do: about ${time} with ${beside}`)
+      : said(io, `${more} to do and ${count(known, 'run')} already stored: about ${time} with ${beside}`),
+  );
+}
+
+/** Lists a submission's students by name, or by id if the name is unknown. */
+export function whose({ students = [] }: SubmissionResult): string {
+  return students.length === 0 ? '?' : students.map(({ id, name }) => name ?? id).join(', ');
+}
+
+function isMarkedLate({ notes = [] }: SubmissionResult): boolean {
+  return notes.includes(MARKED_LATE);
+}
+
+/** The status of the lab that most needs the teacher's attention. */
+function worst({ labs }: SubmissionResult): string {
+  const statuses = labs.map(({ status }) => status);
+  return (
+    ['not-graded', 'refused', 'graded'].find((one) => statuses.some((status) => status === one)) ?? 'missing'
+  );
+}
+
+function stateOf(io: Io, row: SubmissionResult): string {
+  const { colors } = io;
+  const status = worst(row);
+  const mark = isMarkedLate(row) ? `, ${said(io, 'marked late')}` : '';
+  const late = row.late === undefined ? mark : `, ${said(io, `${row.late.days} d late`)}`;
+  if (status === 'graded')
+    return late === '' ? colors.green(said(io, 'ready')) : colors.yellow(`${said(io, 'ready')}${late}`);
+  return colors.red(`${said(io, status)}${late}`);
+}
+
+function reasonsOf({ labs }: SubmissionResult): string[] {
+  const reasons = labs.flatMap(({ lab, reason }) =>
+    reason === undefined ? [] : [labs.length === 1 ? reason : `${lab}: ${reason}`],
+  );
+  return reasons.map((reason) => reason.split('\n')[0] ?? '');
+}

@@ -1,0 +1,187 @@
+import { engine, workFolder } from '@lockstep/runs';
+import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { OWN_PART } from '@lockstep/test-harness/suite';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { Files } from '@lockstep/site/formats';
+import { workAround } from '../../code/own-work.ts';
+import { findLab } from '../../labs/choose.ts';
+import { withComments } from '../../labs/comments.ts';
+import { showStep } from '../../labs/handout-order.ts';
+import { editedStarter, starterFiles } from '../../labs/starter.ts';
+import { refreshTypes, VITEST_FILE, VITEST_SETTINGS, withSettings } from '../../labs/work-settings.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { said, type Io, type Speech } from '../../terminal/io.ts';
+import { isInside, nextCommand, shortPath, shellWord } from '../../terminal/shell.ts';
+import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
+
+/** Creates a work folder for a lab. */
+export async function makeWork(io: Io, labId: string, folder: string | undefined): Promise<number> {
+  const lab = findLab(await engine.discoverLabs(), labId);
+  const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
+  refuseFile(target);
+  showWritten(io, target, writeWork(io, target, lab));
+  // That folder may hold a student's solution, so it can't serve as the starter.
+  if (target !== resolve(workFolder(lab)) && editedStarter('.', lab) !== undefined)
+    io.out(
+      said(
+        io,
+        `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
+      ),
+    );
+  showNext(io, lab, target);
+  return EXIT.ok;
+}
+
+/** Creates a work folder with our solution to the steps before one step. */
+export async function startAtStep(
+  io: Io,
+  labId: string,
+  typed: string,
+  folder: string | undefined,
+): Promise<number> {
+  const { chooseStep, solutionTo } = await import('../../labs/choose-step.ts');
+  const lab = findLab(await engine.discoverLabs(), labId);
+  const { step, previous } = chooseStep(io, lab, typed);
+  const code = previous === undefined ? starterFiles(io, lab) : solutionTo(lab, previous).after;
+  const usual = resolve(workRoot(), workFolder(lab));
+  const target = resolve(folder ?? (existsSync(usual) ? `${usual}-step-${step.id}` : usual));
+  refuseFile(target);
+  // Adding only the missing files would mix two solutions.
+  if (Object.keys(code).some((path) => existsSync(join(target, path))))
+    throw new UsageError(
+      `${shortPath(target)} already has code, so nothing was written. ` +
+        `Name a new folder: ${nextCommand(io, `new ${lab.id} FOLDER --step ${step.id}`)}`,
+    );
+  showWritten(io, target, writeWork(io, target, lab, code));
+  if (previous !== undefined)
+    io.out(
+      said(
+        io,
+        `This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
+      ),
+    );
+  showStep(io, lab, step);
+  const tests = step.tests.length === 0 ? `--part ${step.part}` : `--step ${step.id}`;
+  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests} --watch`)}`);
+  return EXIT.ok;
+}
+
+function refuseFile(target: string): void {
+  if (existsSync(target) && !statSync(target).isDirectory())
+    throw new UsageError(`${shortPath(target)} is a file. Choose a folder for your work.`);
+}
+
+/** Creates a folder with a sample of a hidden test. */
+export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}`): Promise<number> {
+  const lab = findLab(await engine.discoverLabs(), labId);
+  const target = resolve(folder);
+  const { added, kept } = addFiles(target, {
+    'hidden.ts': (file) => writeFileSync(file, asHiddenTest(sampleFor(io, lab))),
+    'tsconfig.json': (file) => writeFileSync(file, suiteSettings(lab, target, REPO_ROOT)),
+  });
+  showWritten(io, target, { added, kept });
+  io.out(said(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
+  const file = shellWord(join(shortPath(target), 'hidden.ts'));
+  const work = resolve(begunWork(lab));
+  const impl = existsSync(join(work, lab.entry)) ? ` --impl ${shellWord(shortPath(work))}` : '';
+  io.out(`  ${nextCommand(io, `test ${lab.id}${impl} --suite ${file} --part H`)}`);
+  return EXIT.ok;
+}
+
+/** Adds a sample test to a work folder. */
+export async function addOwnTest(io: Io, labId: string, folder: string | undefined): Promise<number> {
+  const lab = findLab(await engine.discoverLabs(), labId);
+  const target = resolve(folder ?? begunWork(lab));
+  const shown = shellWord(shortPath(target));
+  if (!existsSync(join(target, lab.entry)))
+    throw new UsageError(
+      `${shortPath(target)} has no ${lab.entry}. Create it first: ${nextCommand(io, `new ${lab.id} ${shown}`)}`,
+    );
+  const sample = 'tests/first.lockstep.ts';
+  const written = addFiles(target, {
+    [sample]: (file) => writeFileSync(file, sampleFor(io, lab)),
+    'tests/tsconfig.json': (file) => writeFileSync(file, suiteSettings(lab, dirname(file), REPO_ROOT)),
+    [VITEST_FILE]: (file) => writeFileSync(file, VITEST_SETTINGS),
+  });
+  showWritten(io, target, written);
+  io.out(said(io, `Next: write tests in ${join(shortPath(target), sample)}, and run`));
+  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shown} --part ${OWN_PART}`)}`);
+  return EXIT.ok;
+}
+
+/** Returns the usual work folder, unless only the solution around the current folder has the lab's code. */
+function begunWork(lab: LabInfo): string {
+  const usual = join(workRoot(), workFolder(lab));
+  return [usual, workAround(lab) ?? usual].find((folder) => existsSync(join(folder, lab.entry))) ?? usual;
+}
+
+function sampleFor(io: Speech, lab: LabInfo): string {
+  return withComments(sampleTest(lab, REPO_ROOT), (text) => said(io, text));
+}
+
+/** Inside a checkout, work folders go in the checkout's root. Elsewhere they go in the current folder. */
+function workRoot(): string {
+  return IS_CHECKOUT && isInside(REPO_ROOT, process.cwd()) ? REPO_ROOT : '.';
+}
+
+/** The files that were added to a folder, and those that already existed. */
+export interface Written {
+  readonly added: readonly string[];
+  readonly kept: readonly string[];
+}
+
+/** Adds the code, editor settings and types to a folder. Only the types are overwritten. */
+export function writeWork(
+  io: Io,
+  target: string,
+  lab: LabInfo,
+  code: Files = starterFiles(io, lab),
+): Written {
+  const copies = Object.entries(withSettings(code)).map(([path, text]) => [
+    path,
+    (file: string) => writeFileSync(file, text),
+  ]);
+  const written = addFiles(target, Object.fromEntries(copies) as Makers);
+  refreshTypes(io, target);
+  return written;
+}
+
+/** For each path, a function that writes the file. */
+type Makers = Readonly<Record<string, (file: string) => void>>;
+
+/** Writes the files that don't exist yet. */
+function addFiles(target: string, makers: Makers): Written {
+  const added: string[] = [];
+  const kept: string[] = [];
+  try {
+    for (const [path, make] of Object.entries(makers)) {
+      const file = join(target, path);
+      const isThere = existsSync(file);
+      (isThere ? kept : added).push(path);
+      if (isThere) continue;
+      mkdirSync(dirname(file), { recursive: true });
+      make(file);
+    }
+  } catch (error) {
+    throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
+  }
+  return { added, kept };
+}
+
+function showWritten(io: Io, target: string, { added, kept }: Written): void {
+  if (added.length > 0) io.out(said(io, `Added to ${shortPath(target)}: ${added.join(', ')}`));
+  if (kept.length > 0) io.out(said(io, `Kept existing files: ${kept.join(', ')}`));
+  io.out('');
+}
+
+function showNext(io: Io, lab: LabInfo, target: string): void {
+  const path = shortPath(target);
+  const part = lab.firstSteps?.id ?? lab.parts[0]?.id ?? 'A';
+  const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
+  const handout = join('labs', lab.id, 'README.md');
+  // A course keeps its handouts outside the installed package.
+  const shown = existsSync(handout) ? handout : shortPath(join(lab.folder, 'README.md'));
+  io.out(said(io, `Next: open ${shown}, ${what}, and see what passes:`));
+  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} --part ${part} --watch`)}`);
+}

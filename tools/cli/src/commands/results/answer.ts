@@ -1,0 +1,177 @@
+import {
+  causeOf,
+  findFailingRun,
+  forTeacher,
+  fullName,
+  homeOptions,
+  type LabResult,
+  type SubmissionResult,
+  type TestResult,
+} from '@lockstep/grader';
+import {
+  DATA_RACE,
+  describeCeiling,
+  describeRace,
+  engine,
+  safeFolderName,
+  toJson,
+  writeWhole,
+} from '@lockstep/runs';
+import { failureFileName, visibleText, type Failure } from '@lockstep/test-harness/trace';
+import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
+import { basename, join } from 'node:path';
+import { isSearch } from '../../../../grader/src/config/search-plan.ts';
+import { pageOf } from '../../../../grader/src/output/failure-pages.ts';
+import { prepareGrading } from '../../grading/prepare.ts';
+import { speechOf } from '../../grading/speech.ts';
+import { withUsageErrors } from '../../grading/usage-errors.ts';
+import { buildWorked } from '../../grading/worked-code.ts';
+import { isStudentEdition } from '../../system/installation.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { shortPath } from '../../terminal/shell.ts';
+import { readRows, type Rows } from './rows.ts';
+
+/** The options of `lockstep results answer`. */
+export interface AnswerOptions {
+  readonly from: string;
+  readonly student: string;
+  readonly test?: string;
+  readonly config?: string;
+}
+
+interface Failed {
+  readonly name: string;
+  readonly lab: LabResult;
+  readonly test: TestResult;
+  readonly failure: NonNullable<TestResult['failure']>;
+  readonly isHidden: boolean;
+}
+
+/** Writes the page of one failing run for a student, and prints the command that replays it. */
+export async function answer(io: Io, paths: readonly string[], options: AnswerOptions): Promise<number> {
+  const rows = readRows(options.from, [options.student]);
+  const row = onlyRow(rows, options.student);
+  const all = failuresOf(rows, row);
+  const races = options.test === undefined ? row.labs.flatMap((one) => costlyRace(io, one)) : [];
+  for (const line of races) io.out(visibleText(line));
+  if (races.length > 0 && all.length === 0) return EXIT.ok;
+  const chosen = choose(row, all, options.test);
+  const { lab, test, isHidden } = chosen;
+  const { seed, failure } = await runOf(rows, chosen, paths, options);
+  const file = join(rows.folder.path, 'answers', safeFolderName(row.name), failureFileName(test.id, seed));
+  // A search also overrides some of the seed's choices, and only the file has those.
+  const needsFile = isSearch(test.id);
+  const command = needsFile
+    ? `npx lockstep replay ${basename(file)} ${homeOptions({ ...lab, below: {} })}`
+    : `npx lockstep replay ${test.id} --seed ${seed} ${homeOptions(lab)}`;
+  const say = (text: string): void => io.out(visibleText(said(io, text)));
+  io.out(visibleText(`${fullName(row)}, ${test.id}: ${said(io, causeOf(chosen.failure))}`));
+  if (failure === undefined)
+    say('Only the version of Lockstep that graded this run can repeat it, so there is no page.');
+  else {
+    const shown = forStudent(failure, isHidden);
+    const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
+    writeWhole(pageOf(file), await renderRunPage(speechOf(io).speech?.sayRun(view) ?? view));
+    if (needsFile) writeWhole(file, toJson(shown));
+    say(`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
+  }
+  if (isHidden)
+    say(
+      "The student doesn't have this hidden test, and can't replay it. The page shows its events, but not its code.",
+    );
+  else if (failure !== undefined || !needsFile) {
+    say('The student can replay the run on the graded code with:');
+    io.out(`  ${command}`);
+  }
+  const others = all.filter((one) => one !== chosen).map((one) => one.test.id);
+  if (others.length > 0) say(`For another failure, add --test with one of: ${others.join(', ')}`);
+  return EXIT.ok;
+}
+
+/** Describes the data race that caps a lab. It costs points without failing a test. */
+function costlyRace(io: Io, { ceiling, raceCheck }: LabResult): string[] {
+  const race = raceCheck?.races[0];
+  if (race === undefined || ceiling?.property !== DATA_RACE) return [];
+  return [said(io, describeCeiling(ceiling)), ...describeRace(race, (text) => said(io, text)).split('\n')];
+}
+
+/** A page shows a student's code, so a name that fits two rows mustn't pick one. */
+function onlyRow({ results: { submissions } }: Rows, student: string): SubmissionResult {
+  const row = submissions.length === 1 ? submissions[0] : submissions.find(({ name }) => name === student);
+  if (row !== undefined) return row;
+  throw new UsageError(
+    `"${student}" could be ${submissions.map(fullName).join(' or ')}. Use the student's id.`,
+  );
+}
+
+/** Lists the tests with a failing run. Public tests come first, and among them the one that cost the most. */
+function failuresOf({ results }: Rows, { name, labs }: SubmissionResult): Failed[] {
+  const hidden = results.labs.flatMap(({ tests }) => tests).flatMap((test) => (test.hidden ? test.id : []));
+  const costOf = ({ lab: { ceiling, points }, test }: Failed): number =>
+    test.possible - test.points + (ceiling?.test === test.id ? ceiling.before - points : 0);
+  return labs
+    .flatMap((lab) =>
+      lab.tests.flatMap((test) =>
+        test.failure === undefined || test.failed === 0
+          ? []
+          : { name, lab, test, failure: forTeacher(test.failure), isHidden: hidden.includes(test.id) },
+      ),
+    )
+    .sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || costOf(b) - costOf(a));
+}
+
+function choose(row: SubmissionResult, all: readonly Failed[], wanted: string | undefined): Failed {
+  const chosen = all.find(({ test }) => wanted === undefined || `/${test.id}`.endsWith(`/${wanted}`));
+  if (chosen !== undefined) return chosen;
+  throw new UsageError(
+    all.length === 0
+      ? `${fullName(row)} has no failing run. Their page from "results export pages" explains their points.`
+      : `${fullName(row)} has no failing run of ${wanted}. Choose one of: ${all.map(({ test }) => test.id).join(', ')}`,
+  );
+}
+
+async function runOf(
+  { folder, results }: Rows,
+  { name, lab, test, failure: { artefact } }: Failed,
+  paths: readonly string[],
+  { config }: AnswerOptions,
+): ReturnType<typeof findFailingRun> {
+  const failure = artefact === undefined ? undefined : folder.earlierFailure(artefact);
+  if (failure !== undefined) return { seed: failure.seed, failure };
+  if (paths.length === 0 || (config === undefined && results.hasSecretSeeds))
+    throw new UsageError(
+      'The results have no file for this run. To repeat it, add the submissions and the settings that you graded ' +
+        'with, as in "submissions --config grading.yaml".',
+    );
+  const labs = await engine.discoverLabs();
+  const options = {
+    out: folder.path,
+    student: [name],
+    seeds: results.seeds,
+    lab: results.labs.map(({ id }) => id),
+    ...(lab.below && { below: 'own' as const }),
+    ...(config !== undefined && { config }),
+  };
+  const wanted = { name, lab, test: test.id, buildWorked: isStudentEdition() ? undefined : buildWorked };
+  return withUsageErrors(async () => {
+    const { list, grading } = await prepareGrading(paths, labs, folder, options);
+    return findFailingRun(engine, labs, list.submissions, grading, folder, wanted);
+  });
+}
+
+/** Removes the teacher's paths, and a hidden test's description and lines. */
+function forStudent(failure: Failure, isHidden: boolean): Failure {
+  const { stack: _, ...verdict } = failure.verdict;
+  const layers = Object.entries(failure.layers).map(([id, layer]) => [
+    id,
+    layer.path === undefined ? layer : { ...layer, path: `work/${id}` },
+  ]);
+  return {
+    ...failure,
+    source: { kind: 'folder', path: `work/${failure.lab}` },
+    layers: Object.fromEntries(layers),
+    suites: [],
+    ...(isHidden && { verdict, test: { ...failure.test, about: '' } }),
+  };
+}

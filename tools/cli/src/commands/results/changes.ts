@@ -1,0 +1,32 @@
+import type { GradebookChange } from '@lockstep/grader';
+import { fit, visibleText } from '@lockstep/test-harness/text';
+import { said, type Io } from '../../terminal/io.ts';
+import { renderTable } from '../../terminal/table.ts';
+
+/** Shows how an import will change the points in the gradebook. */
+export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
+  const changed = changes.filter((one) => one.after !== undefined && !isSame(one));
+  const left = changes.filter(({ after }) => after === undefined);
+  const rest = changes.length - changed.length - left.length;
+  if (changed.length > 0) {
+    const columns = [
+      { title: said(io, 'student') },
+      { title: said(io, 'old points'), align: 'right' as const },
+      { title: said(io, 'new points'), align: 'right' as const },
+    ];
+    const rows = changed.map(({ student, before, after = '' }) => [
+      fit(visibleText(student), 40),
+      visibleText(before) || '–',
+      after,
+    ]);
+    io.err(renderTable({ ...io, colors: io.errColors }, columns, rows));
+  }
+  if (rest > 0) io.err(said(io, `Students whose points stay the same: ${rest}.`));
+  if (left.length === 0) return;
+  const people = left.map(({ student, before }) => `${student} (${before})`).join(', ');
+  io.err(said(io, `Left unchanged: ${visibleText(people)}.`));
+}
+
+function isSame({ before, after }: GradebookChange): boolean {
+  return before !== '' && Number(before.replace(',', '.')) === Number(after);
+}

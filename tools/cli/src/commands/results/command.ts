@@ -1,0 +1,64 @@
+import type { Command } from 'commander';
+import type { Io } from '../../terminal/io.ts';
+import { collect, parseCount } from '../../terminal/options.ts';
+import type { AnswerOptions } from './answer.ts';
+import type { ExportOptions } from './export.ts';
+import type { OralOptions } from './oral.ts';
+
+/** The default budget of `results oral`. */
+const ORAL_RUNS = 400;
+
+/** Adds `lockstep results`. */
+export function addResults(program: Command, io: Io, settle: (status: number) => void): void {
+  const results = program.command('results').description('Work with the results of `lockstep grade`.');
+  results
+    .command('export')
+    .description('Export results in another tool’s format. Without <format>, list the formats.')
+    .argument(
+      '[format]',
+      'csv, canvas, moodle, blackboard, brightspace, gradescope, classroom50, junit, ctrf or pages',
+    )
+    .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
+    .option('--to <file>', 'the file to write (default: the terminal)')
+    .option('--student <id>', 'export only this student (name, id or email); repeatable', collect)
+    .option('--roster <file>', 'the gradebook you downloaded from the platform')
+    .option('--column <name>', 'the gradebook column to fill in')
+    .option('--lab <lab>', 'export only this lab\'s points, or "all" for the total; repeatable', collect)
+    .option('--encoding <name>', "the gradebook's encoding, if it isn't Unicode")
+    .action(async (format: string | undefined, options: ExportOptions) => {
+      const { exportCommand } = await import('./export.ts');
+      settle(exportCommand(io, format, options));
+    });
+  results
+    .command('answer')
+    .description(
+      "Answer a student's complaint with one failing run: its page, and a command that replays it.",
+    )
+    .argument('[submissions...]', "the class's folder; needed only if the results have no file for the run")
+    .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
+    .requiredOption('--student <id>', 'the student (name, id or email)')
+    .option('--test <id>', 'the failed test (default: the public test that cost the most points)')
+    .option('--config <file>', "the class's grading.yaml; needed only with the submissions")
+    .action(async (paths: string[], options: AnswerOptions) => {
+      const { answer } = await import('./answer.ts');
+      settle(await answer(io, paths, options));
+    });
+  results
+    .command('oral')
+    .description(
+      "Write questions about each student's own code for an oral check, and their answers for you.",
+    )
+    .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
+    .option('--student <id>', 'only this student (name, id or email); repeatable', collect)
+    .option(
+      '--runs <n>',
+      'the most runs for each student and lab; the first question may take up to 150 anyway',
+      parseCount,
+      ORAL_RUNS,
+    )
+    .option('--jobs <n>', 'how many students to work on at once; otherwise one per core', parseCount)
+    .action(async (options: OralOptions) => {
+      const { oral } = await import('./oral.ts');
+      settle(await oral(io, options));
+    });
+}

@@ -1,0 +1,105 @@
+import {
+  BadGrading,
+  checkTermDays,
+  EXPORT_FORMATS,
+  exportResults,
+  type Exported,
+  type ExportFormat,
+} from '@lockstep/grader';
+import { writeWhole } from '@lockstep/runs';
+import { visibleLines, visibleText } from '@lockstep/test-harness/text';
+import { existsSync, realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { speechOf } from '../../grading/speech.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { renderTable } from '../../terminal/table.ts';
+import { showChanges } from './changes.ts';
+import { readRows } from './rows.ts';
+
+/** The options of `lockstep results export`. */
+export interface ExportOptions {
+  readonly from: string;
+  readonly to?: string;
+  readonly student?: readonly string[];
+  readonly roster?: string;
+  readonly column?: string;
+  readonly lab?: readonly string[];
+  readonly encoding?: string;
+}
+
+/** Writes results in another tool's format. */
+export function exportCommand(io: Io, format: string | undefined, options: ExportOptions): number {
+  if (format === undefined) {
+    const rows = Object.entries(EXPORT_FORMATS).map(([name, { about }]) => [name, said(io, about)]);
+    io.out(renderTable(io, [{ title: said(io, 'format') }, { title: said(io, 'description') }], rows));
+    return EXIT.ok;
+  }
+  if (!isFormat(format)) {
+    throw new UsageError(
+      `There is no format ${format}. Choose one of ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
+    );
+  }
+  refuseOverwriting(options);
+  const { content, notes, changes } = make(format, { ...options, ...speechOf(io) });
+  if (changes !== undefined) showChanges(io, changes);
+  for (const note of notes) io.err(visibleText(said(io, note)));
+  if (options.to !== undefined) write(options.to, content);
+  else if (typeof content === 'string') io.out(forTerminal(content));
+  else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
+  if (options.to !== undefined) io.err(visibleText(said(io, `The export is in ${options.to}.`)));
+  return EXIT.ok;
+}
+
+/** An export leaves out most of a gradebook's columns and some of its rows. */
+function refuseOverwriting({ to, roster, from }: ExportOptions): void {
+  const inputs = [roster ?? [], join(from, 'results.json')].flat().filter(existsSync);
+  if (to !== undefined && existsSync(to) && inputs.some((file) => realpathSync(file) === realpathSync(to)))
+    throw new UsageError(`The export reads ${to}, so it can't write to it. Choose another file with --to.`);
+}
+
+/** Keeps the byte order mark. The output may be redirected to a file, and spreadsheets need the mark. */
+function forTerminal(content: string): string {
+  const [, mark = '', text = ''] = /^(\ufeff?)([^]*)$/.exec(content.trimEnd()) ?? [];
+  return mark + visibleLines(text);
+}
+
+function isFormat(name: string): name is ExportFormat {
+  return Object.hasOwn(EXPORT_FORMATS, name);
+}
+
+function make(
+  format: ExportFormat,
+  { from, student, speech, ...options }: ExportOptions & ReturnType<typeof speechOf>,
+): Exported {
+  const { folder, results, isExcerpt } = readRows(from, student);
+  const { roster, column, lab, encoding } = options;
+  try {
+    const doubts = checkTermDays(results, folder.path);
+    if (existsSync(folder.unfinished.path))
+      doubts.push(`A grading in ${from} hasn't finished, so this export has the results from before it.`);
+    const exported = exportResults(format, {
+      results,
+      times: folder.times,
+      env: process.env,
+      isExcerpt,
+      ...(lab === undefined ? {} : { labs: lab }),
+      ...(speech === undefined ? {} : { speech }),
+      ...(roster === undefined ? {} : { roster }),
+      ...(column === undefined ? {} : { column }),
+      ...(encoding === undefined ? {} : { encoding }),
+    });
+    return { ...exported, notes: [...exported.notes, ...doubts] };
+  } catch (error) {
+    if (error instanceof BadGrading) throw new UsageError(error.message);
+    throw error;
+  }
+}
+
+function write(file: string, content: string | Uint8Array): void {
+  try {
+    writeWhole(resolve(file), content);
+  } catch (error) {
+    throw new UsageError(`Can't write ${file}: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,62 @@
+import { renderAnswers, renderSheet, type Sheet } from '@lockstep/grader';
+import { REPORT, writeFailure } from '@lockstep/grader/output/failure-pages';
+import { safeFolderName, toJson, writeWhole } from '@lockstep/runs';
+import type { Failure } from '@lockstep/test-harness/trace';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { speechOf } from '../../grading/speech.ts';
+
+type Speech = ReturnType<typeof speechOf>['speech'];
+
+/** The folder of an oral check. Wherever a command stops, the teacher's copy has the answers to every sheet. */
+export class OralFolder {
+  readonly sheets: string;
+  readonly report: string;
+  readonly #path: string;
+  readonly #speech: Speech;
+  /** The answers, by the name of their file. */
+  readonly #stored = new Map<string, Sheet>();
+
+  constructor(path: string, speech: Speech) {
+    this.#path = path;
+    this.#speech = speech;
+    this.sheets = join(path, 'sheets');
+    this.report = join(path, REPORT);
+    const answers = join(path, 'answers');
+    for (const name of existsSync(answers) ? readdirSync(answers).sort() : [])
+      if (name.endsWith('.json'))
+        this.#stored.set(name, JSON.parse(readFileSync(join(answers, name), 'utf8')) as Sheet);
+  }
+
+  /** An earlier release kept its answers only in the teacher's copy. Moves that aside, and returns its new path. */
+  keepEarlierReport(): string | undefined {
+    if (!existsSync(this.report) || existsSync(join(this.#path, 'answers'))) return undefined;
+    const aside = join(this.#path, `earlier-${REPORT}`);
+    renameSync(this.report, aside);
+    return aside;
+  }
+
+  /** Whether the folder holds a sheet for this student. */
+  hasSheet(student: string): boolean {
+    return existsSync(join(this.sheets, `${safeFolderName(student)}.html`));
+  }
+
+  /** Replaces a student's sheet, its answers, and their failures by path. */
+  async replace({ row, questions }: Sheet, failures: ReadonlyMap<string, Failure>): Promise<void> {
+    const name = safeFolderName(row.name);
+    const [page, sheet] = [join(this.sheets, `${name}.html`), { row: { ...row, labs: [] }, questions }];
+    rmSync(page, { force: true });
+    for (const [path, failure] of failures) await writeFailure(this.#path, path, failure, this.#speech);
+    writeWhole(join(this.#path, 'answers', `${name}.json`), toJson(sheet));
+    this.#stored.set(`${name}.json`, sheet);
+    const all = [...this.#stored.keys()].sort().flatMap((key) => this.#stored.get(key) ?? []);
+    writeWhole(
+      this.report,
+      renderAnswers(
+        all.filter((one) => one.questions.length > 0),
+        this.#speech,
+      ),
+    );
+    if (questions.length > 0) writeWhole(page, renderSheet(sheet, this.#speech));
+  }
+}

@@ -1,0 +1,134 @@
+import { fullName, fullNameIn, type LabResult, type Question } from '@lockstep/grader';
+import { pageOf } from '@lockstep/grader/output/failure-pages';
+import { engine, ReferenceShelf, safeFolderName, testsOf } from '@lockstep/runs';
+import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
+import { join } from 'node:path';
+import { speechOf } from '../../grading/speech.ts';
+import { EXIT } from '../../terminal/exit.ts';
+import { interruptible } from '../../terminal/interrupt.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { defaultJobs } from '../../terminal/options.ts';
+import { shortPath } from '../../terminal/shell.ts';
+import { count } from '../../terminal/table.ts';
+import { OralFolder } from './oral-folder.ts';
+import { findQuestions, type Work } from './questions.ts';
+import { codeWithoutComments } from './removals.ts';
+import { readRows, type Rows } from './rows.ts';
+
+/** The options of `lockstep results oral`. */
+export interface OralOptions {
+  readonly from: string;
+  readonly student?: readonly string[];
+  readonly runs: number;
+  readonly jobs?: number;
+}
+
+interface Task extends Rows {
+  readonly io: Io;
+  readonly shelf: ReferenceShelf;
+  readonly runs: number;
+  readonly signal: AbortSignal;
+}
+
+/** Writes a sheet of questions for each student, and the teacher's copy with the answers. */
+export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: OralOptions): Promise<number> {
+  const rows = readRows(from, student);
+  const { submissions } = rows.results;
+  const folder = new OralFolder(join(rows.folder.path, 'oral'), speechOf(io).speech);
+  const aside = folder.keepEarlierReport();
+  if (aside !== undefined)
+    io.out(said(io, `The answers to the earlier sheets are now in ${shortPath(aside)}.`));
+  return interruptible(async (signal) => {
+    const task = {
+      ...rows,
+      io,
+      shelf: new ReferenceShelf(engine, await engine.discoverLabs()),
+      runs,
+      signal,
+    };
+    const without = new Set(submissions.map(fullName));
+    const removed: string[] = [];
+    const waiting = submissions.values();
+    const work = async (): Promise<void> => {
+      for (const row of waiting) {
+        const found: (Asked[] | undefined)[] = [];
+        for (const lab of row.labs) found.push(await questionsOn(task, row.name, lab));
+        if (signal.aborted) return;
+        const asked = found.flatMap((some) => some ?? []);
+        // An error is no reason to delete a sheet that the student may already have.
+        if (asked.length === 0 && found.includes(undefined)) continue;
+        const failures = new Map(asked.map(({ path, failure }) => [path, failure]));
+        if (asked.length === 0 && folder.hasSheet(row.name)) removed.push(fullName(row));
+        await folder.replace({ row, questions: asked.map(({ question }) => question) }, failures);
+        if (asked.length > 0) without.delete(fullName(row));
+      }
+    };
+    await Promise.all(Array.from({ length: jobs }, work));
+    const written = submissions.length - without.size;
+    io.out('');
+    io.out(said(io, `Wrote ${count(written, 'sheet')} for the students to ${shortPath(folder.sheets)}.`));
+    if (without.size > 0) io.out(visibleText(said(io, `No new sheet for: ${[...without].join(', ')}.`)));
+    if (removed.length > 0)
+      io.out(visibleText(said(io, `Removed the earlier sheet and its answers for: ${removed.join(', ')}.`)));
+    if (written > 0) io.out(said(io, `Your copy, with the answers: ${shortPath(folder.report)}`));
+    if (signal.aborted) io.err(said(io, 'Interrupted. Use --student to write only the remaining sheets.'));
+    return signal.aborted ? EXIT.interrupted : EXIT.ok;
+  });
+}
+
+interface Asked {
+  readonly question: Question;
+  readonly failure: Failure;
+  readonly path: string;
+}
+
+/** Prints one line about the outcome. Returns `undefined` after an error, which mustn't stop the others' sheets. */
+async function questionsOn(task: Task, name: string, result: LabResult): Promise<Asked[] | undefined> {
+  const { io, runs: budget, signal } = task;
+  const who = fullNameIn(task.results.submissions, name);
+  const say = (text: string): void => io.out(visibleText(`${who}, ${result.lab}: ${said(io, text)}`));
+  try {
+    const work = await workOf(task, name, result);
+    if (typeof work === 'string') {
+      say(work);
+      return work === NO_CODE ? undefined : [];
+    }
+    const { findings, runs } = await findQuestions(work, budget, signal);
+    if (signal.aborted) return undefined;
+    say(
+      findings.length > 0
+        ? `${count(findings.length, 'question')} from ${count(runs, 'run')}`
+        : `no questions, because ${count(runs, 'run')} found no line that matters only under a fault`,
+    );
+    return findings.map(({ removal: { file, line: from, lastLine: to }, failure, passed, tried }, i) => {
+      const path = `failures/${safeFolderName(name)}/${result.lab}-${i + 1}.json`;
+      const text = codeWithoutComments(work.files.get(file) ?? '');
+      const answer = { answer: answerOf(io, failure), test: failure.test.id, page: pageOf(path) };
+      const evidence = { about: said(io, failure.test.about), passed, tried };
+      return { question: { lab: result.lab, file, text, from, to, ...answer, evidence }, failure, path };
+    });
+  } catch (error) {
+    if (!signal.aborted) say(`no questions, because of an error: ${(error as Error).message.split('\n')[0]}`);
+    return undefined;
+  }
+}
+
+const NO_CODE = "no questions, because the results don't have the code. Grade the class again";
+
+/** Returns a student's work, or the reason why there are no questions about it. */
+async function workOf({ folder, shelf }: Task, name: string, result: LabResult): Promise<Work | string> {
+  if (result.dialect !== undefined) return 'no questions, because they need TypeScript';
+  const lab = shelf.lab(result.lab);
+  const passed = new Set(result.tests.flatMap(({ id, status }) => (status === 'pass' ? id : [])));
+  const tests = [...testsOf(lab), ...(lab.replaced ?? [])].filter(({ id }) => passed.has(id));
+  if (tests.length === 0) return 'no questions, because no public test passed';
+  const files = folder.code.read(name, lab.id, result.hash ?? '');
+  if (files === undefined) return NO_CODE;
+  const others = testsOf(lab).filter((test) => !result.tests.some(({ id }) => id === test.id));
+  return { name, lab, files, tests, others, layers: await shelf.layersOf(lab) };
+}
+
+/** The first sentence of the failure's report. */
+function answerOf(io: Io, failure: Failure): string {
+  return describeFailure(failure, (text) => said(io, text)).summary;
+}

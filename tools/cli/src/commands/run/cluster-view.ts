@@ -1,0 +1,122 @@
+import type { ClusterEvents, Ending, Leader } from '@lockstep/cluster';
+import { describeEnding } from '@lockstep/mr';
+import { said, type Io } from '../../terminal/io.ts';
+
+/** How often the command rate is updated. */
+const RATE_EVERY_MS = 1_000;
+
+/** Prints a line for each cluster event. On a terminal, it also shows a live status line. */
+export class ClusterView implements ClusterEvents {
+  readonly #io: Io;
+  readonly #data: string;
+  readonly #host: string;
+  readonly #pids = new Map<string, number>();
+  readonly #timer: NodeJS.Timeout | undefined;
+  readonly #leaders = new Map<string, Leader | undefined>();
+  readonly #doors = new Set<string>();
+  #commands = 0;
+  #counted = 0;
+  #clients = 0;
+
+  constructor(io: Io, data: string, host: string) {
+    this.#io = io;
+    this.#host = host;
+    this.#data = data;
+    if (io.isLive) this.#timer = setInterval(() => this.#showRate(), RATE_EVERY_MS);
+  }
+
+  started(id: string, pid: number): void {
+    const isNew = !this.#pids.has(id);
+    this.#pids.set(id, pid);
+    if (!isNew) this.#say(`${id} is back as process ${pid}`);
+  }
+
+  listening(port: number, id: string): void {
+    if (this.#doors.has(id)) return;
+    this.#doors.add(id);
+    const { bold, dim } = this.#io.colors;
+    if (this.#doors.size > 1)
+      return this.#line(`${bold(`redis-cli -p ${port}`)} ${said(this.#io, `connects to ${id}`)}`);
+    const isOne = new Set(this.#pids.values()).size === 1;
+    const [first, ...others] = [...this.#pids].map(([id, pid], n) =>
+      n === 0 ? said(this.#io, `${id} is process ${pid}`) : `${id} ${pid}`,
+    );
+    const parts = isOne
+      ? [said(this.#io, `${[...this.#pids.keys()].join(', ')} are in this process`)]
+      : [first ?? '', ...others];
+    for (const line of wrap(parts, this.#io.columns)) this.#line(line);
+    this.#say(`their disks are in ${this.#data}`);
+    const where = said(this.#io, `connects to ${this.#host}:${port}`);
+    this.#line(`${bold(`redis-cli -p ${port}`)} ${where}  ${dim(said(this.#io, 'Ctrl-C stops'))}`);
+  }
+
+  leader(group: string, leader: Leader | undefined): void {
+    this.#leaders.set(group, leader);
+    if (leader === undefined) return this.#say(`no leader for ${group}`);
+    const pid = this.#pids.get(leader.id);
+    const { id, term } = leader;
+    if (pid === undefined) this.#say(`${id} leads ${group} in term ${term} (on another machine)`);
+    else if (pid === process.pid) this.#say(`${id} leads ${group} in term ${term}`);
+    else this.#say(`${id} leads ${group} in term ${term} (process ${pid})`);
+  }
+
+  answered(commands: number, clients: number): void {
+    // The count restarts when the front end does.
+    if (commands < this.#commands) this.#counted = 0;
+    this.#commands = commands;
+    this.#clients = clients;
+  }
+
+  died(id: string, ending: Ending): void {
+    this.#say(`${id} stopped and will be restarted: ${describeEnding(ending)}`);
+  }
+
+  diskLost(id: string): void {
+    this.#say(`${id} has lost its disk; it will rejoin with an empty one after an election`);
+  }
+
+  end(): void {
+    clearInterval(this.#timer);
+    this.#clear();
+  }
+
+  #say(text: string): void {
+    this.#line(said(this.#io, text));
+  }
+
+  #line(text: string): void {
+    this.#clear();
+    this.#io.out(text);
+  }
+
+  #showRate(): void {
+    const rate = Math.round(((this.#commands - this.#counted) * 1000) / RATE_EVERY_MS);
+    this.#counted = this.#commands;
+    const leaders = [...this.#leaders.values()].map((leader) =>
+      said(this.#io, leader === undefined ? 'no leader' : (`${leader.id} in term ${leader.term}` as const)),
+    );
+    this.#clear();
+    const clients = `${this.#clients} ${this.#clients === 1 ? 'client' : 'clients'}`;
+    const parts = [`${rate} commands/s`, clients].map((part) => said(this.#io, part));
+    const text = [...parts, ...(leaders.length === 0 ? [] : [leaders.join(', ')])].join(' · ');
+    // Truncate the line, because a wrapped line couldn't be erased.
+    process.stderr.write(this.#io.errColors.dim(text.slice(0, process.stderr.columns - 1)));
+  }
+
+  /** Erases the status line. */
+  #clear(): void {
+    if (this.#io.isLive) process.stderr.write('\r\u001B[K');
+  }
+}
+
+/** Fits as many parts on each line as possible. */
+function wrap(parts: readonly string[], columns: number): string[] {
+  const lines: string[] = [];
+  for (const [n, part] of parts.entries()) {
+    const text = n === parts.length - 1 ? part : `${part},`;
+    const last = lines.at(-1);
+    if (last === undefined || last.length + 1 + text.length > columns) lines.push(text);
+    else lines[lines.length - 1] = `${last} ${text}`;
+  }
+  return lines;
+}

@@ -1,0 +1,136 @@
+import { renderDocument, renderHandout, type Setting } from '@lockstep/site';
+import { renderText } from '@lockstep/site/build/markdown';
+import {
+  API_FOLDER,
+  type Catalogue,
+  type Document,
+  type LabContent,
+  type Part,
+  type StepSummary,
+  type Types,
+} from '@lockstep/site/formats';
+import { dependencyFolder, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import type { PhraseOfText } from '@lockstep/test-harness/trace';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { scoringOf } from '../../labs/course-scoring.ts';
+import { findHandout } from '../../labs/handout-order.ts';
+import { starterFiles } from '../../labs/starter.ts';
+import { storedSteps } from '../../labs/stored.ts';
+import { submissionCompilerOptions } from '../../labs/submission-types.ts';
+import { contractFiles } from '../../labs/work-settings.ts';
+import type { Language } from '../../language/language.ts';
+import { wordsOf } from '../../language/page-language.ts';
+import { siteWords, speech } from '../../language/translate.ts';
+import { said } from '../../terminal/io.ts';
+import { labFacts } from './lab-facts.ts';
+import type { ShownRuns } from './shown-runs.ts';
+
+/**
+ * Returns the site's texts in one language, keyed by file name.
+ *
+ * @param help the site's lists of mistakes and its solutions, by asset name.
+ * @param phrases the texts of the playgrounds' recordings.
+ */
+export function textsIn(
+  language: Language,
+  labs: readonly LabInfo[],
+  shown: ShownRuns,
+  help: ReadonlyMap<string, unknown> = new Map(),
+  phrases: readonly PhraseOfText[] = [],
+): Map<string, object> {
+  const io = speech(language);
+  const say = (text: string): string => said(io, text);
+  const documents = ['course', 'go'].flatMap((name) => {
+    const path = findDocument(name, language);
+    return path === undefined ? [] : [{ name, path }];
+  });
+  const routes = new Map(labs.map(({ id }) => [id, `#/lab/${id}`]));
+  for (const { name } of documents) routes.set(name, `#/${name}`);
+  const settingOf = (name: string): Setting => ({
+    route: routes.get(name) ?? '',
+    routes,
+    say: (text) => siteWords(language)[text] ?? text,
+    actionOf: (command) => shown.actionOf(command, name, say),
+    hasAsset: (asset) => help.has(asset),
+  });
+  const contentOf = (lab: LabInfo): LabContent => {
+    const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
+    const [path, original] = [findHandout(lab, language), findHandout(lab)];
+    const handout = { title: say(lab.title), path, original, parts, starter };
+    return { ...renderHandout(handout, settingOf(lab.id)), parts, starter, solved: storedSteps(lab.folder) };
+  };
+  const contents = new Map(labs.map((lab) => [lab.id, contentOf(lab)]));
+  const catalogue: Catalogue = {
+    labs: labs.map((lab) => ({
+      id: lab.id,
+      title: say(lab.title),
+      entry: lab.entry,
+      layers: lab.layers,
+      ...(scoringOf(lab).layers === 'own' && { isGradedOnOwn: true }),
+      steps: stepSummaries(contents.get(lab.id)),
+      ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
+    })),
+    demos: shown.demos(say),
+    words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...siteWords(language) },
+  };
+  const contracts = Object.entries(contractFiles(io)).map(([path, text]) => [`${API_FOLDER}/${path}`, text]);
+  const types: Types = {
+    options: submissionCompilerOptions(`/${API_FOLDER}`),
+    files: { ...declarationsOf('es2023'), ...Object.fromEntries(contracts) },
+  };
+  return new Map<string, object>([
+    ['catalogue.json', catalogue],
+    ['types.json', types],
+    ...documents.map(({ name, path }) => [`${name}.json`, renderPage(name, path, settingOf(name))] as const),
+    ...[...contents].map(([id, content]) => [`${id}.json`, content] as const),
+  ]);
+}
+
+function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string): Part[] {
+  return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].map((part) => ({
+    id: part.id,
+    title: say(part.title),
+    tests: part.tests.map(({ id, title, about, points, avoidable = [], general }) => ({
+      id,
+      title: say(title),
+      about: say(about),
+      points: part === firstSteps ? 0 : points,
+      avoidable,
+      general,
+    })),
+  }));
+}
+
+function stepSummaries(content: LabContent | undefined): StepSummary[] {
+  const steps = content?.pages.flatMap(({ step }) => step ?? []) ?? [];
+  return steps.map(({ id, part, points }) => ({ id, part, points }));
+}
+
+/** Go solutions run only on the command line, so their page keeps its commands. */
+function renderPage(name: string, path: string, setting: Setting): Document {
+  if (name !== 'go') return renderDocument(path, setting);
+  return renderText(textOf(path), path, { ...setting, actionOf: () => undefined });
+}
+
+function findDocument(name: string, language: Language): string | undefined {
+  return [language, '']
+    .map((folder) => join(REPO_ROOT, 'docs', folder, `${name}.md`))
+    .find((path) => existsSync(path));
+}
+
+function textOf(path: string | undefined): string {
+  return path === undefined ? '' : readFileSync(path, 'utf8');
+}
+
+/** Returns one of TypeScript's built-in declaration files, along with the files that it references. */
+function declarationsOf(library: string): Record<string, string> {
+  const files: Record<string, string> = {};
+  const names = new Set([library]);
+  for (const name of names) {
+    const path = `lib/lib.${name}.d.ts`;
+    files[path] = readFileSync(join(dependencyFolder('typescript'), path), 'utf8');
+    for (const [, other = ''] of files[path].matchAll(/^\/\/\/ <reference lib="(.*)"/gm)) names.add(other);
+  }
+  return files;
+}

@@ -1,0 +1,83 @@
+import { engine, writeWhole } from '@lockstep/runs';
+import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { editedStarter } from '../../labs/starter.ts';
+import { openInBrowser } from '../../system/open.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { interruptible } from '../../terminal/interrupt.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { wordsOf } from '../../terminal/options.ts';
+import { shortPath } from '../../terminal/shell.ts';
+import { buildSite } from './build.ts';
+
+/** The options of `lockstep site`. */
+export interface SiteOptions {
+  readonly out?: string;
+  readonly labs?: string;
+  readonly port: number;
+}
+
+/** Builds the site, and writes it to a folder or serves it. */
+export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promise<number> {
+  if (out !== undefined) checkFolder(resolve(out));
+  io.err(`lockstep: ${said(io, 'building the site')}`);
+  await nameEditedStarters(io, wordsOf(labs));
+  const files = await buildSite(wordsOf(labs));
+  if (out !== undefined) {
+    write(resolve(out), files);
+    io.out(
+      said(io, `Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`),
+    );
+    return EXIT.ok;
+  }
+  const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
+    throw new UsageError(
+      `Can't use port ${port} (${error.code}). If the site is already running, open it there. You can ` +
+        "choose another --port, but your saved work won't be available on it.",
+    );
+  });
+  const url = `http://127.0.0.1:${port}/`;
+  io.out(said(io, `The course is at ${url} until you press Ctrl-C.`));
+  await openInBrowser(io.page === undefined ? url : `${url}?lang=${io.page.tag}`);
+  await interruptible((signal) => once(signal, 'abort'));
+  server.closeAllConnections();
+  server.close();
+  return EXIT.ok;
+}
+
+/** A `work` folder may hold a solution, so the site gets a teacher's starter only through an update of the course. */
+async function nameEditedStarters(io: Io, ids: readonly string[]): Promise<void> {
+  for (const lab of await engine.discoverLabs()) {
+    if (editedStarter('.', lab) === undefined || (ids.length > 0 && !ids.includes(lab.id))) continue;
+    io.err(
+      said(
+        io,
+        `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
+      ),
+    );
+  }
+}
+
+/** Refuses to overwrite somebody else's files. */
+function checkFolder(folder: string): void {
+  const page = join(folder, 'index.html');
+  const isOurs = existsSync(page) && readFileSync(page, 'utf8').includes(GENERATOR);
+  if (!isOurs && (existsSync(page) || existsSync(join(folder, ASSETS))))
+    throw new UsageError(
+      `${shortPath(folder)} holds another site. Choose a folder without index.html and ${ASSETS}.`,
+    );
+}
+
+function write(folder: string, files: ReadonlyMap<string, string>): void {
+  try {
+    for (const [path, text] of files) writeWhole(join(folder, path), text);
+    // Delete the files of older builds. They may contain a reference that must no longer be published.
+    for (const name of readdirSync(join(folder, ASSETS)))
+      if (!files.has(`${ASSETS}/${name}`) && /-[0-9a-f]{12}\.js(on)?$/.test(name))
+        rmSync(join(folder, ASSETS, name));
+  } catch (error) {
+    throw new UsageError(`${shortPath(folder)} cannot be written: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,49 @@
+import { engine } from '@lockstep/runs';
+import { diffOf } from '@lockstep/site';
+import { findLab } from '../../labs/choose.ts';
+import { chooseStep, solutionTo } from '../../labs/choose-step.ts';
+import { EXIT } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { nextCommand } from '../../terminal/shell.ts';
+
+/** The options of `lockstep solution`. */
+export interface SolutionOptions {
+  readonly step: string;
+  readonly yes?: true;
+}
+
+/** Prints a warning, or with `--yes` a step's diff. Nothing else goes to standard output, so `git apply` accepts it. */
+export async function showSolution(io: Io, labId: string, options: SolutionOptions): Promise<number> {
+  const lab = findLab(await engine.discoverLabs(), labId);
+  const { step, next } = chooseStep(io, lab, options.step);
+  const { before, after } = solutionTo(lab, step);
+  if (options.yes !== true) {
+    io.err(said(io, `This shows our solution to step ${step.id}, "${step.title}", and you can't unsee it.`));
+    io.err(
+      said(
+        io,
+        "You'll learn more if you try the hints first. If you take this course for a grade, check its rules.",
+      ),
+    );
+    io.err(said(io, `To see it anyway: ${nextCommand(io, `solution ${lab.id} --step ${step.id} --yes`)}`));
+    return EXIT.ok;
+  }
+  const diff = diffOf(before, after);
+  if (diff === '')
+    io.err(said(io, 'Our solution needs no change in this step. Look for a bug in an earlier step.'));
+  for (const line of diff.split('\n').slice(0, -1)) io.out(coloured(io, line));
+  if (next !== undefined)
+    io.err(
+      said(
+        io,
+        `To continue from our code, in a new folder: ${nextCommand(io, `new ${lab.id} --step ${next.id}`)}`,
+      ),
+    );
+  return EXIT.ok;
+}
+
+function coloured({ colors }: Io, line: string): string {
+  if (/^(?:---|\+\+\+) /.test(line)) return colors.bold(line);
+  if (line.startsWith('@@')) return colors.cyan(line);
+  return line.startsWith('+') ? colors.green(line) : line.startsWith('-') ? colors.red(line) : line;
+}

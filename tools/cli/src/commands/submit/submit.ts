@@ -1,0 +1,182 @@
+import { otherVersions } from '@lockstep/grader/class/other-versions';
+import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
+import { archiveOf, submittedFiles, withLayers } from '@lockstep/site/archive';
+import type { Sources } from '@lockstep/test-harness/load';
+import { LANGUAGE_FILES, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
+import { visibleText } from '@lockstep/test-harness/text';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join, posix, resolve } from 'node:path';
+import { chooseCode } from '../../code/choose-code.ts';
+import { knownFailures } from '../../code/known-failures.ts';
+import { layersToHandIn, loadLayers } from '../../code/layers.ts';
+import { loadOtherLanguage } from '../../code/other-language.ts';
+import { isStarter } from '../../code/own-work.ts';
+import { suggestLooking } from '../../labs/course-scoring.ts';
+import { outdatedInstallation } from '../../system/installation.ts';
+import { BrokenWork, EXIT, UsageError } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { LOOK_MINUTES } from '../../terminal/seed-option.ts';
+import { ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
+
+/** A repository has too many of these to list. */
+const GO_FILES = `*${LANGUAGE_FILES.extension}, ${LANGUAGE_FILES.manifest}`;
+
+/** The options of `lockstep submit`. */
+export interface SubmitOptions {
+  readonly out?: string;
+  /** Lower layers to hand in too, as `raft=FOLDER`. */
+  readonly with?: readonly string[];
+}
+
+/** What goes into the archive. */
+interface Packed {
+  readonly files: ReadonlyMap<string, string>;
+  /** The files, for the user. */
+  readonly listed: string;
+  /** The entry files that were built. */
+  readonly entries: readonly string[];
+  readonly notes: readonly string[];
+  /** Reasons to think that the student meant other code. */
+  readonly doubts: readonly string[];
+  /** For code in Go, the lab with its edition's tests. */
+  readonly adapted?: LabInfo;
+}
+
+/** Writes the archive to hand in, and checks it the way the grader will. */
+export async function submit(
+  io: Io,
+  labId: string | undefined,
+  folder: string | undefined,
+  options: SubmitOptions,
+): Promise<number> {
+  const labs = await engine.discoverLabs();
+  const named = folder === undefined ? {} : { impl: folder };
+  const [{ lab, options: own }] = await chooseCode(labs, labId, named, { code: 'own' });
+  const path = resolve(own.impl ?? '.');
+  const target = resolve(options.out ?? `${lab.id}-submission.zip`);
+  try {
+    const packed =
+      (await packGo(lab, path)) ??
+      (await packTypeScript([[lab, path], ...layersToHandIn(labs, lab, { ...options, impl: path })]));
+    writeArchive(target, archiveOf(packed.files));
+    const read = await readSubmission({ name: basename(target), path: target });
+    if (!read.ok) rmSync(target);
+    if (!read.ok) throw new BrokenWork(read.message);
+    const code = existsSync(join(path, lab.entry)) ? path : target;
+    const layers = (options.with ?? []).map((choice) => ` --with ${shellWord(choice)}`);
+    const command = (impl: string): string =>
+      `${ownCommand()} test ${lab.id} --impl ${shellWord(shortPath(impl))}${layers.join('')}`;
+    showPacked(io, lab, packed, command(code), target);
+    await showOpenFailure(io, labs, packed.adapted ?? lab, { ...options, impl: path });
+    // A failure in the archive wouldn't be remembered for the folder in which the student fixes it.
+    const look = command(packed.adapted === undefined ? code : path);
+    io.out(`${suggestLooking(io, lab)}\n  ${look} --minutes ${LOOK_MINUTES}`);
+    return EXIT.ok;
+  } catch (error) {
+    if (!(error instanceof BrokenWork)) throw error;
+    const refusal = `The grader would refuse ${shortPath(path)}: ${error.message}`;
+    io.out(`${io.colors.red('✗')} ${said(io, refusal)}`);
+    if (existsSync(target))
+      io.out(said(io, `${shortPath(target)} still has an earlier version of your code.`));
+    return EXIT.failed;
+  }
+}
+
+async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
+  const testsIn = (adapted: LabInfo): string[] => testsOf(adapted).map(({ id }) => id);
+  const other = await loadOtherLanguage(lab, lab, path, { isForGrader: true, testsIn });
+  if (other === undefined) return undefined;
+  const isBegun = (await otherLanguage()).hasBegun(lab, other.sources);
+  const doubts = isBegun ? [] : [`${shortPath(path)} has only the starter code of ${lab.id}.`];
+  return {
+    files: other.sources.files,
+    listed: GO_FILES,
+    entries: [],
+    notes: other.found,
+    doubts,
+    adapted: other.lab,
+  };
+}
+
+async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): Promise<Packed> {
+  const all = await Promise.all(
+    places.map(async ([one, place]) => ({ one, place, ...(await build(one, resolve(place))) })),
+  );
+  const files = withLayers(all.map(({ one, sources }) => [workFolder(one), sources.files]));
+  return {
+    files,
+    listed: submittedFiles(files)
+      .map(([name]) => visibleText(name))
+      .join(', '),
+    entries: all.map(({ one }) => one.entry),
+    notes: all.flatMap(({ sources }) =>
+      [...sources.unread].map(([name, reason]) => `Left out: ${visibleText(name)} ${reason}.`),
+    ),
+    doubts: all.flatMap(({ one, place, sources, versions }) =>
+      isStarter(one, (name) => sources.files.get(name))
+        ? [`${shortPath(place)} has only the starter code of ${one.id}.`]
+        : versions,
+    ),
+  };
+}
+
+/** Finds and builds a lab's code as the grader does. `versions` names other versions of the entry file. */
+async function build(lab: LabInfo, path: string): Promise<{ sources: Sources; versions: readonly string[] }> {
+  const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
+  if (!read.ok) throw new UsageError(read.message);
+  const { sources, folder = '', spelled, missing = '' } = locateEntry(lab, read.sources);
+  if (sources === undefined) throw new BrokenWork(missing);
+  // Archives, such as the last one of this command, aren't handed in.
+  const { problem, notes } = otherVersions(
+    lab,
+    { ...read.sources, archives: [], ignored: [] },
+    spelled ?? posix.join(folder, lab.entry),
+  );
+  if (problem !== undefined) throw new BrokenWork(problem);
+  const built = await engine.buildSources(sources, lab);
+  if (!built.ok) throw Object.assign(new BrokenWork(''), { message: built.message });
+  const others =
+    notes.length === 0 ? [] : [`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
+  return { sources, versions: others };
+}
+
+function showPacked(io: Io, lab: LabInfo, packed: Packed, command: string, target: string): void {
+  const { listed, entries, notes, doubts } = packed;
+  for (const note of notes) io.out(said(io, note));
+  for (const doubt of doubts) io.out(io.colors.yellow(`! ${said(io, doubt)}`));
+  if (doubts.length === 0 && outdatedInstallation() === undefined)
+    for (const entry of entries)
+      io.out(
+        `${io.colors.green('✓')} ${said(io, `The grader will accept ${entry} and the files it imports.`)}`,
+      );
+  io.out(said(io, `Hand in ${shortPath(target)}: ${listed}`));
+  // Only a course's terms say what the grader runs the lab on.
+  for (const id of entries.length === 1 && lab.course === undefined ? lab.layers : [])
+    io.out(said(io, `If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
+  io.out(said(io, `This didn't run any tests. To see your points, run "${command}".`));
+}
+
+/** Names the oldest open failure. A student who tests step by step may not have run its test since. */
+async function showOpenFailure(
+  io: Io,
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  options: SubmitOptions & { readonly impl: string },
+): Promise<void> {
+  // A lower layer that isn't handed in may be missing or broken.
+  const layers = lab.dialect === undefined ? await loadLayers(labs, lab, options).catch(() => ({})) : {};
+  const open = knownFailures({ lab, layers, source: { kind: 'folder', path: options.impl } }).find(
+    ({ test, isSettled }) => !isSettled && testsOf(lab).some(({ id }) => id === test),
+  );
+  if (open === undefined) return;
+  const text = said(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`);
+  io.out(io.colors.yellow(`! ${visibleText(text)}`));
+}
+
+function writeArchive(target: string, archive: Uint8Array): void {
+  try {
+    writeFileSync(target, archive);
+  } catch (error) {
+    throw new UsageError(`Can't write ${shortPath(target)}: ${(error as Error).message}`);
+  }
+}

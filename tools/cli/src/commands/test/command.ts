@@ -1,0 +1,177 @@
+import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
+import { Option, type Command } from 'commander';
+import { UsageError } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import {
+  collect,
+  defaultJobs,
+  envOption,
+  join,
+  parseCount,
+  parseMinutesOrNone,
+  referenceOption,
+} from '../../terminal/options.ts';
+import { DEFAULT_SEEDS, parseCountOrRandom, RANDOM } from '../../terminal/seed-option.ts';
+import type { TestOptions } from '../../testing/prepare.ts';
+
+/** Options that only make sense for one lab. */
+const FOR_ONE = ['patch', 'suite', 'watch', 'step'] as const;
+const FOR_FIXED_SEEDS = ['seed', 'seeds', 'json', 'junit', 'logs', 'reached'];
+
+/** Adds `lockstep test`. */
+export function addTest(program: Command, io: Io, settle: (status: number) => void): void {
+  const command = program
+    .command('test')
+    .description("Run a lab's tests on your code in TypeScript or Go, and explain any failures.")
+    .argument(
+      '[labs...]',
+      'the lab, e.g. raft; you can name several (default: all that you have begun in --impl or here)',
+    )
+    .option(
+      '--impl <folder>',
+      'the code to test (default: the solution that you are in, or else the reference); for several labs, a ' +
+        'folder with one subfolder per lab',
+    )
+    .addOption(referenceOption())
+    .option('--patch <file>', 'test the reference with this bug file applied')
+    .option(
+      '--with <layer=folder>',
+      'use this for a lower layer: a folder, "reference", or a compatible lab, as in raft=paxos',
+      collect,
+    )
+    .option('--suite <file>', 'also run the tests in this file; may be repeated', collect)
+    .option(
+      '--part <letter>',
+      "run only these parts, e.g. A, A,B or MIT's 3A; part 0 has the first steps, if the lab has any",
+      join,
+    )
+    .option(
+      '--test <pattern>',
+      'run only tests whose id equals, contains or matches this (* is a wildcard); separate several with ' +
+        'commas',
+      join,
+    )
+    .option('--run <pattern>', "run the counterparts of MIT's tests that match this, as with go test -run")
+    .addOption(
+      new Option('--step <n>', 'run only the tests of this step of the handout').conflicts([
+        'part',
+        'test',
+        'run',
+      ]),
+    );
+  withSeedOptions(command)
+    .option('--jobs <n>', 'how many processes to run at once (default: one per core)', parseCount)
+    .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
+    .option('--junit <file>', 'write the results as JUnit XML')
+    .option('--reached', 'also list the lines of the implementation that no run executed')
+    .option('--logs', 'print what your code logs in one run of each test: one that failed, or else the first')
+    .option('--bail', 'stop at the first failure')
+    .option('--watch', 'run again whenever your code changes');
+  withRaceOptions(command)
+    .addOption(envOption())
+    .addHelpText(
+      'after',
+      `\n${said(io, 'The flags of go test work too: -run, -race, -count, -failfast and -v.')}`,
+    )
+    .action(async (given: readonly string[], options: TestOptions) =>
+      settle(await run(io, given, withSeedsChecked(options, command))),
+    );
+}
+
+function withSeedOptions(command: Command): Command {
+  return command
+    .addOption(
+      new Option('--seeds <n>', 'run each test with n seeds; "random" draws 5 new ones each time')
+        .default(DEFAULT_SEEDS)
+        .argParser(parseCountOrRandom),
+    )
+    .addOption(
+      new Option('--first-seed <n>', 'start at this seed, e.g. to split a long run; or "random"')
+        .default(1)
+        .argParser(parseCountOrRandom),
+    )
+    .addOption(
+      new Option('--seed <seed>', 'run each test with only this seed').conflicts(['seeds', 'firstSeed']),
+    )
+    .option(
+      '--minutes <n>',
+      'try new seeds for this long, to find rare failures; 0 skips the check of a fix',
+      parseMinutesOrNone,
+    );
+}
+
+function withRaceOptions(command: Command): Command {
+  const failOnRace = new Option(
+    '--fail-on-race',
+    'for Go: like --race, but exit with 1 if there is a data race',
+  );
+  return command
+    .option(
+      '--race',
+      'for Go: check every run for data races (default: a few runs, unless the tests are short)',
+    )
+    .option('--no-race', "for Go: don't check for data races")
+    .addOption(failOnRace.implies({ race: true }));
+}
+
+function looksOnly({ minutes = 0, watch }: TestOptions): boolean {
+  return minutes > 0 && watch !== true;
+}
+
+function withSeedsChecked(options: TestOptions, command: Command): TestOptions {
+  const isTyped = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
+  const other = FOR_FIXED_SEEDS.find(isTyped);
+  if (looksOnly(options) && other !== undefined)
+    throw new UsageError(
+      `--minutes picks its own seeds and gives no points, so you can't combine it with --${other}.`,
+    );
+  const isRandom = options.seeds === RANDOM || options.firstSeed === RANDOM;
+  return { ...options, namesSeeds: !isRandom && ['seed', 'seeds', 'firstSeed'].some(isTyped) };
+}
+
+async function run(io: Io, given: readonly string[], options: TestOptions): Promise<number> {
+  if (options.failOnRace === true && options.race === false)
+    throw new UsageError("You can't combine --fail-on-race with --no-race.");
+  const { startEarly } = await import('@lockstep/test-harness/early');
+  const { PACKAGE_LABS } = await import('../../../../../test-harness/runner/src/language-files.ts');
+  const forOne = FOR_ONE.find((name) => options[name] !== undefined);
+  const start = (ids: readonly string[], areSeveral: boolean): Promise<ChildKeeper[]> => {
+    if (areSeveral && forOne !== undefined)
+      throw new UsageError(`--${forOne} works with only one lab at a time.`);
+    if (looksOnly(options)) return Promise.resolve([]);
+    // Reusing children between changes or labs keeps their code optimized.
+    const isKept = options.watch === true || areSeveral;
+    // A single test may be a single run, which needs only one child process.
+    const children = options.test !== undefined && !isKept ? 1 : (options.jobs ?? defaultJobs());
+    const impl = (options.reference ?? options.patch) === undefined ? (options.impl ?? '.') : undefined;
+    return startEarly(ids, options.suite ?? [], children, isKept ? undefined : 1, impl);
+  };
+  const named = [...new Set(given.map((name) => PACKAGE_LABS.get(name)?.id ?? name))];
+  let early = named.length === 0 ? undefined : start(named, given.length > 1);
+  try {
+    const { chooseCode } = await import('../../code/choose-code.ts');
+    const { choiceOf } = await import('../../testing/prepare.ts');
+    const labs = await labsFor(named, options);
+    const chosen = await chooseCode(labs, given, options, { tests: choiceOf(options) });
+    const [[{ isFound = false }], ids] = [chosen, chosen.map(({ lab }) => lab.id)];
+    if (isFound) io.err(said(io, `Found work on these labs: ${ids.join(', ')}`));
+    const areSeveral = Math.max(given.length, ids.length) > 1 || (isFound && forOne === undefined);
+    early ??= start(ids, areSeveral);
+    if (options.step !== undefined)
+      chosen[0] = (await import('./step-option.ts')).withTestsOfStep(io, chosen[0], options.step);
+    if (looksOnly(options))
+      return await (await import('./several.ts')).lookAtEach(io, labs, chosen, options.minutes ?? 0);
+    if (areSeveral) return await (await import('./several.ts')).testSeveral(io, labs, chosen, options, early);
+    return await (await import('../../testing/test.ts')).test(io, labs, chosen[0], early);
+  } finally {
+    for (const keeper of (await early) ?? []) await keeper.close();
+  }
+}
+
+/** Loads only the lab under test, to save time. With --with or --patch, any lab may be needed. */
+async function labsFor(ids: readonly string[], options: TestOptions): Promise<readonly LabInfo[]> {
+  const { engine } = await import('@lockstep/runs');
+  const isPlain = ids.length === 1 && options.with === undefined && options.patch === undefined;
+  const labs = isPlain ? await engine.discoverLabs(ids[0]) : [];
+  return labs.length === 0 ? engine.discoverLabs() : labs;
+}

@@ -1,0 +1,219 @@
+import { engine } from '@lockstep/runs';
+import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
+import { join, parse } from 'node:path';
+import { isInGo, type Chosen } from '../../code/choose-code.ts';
+import { withRaceVariable } from '../../code/other-language.ts';
+import { showIfOurs } from '../../code/whose.ts';
+import { scoringOf } from '../../labs/course-scoring.ts';
+import { inHandoutOrder, readHandout } from '../../labs/handout-order.ts';
+import { BrokenWork, EXIT } from '../../terminal/exit.ts';
+import { interruptible } from '../../terminal/interrupt.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
+import { showCauses } from '../../testing/causes.ts';
+import { showEnd, showStart, showTotals } from '../../testing/ending.ts';
+import { explainFirst } from '../../testing/failures.ts';
+import { keepLooking } from '../../testing/keep-looking.ts';
+import { prepareSuite, type SuiteRun, type TestOptions } from '../../testing/prepare.ts';
+import { withKnownFailures } from '../../testing/repeat-known.ts';
+import { testOnce, withRaces, type Tested } from '../../testing/results.ts';
+import { runsOf, type AwaitRuns } from '../../testing/run-suite.ts';
+import { LabQueue, runTogether } from '../../testing/run-together.ts';
+import { chooseSeeds, type SeedRange } from '../../testing/seeds.ts';
+
+/** A lab that is ready to run, or whose code doesn't build. */
+type Step = { readonly suite: SuiteRun; readonly awaitRuns: AwaitRuns } | { readonly error: BrokenWork };
+
+/**
+ * Runs the suites of several labs in the same child processes, and prints their results in order.
+ *
+ * @param early child processes that are already started; the caller closes them.
+ */
+export async function testSeveral(
+  io: Io,
+  labs: readonly LabInfo[],
+  chosen: readonly Chosen<TestOptions>[],
+  options: TestOptions,
+  early: Promise<readonly ChildKeeper[]>,
+): Promise<number> {
+  const together = chosen.map(({ lab }) => lab);
+  const own = new Map(chosen.map((one) => [one.lab, optionsFor(one.lab, together, one.options)]));
+  // Go takes long to compile and shares no child between labs. So it goes lab by lab, for early results.
+  const isLabByLab = [...own].some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
+  const range = chooseSeeds(options);
+  const keepers = await early;
+  return interruptible(async (signal) => {
+    const queues: LabQueue[] = [];
+    const announce = (sentence: string): void => io.err(said(io, sentence));
+    const prepare = async (lab: LabInfo, start: (suite: SuiteRun) => AwaitRuns): Promise<Step> => {
+      try {
+        const suite = await prepareSuite(
+          labs,
+          lab,
+          { ...options, ...own.get(lab), announce, io },
+          range,
+          together,
+        );
+        return { suite, awaitRuns: start(suite) };
+      } catch (error) {
+        // If one lab's code doesn't build, still test the others.
+        if (!(error instanceof BrokenWork)) throw error;
+        return { error };
+      }
+    };
+    const enqueue = (suite: SuiteRun): AwaitRuns => {
+      const queue = new LabQueue(engine, suite, signal, options.bail === true);
+      queues.push(queue);
+      return (listeners) => queue.outcome(listeners);
+    };
+    const queued = new Map<LabInfo, Step>();
+    if (!isLabByLab) for (const lab of together) queued.set(lab, await prepare(lab, enqueue));
+    const running = runTogether(queues, keepers);
+    const results: Tested[] = [];
+    let worst: number = EXIT.ok;
+    try {
+      for (const lab of together) {
+        if (lab !== together[0]) io.out('');
+        const step = queued.get(lab) ?? (await prepare(lab, (suite) => runsOf(suite, keepers, signal)));
+        const tested = await showStep(io, lab, step, results, signal);
+        if (tested !== undefined) results.push(tested);
+        worst = worseOf(worst, tested?.status ?? EXIT.usage);
+        if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
+      }
+    } finally {
+      for (const queue of queues) queue.stop();
+      await running;
+    }
+    await showLast(io, own, results, range, signal);
+    return signal.aborted ? EXIT.interrupted : worst;
+  });
+}
+
+/** Tries new seeds on each lab in turn, for an equal part of the minutes. */
+export async function lookAtEach(
+  io: Io,
+  labs: readonly LabInfo[],
+  chosen: readonly Chosen<TestOptions>[],
+  minutes: number,
+): Promise<number> {
+  const together = chosen.map(({ lab }) => lab);
+  const announce = (sentence: string): void => io.err(said(io, sentence));
+  return interruptible(async (signal) => {
+    let worst: number = EXIT.ok;
+    for (const { lab, options } of chosen) {
+      const { impl, race, env = [], bail } = options;
+      const races = race === true &&
+        impl !== undefined &&
+        isInGo(lab, impl) && { env: withRaceVariable(env) };
+      const own = { ...optionsFor(lab, together, options), ...races, announce, io };
+      try {
+        const suite = await prepareSuite(labs, lab, own, chooseSeeds(own));
+        worst = worseOf(worst, await keepLooking(io, suite, (minutes * 60_000) / chosen.length, signal));
+        showIfOurs(io, [lab], own);
+      } catch (error) {
+        if (!(error instanceof BrokenWork)) throw error;
+        await showStep(io, lab, { error }, [], signal);
+        worst = EXIT.usage;
+      }
+      if (signal.aborted || (bail === true && worst !== EXIT.ok)) break;
+    }
+    return signal.aborted ? EXIT.interrupted : worst;
+  });
+}
+
+/** Explains the first failure, checks for races, and sums up all labs. */
+async function showLast(
+  io: Io,
+  labs: ReadonlyMap<LabInfo, TestOptions>,
+  ran: readonly Tested[],
+  range: SeedRange,
+  signal: AbortSignal,
+): Promise<void> {
+  const start = ran.find(({ failures }) => failures.length > 0);
+  if (start !== undefined) await explainFirst(io, start, signal);
+  const results: Tested[] = [];
+  for (const tested of ran) results.push(await withRaces(io, tested, signal));
+  showAll(io, [...labs.keys()], results);
+  await showEnd(io, results, range, signal);
+  if (start !== undefined) showStart(io, start);
+  const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
+  showIfOurs(io, ours, {});
+}
+
+/** A failure matters more than a test that wasn't run. */
+function worseOf(a: number, b: number): number {
+  return [EXIT.usage, EXIT.failed, EXIT.unknown].find((status) => status === a || status === b) ?? EXIT.ok;
+}
+
+async function showStep(
+  io: Io,
+  lab: LabInfo,
+  step: Step,
+  earlier: readonly Tested[],
+  signal: AbortSignal,
+): Promise<Tested | undefined> {
+  if ('error' in step) {
+    if (!signal.aborted) io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
+    return undefined;
+  }
+  const tested = await testOnce(io, step.suite, step.awaitRuns, signal);
+  if (tested === undefined) return undefined;
+  const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);
+  showCauses(io, tested.failures, isFirstToFail);
+  // The totals have to wait for a check that may cost points or fail the command.
+  const racesCount = scoringOf(lab).raceCeiling !== undefined || step.suite.options.failOnRace === true;
+  const scored = racesCount ? await withRaces(io, tested, signal) : tested;
+  showTotals(io, scored);
+  return withKnownFailures(io, scored, signal);
+}
+
+/** Returns the options that apply to one of the labs. */
+function optionsFor(lab: LabInfo, together: readonly LabInfo[], options: TestOptions): TestOptions {
+  const { json, junit, with: layers } = options;
+  // Pass a layer only to the labs that use it. If none does, the first lab reports the error.
+  const isBelow = ({ layers: ids }: LabInfo, choice: string): boolean =>
+    ids.includes(choice.split('=')[0] ?? '');
+  const chosen = layers?.filter(
+    (choice) => isBelow(lab, choice) || !together.some((one) => isBelow(one, choice)),
+  );
+  return {
+    ...options,
+    ...(chosen === undefined ? {} : { with: chosen }),
+    ...(json === undefined ? {} : { json: fileOf(lab, json) }),
+    ...(junit === undefined ? {} : { junit: fileOf(lab, junit) }),
+  };
+}
+
+/** Adds the lab to a file name: `results.json` becomes `results-raft.json`. */
+function fileOf({ id }: LabInfo, file: string): string {
+  const { dir, name, ext } = parse(file);
+  return join(dir, `${name}-${id}${ext}`);
+}
+
+function showAll(io: Io, labs: readonly LabInfo[], results: readonly Tested[]): void {
+  const columns = [
+    { title: said(io, 'lab') },
+    { title: said(io, 'tests'), align: 'right' as const },
+    { title: said(io, 'points'), align: 'right' as const },
+    { title: said(io, 'first failure') },
+  ];
+  const rows = labs.map((lab) => {
+    const tested = results.find(({ suite }) => suite.lab === lab);
+    if (tested === undefined) return [lab.id, said(io, 'not run'), '', ''];
+    const { tests, points } = tested.report;
+    const passed = tests.filter(({ status }) => status === 'pass').length;
+    const [first] = inHandoutOrder(
+      tests.filter(({ status }) => status === 'fail'),
+      readHandout(lab),
+    );
+    return [
+      lab.id,
+      tested.isPartial ? said(io, 'stopped early') : outOf(io, passed, tests.length),
+      tested.isPartial || points.possible === 0
+        ? ''
+        : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),
+      tested.failing[0]?.test ?? first?.id ?? tested.report.knownFailures?.[0]?.test ?? '',
+    ];
+  });
+  io.out(`\n${renderTable(io, columns, rows)}\n`);
+}

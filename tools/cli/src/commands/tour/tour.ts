@@ -1,0 +1,31 @@
+import { engine } from '@lockstep/runs';
+import { demo } from '../../failures/demo.ts';
+import { findLab } from '../../labs/choose.ts';
+import { EXIT } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { DEFAULT_SEEDS } from '../../terminal/seed-option.ts';
+import { ownCommand } from '../../terminal/shell.ts';
+import { test } from '../../testing/test.ts';
+
+/** Shows a newcomer a passing run and a failing one. The expected failure counts as success. */
+export async function tour(io: Io): Promise<number> {
+  const heading = (text: string): void => io.out(`\n${io.colors.bold(text)}\n`);
+  heading(said(io, '1. Testing leader election in our Raft'));
+  const labs = await engine.discoverLabs('raft');
+  const options = { part: 'A', seeds: DEFAULT_SEEDS, firstSeed: 1, reference: true } as const;
+  const tested = await test(io, labs, { lab: findLab(labs, 'raft'), options }, Promise.resolve([]));
+  if (tested !== EXIT.ok) return tested;
+  heading(said(io, '2. With one small bug, it fails'));
+  const shown = await demo(io, 'two-leaders');
+  if (shown !== EXIT.ok) return shown;
+  heading(said(io, '3. Your turn'));
+  const choices = [
+    [said(io, 'Take the course in your browser:'), 'site'],
+    [said(io, 'Write a Raft in your own editor:'), 'new raft'],
+    [said(io, "Test your Go solution of MIT's lab:"), 'test raft --impl ~/6.5840'],
+    [said(io, 'See how to grade a class:'), 'grade --help'],
+  ];
+  for (const [what, command] of choices)
+    io.out(`  ${what}\n    ${io.colors.bold(`${ownCommand()} ${command}${io.languageOption ?? ''}`)}`);
+  return EXIT.ok;
+}

@@ -1,0 +1,32 @@
+import type { Command } from 'commander';
+import { said, type Io } from '../../terminal/io.ts';
+import { referenceOption } from '../../terminal/options.ts';
+import type { ViewOptions } from './view.ts';
+
+/** Adds `lockstep view`. */
+export function addView(program: Command, io: Io, settle: (status: number) => void): void {
+  const closing = said(
+    io,
+    "If you pass a test id such as raft/C/figure-8, the page shows that test's run for the given --seed,\n" +
+      'even if it passes. With --serve, you can drop or delay a message, crash a node or fire a timer early,\n' +
+      'and see where the runs diverge. The page is served only on this machine, until you press Ctrl-C.',
+  );
+  program
+    .command('view')
+    .description('Replay a failure and show it as a web page that explains what happened and why.')
+    .argument('<failure.json>', 'a failure file written by test or grade, or a test id')
+    .option(
+      '--impl <folder>',
+      'the code to run (default: the solution that you are in, or the code that failed)',
+    )
+    .addOption(referenceOption().conflicts('recorded'))
+    .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
+    .option('--out <page.html>', 'write the page to this file instead of opening it')
+    .option('--serve', 'serve the page, so that you can experiment with "what if" changes')
+    .option('--recorded', 'run the version of the code that failed, instead of the current code')
+    .addHelpText('after', `\n${closing}`)
+    .action(async (file: string, options: ViewOptions) => {
+      const { view } = await import('./view.ts');
+      settle(await view(io, file, options));
+    });
+}

@@ -1,0 +1,144 @@
+import { toJson, writeWhole } from '@lockstep/runs';
+import type { Row } from '@lockstep/test-harness/runner';
+import { makeFailure, type FailureContext } from '@lockstep/test-harness/trace';
+import { renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/viewer';
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { awaitsRecording, readFailure } from '../../code/failure-source.ts';
+import { findFailure } from '../../code/output-folder.ts';
+import { hasKeptCode } from '../../code/recorded-code.ts';
+import { showWhose } from '../../code/whose.ts';
+import { replayCommand, viewCommands } from '../../failures/failure-view.ts';
+import { runRecorded } from '../../failures/run-again.ts';
+import { showPass } from '../../failures/show-pass.ts';
+import { viewFor } from '../../failures/view-for.ts';
+import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
+import { inLanguage } from '../../language/page-language.ts';
+import { openInBrowser } from '../../system/open.ts';
+import { BrokenWork, EXIT, UsageError } from '../../terminal/exit.ts';
+import { interruptible } from '../../terminal/interrupt.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { whileSaying } from '../../terminal/progress.ts';
+import { shortPath } from '../../terminal/shell.ts';
+
+/** The options of `lockstep view`. */
+export interface ViewOptions extends RunChoice {
+  /** Writes the page to this path instead of opening it. */
+  readonly out?: string;
+  readonly serve?: true;
+}
+
+/** Writes the page of a run, and opens it. */
+export async function view(io: Io, typed: string, options: ViewOptions): Promise<number> {
+  const what = findFailure(typed);
+  if (options.serve === true && options.out !== undefined)
+    throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
+  const wanted = isTestId(what, options)
+    ? await runOfTest(io, what, options)
+    : await fromFile(io, what, options);
+  if ('failure' in wanted) return write(io, what, inLanguage(io, wanted.failure), options);
+  return interruptible(async (signal) => {
+    const row = await whileSaying(
+      io,
+      `recording ${wanted.asked.test}`,
+      runRecorded(wanted.loaded, wanted.asked, signal),
+    );
+    if (row === undefined) return EXIT.interrupted;
+    const shown = viewOfRow(io, wanted, row, options);
+    if (options.serve === true) return serve(io, wanted, shown, options, signal);
+    if (shown.failure === undefined) showPass(io, wanted.loaded.lab, row, 'passes.');
+    const status = await write(io, wanted.file, shown, options);
+    showWhose(io, wanted);
+    return status;
+  });
+}
+
+/** A failure opens even without its code or its compiler, but then it isn't replayed. */
+async function fromFile(
+  io: Io,
+  file: string,
+  options: ViewOptions,
+): Promise<WantedRun | { readonly failure: RunView }> {
+  const failure = readFailure(file);
+  try {
+    return await runOfFile(io, failure, file, options);
+  } catch (error) {
+    const isUnavailable = error instanceof UsageError && !(error instanceof BrokenWork);
+    // TypeScript needs no compiler, so the error is about the code that the user asked for.
+    const isAskedFor = failure.dialect === undefined && (options.impl ?? options.recorded) !== undefined;
+    if (!isUnavailable || isAskedFor || options.serve === true) throw error;
+    io.err(said(io, error.message));
+    if (awaitsRecording(failure) && options.recorded !== true && hasKeptCode(failure, file)) {
+      io.err(said(io, 'The page shows the code as it was when it failed.'));
+      return runOfFile(io, failure, file, { recorded: true });
+    }
+    io.err(said(io, "The run isn't replayed, so the page shows only the events that the file has."));
+    return { failure: viewOfFailure(failure, viewCommands(io, failure, file).slice(1)) };
+  }
+}
+
+function viewOfRow(io: Io, { context, file }: WantedRun, row: Row, { impl }: ViewOptions): RunView {
+  return inLanguage(io, viewFor(io, row, context, makeFailure(row, context), file, impl));
+}
+
+async function write(io: Io, file: string, shown: RunView, { out }: ViewOptions): Promise<number> {
+  // If the run now passes, use another file name, so that we don't overwrite the page that shows the failure.
+  const beside = shown.failure === undefined ? file.replace(/(\.json)?$/, '.passes') : file;
+  const path = writePage(out, beside, await renderRunPage(shown));
+  io.out(said(io, `Wrote the page to ${shortPath(path)}`));
+  if (out === undefined && !(await openInBrowser(path)))
+    io.out(said(io, "Couldn't start a browser. Open the page yourself."));
+  return EXIT.ok;
+}
+
+/** Writes the page and returns its path. The default is next to the failure file, or else a temporary folder. */
+function writePage(out: string | undefined, file: string, page: string): string {
+  const path = resolve(out ?? file.replace(/(\.json)?$/, '.html'));
+  try {
+    writeWhole(path, page);
+    return path;
+  } catch (error) {
+    if (out !== undefined) throw new UsageError(`Can't write ${out}: ${(error as Error).message}`);
+    const elsewhere = join(mkdtempSync(join(tmpdir(), 'lockstep-view-')), basename(path));
+    writeWhole(elsewhere, page);
+    return elsewhere;
+  }
+}
+
+/** Serves the page until it is interrupted. */
+async function serve(
+  io: Io,
+  wanted: WantedRun,
+  shown: RunView,
+  options: ViewOptions,
+  signal: AbortSignal,
+): Promise<number> {
+  const { loaded, asked, context, file } = wanted;
+  const again = async (overrides: Readonly<Record<string, number>>): Promise<[Row, FailureContext]> => {
+    const all = { ...asked.overrides, ...overrides };
+    const row = await runRecorded(loaded, { ...asked, overrides: all }, signal);
+    if (row === undefined) throw new Error('interrupted');
+    return [row, { ...context, overrides: all }];
+  };
+  const { url, server } = await serveRun(shown, {
+    run: async (overrides) => {
+      const [row, changed] = await again(overrides);
+      return viewOfRow(io, { ...wanted, context: changed }, row, options);
+    },
+    save: async (overrides) => {
+      const [row, changed] = await again(overrides);
+      const failure = makeFailure(row, changed);
+      if (failure === undefined) throw new Error('This run passes, so there is no failure to save.');
+      const target = file.replace(/(\.what-if)?(\.json)?$/, '.what-if.json');
+      writeWhole(resolve(target), toJson(failure));
+      return { file: target, command: replayCommand(io, target, options.impl) };
+    },
+  });
+  io.out(said(io, `Serving the page on this machine until Ctrl-C: ${url}`));
+  await openInBrowser(url);
+  await new Promise<void>((end) => signal.addEventListener('abort', () => end(), { once: true }));
+  server.closeAllConnections();
+  server.close();
+  return EXIT.ok;
+}

@@ -1,0 +1,40 @@
+import { engine } from '@lockstep/runs';
+import { visibleText } from '@lockstep/test-harness/trace';
+import { withQueueErrors, describeSandbox } from '../../grading/with-queue.ts';
+import { EXIT } from '../../terminal/exit.ts';
+import { interruptible } from '../../terminal/interrupt.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { defaultJobs } from '../../terminal/options.ts';
+import { count } from '../../terminal/table.ts';
+
+/** The options of `lockstep worker`. */
+export interface WorkerOptions {
+  readonly queue: string;
+  readonly jobs?: number;
+}
+
+/** Runs grading jobs from a queue. */
+export async function worker(io: Io, { queue, jobs = defaultJobs() }: WorkerOptions): Promise<number> {
+  const { work } = await import('@lockstep/queue');
+  const labs = await engine.discoverLabs();
+  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
+  for (const line of describeSandbox()) say(line);
+  await interruptible((signal) =>
+    withQueueErrors(() =>
+      work(engine, {
+        url: queue,
+        labs,
+        jobs,
+        signal,
+        onNote: say,
+        onReady: () =>
+          say(
+            `waiting for work, up to ${count(jobs, 'job')} at a time; Ctrl-C returns unfinished jobs to the queue`,
+          ),
+        onDone: (runs, wallMs) =>
+          io.err(said(io, `${count(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
+      }),
+    ),
+  );
+  return EXIT.ok;
+}

@@ -1,0 +1,220 @@
+import type { RunResult } from '@lockstep/test-harness/suite';
+import { formatMs } from '@lockstep/test-harness/text';
+import {
+  describeFailure,
+  displayWidth,
+  emptyReplies,
+  firstMistake,
+  fit,
+  LineIndex,
+  nodesOf,
+  Phrases,
+  visibleText,
+  wrap,
+  type Failure,
+  type Profile,
+  type ReportRow,
+} from '@lockstep/test-harness/trace';
+import { stripVTControlCharacters } from 'node:util';
+import { shortFailure } from '../code/output-folder.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { nextCommand, shellWord } from '../terminal/shell.ts';
+import { renderTable, type Column } from '../terminal/table.ts';
+import { codeRow, showCodeFrame } from './code-frame.ts';
+import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
+import { showStateTable } from './state-table.ts';
+
+/** Options for printing a failure. */
+export interface FailureViewOptions {
+  /** The failure file, as a user would type it. */
+  readonly file?: string;
+  /** The path of its page. */
+  readonly page?: string;
+  /** The implementation to replay it with, if the file doesn't name it. */
+  readonly impl?: string;
+  /**
+   * How many rows from the end of the timeline to print. By default, only the events that led to the failure are
+   * printed.
+   */
+  readonly rows?: number;
+  /** Prints this range of virtual time instead of the end. */
+  readonly window?: Window;
+  /** The full recording, if it has more events than the file. */
+  readonly recorded?: Pick<RunResult, 'trace' | 'phrases'>;
+  /** The command to suggest. Default: `replay`. A run that hangs gets the debugger's instead. */
+  readonly next?: 'replay' | 'shrink';
+}
+
+const INDENT = '  ';
+const NO_BREAK = '\u00a0';
+
+/** The width of the labels' column. */
+const LABEL_COLUMNS = 10;
+
+/** A profile shortens its names to fit the screen, but not below this width. */
+const MIN_NAME_COLUMNS = 12;
+
+/** Longer lines of prose are hard to read. */
+const TEXT_COLUMNS = 110;
+
+/** The default number of timeline rows. */
+const ROWS = 40;
+
+/** Prints a failure: one sentence, the evidence, the code, and how to reproduce it. */
+export function showFailure(given: Io, failure: Failure, options: FailureViewOptions): void {
+  const { verdict, test, seed } = failure;
+  const report = describeFailure(failure, (text) => said(given, text));
+  const io = withNames(given, seed);
+  const title = `${said(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
+  for (const [i, line] of wrap(title, io.columns - 2).entries())
+    io.out(io.colors.bold(io.colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
+  io.out('');
+  paragraph(io, report.summary, '', io.colors.bold);
+  if (report.profile !== undefined) showProfile(io, report.profile);
+  const empty = emptyReplies(
+    verdict.kind,
+    options.recorded?.trace ?? failure.trace?.events,
+    failure.lines?.files,
+  );
+  const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
+  const rows = report.rows.filter(({ isMinor }) => isAsked || options.page === undefined || isMinor !== true);
+  if (rows.length < report.rows.length) rows.push({ text: said(io, 'The page has more evidence.') });
+  showRows(io, [...rows, ...(empty ? [{ text: said(io, empty) }] : [])], new LineIndex(failure.lines));
+  for (const line of report.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
+  showCodeFrame(io, failure);
+  if (!report.isComplete || isAsked) {
+    // The states show what is stuck, but rarely why something was wrong.
+    if (isAsked || (verdict.kind !== 'safety' && firstMistake(verdict) === undefined))
+      showStateTable(io, failure);
+    showTimeline(io, failure, options);
+  }
+  io.out('');
+  if (report.rule !== undefined) paragraph(io, report.rule, padded(io, 'The rule'));
+  // A known mistake often has nothing to do with what the test is about, and neither does a random plan's story.
+  if (firstMistake(verdict) === undefined && !(report.isComplete && failure.plan !== null))
+    paragraph(io, said(io, test.about), padded(io, 'The test'));
+  showWhatNext(given, failure, options);
+}
+
+function showProfile(io: Io, { heads, rows }: Profile): void {
+  const names = rows.some(({ line }) => line > 0) ? 2 : 1;
+  const columns = heads.map((title, i): Column => ({ title, align: i < names ? 'left' : 'right' }));
+  const tableOf = (room: number): string[] =>
+    renderTable(
+      io,
+      columns,
+      rows.map(({ cells: [what = '', ...rest] }) => [fit(what, room), ...rest]),
+    ).split('\n');
+  const widest = Math.max(...rows.map(({ cells: [what = ''] }) => displayWidth(what)));
+  const excess =
+    Math.max(...tableOf(widest).map((line) => displayWidth(stripVTControlCharacters(line)))) +
+    INDENT.length -
+    io.columns;
+  const [head, ...lines] = tableOf(Math.max(MIN_NAME_COLUMNS, widest - Math.max(0, excess)));
+  io.out(`\n${INDENT}${head}`);
+  for (const [i, { note }] of rows.entries()) {
+    io.out(`${INDENT}${lines[i]}`);
+    if (note !== '') paragraph(io, note, INDENT, io.colors.dim);
+  }
+}
+
+function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex): void {
+  if (rows.length > 0) io.out('');
+  const times = rows.map(({ atMs }) => (atMs === undefined ? '-' : formatMs(atMs)));
+  const width = Math.max(...times.map((time) => time.length));
+  const quoted = new Set<number>();
+  for (const [i, { text, atMs, line = 0, isViolation }] of rows.entries()) {
+    const label = atMs === undefined ? '- ' : `${times[i]?.padStart(width)}  `;
+    paragraph(io, text, label, isViolation === true ? io.colors.red : undefined);
+    if (index.textOf(line) !== '' && !quoted.has(line)) io.out(io.colors.cyan(codeRow(io, index, line)));
+    quoted.add(line);
+  }
+}
+
+function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: FailureViewOptions): void {
+  const events = recorded?.trace ?? failure.trace?.events ?? [];
+  if (events.length === 0) {
+    if (window !== undefined)
+      paragraph(io, said(io, 'This run has no recording, so there are no events to list.'));
+    return;
+  }
+  io.out('');
+  const nodes = failure.trace?.nodes ?? nodesOf(events);
+  const { why = [] } = failure;
+  const phrases = new Phrases([...(recorded?.phrases ?? []), ...(failure.phrases ?? [])]);
+  if (window !== undefined) showWindow(io, events, window, { nodes, phrases });
+  else if (rows === undefined && why.length > 1)
+    showWhy(io, failure, { nodes, phrases, lines: new LineIndex(failure.lines, events) });
+  else showListing(io, events, { nodes, phrases, rows: rows ?? ROWS, toEnd: rows !== undefined });
+}
+
+function showWhatNext(io: Io, failure: Failure, { file, page, impl, next }: FailureViewOptions): void {
+  // A path or a command stays on one line, so that it can be copied.
+  const offer = (label: string, text: string): void =>
+    io.out(`${INDENT}${io.colors.bold(padded(io, label))}${text}`);
+  if (page !== undefined) offer('Page', page);
+  if (file === undefined) return;
+  const again = replayCommand(io, file, impl);
+  if (failure.verdict.kind === 'hang' && failure.dialect === undefined)
+    offer('Debug it', debugCommand(io, failure, file, impl));
+  else if (next === 'shrink' && isShrinkable(failure)) offer('Shrink it', `${again} --shrink`);
+  else offer('Replay it', again);
+}
+
+/** Shrinking takes thousands of runs, which is too slow for a run that hangs or kills its process. */
+export function isShrinkable({ verdict, traceHash }: Failure): boolean {
+  return verdict.kind !== 'hang' && traceHash !== '';
+}
+
+/** Returns the commands that a failure's page offers. */
+export function viewCommands(
+  io: Io,
+  failure: Failure | undefined,
+  file: string,
+  impl?: string,
+): { name: string; command: string }[] {
+  const again = replayCommand(io, file, impl);
+  return [
+    { name: 'View all events', command: again.replace(' replay ', ' view ') },
+    { name: 'Replay it', command: again },
+    ...(failure !== undefined && isShrinkable(failure)
+      ? [{ name: 'Shrink it', command: `${again} --shrink` }]
+      : []),
+  ];
+}
+
+/** Returns the command that replays this run. */
+export function replayCommand(io: Io, file: string, impl?: string): string {
+  const code = impl === undefined ? '' : ` --impl ${shellWord(impl)}`;
+  return nextCommand(io, `replay ${shellWord(shortFailure(file))}${code}`);
+}
+
+/** Returns the command that stops in a debugger just before the failing event. */
+function debugCommand(
+  io: Io,
+  { verdict: { node, atMs } }: Failure,
+  file: string,
+  impl: string | undefined,
+): string {
+  const where = node === undefined ? '' : ` --node ${node}`;
+  return `${replayCommand(io, file, impl)} --inspect-brk${where} --from ${Math.floor(atMs)}ms`;
+}
+
+/** Escapes control characters: the text may come from the code under test, or from an untrusted file. */
+function paragraph(io: Io, text: string, label = '', paint = (line: string) => line): void {
+  const margin = ' '.repeat(displayWidth(label));
+  const lines = wrap(
+    // A number stays on one line with its unit.
+    visibleText(text)
+      .trimEnd()
+      .replace(/(?<=\d) (?=m?s\b)/g, NO_BREAK),
+    Math.min(io.columns, TEXT_COLUMNS) - INDENT.length - margin.length,
+  );
+  for (const [i, line] of lines.entries())
+    io.out(`${INDENT}${i === 0 ? io.colors.bold(label) : margin}${paint(line.replaceAll(NO_BREAK, ' '))}`);
+}
+
+function padded(io: Io, label: string): string {
+  const text = said(io, label);
+  return text + ' '.repeat(Math.max(1, LABEL_COLUMNS - displayWidth(text)));
+}

@@ -1,0 +1,201 @@
+import { formatMs } from '@lockstep/test-harness/text';
+import {
+  displayWidth,
+  headline,
+  renderTimeline,
+  renderWhy,
+  selectNews,
+  timelineLegend,
+  withShortNames,
+  worded,
+  type Phrases,
+  type LineIndex,
+  type TimelineOptions,
+  type TimelineStyle,
+  type TraceEvent,
+  type Failure,
+} from '@lockstep/test-harness/trace';
+import { rowColumns, said, type Io } from '../terminal/io.ts';
+import { WINDOW_ROWS } from '../terminal/options.ts';
+
+/** An interval of virtual time in ms, including both ends. */
+export interface Window {
+  readonly fromMs: number;
+  /** `Infinity` means the end of the run. */
+  readonly toMs: number;
+}
+
+/** Options for printing a timeline. */
+export interface ListingOptions {
+  /** All nodes of the run; each gets a column. */
+  readonly nodes: readonly string[];
+  readonly rows: number;
+  /** The ids and values behind the texts of events and steps. */
+  readonly phrases: Phrases;
+  /** Shows the last events even if the violation refers to much earlier ones. */
+  readonly toEnd?: boolean;
+}
+
+/** Returns an {@link Io} whose texts have the short names of a run's values. */
+export function withNames(io: Io, seed: string): Io {
+  return { ...io, say: (text) => withShortNames(said(io, text), seed) };
+}
+
+/** Prints the end of a run, with a legend. */
+export function showListing(io: Io, events: readonly TraceEvent[], options: ListingOptions): void {
+  showLines(io, linesOf(io, events, options));
+}
+
+/** Prints the steps from the cause to the failure. */
+export function showWhy(
+  io: Io,
+  { why = [], verdict, trace }: Failure,
+  options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: LineIndex },
+): void {
+  // The violation is printed next to the timeline, so its row only names it. Without a stack, a hang's row says more.
+  const steps = why.map((step) =>
+    step.kind === 'violation' && (verdict.kind !== 'hang' || verdict.stack !== undefined)
+      ? { ...step, text: said(io, headline(verdict)) }
+      : step,
+  );
+  // Each step says in words what its mark means, so there is no legend.
+  for (const line of renderWhy(steps, { ...options, events: trace?.events, ...styleFor(io) })) io.out(line);
+}
+
+function linesOf(io: Io, events: readonly TraceEvent[], options: ListingOptions): string[] {
+  return renderTimeline(events, { ...options, ...styleFor(io) });
+}
+
+/** Returns the width, colours and language for this terminal. */
+function styleFor(io: Io): Pick<TimelineOptions, 'width' | 'ascii' | 'paint' | 'say'> {
+  return {
+    width: rowColumns(io),
+    ascii: io.ascii,
+    paint: painter(io),
+    say: ({ text, phrase }) => said(io, worded(text, phrase)),
+  };
+}
+
+const LEGEND_INDENT = ' '.repeat(11);
+const LEGEND_GAP = '   ';
+
+function showLines(io: Io, lines: readonly string[]): void {
+  for (const line of lines) io.out(line);
+  for (const line of legendLines(said(io, timelineLegend(io.ascii)), io.columns - LEGEND_INDENT.length))
+    io.out(io.colors.dim(`${LEGEND_INDENT}${line}`));
+}
+
+/** Wraps a legend without splitting an entry. */
+function legendLines(legend: string, columns: number): string[] {
+  const lines: string[] = [];
+  for (const mark of legend.split(LEGEND_GAP)) {
+    const joined = [...lines.slice(-1), mark].join(LEGEND_GAP);
+    if (lines.length > 0 && displayWidth(joined) <= columns) lines[lines.length - 1] = joined;
+    else lines.push(mark);
+  }
+  return lines;
+}
+
+/** Prints the events in a window of time. If they are too many, it stops early and says how to go on. */
+export function showWindow(
+  io: Io,
+  trace: readonly TraceEvent[],
+  asked: Window,
+  options: Pick<ListingOptions, 'nodes' | 'phrases'>,
+): void {
+  const news = selectNews(eventsIn(trace, asked), Infinity, true).filter(({ kind }) => kind !== 'send');
+  const lastUs = news.length > WINDOW_ROWS ? news[WINDOW_ROWS - 1]?.atUs : undefined;
+  const window = lastUs === undefined ? asked : { ...asked, toMs: hundredths(lastUs / 1000) / 100 };
+  const events = eventsIn(trace, window);
+  showMissingStart(io, trace, window);
+  const stretch = said(
+    io,
+    Number.isFinite(window.toMs)
+      ? (`From ${milliseconds(window.fromMs)} to ${milliseconds(window.toMs)}` as const)
+      : (`From ${milliseconds(window.fromMs)} to the end` as const),
+  );
+  const lines = linesOf(io, events, { ...options, rows: Infinity, toEnd: true });
+  // The first line is the header.
+  if (lines.length < 2) {
+    const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
+    const end = said(io, `; the last event of the run is at ${last}.`);
+    const what = events.length === 0 ? ', nothing happens' : ', only minor events happen';
+    io.out(`  ${stretch}${said(io, what)}${end}`);
+    return;
+  }
+  const down = downAt(trace, window, options.nodes);
+  const isDown = down.length === 0 ? '' : said(io, ` (down at first: ${down.join(', ')})`);
+  io.out(`  ${said(io, `${stretch}${isDown}: `).trimEnd()}`);
+  showLines(io, lines);
+  io.out(`  ${said(io, "Timers, disk operations and repeated messages aren't listed.")}`);
+  if (lastUs === undefined) return;
+  const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
+  io.out(io.colors.bold(`  ${said(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`));
+}
+
+/** The recording of a very long run lacks its first events. This says so if the window has some of them. */
+export function showMissingStart(io: Io, [first]: readonly TraceEvent[], { fromMs }: Window): void {
+  if (first === undefined || first.sequence <= 1 || first.atUs / 1000 < fromMs) return;
+  io.out(
+    `  ${said(io, `The run is too long to keep whole, so its recording begins at ${formatMs(first.atUs / 1000)}.`)}`,
+  );
+}
+
+/** Formats a time in ms, the unit of the timeline's first column. */
+function milliseconds(ms: number): string {
+  return `${Number(ms.toFixed(3))} ms`;
+}
+
+/**
+ * Returns the events in a window, plus the send event of each message that arrives in it. We don't display those
+ * sends, but need them to compute the delays. Times are rounded as in the timeline, so users can copy them from its
+ * rows.
+ */
+export function eventsIn(trace: readonly TraceEvent[], { fromMs, toMs }: Window): TraceEvent[] {
+  const [from, to] = [hundredths(fromMs), hundredths(toMs)];
+  const isWithin = ({ atUs }: TraceEvent): boolean => {
+    const at = hundredths(atUs / 1000);
+    return at >= from && at <= to;
+  };
+  const arrivals = trace.filter((event) => event.kind !== 'send' && isWithin(event));
+  const messages = new Set(arrivals.flatMap(({ message }) => (message === undefined ? [] : [message])));
+  const hasArrived = ({ kind, message }: TraceEvent): boolean =>
+    kind === 'send' && message !== undefined && messages.has(message);
+  return trace.filter((event) => isWithin(event) || hasArrived(event));
+}
+
+/** Rounds like the timeline's first column. */
+function hundredths(ms: number): number {
+  return Math.round(Number(ms.toFixed(2)) * 100);
+}
+
+/** Lists the nodes that are down when the window starts, since its events may not show that. */
+function downAt(trace: readonly TraceEvent[], { fromMs }: Window, nodes: readonly string[]): string[] {
+  const before = trace.filter(
+    ({ atUs, kind }) => hundredths(atUs / 1000) < hundredths(fromMs) && (kind === 'boot' || kind === 'crash'),
+  );
+  return nodes.filter((node) => before.findLast((event) => event.node === node)?.kind === 'crash');
+}
+
+function painter({ colors }: Io): (style: TimelineStyle, text: string) => string {
+  return (style, text) => {
+    switch (style) {
+      case 'time':
+      case 'lane':
+      case 'gap':
+        return colors.dim(text);
+      case 'message':
+        return text;
+      case 'lost':
+        return colors.yellow(text);
+      case 'state':
+        return colors.green(text);
+      case 'log':
+        return colors.cyan(text);
+      case 'fault':
+        return colors.magenta(text);
+      case 'bad':
+        return colors.bold(colors.red(text));
+    }
+  };
+}

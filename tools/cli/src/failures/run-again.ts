@@ -1,0 +1,106 @@
+import { changedByLooks, jobBase, type Loaded } from '@lockstep/runs';
+import { runJob, type AskedRun, type Job, type Row } from '@lockstep/test-harness/runner';
+import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
+import type { Context } from '../code/failure-source.ts';
+import { asInternalError } from '../terminal/internal-error.ts';
+
+/** Where the debugger stops. */
+export interface DebuggerStop {
+  readonly node?: string;
+  readonly fromMs?: number;
+}
+
+/** Options for {@link runAgain}. */
+export interface RunAgainOptions {
+  readonly signal?: AbortSignal;
+}
+
+/** Repeats the run of a failure file, with full recording. Returns `undefined` if interrupted. */
+export async function runAgain(
+  failure: Failure,
+  loaded: Loaded,
+  options: RunAgainOptions = {},
+): Promise<Row | undefined> {
+  const asked = askedRun(failure);
+  const isSameCode = loaded.bundle.hash === failure.implementation.hash;
+  const isHang = failure.verdict.kind === 'hang';
+  const row = isHang
+    ? await runOnce(asked, loaded, options, { inspect: true, tellLoops: true })
+    : await runWithLines(asked, loaded, options, isSameCode ? failure.traceHash : undefined);
+  if (row === undefined || row.traceHash === failure.traceHash) return row;
+  const unseen = await runOnce(asked, loaded, options, {});
+  return unseen?.traceHash === failure.traceHash ? changedByLooks(unseen) : row;
+}
+
+/** Executes one run with full recording. Returns `undefined` if interrupted. */
+export function runRecorded(loaded: Loaded, asked: AskedRun, signal?: AbortSignal): Promise<Row | undefined> {
+  return runWithLines(asked, loaded, signal === undefined ? {} : { signal });
+}
+
+/** Executes one run once a debugger has attached. Returns `undefined` if interrupted. */
+export function runDebugged(
+  loaded: Loaded,
+  asked: AskedRun,
+  debug: DebuggerStop,
+  signal: AbortSignal,
+): Promise<Row | undefined> {
+  return runOnce(asked, loaded, { signal }, { inspect: true, debug });
+}
+
+/** Records a run with its source lines, unless the inserted calls change the run. */
+async function runWithLines(
+  asked: AskedRun,
+  loaded: Loaded,
+  options: RunAgainOptions,
+  expectedHash?: string,
+): Promise<Row | undefined> {
+  const run = (settings?: Settings): Promise<Row | undefined> =>
+    runOnce(asked, loaded, options, { inspect: true, ...settings });
+  if (loaded.source.kind === 'reference') return run();
+  const hash = expectedHash ?? (await run({ record: false }))?.traceHash;
+  // A run without a hash kills its process. With the inserted calls, an endless loop would take much longer to stop.
+  const traced = hash === '' ? undefined : await run({ recordLines: true });
+  if (traced?.traceHash === hash) return traced;
+  const plain = await run();
+  return plain?.traceHash === traced?.traceHash ? traced : plain;
+}
+
+type Settings = Pick<Job, 'debug' | 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;
+
+async function runOnce(
+  asked: AskedRun,
+  loaded: Loaded,
+  { signal }: RunAgainOptions,
+  settings: Settings,
+): Promise<Row | undefined> {
+  const job = { ...jobBase(loaded), runs: [asked], record: true, ...settings };
+  const { rows, internalError } = await runJob(job, () => undefined, signal === undefined ? {} : { signal });
+  if (signal?.aborted === true) return undefined;
+  if (internalError !== undefined) throw asInternalError(internalError);
+  return rows[0];
+}
+
+/** Returns the run that a failure file describes. */
+export function askedRun(failure: Failure): AskedRun {
+  return {
+    test: failure.test.id,
+    seed: failure.seed,
+    ...(Object.keys(failure.overrides).length === 0 ? {} : { overrides: failure.overrides }),
+    ...(failure.plan === null ? {} : { plan: failure.plan }),
+  };
+}
+
+/** Returns a failure file's context, updated to the current code. */
+export function contextOf(failure: Failure, now: Context): FailureContext {
+  const { contract, nodeMajor, runIdentity, implementation, layers, dialect } = now;
+  return {
+    ...failure,
+    source: { ...failure.source, ...(now.source.env && { env: now.source.env }) },
+    ...(dialect && { dialect }),
+    contract,
+    nodeMajor,
+    runIdentity,
+    implementation,
+    layers,
+  };
+}

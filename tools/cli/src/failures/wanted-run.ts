@@ -1,0 +1,130 @@
+import { engine, failureContext, type Loaded } from '@lockstep/runs';
+import { hadFormerReferences, withFormerReferences } from '@lockstep/runs/released';
+import type { AskedRun, LabInfo } from '@lockstep/test-harness/runner';
+import {
+  failureFileName,
+  visibleText,
+  type Failure,
+  type FailureContext,
+} from '@lockstep/test-harness/trace';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { chooseCode } from '../code/choose-code.ts';
+import { lookFor, whatChanged, whatToLoad } from '../code/failure-source.ts';
+import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
+import { outputFolder } from '../code/output-folder.ts';
+import { loadOwnTests } from '../code/own-tests.ts';
+import { rootOf, workAround } from '../code/own-work.ts';
+import { loadRecorded } from '../code/recorded-code.ts';
+import { chooseTests, findLab, labFor, testIds } from '../labs/choose.ts';
+import { COURSE_NAME } from '../labs/course-tests.ts';
+import { UsageError } from '../terminal/exit.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { isInside } from '../terminal/shell.ts';
+import { askedRun, contextOf } from './run-again.ts';
+
+/** The options that choose a run and its code. */
+export interface RunChoice extends Pick<
+  ImplementationOptions,
+  'impl' | 'reference' | 'env' | 'with' | 'suite' | 'debug'
+> {
+  readonly seed?: string;
+  /** Runs the code as it was when it failed. */
+  readonly recorded?: true;
+}
+
+/** A run that `replay` or `view` executes. */
+export interface WantedRun {
+  readonly loaded: Loaded;
+  readonly asked: AskedRun;
+  readonly context: FailureContext;
+  /** The path of the run's failure file, whether or not that file exists. */
+  readonly file: string;
+}
+
+/** Reports whether an argument is a test's id rather than a file. Rejects the options that need the other kind. */
+export function isTestId(argument: string, options: RunChoice): boolean {
+  const isTest =
+    !existsSync(resolve(argument)) &&
+    (/^[\w-]+\/[\w-]+\/[\w-]+$/.test(argument) || COURSE_NAME.test(argument));
+  if (isTest && options.recorded === true) throw new UsageError('--recorded works only with a failure file.');
+  for (const name of ['seed', 'with', 'suite'] as const)
+    if (!isTest && options[name] !== undefined)
+      throw new UsageError(`--${name} works only with a test id. A failure file already has its own.`);
+  return isTest;
+}
+
+/** Loads the code for a failure file, and warns about what has changed since. */
+export async function runOfFile(
+  io: Io,
+  failure: Failure,
+  file: string,
+  options: RunChoice,
+): Promise<WantedRun> {
+  const labs = await engine.discoverLabs();
+  const lab = labFor(findLab(labs, failure.lab), { pattern: failure.test.id });
+  const loadCurrent = async (): Promise<Loaded> => {
+    const [chosen] = await chooseCode(labs, lab.id, codeFor(io, lab, failure, file, options), {
+      code: 'ours',
+    });
+    return loadImplementation(labs, lab, { ...chosen.options, io });
+  };
+  const code = options.recorded === true ? await loadRecorded(labs, lab, failure, file) : await loadCurrent();
+  const loaded = hadFormerReferences(failure) ? withFormerReferences(code) : code;
+  chooseTests(loaded.lab, { pattern: failure.test.id });
+  const now = await failureContext(engine, loaded);
+  for (const line of whatChanged(failure, now, loaded.bundle))
+    io.err(io.errColors.yellow(visibleText(said(io, line))));
+  return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file };
+}
+
+/**
+ * Inside a solution, a student's failure runs on that solution. A file that was written here keeps the code that it
+ * names, because the test may have had `--impl`.
+ */
+function codeFor(
+  io: Io,
+  lab: LabInfo,
+  failure: Failure,
+  file: string,
+  options: RunChoice,
+): ImplementationOptions {
+  const load = (source: Failure['source'], impl = options.impl): ImplementationOptions =>
+    whatToLoad({ ...failure, source }, file, testIds(lab), { ...options, ...(impl && { impl }) });
+  if (options.reference === true) return { ...load({ kind: 'reference' }), reference: true };
+  const { source } = failure;
+  const around = options.impl === undefined && source.kind === 'folder' ? workAround(lab) : undefined;
+  if (around === undefined) return load(source);
+  const named = lookFor(source.path ?? '.', file);
+  const isSame = named !== undefined && rootOf(named) === rootOf(around);
+  if (isSame || (named !== undefined && isInside(around, resolve(file)))) return load(source);
+  io.err(
+    said(io, `The failure came from ${visibleText(source.path ?? '.')}. This runs the code in ${around}.`),
+  );
+  return load(source, around);
+}
+
+/** Loads the code for a test of a lab, or for a test in the work folder. */
+export async function runOfTest(io: Io, pattern: string, options: RunChoice): Promise<WantedRun> {
+  const labs = await engine.discoverLabs();
+  const name = COURSE_NAME.test(pattern) ? undefined : pattern.split('/')[0];
+  const [{ lab: whole, options: chosen }] = await chooseCode(labs, name, options);
+  const lab = labFor(whole, { pattern });
+  const { seed = '1', impl } = chosen;
+  const own =
+    impl === undefined || options.suite !== undefined
+      ? undefined
+      : await loadOwnTests(lab, impl, { pattern });
+  const loaded = await loadImplementation(labs, lab, {
+    ...chosen,
+    ...(own && { suite: own.files }),
+    testsIn: (adapted) => chooseTests(adapted, { pattern }).map(({ id }) => id),
+    io,
+  });
+  const [{ id, title, about } = { id: pattern, title: pattern, about: '' }] = chooseTests(loaded.lab, {
+    pattern,
+  });
+  const context = { ...(await failureContext(engine, loaded)), overrides: {}, test: { id, title, about } };
+  const file = join(outputFolder(loaded), 'failures', failureFileName(id, seed));
+  return { loaded, asked: { test: id, seed }, context, file };
+}

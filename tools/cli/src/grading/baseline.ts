@@ -1,0 +1,166 @@
+/* Collects the code that a class is compared with, and the code that it was given. */
+import {
+  BadGrading,
+  findSubmissions,
+  ownCode,
+  type Baseline,
+  type KnownCode,
+  type ReadConfig,
+} from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
+import { workedSteps } from '@lockstep/site';
+import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
+import { releasedIn, releasedSteps } from '../labs/solutions.ts';
+import { readSolution } from '../labs/stored.ts';
+import { readFiles, readText } from '../system/read-files.ts';
+
+type Files = KnownCode['files'];
+
+/** Reads a lab's baseline. Throws `BadGrading` or `NothingToGrade` if a folder in the settings is wrong. */
+export async function baselineOf(
+  lab: LabInfo,
+  labs: readonly LabInfo[],
+  read: ReadConfig,
+): Promise<Baseline> {
+  const { course, with: others = [], ignore = [] } = read.config.similarity ?? {};
+  const find = (path: string): string => {
+    const folder = resolve(read.folder, path);
+    if (!existsSync(folder)) throw new BadGrading(`similarity: there is no folder ${path}.`);
+    return folder;
+  };
+  const known = await ourCode(lab, labs);
+  const archives = [...new Set(others.map(find))];
+  for (const folder of archives)
+    known.push(...(await submissionsIn(folder, placeAmong(folder, archives), lab, labs)));
+  const given = [...stockGiven(lab), ...(course === undefined ? [] : courseGiven(find(course), lab, labs))];
+  for (const folder of ignore.map(find)) given.push(await sourcesIn(folder));
+  return { known: known.filter(({ files, isNamed }) => isNamed ?? files.size > 0), given };
+}
+
+async function ourCode(lab: LabInfo, labs: readonly LabInfo[]): Promise<KnownCode[]> {
+  const libraries = [lab.reference, ...Object.values(lab.libraries)].map((path) => dirname(path));
+  const reference = [...new Set(libraries)].flatMap((folder) =>
+    [...codeIn(folder)].map(([path, text]) => [`${basename(dirname(folder))}/${path}`, text] as const),
+  );
+  const known: KnownCode[] = [
+    { title: 'our worked solution', name: 'lockstep-worked-solution', files: workedUpTo(lab, () => true) },
+    { title: 'our reference solution', name: 'lockstep-reference', files: new Map(reference) },
+  ];
+  const examples = join(REPO_ROOT, 'examples/submissions');
+  // One example may solve several labs, and the examples of the other folders have no entry file for this one.
+  const folders = foldersIn(examples).filter(
+    (one) => basename(one) === lab.id || !labs.some(({ id }) => id === basename(one)),
+  );
+  for (const path of [...folders.flatMap(foldersIn), join(REPO_ROOT, 'tools/go/example')].filter(
+    existsSync,
+  )) {
+    const name = path.startsWith(examples) ? basename(path) : 'go';
+    const files = await codeOf({ name, path }, lab, labs);
+    known.push({ title: `our solution in the example ${name}`, name: `lockstep-example-${name}`, files });
+  }
+  return known;
+}
+
+/** Returns as many of a path's parent folders as tell it from the other paths, such as `2025/`. */
+export function placeAmong(path: string, all: readonly string[]): string {
+  const endOf = (one: string, parents: number): string =>
+    one
+      .split(sep)
+      .slice(-parents - 1)
+      .join('/');
+  let parents = 0;
+  const isAlike = (other: string): boolean =>
+    other !== path && endOf(other, parents) === endOf(path, parents);
+  while (all.some(isAlike)) parents++;
+  return endOf(path, parents).slice(0, -basename(path).length);
+}
+
+async function submissionsIn(
+  folder: string,
+  place: string,
+  lab: LabInfo,
+  labs: readonly LabInfo[],
+): Promise<KnownCode[]> {
+  const { submissions } = await findSubmissions(engine, [folder], labs, [lab]);
+  const known: KnownCode[] = [];
+  for (const { name, handin, isNamedAlone } of submissions) {
+    const title = place + (isNamedAlone === true ? name : `${basename(folder)}/${name}`);
+    known.push({ title, name: title, files: await codeOf(handin, lab, labs), isNamed: true });
+  }
+  return known;
+}
+
+async function codeOf(
+  handin: Parameters<typeof engine.readSubmission>[0],
+  lab: LabInfo,
+  labs: readonly LabInfo[],
+): Promise<Files> {
+  const read = await engine.readSubmission(handin);
+  return read.ok ? ownCode(lab, labs, read.sources) : new Map();
+}
+
+function stockGiven({ folder }: LabInfo): Files[] {
+  return [codeIn(join(folder, 'starter')), snippetsIn(folder)];
+}
+
+/** A later lab may start from an earlier one, so the released solutions of all labs count. */
+function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Files[] {
+  if (!existsSync(join(course, 'labs')))
+    throw new BadGrading(`similarity: ${course} isn't a course created by "lockstep course".`);
+  const released = releasedIn(course);
+  return [
+    codeIn(join(course, 'work', lab.id)),
+    snippetsIn(join(course, 'labs', lab.id)),
+    ...labs.flatMap((one) =>
+      releasedSteps(one, released).map((last) => workedUpTo(one, (id) => id === last)),
+    ),
+  ];
+}
+
+/** Returns our worked solution after the last of these steps. */
+function workedUpTo({ folder }: LabInfo, isWanted: (step: string) => boolean): Files {
+  const step = workedSteps(readSolution(folder)).findLast(({ id }) => isWanted(id));
+  return new Map(Object.entries(step?.after ?? {}).filter(([path]) => path.endsWith('.ts')));
+}
+
+/** A snippet may be a whole file, some statements or some methods, so it's read both in a class and on its own. */
+function snippetsIn(folder: string): Files {
+  const handouts = existsSync(folder)
+    ? readdirSync(folder).filter((name) => /^README.*\.md$/.test(name))
+    : [];
+  const snippets = handouts.flatMap((name) => [
+    ...readText(join(folder, name)).matchAll(/^ *```(ts|typescript|go)\n([^]*?)^ *```/gm),
+  ]);
+  return new Map(
+    snippets.flatMap(([, language, code = ''], i): [string, string][] =>
+      language === 'go'
+        ? [[`${i}.go`, code]]
+        : [
+            [`${i}.ts`, code],
+            [`${i}-methods.ts`, `class Snippet {${code}}`],
+          ],
+    ),
+  );
+}
+
+function codeIn(folder: string): Files {
+  const files = Object.entries(existsSync(folder) ? readFiles(folder) : {});
+  return new Map(files.filter(([path]) => isCode(path) && !path.startsWith('.')));
+}
+
+async function sourcesIn(path: string): Promise<Files> {
+  const read = await engine.readSubmission({ name: basename(path), path });
+  if (!read.ok) throw new BadGrading(`similarity: can't read ${path}. ${read.message}`);
+  return new Map([...read.sources.files].filter(([file]) => isCode(file)));
+}
+
+function isCode(path: string): boolean {
+  return /\.(m?ts|go)$/.test(path);
+}
+
+function foldersIn(folder: string): string[] {
+  const items = existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : [];
+  return items.flatMap((item) => (item.isDirectory() ? join(folder, item.name) : []));
+}

@@ -1,0 +1,178 @@
+import {
+  classBefore,
+  findSubmissions,
+  gradedAgain,
+  makeGrading,
+  matchClass,
+  NO_CONFIG,
+  notesOnTermDays,
+  notesOnUnnamedConfigs,
+  notesOnUnnamedLists,
+  readGradingConfig,
+  readResults,
+  ResultsFolder,
+  suiteFiles,
+  type Baseline,
+  type ClassList,
+  type Expected,
+  type Grading,
+  type ReadConfig,
+  type Results,
+} from '@lockstep/grader';
+import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { notesOnChecks } from '../code/hidden-checks.ts';
+import { loadSuites } from '../code/load.ts';
+import { findLab } from '../labs/choose.ts';
+import { UsageError } from '../terminal/exit.ts';
+import { suggest } from '../terminal/nearest.ts';
+import { GRADER_SEEDS } from '../terminal/options.ts';
+import { baselineOf } from './baseline.ts';
+import { belowFor } from './own-layers.ts';
+
+/** The options of `lockstep grade`. */
+export interface GradeOptions {
+  readonly config?: string;
+  readonly lab?: readonly string[];
+  readonly seeds?: number;
+  readonly suite?: readonly string[];
+  readonly jobs?: number;
+  readonly queue?: string;
+  readonly out: string;
+  readonly fresh?: true;
+  readonly storedOnly?: true;
+  readonly below?: 'reference' | 'own';
+  readonly json?: true;
+  readonly ndjson?: true;
+  readonly untilDecided?: true;
+  readonly hardestFirst?: string;
+  readonly expect?: string;
+  readonly student?: readonly string[];
+  readonly dryRun?: true;
+  readonly sources?: string;
+  readonly compare?: string;
+}
+
+/** A class that is ready to be graded. */
+export interface Prepared {
+  readonly read: ReadConfig;
+  readonly list: ClassList;
+  readonly grading: Grading;
+  readonly baselines: ReadonlyMap<string, Baseline>;
+}
+
+/** Finds the submissions and reads the settings. */
+export async function prepareGrading(
+  paths: readonly string[],
+  labs: readonly LabInfo[],
+  folder: ResultsFolder,
+  options: GradeOptions,
+  expected?: Expected,
+): Promise<Prepared> {
+  const read: ReadConfig = options.config === undefined ? NO_CONFIG : readGradingConfig(options.config);
+  const { config } = read;
+  const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
+  const list = await findSubmissions(
+    engine,
+    paths,
+    labs,
+    ids?.map((id) => findLab(labs, id)),
+  );
+  const before = gradedAgain(folder, list.submissions, options.student);
+  const graded = ids === undefined ? withLabsOf(before, list, labs) : list;
+  const grading = await makeGrading({
+    labs: graded.labs,
+    read,
+    seeds: options.seeds ?? config.seeds ?? before?.seeds ?? GRADER_SEEDS,
+    untilDecided: options.untilDecided ?? before?.untilDecided ?? false,
+    hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
+    suites: suitesOf(options.suite ?? [], graded.labs),
+    below: belowFor(graded.labs, options.below),
+    env: process.env,
+    before: classBefore(folder, list.submissions),
+    expected,
+    out: folder.path,
+    submissions: list.submissions,
+    isDryRun: options.dryRun === true,
+    withSuites: loadSuites,
+  });
+  const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
+  const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
+  const unnamed =
+    options.config === undefined
+      ? notesOnUnnamedConfigs([
+          '.',
+          ...(isClass ? paths.flatMap((path) => [path, dirname(resolve(path))]) : []),
+        ])
+      : notesOnUnnamedLists(read);
+  const notes = [
+    ...grading.notes,
+    ...unnamed,
+    ...(isSeenByStudent(list, graded.labs) ? [] : await notesOnHiddenChecks(labs, grading)),
+    ...notesOnLabs(config, labs),
+    ...(matched?.doubt === undefined ? [] : [matched.doubt]),
+    ...(matched === undefined ? [] : notesOnTermDays(grading.termDays, matched)),
+  ];
+  const baselines = new Map<string, Baseline>();
+  for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
+    baselines.set(lab.id, await baselineOf(lab, labs, read));
+  return { read, list: graded, grading: { ...grading, notes }, baselines };
+}
+
+/** A student reads the output of a workflow on their push, and of their course's edition. It mustn't name a match. */
+function isSeenByStudent({ submissions }: ClassList, labs: readonly LabInfo[]): boolean {
+  const isEdition = labs.some(({ reference }) => !existsSync(reference));
+  return submissions.length === 1 && (isEdition || process.env['GITHUB_ACTIONS'] === 'true');
+}
+
+/** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
+function notesOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
+  const known = labs.map(({ id }) => id);
+  const others = Object.keys(config.labs ?? {}).filter((id) => !known.includes(id));
+  return others.map((id) => `grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
+}
+
+/** A regrade uses all of the class's labs, even if the submission has work for only some of them. */
+function withLabsOf(before: Results | undefined, list: ClassList, labs: readonly LabInfo[]): ClassList {
+  const ids = before?.labs.map(({ id }) => id) ?? [];
+  const isPart = list.labs.every(({ id }) => ids.includes(id));
+  return isPart ? { ...list, labs: labs.filter(({ id }) => ids.includes(id)) } : list;
+}
+
+/** Parses `--suite LAB=PATH`. With a single lab, `--suite PATH` is enough. */
+function suitesOf(choices: readonly string[], labs: readonly LabInfo[]): Record<string, string[]> {
+  const suites: Record<string, string[]> = {};
+  for (const choice of choices) {
+    const named = labs.find(({ id }) => choice.startsWith(`${id}=`));
+    const lab = named ?? (labs.length === 1 ? labs[0] : undefined);
+    if (lab === undefined) {
+      const ids = labs.map(({ id }) => id).join(', ');
+      throw new UsageError(`Which lab is --suite ${choice} for (${ids})? Write it as LAB=PATH.`);
+    }
+    const path = named === undefined ? choice : choice.slice(named.id.length + 1);
+    (suites[lab.id] ??= []).push(...suiteFiles([path], process.cwd()));
+  }
+  return suites;
+}
+
+/** Reads a results.json, or the one in a folder. */
+export function earlierResults(file: string): Results {
+  const isFolder = statSync(file, { throwIfNoEntry: false })?.isDirectory() === true;
+  const results = readResults(isFolder ? join(file, 'results.json') : file);
+  if (results !== undefined) return results;
+  throw new UsageError(`Can't read results from ${file}. Pass the results.json of an earlier grading.`);
+}
+
+/** Warns about a grading's hidden tests that pass without checking. */
+async function notesOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<string[]> {
+  const references = new ReferenceShelf(engine, labs);
+  const notes: string[] = [];
+  for (const { lab, hidden, suites } of plans) {
+    const tests = testsOf(lab).flatMap(({ id }) => (hidden.has(id) ? id : []));
+    if (tests.length > 0 && (await references.bundleIfThere(lab.id)) !== undefined)
+      notes.push(...(await notesOnChecks({ ...(await references.load(lab)), suites }, tests)));
+  }
+  return notes;
+}

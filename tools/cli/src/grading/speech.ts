@@ -1,0 +1,10 @@
+import type { PageSpeech } from '@lockstep/grader';
+import { inLanguage } from '../language/page-language.ts';
+import type { Io } from '../terminal/io.ts';
+
+/** Returns the language options for the grader's pages. Empty for English. */
+export function speechOf(io: Io): { readonly speech?: PageSpeech } {
+  const { page, say } = io;
+  if (page === undefined || say === undefined) return {};
+  return { speech: { tag: page.tag, say, sayRun: (view) => inLanguage(io, view) } };
+}

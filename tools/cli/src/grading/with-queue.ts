@@ -1,0 +1,66 @@
+import type { FolderOptions } from '@lockstep/grader';
+import { engine, type Engine } from '@lockstep/runs';
+import { bubblewrapRefusal, osWalls, type LabInfo } from '@lockstep/test-harness/runner';
+import { UsageError } from '../terminal/exit.ts';
+import { defaultJobs } from '../terminal/options.ts';
+
+/** The engine that executes the runs, and how many submissions it takes at once. */
+export type RunsWhere = readonly [
+  engine: Engine,
+  pace: Pick<FolderOptions, 'jobs' | 'cores' | 'watchJobs' | 'walls'>,
+];
+
+/** The options that choose between grading locally and using a queue. */
+export interface Where {
+  readonly queue?: string;
+  readonly jobs?: number;
+}
+
+/** Calls `grade` with the local engine, or with one that sends the runs to a queue. */
+export async function withRunsWhere<T>(
+  { queue, jobs }: Where,
+  labs: readonly LabInfo[],
+  onNote: (sentence: string) => void,
+  grade: (...where: RunsWhere) => Promise<T>,
+): Promise<T> {
+  if (queue === undefined) {
+    const here = jobs ?? defaultJobs();
+    return grade(engine, { jobs: here, cores: Math.min(here, defaultJobs()), walls: osWalls });
+  }
+  // The Redis client is large, so load it only when it's needed.
+  const { queuedEngine } = await import('@lockstep/queue');
+  const queued = await withQueueErrors(() => queuedEngine(engine, { url: queue, labs, onNote }));
+  const watchJobs = (onChange: (jobs: number) => void): void => queued.watchJobs(onChange);
+  const walls = (): readonly string[] => queued.walls();
+  try {
+    return await grade(
+      queued,
+      jobs === undefined ? { jobs: defaultJobs(), watchJobs, walls } : { jobs, walls },
+    );
+  } finally {
+    await queued.close();
+  }
+}
+
+/** Turns queue errors that the user can fix into usage errors. */
+export async function withQueueErrors<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (error instanceof Error && error.name === 'QueueProblem') throw new UsageError(error.message);
+    throw error;
+  }
+}
+
+/** Lists the sandbox layers that this machine's operating system provides, and says why `bwrap` isn't among them. */
+export function describeSandbox(
+  walls: readonly string[] = osWalls(),
+  refusal: string | undefined = bubblewrapRefusal(),
+): string[] {
+  const layers = `operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
+  if (refusal === undefined) return [layers];
+  return [
+    layers,
+    `bwrap isn't used, because it failed with "${refusal}". It needs user namespaces; see docs/sandbox.md.`,
+  ];
+}

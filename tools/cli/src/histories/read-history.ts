@@ -1,0 +1,96 @@
+import {
+  formatNamed,
+  HistoryReader,
+  MalformedLine,
+  modelNames,
+  type Operation,
+  type SomeFormat,
+  type SomeModel,
+} from '@lockstep/linearizability';
+import { createReadStream } from 'node:fs';
+import { UsageError } from '../terminal/exit.ts';
+import { callsOf } from './jepsen/calls.ts';
+import { entriesOf, jepsenSyntax, UnusableEntry, type Syntax } from './jepsen/entries.ts';
+import { modelFor, operationsOf } from './jepsen/operations.ts';
+import { textPieces } from './text-pieces.ts';
+
+/** The operations of a file, without the failed ones, and the way back from them to the file. */
+export interface Recorded {
+  readonly model: SomeModel;
+  readonly history: readonly Operation<unknown, unknown>[];
+  readonly isFromJepsen: boolean;
+  readonly reader: Pick<HistoryReader, 'skippedFields' | 'failed' | 'placeOf' | 'timeOf'>;
+}
+
+/** How much of a file is read at once. */
+const PIECE_BYTES = 1 << 20;
+/** How many characters it takes to recognize the format. */
+const HEAD_CHARS = 1 << 16;
+/** A Jepsen history is parsed as a whole, and takes about ten times its size in memory. */
+const MAX_JEPSEN_MB = 100;
+
+/** Reads a history in our format or in Jepsen's. Without a model, ours uses `kv`, and Jepsen's the one that fits. */
+export async function readHistory(file: string, model: string | undefined): Promise<Recorded> {
+  const format = model === undefined ? undefined : findFormat(model);
+  const pieces = textPieces(
+    file === '-' ? process.stdin : createReadStream(file, { highWaterMark: PIECE_BYTES }),
+  );
+  try {
+    const head = await take(pieces, HEAD_CHARS);
+    const syntax = jepsenSyntax(head);
+    if (syntax === undefined) return await readOurs(head, pieces, format ?? findFormat('kv'));
+    const text = head + (await take(pieces, MAX_JEPSEN_MB * 1e6));
+    if (text.length < MAX_JEPSEN_MB * 1e6) return readJepsens(text, syntax, format);
+    throw new UsageError(`${file} is larger than ${MAX_JEPSEN_MB} MB, the limit for a Jepsen history.`);
+  } catch (error) {
+    if (error instanceof MalformedLine) throw new UsageError(`${file}, line ${error.line}: ${error.reason}.`);
+    if (error instanceof UnusableEntry) throw new UsageError(`${file}, ${error.place}: ${error.message}.`);
+    if (error instanceof Error && 'code' in error)
+      throw new UsageError(`${file} cannot be read: ${error.message}.`);
+    throw error;
+  } finally {
+    await pieces.return();
+  }
+}
+
+function findFormat(model: string): SomeFormat {
+  const format = formatNamed(model);
+  if (format !== undefined) return format;
+  throw new UsageError(`There is no model ${model}: choose from ${modelNames.join(', ')}.`);
+}
+
+/** Reads pieces until the text has this length or the file ends. */
+async function take(pieces: AsyncIterator<string, void>, length: number): Promise<string> {
+  let text = '';
+  while (text.length < length) {
+    const piece = await pieces.next();
+    if (piece.done === true) break;
+    text += piece.value;
+  }
+  return text;
+}
+
+async function readOurs(head: string, rest: AsyncIterable<string>, format: SomeFormat): Promise<Recorded> {
+  const reader = new HistoryReader(format);
+  reader.push(head);
+  for await (const text of rest) reader.push(text);
+  return { model: format.model, history: reader.end(), isFromJepsen: false, reader };
+}
+
+function readJepsens(text: string, syntax: Syntax, chosen: SomeFormat | undefined): Recorded {
+  const all = callsOf(entriesOf(text, syntax));
+  const calls = all.filter(({ outcome }) => outcome !== 'fail');
+  const places = all.flatMap(({ outcome }, place) => (outcome === 'fail' ? [] : [place]));
+  const format = chosen ?? findFormat(modelFor(calls));
+  return {
+    model: format.model,
+    history: operationsOf(calls, format),
+    isFromJepsen: true,
+    reader: {
+      skippedFields: [],
+      failed: all.length - calls.length,
+      placeOf: (index) => places[index] ?? index,
+      timeOf: (moment) => moment,
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import { stepsOf, type Step } from '@lockstep/site/handout/steps';
+import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { said, type Io } from '../terminal/io.ts';
+import { shortPath } from '../terminal/shell.ts';
+
+/**
+ * Returns the path of a lab's handout, in this language if it's translated. A course's repository has its own copy in
+ * `labs`, which the teacher may have edited.
+ */
+export function findHandout(
+  { id, folder }: Pick<LabInfo, 'id' | 'folder'>,
+  language = 'en',
+): string | undefined {
+  const folders = IS_CHECKOUT ? [folder] : [resolve('labs', id), folder];
+  return folders
+    .flatMap((one) => [`README.${language}.md`, 'README.md'].map((name) => join(one, name)))
+    .find((path) => existsSync(path));
+}
+
+/** Returns a lab's English handout, or an empty string if it has none. */
+export function readHandout(lab: Pick<LabInfo, 'id' | 'folder'>): string {
+  const path = findHandout(lab);
+  return path === undefined ? '' : readFileSync(path, 'utf8');
+}
+
+/** Lists the steps of a lab's handout, in this language if it's translated. */
+export function readSteps(lab: LabInfo, language?: string): Step[] {
+  const path = findHandout(lab, language);
+  const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
+  return path === undefined ? [] : stepsOf(readFileSync(path, 'utf8'), parts);
+}
+
+/**
+ * Sorts each part's tests into the order of the handout's steps. If no step has a test, it goes after the steps, in
+ * the order in which the handout mentions such tests.
+ */
+export function inHandoutOrder<T extends Pick<TestInfo, 'id'>>(tests: readonly T[], handout: string): T[] {
+  const partOf = ({ id }: T): string => id.slice(0, id.lastIndexOf('/'));
+  const parts = [...new Set(tests.map(partOf))].map((id) => ({
+    id,
+    tests: tests.filter((test) => partOf(test) === id),
+  }));
+  const listed = stepsOf(handout, parts).flatMap((step) => step.tests);
+  const positionOf = ({ id }: T): number =>
+    listed.includes(id) ? listed.indexOf(id) : listed.length + `${handout}\`${id}\``.indexOf(`\`${id}\``);
+  return parts.flatMap((part) => part.tests.toSorted((a, b) => positionOf(a) - positionOf(b)));
+}
+
+/** Names a step, with its place in the handout. */
+export function showStep(io: Io, lab: LabInfo, step: Step): void {
+  const path = findHandout(lab, io.page?.tag) ?? lab.folder;
+  io.out(said(io, `Work on step ${step.id}, "${step.title}" (${shortPath(path)}:${step.line}).`));
+}

@@ -1,0 +1,44 @@
+import type { Files } from '@lockstep/site/formats';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { LANGUAGES } from '../language/language.ts';
+import { speech } from '../language/translate.ts';
+import { readFiles, readText } from '../system/read-files.ts';
+import { UsageError } from '../terminal/exit.ts';
+import { said, type Speech } from '../terminal/io.ts';
+import { withComments } from './comments.ts';
+
+/** The file in a lab's folder of a students' edition with the teacher's starter, as of the last update. */
+export const COURSE_STARTER = 'course-starter.json';
+
+/** The files of a lab's starter: the teacher's, or else ours with comments in the user's language. */
+export function starterFiles(io: Speech, lab: LabInfo): Files {
+  const own = join(lab.folder, COURSE_STARTER);
+  if (existsSync(own)) return JSON.parse(readText(own)) as Files;
+  const starter = join(lab.folder, 'starter');
+  if (!existsSync(starter)) throw new UsageError(`${lab.title} has no starter.`);
+  return translatedFiles(io, starter);
+}
+
+/** Returns the code in a course's `work` folder, unless that is the lab's starter in some language. */
+export function editedStarter(course: string, lab: LabInfo): Files | undefined {
+  const work = join(course, 'work', lab.id);
+  const isCourse = ['lockstep', 'labs'].every((name) => existsSync(join(course, name)));
+  if (!isCourse || !existsSync(join(work, lab.entry))) return undefined;
+  const starters = LANGUAGES.map((language) => starterFiles(speech(language), lab));
+  const isCode = (path: string): boolean => /\.m?ts$/.test(path) && !/(^|\/)(\.|node_modules\/)/.test(path);
+  const codeOf = (files: Files): Files =>
+    Object.fromEntries(Object.entries(files).filter(([path]) => isCode(path)));
+  const code = codeOf(readFiles(work));
+  return starters.some((starter) => isDeepStrictEqual(codeOf(starter), code)) ? undefined : code;
+}
+
+/** Reads a folder of sources, with comments in the user's language. */
+export function translatedFiles(io: Speech, folder: string): Files {
+  const translated = (source: string): string => withComments(source, (text) => said(io, text));
+  return Object.fromEntries(
+    Object.entries(readFiles(folder)).map(([path, source]) => [path, translated(source)]),
+  );
+}

@@ -1,0 +1,71 @@
+import { toJson } from '@lockstep/runs';
+import { API_FOLDER, type Files } from '@lockstep/site/formats';
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Io, Speech } from '../terminal/io.ts';
+import { translatedFiles } from './starter.ts';
+import { submissionCompilerOptions } from './submission-types.ts';
+
+/** Adds the settings for editors and vitest to the code of a work folder. */
+export function withSettings(code: Files): Files {
+  return {
+    ...code,
+    'tsconfig.json': toJson(SETTINGS),
+    '.vscode/launch.json': toJson(launchSettings()),
+    [VITEST_FILE]: VITEST_SETTINGS,
+  };
+}
+
+/** The sources of `@lockstep/api`, with comments in the user's language. */
+export function contractFiles(io: Speech): Files {
+  return translatedFiles(io, join(REPO_ROOT, 'libs/api/src'));
+}
+
+/** Copies the sources of `@lockstep/api` into a work folder, so that an editor finds them wherever the folder is. */
+export function refreshTypes(io: Io, work: string): void {
+  const folder = join(work, API_FOLDER);
+  rmSync(folder, { recursive: true, force: true });
+  for (const [path, text] of Object.entries(contractFiles(io))) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+}
+
+/** The tsconfig.json for editors. It doesn't affect how the code runs. */
+const SETTINGS = {
+  compilerOptions: submissionCompilerOptions(`./${API_FOLDER}`),
+  include: ['**/*.ts', `${API_FOLDER}/globals.d.ts`],
+  // Tests import more than the code may.
+  exclude: ['**/*.lockstep.ts', '**/*.test.ts'],
+};
+
+/** The file with a work folder's settings for vitest. */
+export const VITEST_FILE = 'vitest.config.mjs';
+
+/** Without settings of its own, vitest would use those of a folder further up. */
+export const VITEST_SETTINGS = `import { fileURLToPath } from 'node:url';
+
+const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
+
+export default { resolve: { alias: { '@lockstep/api': api } } };
+`;
+
+/** A VS Code configuration that attaches to `lockstep replay --inspect-brk`. */
+function launchSettings(): object {
+  return {
+    version: '0.2.0',
+    configurations: [
+      {
+        name: 'Attach to lockstep replay --inspect-brk',
+        type: 'node',
+        request: 'attach',
+        port: 9229,
+        timeout: 60_000,
+        sourceMaps: true,
+        resolveSourceMapLocations: null,
+        skipFiles: ['<node_internals>/**'],
+      },
+    ],
+  };
+}

@@ -1,0 +1,24 @@
+import { readFileSync } from 'node:fs';
+import { UsageError } from './exit.ts';
+
+/** Reads a password or secret from a file. Command-line arguments would be visible to every user. */
+export function readFirstLine(what: string, file: string): string {
+  let text: string;
+  try {
+    text = readFileSync(file, 'latin1');
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    throw new UsageError(`The ${what} can't be read from ${file}: ${why}.`);
+  }
+  const [line = ''] = text.split(/\r?\n/, 1);
+  if (line === '')
+    throw new UsageError(`The first line of ${file} is empty, but it must contain the ${what}.`);
+  return line;
+}
+
+/** Reads the client password, if a file was given. */
+export function readPassword({ passwordFile }: { readonly passwordFile?: string }): {
+  readonly password?: string;
+} {
+  return passwordFile === undefined ? {} : { password: readFirstLine('password', passwordFile) };
+}

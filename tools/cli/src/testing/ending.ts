@@ -1,0 +1,146 @@
+import { describeCeiling } from '@lockstep/runs';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { OWN_PART } from '@lockstep/test-harness/suite';
+import { resolve } from 'node:path';
+import { unlessAround } from '../code/own-work.ts';
+import { replayCommand } from '../failures/failure-view.ts';
+import { FIRST_STEPS } from '../labs/choose.ts';
+import { scoringOf, suggestLooking } from '../labs/course-scoring.ts';
+import { readSteps } from '../labs/handout-order.ts';
+import { outdatedInstallation } from '../system/installation.ts';
+import { EXIT } from '../terminal/exit.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
+import { count } from '../terminal/table.ts';
+import { showNextStep } from './next-step.ts';
+import { lookCommand, replayOfRun, stepCommand, type SuiteRun, type TestOptions } from './prepare.ts';
+import { showRaceChecks } from './races.ts';
+import type { Tested } from './results.ts';
+import { sameSeedsAgain, type SeedRange } from './seeds.ts';
+import type { SuiteReport } from './suite-report.ts';
+import { summaryLine } from './suite-table.ts';
+
+/** Prints a lab's score. */
+export function showTotals(io: Io, { suite, status, report, isPartial }: Tested): void {
+  const { unrun = [] } = report;
+  io.out('');
+  if (isPartial) return io.out(io.colors.bold(said(io, 'Stopped early, so there is no score.')));
+  const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
+  for (const note of [...notesOf(report), ...notesOnLayers(suite), ...capped]) io.out(said(io, note));
+  const line = said(io, summaryLine(report));
+  io.out(io.colors.bold(status === EXIT.ok && capped.length === 0 ? io.colors.green(line) : line));
+  if (unrun.length > 0) io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${unrun.join(', ')}`)));
+  const outdated = outdatedInstallation();
+  if (outdated !== undefined) io.out(io.colors.yellow(said(io, outdated)));
+  else for (const sentence of suite.lab.course?.summary ?? []) io.out(said(io, sentence));
+}
+
+/** Prints what the scores of these labs leave open, and what to do next. */
+export async function showEnd(
+  io: Io,
+  labs: readonly Tested[],
+  range: SeedRange,
+  signal: AbortSignal,
+): Promise<void> {
+  showRaceChecks(io, labs);
+  if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
+  if (signal.aborted) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
+  const failed =
+    labs.find(({ failures }) => failures.length > 0) ?? labs.find(({ status }) => status !== EXIT.ok);
+  const final = failed === undefined ? labs.filter(looksFinal).map(({ suite }) => suite) : [];
+  if (final[0] !== undefined) io.out(suggestLooking(io, final[0].lab));
+  for (const suite of final) io.out(`  ${lookCommand(io, suite)}`);
+  if (
+    failed !== undefined &&
+    failed.status === EXIT.failed &&
+    failed.report.tests.some(({ status }) => status !== 'pass') &&
+    failed.suite.options.impl !== undefined &&
+    !failed.suite.loaded.lab.dialect
+  )
+    await showNextStep(io, failed, signal);
+  const [only] = labs;
+  if (only === undefined || only.suite.base.together !== undefined) return;
+  const { lab, loaded, options } = only.suite;
+  if (failed === undefined) {
+    showLogHint(io, only.suite);
+    if (options.step !== undefined) return showStepAfter(io, only.suite);
+    showNext(io, loaded.lab.dialect === undefined ? lab : loaded.lab, only.report, options);
+  }
+}
+
+/** Names the failure whose report was printed, and repeats its command. */
+export function showStart(io: Io, { failures: [first] }: Tested): void {
+  if (first === undefined) return;
+  io.out(io.colors.bold(said(io, `Start with ${first.failure.test.id}. Its report is above.`)));
+  if (first.file !== undefined) io.out(`  ${replayCommand(io, first.file)}`);
+}
+
+/** True if a student could take this pass for the grade. */
+function looksFinal({ suite, report }: Tested): boolean {
+  return (
+    suite.options.seed === undefined &&
+    report.tests.some(({ part }) => part !== FIRST_STEPS && part !== OWN_PART)
+  );
+}
+
+/** A student who picks a test, or whose code logs, may be looking for that output. */
+function showLogHint(io: Io, suite: SuiteRun): void {
+  const { options, loaded, requests, own } = suite;
+  const [run] = [...requests, ...own.requests];
+  const isWanted =
+    (options.test !== undefined && options.step === undefined) || loaded.bundle.js.includes('console.');
+  const command = run === undefined ? undefined : replayOfRun(io, suite, run);
+  if (!isWanted || options.logs === true || options.impl === undefined || command === undefined) return;
+  io.out(`${said(io, 'To see what your code prints:')}\n  ${command} --logs`);
+}
+
+/** After the last step, a run of the whole lab is left. */
+function showStepAfter(io: Io, suite: SuiteRun): void {
+  const steps = readSteps(suite.lab).filter(({ tests }) => tests.length > 0);
+  const next = steps[steps.findIndex(({ id }) => id === suite.options.step) + 1];
+  if (suite.options.impl !== undefined) io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}`));
+}
+
+/** If a whole part passed, suggests the next part, or `submit` after the last one. */
+function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOptions): void {
+  const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
+  const at = parts.findIndex(({ id }) => id === tests[0]?.part);
+  const isWhole =
+    tests.length === parts[at]?.tests.length && tests.every(({ part }) => part === parts[at]?.id);
+  if (impl === undefined || !isWhole) return;
+  const folder = unlessAround(lab, impl) === undefined ? '' : ` ${shellWord(shortPath(resolve(impl)))}`;
+  const next = parts[at + 1];
+  const command =
+    next === undefined
+      ? `submit ${lab.id}${folder}`
+      : `test ${lab.id}${folder && ` --impl${folder}`} --part ${next.id} --watch`;
+  io.out(said(io, `Next: ${nextCommand(io, command)}`));
+}
+
+/** Says if the lower layers aren't those that the grader uses. */
+function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
+  const isOwn = scoringOf(lab).layers === 'own';
+  return Object.entries(loaded.layers).flatMap(([id, { path, lab: other }]) => {
+    if (options.impl === undefined) return [];
+    if (lab.course === undefined)
+      return (path ?? other) === undefined
+        ? [`This ran on our ${id}. To use yours, add --with ${id}=FOLDER`]
+        : [];
+    if (isOwn)
+      return path === undefined ? [`The grader runs this lab on your own ${id}, but this run didn't.`] : [];
+    return (path ?? other) === undefined
+      ? []
+      : [`This ran on ${path ?? other}. The grader uses a correct ${id}.`];
+  });
+}
+
+function notesOf(report: SuiteReport): string[] {
+  return report.tests.flatMap(({ id, status, rare }) =>
+    status !== 'pass'
+      ? []
+      : rare.map(
+          ({ name, reached, atLeast, of }) =>
+            `${id}: ${count(reached, 'run')} reached "${name}" here; the grader needs ${atLeast} of ${of}.`,
+        ),
+  );
+}

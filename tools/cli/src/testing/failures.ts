@@ -1,0 +1,74 @@
+import { engine, recordFailures } from '@lockstep/runs';
+import type { Row } from '@lockstep/test-harness/runner';
+import type { Failure } from '@lockstep/test-harness/trace';
+import { showFailure } from '../failures/failure-view.ts';
+import { writeFailures, type WriteOptions, type WrittenFailure } from '../failures/write-failures.ts';
+import { testIds } from '../labs/choose.ts';
+import { asInternalError } from '../terminal/internal-error.ts';
+import { CODE_CHANGED } from '../terminal/interrupt.ts';
+import type { Io } from '../terminal/io.ts';
+import { defaultJobs } from '../terminal/options.ts';
+import { whileSaying } from '../terminal/progress.ts';
+import { blameLayer, showBlamedLayer } from './blame-layer.ts';
+import { isOwnRun, type SuiteRun } from './prepare.ts';
+import type { Tested } from './results.ts';
+
+/** After Ctrl-C, the user waits at most this long for a report. */
+const AFTER_INTERRUPT_MS = 10_000;
+
+/** Records the failure to start with, and prints its report. */
+export async function explainFirst(
+  io: Io,
+  tested: Pick<Tested, 'suite' | 'failing' | 'failures'>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { suite, failing, failures } = tested;
+  const ofLab = failing.filter((row) => !isOwnRun(suite, row));
+  const limit =
+    signal.aborted && signal.reason !== CODE_CHANGED ? AbortSignal.timeout(AFTER_INTERRUPT_MS) : signal;
+  const [first] =
+    failures[0]?.page === undefined
+      ? await saveFailures(io, suite, failing.slice(0, 1), {
+          isRecorded: true,
+          signal: limit,
+          isRare: () => false,
+        })
+      : failures;
+  if (first === undefined || signal.reason === CODE_CHANGED) return;
+  const { failure, ...places } = first;
+  io.out('');
+  showFailure(io, failure, places);
+  const blaming = blameLayer(suite.loaded, ofLab, suite.options.jobs ?? defaultJobs(), signal);
+  const below = await whileSaying(io, 'trying the reference layers', blaming);
+  if (below !== undefined) showBlamedLayer(io, below);
+}
+
+/** Writes a file for each failing run. Recording takes several times as long as the run did. */
+export async function saveFailures(
+  io: Io,
+  suite: SuiteRun,
+  failing: readonly Row[],
+  {
+    isRecorded,
+    signal,
+    isRare,
+  }: Pick<WriteOptions, 'isRare'> & { readonly isRecorded: boolean; readonly signal: AbortSignal },
+): Promise<WrittenFailure[]> {
+  const { lab, loaded, tests } = suite;
+  // Every installation has the lab's own tests, so their failures replay without the extra suite files.
+  const known = testIds(lab);
+  const suitesOf = (test: string): readonly string[] => (known.includes(test) ? [] : loaded.suites);
+  const record = async (): Promise<Failure[]> => {
+    const own = failing.filter((row) => isOwnRun(suite, row));
+    const others = failing.filter((row) => !own.includes(row));
+    const ofLab = await recordFailures(engine, loaded, tests, others, { signal, isRecorded, suitesOf });
+    const ofUser = await recordFailures(engine, suite.own.loaded, tests, own, { signal, isRecorded });
+    const defect = ofLab.defect ?? ofUser.defect;
+    if (defect !== undefined && !signal.aborted) throw asInternalError(defect);
+    return [...ofLab.failures, ...ofUser.failures];
+  };
+  const what = failing.length === 1 ? `recording ${failing[0]?.test}` : 'recording the failures';
+  const failures = await whileSaying(io, what, record());
+  const ordered = failing.flatMap((row) => failures.filter(({ test }) => test.id === row.test));
+  return writeFailures(io, ordered, loaded, { hasPages: isRecorded, isRare });
+}

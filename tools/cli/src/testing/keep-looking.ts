@@ -1,0 +1,132 @@
+import { DATA_RACE, isUnsafe, weightOf } from '@lockstep/runs';
+import { RACE_VARIABLE, type Row } from '@lockstep/test-harness/runner';
+import { visibleText, wrap } from '@lockstep/test-harness/trace';
+import { probeOf, tryNewSeeds, withDeadline, type Probe } from '../failures/new-seeds.ts';
+import type { WrittenFailure } from '../failures/write-failures.ts';
+import { scoringOf } from '../labs/course-scoring.ts';
+import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
+import { EXIT } from '../terminal/exit.ts';
+import { CODE_CHANGED } from '../terminal/interrupt.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { defaultJobs } from '../terminal/options.ts';
+import { Progress } from '../terminal/progress.ts';
+import { RANDOM } from '../terminal/seed-option.ts';
+import { count } from '../terminal/table.ts';
+import { showCauses } from './causes.ts';
+import { explainFirst, saveFailures } from './failures.ts';
+import { earlyReport } from './last-failures.ts';
+import { isNotImplemented } from './pick-failure.ts';
+import { codeOfTest, replayOfRun, type SuiteRun } from './prepare.ts';
+import { checkFixes, repeatKnown } from './repeat-known.ts';
+import { chooseSeeds } from './seeds.ts';
+
+const MOST_NAMED = 5;
+
+/** Implements `lockstep test --minutes` for one lab, and returns the exit status. */
+export async function keepLooking(io: Io, suite: SuiteRun, ms: number, signal: AbortSignal): Promise<number> {
+  const { lab, options } = suite;
+  const startMs = performance.now();
+  const tests = inHandoutOrder(suite.tests, readHandout(lab));
+  const probes = tests.map((test) => probeOf(codeOfTest(suite, test.id), test));
+  io.err(
+    said(io, `${lab.id}: trying new seeds on ${count(tests.length, 'test')} for ${Math.ceil(ms / 1000)} s`),
+  );
+  // With --watch, the usual run has just repeated the known failures.
+  const known = options.watch === true ? undefined : await repeatKnown(io, suite, [], signal);
+  const again = await checkFixes(io, suite, known?.passing ?? [], ms / 2, signal, true);
+  const leftMs = options.bail === true && again.length > 0 ? 0 : startMs + ms - performance.now();
+  const found = await withDeadline(leftMs, signal, (limited, stop) =>
+    look(io, suite, probes, known?.failing ?? [], limited, stop),
+  );
+  if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
+  const seconds = Math.round((performance.now() - startMs) / 1000);
+  const place = (row: Row): number => tests.findIndex(({ id }) => id === row.test);
+  const failing = [...found.keys()]
+    .filter((row) => !isNotImplemented(row))
+    .sort((a, b) => Number(isUnsafeRun(b)) - Number(isUnsafeRun(a)) || place(a) - place(b));
+  const failures = failing.flatMap((row) => found.get(row) ?? []);
+  showCauses(io, failures);
+  await explainFirst(io, { suite, failing, failures }, signal);
+  io.out('');
+  showCoverage(io, suite, probes, seconds);
+  const failed = [...failures, ...again].map(({ failure }) => failure.test.id);
+  const unwritten = [...found.keys()].filter(isNotImplemented).map(({ test }) => test);
+  const untried = probes.flatMap(({ test, counted, weight }) => (counted === 0 && weight > 0 ? test.id : []));
+  if (untried.length > 0) io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${some(untried)}`)));
+  if (unwritten.length > 0) io.out(said(io, `Not implemented yet: ${some(unwritten)}`));
+  if (failed.length > 0) io.out(io.colors.red(said(io, `Found failures in: ${some(failed)}`)));
+  // A plain `test` doesn't repeat a race, which needs another build.
+  const hasRace = [...failures, ...again].some(({ failure }) => failure.verdict.property === DATA_RACE);
+  if (failed.length > 0 && options.impl !== undefined && !hasRace)
+    io.out(said(io, 'From now on, "lockstep test" repeats them, and checks your fix.'));
+  const status =
+    failed.length + unwritten.length > 0 ? EXIT.failed : untried.length > 0 ? EXIT.unknown : EXIT.ok;
+  if (status === EXIT.ok) io.out(io.colors.bold(io.colors.green(said(io, 'No run failed.'))));
+  return signal.aborted ? EXIT.interrupted : status;
+}
+
+function isUnsafeRun({ verdict }: Row): boolean {
+  return verdict.status === 'fail' && isUnsafe(verdict);
+}
+
+/** Returns the first run of each way in which a test has failed. Each is saved at once, so that an edit loses none. */
+async function look(
+  io: Io,
+  suite: SuiteRun,
+  probes: readonly Probe[],
+  known: readonly Row[],
+  signal: AbortSignal,
+  stop: () => void,
+): Promise<Map<Row, WrittenFailure[]>> {
+  const { bail, firstSeed, namesSeeds, watch, jobs = defaultJobs() } = suite.options;
+  const progress = new Progress(io, said(io, 'trying new seeds'));
+  const seen = new Set<string>();
+  const saved: Promise<[Row, WrittenFailure[]]>[] = [];
+  const onRow = (row: Row): void => {
+    const { verdict } = row;
+    if (verdict.status === 'pass' || seen.has(`${row.test} ${verdict.property}`)) return;
+    const probe = probes.find(({ test }) => test.id === row.test);
+    if (probe !== undefined) probe.weight = Math.min(probe.weight, weightOf(probe.test, verdict));
+    if (bail === true) stop();
+    else if (!seen.has(verdict.property))
+      for (const line of earlyReport(io, row, replayOfRun(io, suite, row))) progress.above(line);
+    seen.add(verdict.property).add(`${row.test} ${verdict.property}`);
+    const saving = saveFailures(io, suite, isNotImplemented(row) ? [] : [row], { isRecorded: false, signal });
+    saved.push(saving.then((failures) => [row, failures]));
+  };
+  const { first } = chooseSeeds({
+    seeds: 1,
+    firstSeed: namesSeeds === true && watch !== true ? firstSeed : RANDOM,
+  });
+  for (const row of known) onRow(row);
+  await tryNewSeeds(probes, { firstSeed: first, jobs, signal, onRow }).finally(() => progress.end());
+  return new Map(await Promise.all(saved));
+}
+
+function showCoverage(io: Io, { lab, loaded }: SuiteRun, probes: readonly Probe[], seconds: number): void {
+  const runs = count(
+    probes.reduce((sum, { counted }) => sum + counted, 0),
+    'run',
+  );
+  // A test that has failed gets few seeds, and that is no gap.
+  const clean = probes.filter(({ test, weight, counted }) => weight === weightOf(test) && counted > 0);
+  const counts = clean.map(({ counted }) => counted);
+  const sentences = [said(io, `${lab.id}: ${runs} with new seeds in ${seconds} s.`)];
+  if (counts.length > 1)
+    sentences.push(
+      said(io, `${counts.length} tests passed ${Math.min(...counts)} to ${Math.max(...counts)} seeds each.`),
+    );
+  const { seeds = 0 } = scoringOf(lab);
+  const thin = clean.flatMap(({ test, counted }) => (counted < seeds ? test.id : []));
+  if (loaded.lab.dialect !== undefined && loaded.source.env?.includes(RACE_VARIABLE) !== true)
+    sentences.push(said(io, 'Add --race to look for data races too.'));
+  if (thin.length > 0)
+    sentences.push(said(io, `These tests had fewer than the grader's ${seeds} seeds: ${some(thin)}`));
+  for (const line of wrap(sentences.join(' '), io.columns)) io.out(line);
+}
+
+function some(tests: readonly string[]): string {
+  const ids = [...new Set(tests)];
+  const more = ids.length > MOST_NAMED ? [`… (+${ids.length - MOST_NAMED})`] : [];
+  return visibleText([...ids.slice(0, MOST_NAMED), ...more].join(', '));
+}

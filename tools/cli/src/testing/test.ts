@@ -1,0 +1,83 @@
+import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
+import type { Chosen } from '../code/choose-code.ts';
+import { layerFolders } from '../code/layers.ts';
+import { withModule } from '../code/own-work.ts';
+import { showIfOurs } from '../code/whose.ts';
+import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
+import { EXIT, UsageError } from '../terminal/exit.ts';
+import { CODE_CHANGED, interruptible } from '../terminal/interrupt.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { LOOK_MINUTES } from '../terminal/seed-option.ts';
+import { showCauses } from './causes.ts';
+import { showEnd, showStart, showTotals } from './ending.ts';
+import { explainFirst } from './failures.ts';
+import { LastFailures } from './last-failures.ts';
+import { prepareSuite, type SuiteRun, type TestOptions } from './prepare.ts';
+import { buildAhead } from './races.ts';
+import { withKnownFailures } from './repeat-known.ts';
+import { testOnce, withRaces } from './results.ts';
+import { runsOf, type AwaitRuns } from './run-suite.ts';
+import { chooseSeeds } from './seeds.ts';
+
+/**
+ * Runs a lab's suite on one implementation.
+ *
+ * @param early child processes that are already started; the caller closes them.
+ */
+export async function test(
+  io: Io,
+  labs: readonly LabInfo[],
+  { lab, options }: Chosen<TestOptions>,
+  early: Promise<readonly ChildKeeper[]>,
+): Promise<number> {
+  // Draw the seeds once, so that --watch tests every change with the same runs.
+  const range = chooseSeeds(options);
+  const keepers = await early;
+  const announce = (sentence: string): void => io.err(said(io, sentence));
+  const last = new LastFailures();
+  let passed: SuiteRun | undefined;
+  const once = async (signal: AbortSignal): Promise<number> => {
+    passed = undefined;
+    const suite = await prepareSuite(labs, lab, { ...options, announce, io }, range).catch(
+      (error: unknown) => {
+        // Ctrl-C reaches the compiler too, and its failure says nothing about the code.
+        if (!signal.aborted || signal.reason === CODE_CHANGED) throw error;
+      },
+    );
+    if (suite === undefined) return EXIT.interrupted;
+    const requests =
+      options.watch === true
+        ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
+        : suite.requests;
+    const run = runsOf({ ...suite, requests }, keepers, signal);
+    const awaitRuns: AwaitRuns = (listeners) =>
+      run({ ...listeners, onRow: (row) => (last.note(row), listeners.onRow(row)) });
+    const built = buildAhead(suite);
+    const ran = await testOnce(io, suite, awaitRuns, signal);
+    showCauses(io, ran?.failures ?? []);
+    if (ran !== undefined) await explainFirst(io, ran, signal);
+    const tested = ran && (await withRaces(io, ran, signal, { keepers, built }));
+    if (tested === undefined || signal.reason === CODE_CHANGED) {
+      announce('The code changed; running again.');
+      return EXIT.interrupted;
+    }
+    showTotals(io, tested);
+    const whole = await withKnownFailures(io, tested, signal);
+    if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
+    if (whole.status === EXIT.ok && options.seed === undefined) passed = suite;
+    await showEnd(io, [whole], range, signal);
+    if (tested.failures.length > 1) showStart(io, tested);
+    showIfOurs(io, [lab], options);
+    return signal.aborted ? EXIT.interrupted : whole.status;
+  };
+  if (options.watch !== true) return interruptible(once);
+  if (options.impl === undefined) throw new UsageError('--watch needs --impl, the folder to watch.');
+  const watched = [withModule(options.impl), ...layerFolders(labs, lab, options), ...(options.suite ?? [])];
+  const reports = [options.json, options.junit].flatMap((file) => file ?? []);
+  const { watchFolders } = await import('./watch.ts');
+  const { keepLooking } = await import('./keep-looking.ts');
+  const ms = (options.minutes ?? LOOK_MINUTES) * 60_000;
+  return watchFolders(io, watched, reports, once, async (signal) =>
+    passed === undefined || ms === 0 ? EXIT.ok : keepLooking(io, passed, ms, signal),
+  );
+}
