@@ -1,5 +1,5 @@
 /** `nx run bench:simulate` measures the speed and the memory of `simulate`, on a two-phase commit under faults. */
-import { simulate } from '../../simulate/src/index.ts';
+import { simulate } from '@lockstep/simulate';
 import { twoPhaseCommit } from '../../simulate/test/two-phase-commit.ts';
 import { print } from './measure.ts';
 

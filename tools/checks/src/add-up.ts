@@ -1,5 +1,5 @@
+import type { Counts } from '@lockstep/nx-plugin/executors/test/counts';
 import { existsSync, readFileSync } from 'node:fs';
-import type { Counts } from '../../nx-plugin/src/executors/test/counts.ts';
 import { filesIn } from './files.ts';
 
 /**

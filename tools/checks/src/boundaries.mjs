@@ -86,9 +86,72 @@ const layers = LAYERS.flatMap(({ from, to, inTests }) => {
   return [rule({ pathNot: [TEST, STARTER] }, to), rule({ path: `^(${from})/test/` }, [...to, ...inTests])];
 });
 
+/** The floors inside a folder, from the top. The folders of one floor don't import each other. */
+const FLOORS = {
+  tools: [
+    'bench|checks|editions',
+    'cli',
+    'chaos|grader|mr|mutants|nx-plugin|queue|simulate|site',
+    'cluster|runs|viewer',
+    'go',
+  ],
+  'tools/cli/src': [
+    'commands',
+    'grading|histories|testing',
+    'failures',
+    'code',
+    'labs',
+    'language|system',
+    'terminal',
+  ],
+  'tools/runs/src': ['failures', 'released', 'running', 'points|seeds|sources', 'count\\.ts|files\\.ts'],
+};
+
+const floors = Object.entries(FLOORS).flatMap(([folder, all]) =>
+  // A folder that isn't listed has nothing below it.
+  [...all, `(?!(?:${all.join('|')})/)[^/]+(?=/)`].map((floor, i) => ({
+    name: 'floors',
+    comment: `Inside ${folder}, import only from a lower floor; see FLOORS. Move what both need down.`,
+    severity: 'error',
+    from: { path: `^${folder}/(${floor})(?:/|$)`, pathNot: TEST },
+    to: { path: `^${folder}/`, pathNot: `^${folder}/(?:${['$1', ...all.slice(i + 1)].join('|')})(?:/|$)` },
+  })),
+);
+
 export default {
   forbidden: [
     ...layers,
+    ...floors,
+    {
+      name: 'commands',
+      comment: 'A command is no library for other commands or tools. Move what both need to a lower floor.',
+      severity: 'error',
+      from: { path: '^(tools/cli/src/commands/[^/]+|tools/(?!cli/)[^/]+)/', pathNot: TEST },
+      to: { path: '^tools/cli/src/commands/', pathNot: '^$1/' },
+    },
+    {
+      name: 'grader',
+      comment: "A student's tests must not depend on the grader. Move what both need into tools/runs.",
+      severity: 'error',
+      from: { path: '^tools/cli/src/(?!grading/|commands/(?!test/))' },
+      to: { path: '^tools/grader/' },
+    },
+    {
+      name: 'folder-circle',
+      comment: 'These files of different folders import each other, if only for types.',
+      severity: 'error',
+      from: { path: '^(tools/(?:cli|runs)/src.*)/[^/]+$' },
+      to: { circular: true, pathNot: '^$1/[^/]+$' },
+    },
+    {
+      name: 'by-name',
+      comment:
+        "Import another tool by its name. Add the file to that tool's exports, which promises nothing.",
+      severity: 'error',
+      // The installed package's released paths are compiled from these files.
+      from: { path: '^(tools/[^/]+)/src/', pathNot: '^tools/editions/src/exports/' },
+      to: { path: '^tools/[^/]+/src/', pathNot: '^$1/', dependencyTypesNot: ['aliased-workspace'] },
+    },
     {
       name: 'starter',
       comment: 'A starter is a submission, so it may import only @lockstep/api and its own files.',

@@ -1,7 +1,7 @@
 /* The parts of the release gate, `npm run test:full`, and their records. */
+import type { Counts } from '@lockstep/nx-plugin/executors/test/counts';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Counts } from '../../nx-plugin/src/executors/test/counts.ts';
 import { ROOT } from './files.ts';
 
 /** The packages of each part. The weekly workflow runs the parts side by side. */

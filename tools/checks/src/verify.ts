@@ -3,13 +3,13 @@
  * step, and the output of a step that fails. The last line, `N passed, N failed`, counts all tests including cached
  * ones. A failed check counts as one failure. In CI and the gate, so does a file with skipped tests.
  */
+import { COUNTS_FOLDER } from '@lockstep/nx-plugin/executors/test/counts';
 import { Command } from 'commander';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { COUNTS_FOLDER } from '../../nx-plugin/src/executors/test/counts.ts';
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
 import { emptyParts, packagesOf, PARTS, record, type Outcome } from './full-run.ts';

@@ -129,6 +129,32 @@ const IMPORTS: readonly (readonly [file: string, text: string, rule: string | un
   ['labs/raft/suite/released', `import '../a/election.ts';`, 'test-file'],
   ['labs/raft/suite/worlds', `import './tests.ts';`, 'test-file'],
   ['tools/cli/src', `import '@lockstep/nowhere';`, 'unknown'],
+  ...(
+    [
+      ['runs/src', '@lockstep/grader', 'floors'],
+      ['grader/src', '@lockstep/cli', 'floors'],
+      ['queue/src', '@lockstep/grader', 'floors'],
+      ['unlisted/src', '@lockstep/runs', 'floors'],
+      ['queue/test', '@lockstep/grader', undefined],
+      ['grader/src', '@lockstep/runs', undefined],
+      ['runs/src/points', '../running/engine.ts', 'floors'],
+      ['runs/src/points', '../index.ts', 'floors'],
+      ['runs/src/failures', '../running/engine.ts', undefined],
+      ['cli/src/code', '../testing/test.ts', 'floors'],
+      ['cli/src/grading', '../testing/test.ts', 'floors'],
+      ['cli/src/shared', '../testing/test.ts', 'floors'],
+      ['cli/src/testing', '../commands/view/view.ts', 'floors'],
+      ['cli/src/commands/test', '../../index.ts', 'floors'],
+      ['cli/src/commands/test', '../../testing/test.ts', undefined],
+      ['cli/src/commands/test', '../view/view.ts', 'commands'],
+      ['checks/bin', '../../cli/src/commands/view/view.ts', 'commands'],
+      ['cli/src/commands/view', './view.ts', undefined],
+      ['cli/src/testing', '@lockstep/grader', 'grader'],
+      ['cli/src/commands/test', '@lockstep/grader', 'grader'],
+      ['cli/src/commands/grade', '@lockstep/grader', undefined],
+      ['grader/src', '../../runs/src/index.ts', 'by-name'],
+    ] as const
+  ).map(([folder, path, rule]) => [`tools/${folder}`, `import type { X } from '${path}';`, rule] as const),
 ];
 
 const PACKAGES = {
@@ -143,6 +169,8 @@ const PACKAGES = {
   'test-harness': 'test-harness',
   'labs/raft': 'lab-raft',
   'tools/cli': 'cli',
+  'tools/grader': 'grader',
+  'tools/runs': 'runs',
 };
 
 let house: string;
@@ -170,6 +198,10 @@ beforeAll(async () => {
   for (const file of ['a/election', 'released/index', 'shared/limits', 'worlds/plan', 'worlds/tests'])
     write(`labs/raft/suite/${file}.ts`, '');
   for (const [index, [folder, text]] of IMPORTS.entries()) write(`${folder}/import${index}.ts`, text);
+  for (const file of ['cli/src/commands/view/view', 'cli/src/testing/test', 'runs/src/running/engine'])
+    write(`tools/${file}.ts`, '');
+  write('tools/cli/src/code/outer.ts', "import type { Inner } from './deep/inner.ts';");
+  write('tools/cli/src/code/deep/inner.ts', "import type { Outer } from '../outer.ts';");
   write('libs/rsm/src/one.ts', "import type { Two } from './two.ts';");
   write('libs/rsm/src/two.ts', "import { one } from './one.ts';");
   write('libs/rsm/src/ping.ts', "import { pong } from './pong.ts';");
@@ -214,6 +246,10 @@ test('files may import each other only if one side imports nothing but types', (
     names.flatMap((name) => [...(cruised.get(`libs/rsm/src/${name}.ts`) ?? [])]);
   expect(rulesOf('ping', 'pong')).toContain('circle');
   expect(rulesOf('one', 'two')).not.toContain('circle');
+});
+
+test('in the command line, not even a circle of types may cross folders', () => {
+  expect(cruised.get('tools/cli/src/code/deep/inner.ts')).toContain('folder-circle');
 });
 
 test('folder names are kebab-case', () => {

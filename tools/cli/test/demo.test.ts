@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DEMOS } from '../src/labs/demos.ts';
+import { DEMOS } from '../src/language/demos.ts';
 import { lockstep, makeFolder } from './run-cli.ts';
 
 const QUICK = ['two-leaders'];

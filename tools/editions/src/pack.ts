@@ -1,9 +1,9 @@
+import { tarballManifest } from '@lockstep/cli/system/manifest';
 import { execFile, execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { tarballManifest } from '../../cli/src/system/manifest.ts';
 
 /** Writes the `lockstep` tarball into a folder, and returns its path. */
 export async function packLockstep(root: string, target: string): Promise<string> {

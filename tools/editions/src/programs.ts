@@ -1,3 +1,6 @@
+import { sitePrograms } from '@lockstep/cli/labs/site-programs';
+import { TYPES_PROGRAM } from '@lockstep/cli/testing/typecheck';
+import { lessonAsset, recordedLessons } from '@lockstep/site';
 import {
   copyFileSync,
   existsSync,
@@ -23,9 +26,6 @@ import { PAGE_PROGRAM } from '@lockstep/viewer';
 import { readIndex } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
 import { BUILD_PROGRAM, labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
 import { bundleCommandLine } from '../../cli/bin/checkout.mjs';
-import { sitePrograms } from '../../cli/src/labs/site-programs.ts';
-import { TYPES_PROGRAM } from '../../cli/src/testing/typecheck.ts';
-import { lessonAsset, recordedLessons } from '../../site/src/index.ts';
 import { compileLibraries } from './libraries.ts';
 
 /** The folder of the prebuilt programs, relative to the package's root. */

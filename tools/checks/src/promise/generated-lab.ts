@@ -1,8 +1,8 @@
+import { lab } from '@lockstep/nx-plugin/generators/lab/lab';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { FsTree } from 'nx/src/generators/tree';
-import { lab } from '../../../nx-plugin/src/generators/lab/lab.ts';
 import { ROOT } from '../files.ts';
 
 /** Keeps what today's generator adds to each file, for the test that compiles and runs the labs of all releases. */

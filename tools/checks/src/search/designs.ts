@@ -1,4 +1,6 @@
 /* All the code that we call correct. */
+import { loadImplementation, type ImplementationOptions } from '@lockstep/cli/code/load';
+import { readSolution, storedSteps } from '@lockstep/cli/labs/stored';
 import { expectedSchema } from '@lockstep/grader';
 import { engine, ReferenceShelf, type Loaded } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/site';
@@ -8,8 +10,6 @@ import { buildPoint, type SweepPoint } from '@lockstep/test-harness/vitest-sweep
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { loadImplementation, type ImplementationOptions } from '../../../cli/src/code/load.ts';
-import { readSolution, storedSteps } from '../../../cli/src/labs/stored.ts';
 import { ROOT } from '../files.ts';
 import { writeSources } from '../solutions/folders.ts';
 

@@ -1,4 +1,11 @@
 /* `npm run search` looks for seeds with which correct code loses points. */
+import { showFailure } from '@lockstep/cli/failures/failure-view';
+import { runRecorded } from '@lockstep/cli/failures/run-again';
+import { showPass } from '@lockstep/cli/failures/show-pass';
+import { writeFailures } from '@lockstep/cli/failures/write-failures';
+import { EXIT, UsageError } from '@lockstep/cli/terminal/exit';
+import { interruptible } from '@lockstep/cli/terminal/interrupt';
+import { processIo } from '@lockstep/cli/terminal/io';
 import { engine, failureContext, testsOf, writeWhole } from '@lockstep/runs';
 import { makeFailure } from '@lockstep/test-harness/trace';
 import { TURNS } from '@lockstep/test-harness/vitest';
@@ -6,13 +13,6 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { runRecorded } from '../../../cli/src/failures/run-again.ts';
-import { showPass } from '../../../cli/src/failures/show-pass.ts';
-import { EXIT, UsageError } from '../../../cli/src/terminal/exit.ts';
-import { showFailure } from '../../../cli/src/failures/failure-view.ts';
-import { interruptible } from '../../../cli/src/terminal/interrupt.ts';
-import { processIo } from '../../../cli/src/terminal/io.ts';
-import { writeFailures } from '../../../cli/src/failures/write-failures.ts';
 import { ROOT } from '../files.ts';
 import { missingPrograms } from '../programs.ts';
 import { correctDesigns, type Design } from './designs.ts';

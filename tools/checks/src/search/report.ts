@@ -1,5 +1,5 @@
-import type { Io } from '../../../cli/src/terminal/io.ts';
-import { renderTable, type Column } from '../../../cli/src/terminal/table.ts';
+import type { Io } from '@lockstep/cli/terminal/io';
+import { renderTable, type Column } from '@lockstep/cli/terminal/table';
 import type { Design } from './designs.ts';
 import type { Approach, Finding, Tally } from './tally.ts';
 

@@ -1,8 +1,8 @@
 /* `npm run search -- --rotation` runs the repeated work that the release gate only samples. */
+import type { Io } from '@lockstep/cli/terminal/io';
 import { TURNS } from '@lockstep/test-harness/vitest';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import type { Io } from '../../../cli/src/terminal/io.ts';
 import { ROOT } from '../files.ts';
 
 /** vitest's filters for the test files that depend on the turn or the first seed, by what they repeat. */

@@ -1,7 +1,7 @@
+import { readSteps } from '@lockstep/cli/labs/handout-order';
+import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
+import { stepOfFailure } from '@lockstep/cli/testing/next-step';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { readSteps } from '../../../cli/src/labs/handout-order.ts';
-import { stepOfFailure } from '../../../cli/src/testing/next-step.ts';
-import { DEFAULT_SEEDS } from '../../../cli/src/terminal/seed-option.ts';
 import { withMistake, type Lesson } from './lessons.ts';
 import type { Trials } from './trials.ts';
 

@@ -1,12 +1,12 @@
 /* Maintainers edit a worked solution as whole folders, one for each step. */
+import { compareSteps, diffPath, readSolution, storedSteps } from '@lockstep/cli/labs/stored';
+import { readFiles } from '@lockstep/cli/system/read-files';
 import { diffOf, workedSteps } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { readFiles } from '../../../cli/src/system/read-files.ts';
-import { compareSteps, diffPath, readSolution, storedSteps } from '../../../cli/src/labs/stored.ts';
 
 const STARTER = 'starter';
 

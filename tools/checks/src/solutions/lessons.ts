@@ -1,3 +1,5 @@
+import { readSolution, storedSteps } from '@lockstep/cli/labs/stored';
+import { readFiles } from '@lockstep/cli/system/read-files';
 import { diffOf, workedSteps, type WorkedStep } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
 import { HARDER_FAULTS, OPTIONAL, stepsOf } from '@lockstep/site/handout/steps';
@@ -5,8 +7,6 @@ import { applyBug, parseBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readFiles } from '../../../cli/src/system/read-files.ts';
-import { readSolution, storedSteps } from '../../../cli/src/labs/stored.ts';
 
 const ONLY_HARDER_FAULTS = 'only harder faults';
 

@@ -1,11 +1,11 @@
 /** `npm run steps` edits and checks the labs' worked solutions; see labs/README.md. */
+import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
 import { withStoredRuns } from '@lockstep/grader';
 import { engine } from '@lockstep/runs';
 import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { DEFAULT_SEEDS } from '../../../cli/src/terminal/seed-option.ts';
 import { checkMistakes, checkPasses, checkPoints, checkPrevious, testsSoFar, type Claim } from './check.ts';
 import { carry, pack, unpack } from './folders.ts';
 import { readLessons } from './lessons.ts';

@@ -1,9 +1,9 @@
+import { submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { submissionCompilerOptions } from '../../../cli/src/labs/submission-types.ts';
 import { unpack } from './folders.ts';
 
 const FORMAT = ['-c', join(REPO_ROOT, '.oxfmtrc.json'), '**/*.ts'];

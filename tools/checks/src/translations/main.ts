@@ -3,11 +3,11 @@
  * any. After updating a translation, record that with `npm run translations -- --accept NAME`. The start of a name is
  * enough, and `--accept` alone records all.
  */
+import { pageWords, translate } from '@lockstep/cli/language/translate';
+import { CHINESE } from '@lockstep/cli/language/zh-cn';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { pageWords, translate } from '../../../cli/src/language/translate.ts';
-import { CHINESE } from '../../../cli/src/language/zh-cn/index.ts';
 import { checkText, documentsIn } from '../documents.ts';
 import { filesIn, ROOT } from '../files.ts';
 import { canProduce, missingTexts, unusedKeys } from './dictionaries.ts';

@@ -1,8 +1,8 @@
+import { placeholdersIn } from '@lockstep/cli/language/translate';
+import type { Translations } from '@lockstep/cli/language/translations';
 import { readdirSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { placeholdersIn } from '../../../cli/src/language/translate.ts';
-import type { Translations } from '../../../cli/src/language/translations.ts';
 
 /** All sentence tables, keyed by table name and then by sentence id. */
 export type Tables = Translations['tables'];

@@ -1,15 +1,15 @@
+import { withComments } from '@lockstep/cli/labs/comments';
+import { DEMOS } from '@lockstep/cli/language/demos';
+import { makeProgram } from '@lockstep/cli/program';
+import { exitStatuses } from '@lockstep/cli/terminal/exit-help';
+import { processIo } from '@lockstep/cli/terminal/io';
+import { lessonsOf } from '@lockstep/site/build/lessons';
+import { playgroundOf } from '@lockstep/site/build/playgrounds';
+import { textsOfLesson } from '@lockstep/site/lesson/lesson';
+import { textsOfGuide } from '@lockstep/site/playground/guide';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { DEMOS } from '../../../cli/src/labs/demos.ts';
-import { withComments } from '../../../cli/src/labs/comments.ts';
-import { makeProgram } from '../../../cli/src/program.ts';
-import { exitStatuses } from '../../../cli/src/terminal/exit-help.ts';
-import { processIo } from '../../../cli/src/terminal/io.ts';
-import { lessonsOf } from '../../../site/src/build/lessons.ts';
-import { playgroundOf } from '../../../site/src/build/playgrounds.ts';
-import { textsOfLesson } from '../../../site/src/lesson/lesson.ts';
-import { textsOfGuide } from '../../../site/src/playground/guide.ts';
 import { filesIn } from '../files.ts';
 import { literalsIn } from './literals.ts';
 

@@ -3,7 +3,7 @@ import { OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { DEMOS } from '../../../cli/src/labs/demos.ts';
+import { DEMOS } from '../../../cli/src/language/demos.ts';
 import { makeProgram } from '../../../cli/src/program.ts';
 import { chooseTests, findLab, labFor } from '../../../cli/src/labs/choose.ts';
 import { documentsIn } from '../../src/documents.ts';

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadImplementation } from '../code/load.ts';
 import { chooseTests } from '../labs/choose.ts';
-import { DEMOS, type Demo } from '../labs/demos.ts';
+import { DEMOS, type Demo } from '../language/demos.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { interruptible } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';

@@ -1,9 +1,9 @@
 import type { LabPlan } from '@lockstep/grader';
+import type { WorkedCode } from '@lockstep/grader/runs/seed-check';
 import { inDialect, otherLanguage, testsOf, type Engine } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/site';
 import { REPO_ROOT, type BuildOutcome, type Bundle } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
-import type { WorkedCode } from '../../../grader/src/runs/seed-check.ts';
 import { readSolution } from '../labs/stored.ts';
 
 const NAME = 'worked solution';

@@ -1,4 +1,4 @@
-import { declarationsOf, tokensOf } from '../../../go/src/source/tokens.ts';
+import { declarationsOf, tokensOf } from '@lockstep/go/source/tokens';
 import type { Token } from './tokens.ts';
 
 const KEYWORDS = new Set(

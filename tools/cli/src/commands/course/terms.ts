@@ -1,12 +1,12 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
 import { makeGrading, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
+import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
 import { toLocal } from '@lockstep/grader/points/zones';
+import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
 import { otherLanguage, testsOf } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { describeAwarded, isAtStake } from '../../../../grader/src/points/remedies.ts';
-import { ANY_EDITION } from '../../../../grader/src/runs/class-edition.ts';
 import { loadSuites } from '../../code/load.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { GRADER_SEEDS } from '../../terminal/options.ts';

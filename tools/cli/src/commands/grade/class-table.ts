@@ -14,11 +14,11 @@ import {
   type Similarity,
   type SubmissionResult,
 } from '@lockstep/grader';
+import { describeRemedies } from '@lockstep/grader/points/remedies';
+import { describeCoverage, describeGroup } from '@lockstep/grader/similarity/describe';
+import { groupsOf } from '@lockstep/grader/similarity/rings';
 import { fit, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
-import { describeRemedies } from '../../../../grader/src/points/remedies.ts';
-import { describeCoverage, describeGroup } from '../../../../grader/src/similarity/describe.ts';
-import { groupsOf } from '../../../../grader/src/similarity/rings.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../../terminal/table.ts';
 import { whose } from './preview-table.ts';

@@ -8,6 +8,8 @@ import {
   type SubmissionResult,
   type TestResult,
 } from '@lockstep/grader';
+import { isSearch } from '@lockstep/grader/config/search-plan';
+import { pageOf } from '@lockstep/grader/output/failure-pages';
 import {
   DATA_RACE,
   describeCeiling,
@@ -20,8 +22,6 @@ import {
 import { failureFileName, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { basename, join } from 'node:path';
-import { isSearch } from '../../../../grader/src/config/search-plan.ts';
-import { pageOf } from '../../../../grader/src/output/failure-pages.ts';
 import { prepareGrading } from '../../grading/prepare.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';

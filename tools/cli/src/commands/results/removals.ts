@@ -1,8 +1,8 @@
 /* `findMutants` runs the type checker, which a hostile file could keep busy. These mutants need only a parser. */
+import { parseTypeScript } from '@lockstep/grader/similarity/typescript-tokens';
 import type { Mutant } from '@lockstep/mutants';
 import { createHash } from 'node:crypto';
 import ts from 'typescript';
-import { parseTypeScript } from '../../../../grader/src/similarity/typescript-tokens.ts';
 
 /** A mutant that removes whole lines. */
 export interface Removal extends Mutant {

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bugFile } from '../../labs/catalogue.ts';
 import { chooseTests, type TestChoice } from '../../labs/choose.ts';
-import { DEMOS, type Demo } from '../../labs/demos.ts';
+import { DEMOS, type Demo } from '../../language/demos.ts';
 import { UsageError } from '../../terminal/exit.ts';
 
 type Say = (text: string) => string;

@@ -1,5 +1,5 @@
+import type { GO_MAPREDUCE as ENGLISH } from '@lockstep/go/labs/mapreduce/words';
 import type { Translation } from '@lockstep/sentences';
-import type { GO_MAPREDUCE as ENGLISH } from '../../../../go/src/labs/mapreduce/words.ts';
 
 /** The sentences about a MapReduce job in Go. */
 export const GO_MAPREDUCE: Translation<typeof ENGLISH> = {

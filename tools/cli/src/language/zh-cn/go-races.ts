@@ -1,5 +1,5 @@
+import type { GO_RACES as ENGLISH } from '@lockstep/go/races/words';
 import type { Translation } from '@lockstep/sentences';
-import type { GO_RACES as ENGLISH } from '../../../../go/src/races/words.ts';
 
 /** The sentences about data races. */
 export const GO_RACES: Translation<typeof ENGLISH> = {

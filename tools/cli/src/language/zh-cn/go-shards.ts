@@ -1,5 +1,5 @@
+import type { GO_SHARDS as ENGLISH } from '@lockstep/go/labs/shardkv/words';
 import type { Translation } from '@lockstep/sentences';
-import type { GO_SHARDS as ENGLISH } from '../../../../go/src/labs/shardkv/words.ts';
 
 /** The sentences for failures of the sharded stores in Go. */
 export const GO_SHARDS: Translation<typeof ENGLISH> = {

@@ -1,5 +1,5 @@
+import type { GO as ENGLISH } from '@lockstep/go/run/words';
 import type { Translation } from '@lockstep/sentences';
-import type { GO as ENGLISH } from '../../../../go/src/run/words.ts';
 
 /** The sentences for failures that only Go solutions have. */
 export const GO: Translation<typeof ENGLISH> = {

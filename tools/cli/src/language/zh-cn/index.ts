@@ -1,4 +1,4 @@
-import { DEMOS } from '../../labs/demos.ts';
+import { DEMOS } from '../demos.ts';
 import type { Translations } from '../translations.ts';
 import consensusAbouts from './abouts/consensus.json';
 import dynamoAbouts from './abouts/dynamo.json';

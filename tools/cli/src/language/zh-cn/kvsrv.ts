@@ -1,5 +1,5 @@
+import type { KVSRV as ENGLISH } from '@lockstep/go/labs/kv/single/words';
 import type { Translation } from '@lockstep/sentences';
-import type { KVSRV as ENGLISH } from '../../../../go/src/labs/kv/single/words.ts';
 
 /** The sentences for failures of `kvsrv` and its lock. */
 export const KVSRV: Translation<typeof ENGLISH> = {
