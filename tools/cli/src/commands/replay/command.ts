@@ -9,7 +9,7 @@ import {
   referenceOption,
   WINDOW_ROWS,
 } from '../../terminal/options.ts';
-import type { ReplayOptions } from './replay.ts';
+import type { ReplayOptions } from './request.ts';
 
 /** Adds `lockstep replay`. */
 export function addReplay(program: Command, io: Io, settle: (status: number) => void): void {

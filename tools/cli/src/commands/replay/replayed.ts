@@ -13,7 +13,7 @@ import type { Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { longerThan } from '../../terminal/seed-option.ts';
 import { shortPath } from '../../terminal/shell.ts';
-import type { ReplayOptions } from './replay.ts';
+import type { ReplayRequest } from './request.ts';
 
 /** Makes a failure known that came from elsewhere, such as the teacher's answer to a complaint. */
 export async function rememberReplayed(io: Io, { loaded, file }: WantedRun, failure: Failure): Promise<void> {
@@ -31,10 +31,10 @@ export async function rememberReplayed(io: Io, { loaded, file }: WantedRun, fail
 export async function checkReplayed(
   io: Io,
   { loaded, asked, file }: WantedRun,
-  { minutes, impl, inspectBrk, raw }: ReplayOptions,
+  { minutes, choice, stop }: ReplayRequest,
   failure?: Failure,
 ): Promise<void> {
-  if (loaded.source.kind !== 'folder' || inspectBrk === true) return;
+  if (loaded.source.kind !== 'folder' || stop !== undefined) return;
   const known = knownFailures(loaded).filter(({ test, seed }) => test === asked.test && seed === asked.seed);
   const [first, ...others] =
     failure === undefined
@@ -44,10 +44,9 @@ export async function checkReplayed(
           asKnown(failure, file),
         ];
   if (first === undefined) return;
-  const again = replayCommand(io, failure === undefined ? shortPath(first.file) : file, impl);
+  const again = replayCommand(io, failure === undefined ? shortPath(first.file) : file, choice.impl);
   const longer = `${again} ${longerThan(minutes)}`;
-  // A script is waiting for the lines of --raw.
-  const ms = minutes === undefined ? (raw === true ? 0 : CHECK_MS) : minutes * 60_000;
+  const ms = minutes === undefined ? CHECK_MS : minutes * 60_000;
   if (ms === 0) return showUnchecked(io, longer);
   await interruptible((signal) =>
     checkFix(io, loaded, [first, ...others], { ms, jobs: defaultJobs(), signal, longer }),

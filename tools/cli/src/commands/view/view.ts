@@ -31,13 +31,14 @@ export interface ViewOptions extends RunChoice {
 
 /** Writes the page of a run, and opens it. */
 export async function view(io: Io, typed: string, options: ViewOptions): Promise<number> {
+  const { out, serve: isServed = false, ...choice } = options;
   const what = findFailure(typed);
-  if (options.serve === true && options.out !== undefined)
+  if (isServed && out !== undefined)
     throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
-  const wanted = isTestId(what, options)
-    ? await runOfTest(io, what, options)
-    : await fromFile(io, what, options);
-  if ('failure' in wanted) return write(io, what, inLanguage(io, wanted.failure), options);
+  const wanted = isTestId(what, choice)
+    ? await runOfTest(io, what, choice)
+    : await fromFile(io, what, choice, isServed);
+  if ('failure' in wanted) return write(io, what, inLanguage(io, wanted.failure), out);
   return interruptible(async (signal) => {
     const row = await whileSaying(
       io,
@@ -45,10 +46,10 @@ export async function view(io: Io, typed: string, options: ViewOptions): Promise
       runRecorded(wanted.loaded, wanted.asked, signal),
     );
     if (row === undefined) return EXIT.interrupted;
-    const shown = viewOfRow(io, wanted, row, options);
-    if (options.serve === true) return serve(io, wanted, shown, options, signal);
+    const shown = viewOfRow(io, wanted, row, choice.impl);
+    if (isServed) return serve(io, wanted, shown, choice.impl, signal);
     if (shown.failure === undefined) showPass(io, wanted.loaded.lab, row, 'passes.');
-    const status = await write(io, wanted.file, shown, options);
+    const status = await write(io, wanted.file, shown, out);
     showWhose(io, wanted);
     return status;
   });
@@ -58,18 +59,19 @@ export async function view(io: Io, typed: string, options: ViewOptions): Promise
 async function fromFile(
   io: Io,
   file: string,
-  options: ViewOptions,
+  choice: RunChoice,
+  isServed: boolean,
 ): Promise<WantedRun | { readonly failure: RunView }> {
   const failure = readFailure(file);
   try {
-    return await runOfFile(io, failure, file, options);
+    return await runOfFile(io, failure, file, choice);
   } catch (error) {
     const isUnavailable = error instanceof UsageError && !(error instanceof BrokenWork);
     // TypeScript needs no compiler, so the error is about the code that the user asked for.
-    const isAskedFor = failure.dialect === undefined && (options.impl ?? options.recorded) !== undefined;
-    if (!isUnavailable || isAskedFor || options.serve === true) throw error;
+    const isAskedFor = failure.dialect === undefined && (choice.impl ?? choice.recorded) !== undefined;
+    if (!isUnavailable || isAskedFor || isServed) throw error;
     io.err(said(io, error.message));
-    if (awaitsRecording(failure) && options.recorded !== true && hasKeptCode(failure, file)) {
+    if (awaitsRecording(failure) && choice.recorded !== true && hasKeptCode(failure, file)) {
       io.err(said(io, 'The page shows the code as it was when it failed.'));
       return runOfFile(io, failure, file, { recorded: true });
     }
@@ -78,11 +80,11 @@ async function fromFile(
   }
 }
 
-function viewOfRow(io: Io, { context, file }: WantedRun, row: Row, { impl }: ViewOptions): RunView {
+function viewOfRow(io: Io, { context, file }: WantedRun, row: Row, impl: string | undefined): RunView {
   return inLanguage(io, viewFor(io, row, context, makeFailure(row, context), file, impl));
 }
 
-async function write(io: Io, file: string, shown: RunView, { out }: ViewOptions): Promise<number> {
+async function write(io: Io, file: string, shown: RunView, out: string | undefined): Promise<number> {
   // If the run now passes, use another file name, so that we don't overwrite the page that shows the failure.
   const beside = shown.failure === undefined ? file.replace(/(\.json)?$/, '.passes') : file;
   const path = writePage(out, beside, await renderRunPage(shown));
@@ -111,7 +113,7 @@ async function serve(
   io: Io,
   wanted: WantedRun,
   shown: RunView,
-  options: ViewOptions,
+  impl: string | undefined,
   signal: AbortSignal,
 ): Promise<number> {
   const { loaded, asked, context, file } = wanted;
@@ -124,7 +126,7 @@ async function serve(
   const { url, server } = await serveRun(shown, {
     run: async (overrides) => {
       const [row, changed] = await again(overrides);
-      return viewOfRow(io, { ...wanted, context: changed }, row, options);
+      return viewOfRow(io, { ...wanted, context: changed }, row, impl);
     },
     save: async (overrides) => {
       const [row, changed] = await again(overrides);
@@ -132,7 +134,7 @@ async function serve(
       if (failure === undefined) throw new Error('This run passes, so there is no failure to save.');
       const target = file.replace(/(\.what-if)?(\.json)?$/, '.what-if.json');
       writeWhole(resolve(target), toJson(failure));
-      return { file: target, command: replayCommand(io, target, options.impl) };
+      return { file: target, command: replayCommand(io, target, impl) };
     },
   });
   io.out(said(io, `Serving the page on this machine until Ctrl-C: ${url}`));
