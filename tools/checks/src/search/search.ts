@@ -75,17 +75,13 @@ class DesignSearch {
         .filter(({ id }) => tests.test(id) && design.only?.test(id) !== false)
         .map((test) => new Tally(design, test));
     // If all seeds must run anyway, changing designs would only cost time.
-    for (let leftMs = seeds === undefined ? DESIGN_TURN_MS : Infinity; leftMs > 0 && !signal.aborted;) {
-      const open = this.tallies.filter(
-        ({ findings }) => seeds !== undefined || findings.length < ENOUGH_FAILURES,
-      );
-      const next = this.#turns.next(open);
-      if (next === undefined) {
-        this.weight = 0;
-        return;
-      }
-      leftMs -= await this.#run(loaded, ...next, keeper);
-    }
+    const limitMs = seeds === undefined ? DESIGN_TURN_MS : Infinity;
+    const isDone = await this.#turns.play(
+      () => this.tallies.filter(({ findings }) => seeds !== undefined || findings.length < ENOUGH_FAILURES),
+      (tally, next) => this.#run(loaded, tally, next, keeper),
+      (spentMs) => spentMs >= limitMs || signal.aborted,
+    );
+    if (isDone) this.weight = 0;
   }
 
   /** Runs a test's next seeds, and returns their time in ms. */
@@ -99,9 +95,7 @@ class DesignSearch {
     for (const row of rows) if (row.notRun !== true) tally.add(row);
     for (const { seed, message } of defects) tally.fail(seed, `the test threw: ${message}`);
     for (const finding of tally.findings.slice(known)) onFinding(finding);
-    const spentMs = rows.reduce((sum, { wallMs }) => sum + wallMs, 1);
-    tally.spentMs += spentMs;
-    return spentMs;
+    return rows.reduce((sum, { wallMs }) => sum + wallMs, 1);
   }
 }
 

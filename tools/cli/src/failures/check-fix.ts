@@ -3,8 +3,8 @@ import {
   chanceOfLuck,
   CLEAR,
   engine,
-  ENOUGH,
   isUnsafe,
+  looksFixed,
   recordFailures,
   type Comparison,
   type Loaded,
@@ -60,7 +60,7 @@ export async function checkFix(
 ): Promise<WrittenFailure[]> {
   const checking = compare(loaded, known, options);
   const { tests, same, other } = await whileSaying(io, 'trying more seeds; Ctrl-C skips this', checking);
-  const isFixed = same === undefined && chanceOfLuck(tests) <= ENOUGH;
+  const isFixed = same === undefined && looksFixed(tests);
   const isSettled = isFixed || same !== undefined;
   if (isSettled || !options.signal.aborted)
     for (const one of known) saveNote({ ...one, isSettled, checked: [...one.checked, versionOf(loaded)] });

@@ -22,7 +22,6 @@ export interface Probe extends SeedTaker {
   runs: number;
   /** The runs that weren't void. */
   counted: number;
-  spentMs: number;
   weight: number;
 }
 
@@ -47,17 +46,22 @@ export async function tryNewSeeds(probes: readonly Probe[], options: NewSeeds): 
   const signal = AbortSignal.any([options.signal, ended.signal]);
   // A child keeps only its latest code optimized, so each version has its own children.
   const children: { readonly loaded: Loaded; readonly keeper: ChildKeeper; isBusy: boolean }[] = [];
-  const work = async (): Promise<void> => {
-    for (let turn = turns.next(probes); turn && !signal.aborted; turn = turns.next(probes)) {
-      const [{ loaded }] = turn;
-      let child = children.find((one) => one.loaded === loaded && !one.isBusy);
-      if (child === undefined)
-        children.push((child = { loaded, keeper: new ChildKeeper(TURNS_PER_CHILD), isBusy: true }));
-      child.isBusy = true;
-      await takeTurn(...turn, child.keeper, { ...options, signal });
-      child.isBusy = false;
-    }
+  const run = async (probe: Probe, seeds: readonly string[]): Promise<number> => {
+    const { loaded } = probe;
+    let child = children.find((one) => one.loaded === loaded && !one.isBusy);
+    if (child === undefined)
+      children.push((child = { loaded, keeper: new ChildKeeper(TURNS_PER_CHILD), isBusy: true }));
+    child.isBusy = true;
+    const ms = await takeTurn(probe, seeds, child.keeper, { ...options, signal });
+    child.isBusy = false;
+    return ms;
   };
+  const work = (): Promise<boolean> =>
+    turns.play(
+      () => probes,
+      run,
+      () => signal.aborted,
+    );
   try {
     await Promise.all(Array.from({ length: options.jobs }, work));
   } finally {
@@ -71,7 +75,7 @@ async function takeTurn(
   seeds: readonly string[],
   keeper: ChildKeeper,
   options: NewSeeds,
-): Promise<void> {
+): Promise<number> {
   const { signal } = options;
   const onRow = (row: Row): void => {
     if (row.notRun === true || signal.aborted) return;
@@ -82,9 +86,9 @@ async function takeTurn(
   const runs = seeds.map((seed) => ({ test: probe.test.id, seed }));
   const outcome = await runMany(engine, jobBase(probe.loaded), runs, { signal, onRow, keepers: [keeper] });
   const { rows, spentMs, internalError, defects } = outcome;
-  // A child's start isn't this test's cost. But a run that kills its child reports no time of its own.
-  probe.spentMs += rows.reduce((sum, row) => sum + (row.traceHash === '' ? spentMs : row.wallMs), 1);
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
+  // A child's start isn't this test's cost. But a run that kills its child reports no time of its own.
+  return rows.reduce((sum, row) => sum + (row.traceHash === '' ? spentMs : row.wallMs), 1);
 }
 
 /** Runs work with a signal that aborts after some time, with `signal`, or when the work calls `stop`. */

@@ -23,6 +23,7 @@ export function nextTurn<T extends Contender>(contenders: Iterable<T>, turnMs: n
 export interface SeedTaker extends Contender {
   /** The runs that have finished. */
   readonly runs: number;
+  spentMs: number;
 }
 
 /** A general test's runs differ much more than those of a targeted test. */
@@ -52,8 +53,29 @@ export class SeedTurns {
     this.#most = most;
   }
 
+  /**
+   * Runs turns, one after the other. Several workers may call this at once. Returns true if no test wants more seeds.
+   *
+   * @param run runs a test's seeds, and returns their time in ms.
+   * @param isOver gets the time that this call's turns have taken.
+   */
+  async play<T extends SeedTaker>(
+    tests: () => readonly T[],
+    run: (test: T, seeds: readonly string[]) => Promise<number>,
+    isOver: (spentMs: number) => boolean,
+  ): Promise<boolean> {
+    for (let spentMs = 0; !isOver(spentMs);) {
+      const turn = this.#next(tests());
+      if (turn === undefined) return true;
+      const ms = await run(...turn);
+      turn[0].spentMs += ms;
+      spentMs += ms;
+    }
+    return false;
+  }
+
   /** Returns the next test and its seeds. Every test gets a seed before any gets a second. */
-  next<T extends SeedTaker>(tests: readonly T[]): [test: T, seeds: string[]] | undefined {
+  #next<T extends SeedTaker>(tests: readonly T[]): [test: T, seeds: string[]] | undefined {
     const open = tests.filter((one) => one.weight > 0 && this.#drawn.get(one) !== this.#most);
     const test =
       open.find((one) => !this.#drawn.has(one)) ?? nextTurn(open.map(contenderOf), this.#turnMs)?.test;

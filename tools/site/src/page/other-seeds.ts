@@ -27,27 +27,30 @@ export function repeatRuns(runs: readonly AskedRun[], order: RunOrder): Promise<
 export async function tryNewSeeds(tests: readonly TestSummary[], order: RunOrder): Promise<void> {
   const turns = new SeedTurns(100_000 + Math.floor(Math.random() * 8_900_000), TURN_MS);
   const probes = tests.map((test) => ({ test, runs: 0, spentMs: 0, weight: weightOf(test) }));
-  const work = async (runner: Runner): Promise<void> => {
-    for (let turn = turns.next(probes); turn !== undefined; turn = turns.next(probes)) {
-      const [probe, seeds] = turn;
-      for (const seed of seeds) {
-        const [run, began] = [{ test: probe.test.id, seed }, performance.now()];
-        const outcome = await runner.run(run, false);
-        probe.runs++;
-        probe.spentMs += performance.now() - began;
-        order.onOutcome(run, outcome);
-        if (outcome.verdict.status === 'pass') continue;
-        probe.weight = Math.min(probe.weight, weightOf(probe.test, outcome.verdict));
-        break;
-      }
-    }
-  };
+  const work = (runner: Runner): Promise<boolean> =>
+    turns.play(
+      () => probes,
+      async (probe, seeds) => {
+        const began = performance.now();
+        for (const seed of seeds) {
+          const run = { test: probe.test.id, seed };
+          const outcome = await runner.run(run, false);
+          probe.runs++;
+          order.onOutcome(run, outcome);
+          if (outcome.verdict.status === 'pass') continue;
+          probe.weight = Math.min(probe.weight, weightOf(probe.test, outcome.verdict));
+          break;
+        }
+        return performance.now() - began;
+      },
+      () => order.signal.aborted,
+    );
   await Promise.all(Array.from({ length: WORKERS }, () => withRunner(order, work)));
 }
 
 async function withRunner(
   { subject, labs, signal }: RunOrder,
-  work: (runner: Runner) => Promise<void>,
+  work: (runner: Runner) => Promise<unknown>,
 ): Promise<void> {
   const runner = new Runner(subject.lab, await stackOf(subject, labs, say('your code')));
   signal.addEventListener('abort', () => runner.close());

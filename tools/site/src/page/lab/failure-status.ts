@@ -1,10 +1,10 @@
 /* When a known failure is replaced, and when it counts as fixed. */
+import { isUnsafe } from '@lockstep/runs/points/ceiling';
+import { runsToLookFixed } from '@lockstep/runs/seeds/fix-evidence';
 import type { Outcome } from '../../formats.ts';
 
-/** After this many new seeds, the page stops doubting the pass of a known failure. */
+/** The page doubts the pass of a known failure for at least this many new seeds. */
 const SETTLING_SEEDS = 100;
-/** A rarer failure needs this many times the seeds that it took to find. An unfixed bug then slips by once in 21. */
-const SETTLING_FACTOR = 20;
 
 /** A seed with which a test has failed, although others passed. */
 export interface KnownFailure {
@@ -19,7 +19,7 @@ export interface KnownFailure {
 
 /** Returns how many new seeds must pass before a known failure counts as fixed. */
 export function seedsToSettle({ foundAfter = 0 }: KnownFailure): number {
-  return Math.max(SETTLING_SEEDS, SETTLING_FACTOR * foundAfter);
+  return Math.max(SETTLING_SEEDS, runsToLookFixed(foundAfter + 1));
 }
 
 /** A test keeps one known failure. While that still fails, only a worse one replaces it. */
@@ -31,10 +31,9 @@ export function afterOutcome(
 ): KnownFailure | undefined {
   if (verdict.status === 'pass')
     return known?.seed === seed && known.status === 'fail' ? { ...known, status: 'pass' } : known;
-  const isUnsafe = verdict.kind === 'safety';
-  const stays = known?.status === 'fail' && known.seed !== seed && (known.isUnsafe || !isUnsafe);
+  const stays = known?.status === 'fail' && known.seed !== seed && (known.isUnsafe || !isUnsafe(verdict));
   const foundAfter = Math.max(passes, known?.foundAfter ?? 0);
   return stays || verdict.notImplemented === true
     ? known
-    : { seed, headline, isUnsafe, foundAfter, status: 'fail' };
+    : { seed, headline, isUnsafe: isUnsafe(verdict), foundAfter, status: 'fail' };
 }
