@@ -1,4 +1,4 @@
 // The suite that Paxos and Zab share builds tests of its own from these steps.
 export { returnCheaply } from '../suite/scale/steps/costs.ts';
-export { lossyDisk } from '../suite/shared/disks.ts';
+export { lossyDisk, retentiveDisk } from '../suite/shared/disks.ts';
 export { PATIENT, reboot } from '../suite/shared/faults.ts';

@@ -1,5 +1,6 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { latePromise } from '../shared/promises.ts';
+import { deposed } from './deposed.ts';
 import { rivals } from './rivals.ts';
 
 /** Tests that a connected majority has a leader, and that a term never has two. */
@@ -31,7 +32,7 @@ export const partA: SharedPart = {
         'The leader is disconnected and another server takes over. When the old leader returns, it must step ' +
         'down. While two of the three servers are disconnected, there must be no new leader. Once a majority ' +
         'is connected again, one server must take over.',
-      points: 3,
+      points: 2,
     },
     {
       from: 'raft/A/many-elections',
@@ -77,5 +78,6 @@ export const partA: SharedPart = {
       points: 2,
     },
     rivals,
+    deposed,
   ],
 };

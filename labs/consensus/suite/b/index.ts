@@ -1,12 +1,18 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { adopted } from '../shared/adoption.ts';
+import { oldRequests } from '../shared/old-requests.ts';
 import { storedPromise } from '../shared/promises.ts';
+import { slowBoot } from '../shared/slow-boot.ts';
 import { lateTakeover } from './late-takeover.ts';
+import { leadsAgain } from './leads-again.ts';
+import { oldPromises } from './old-promises.ts';
 import { onlyMissing } from './only-missing.ts';
 import { order } from './order.ts';
 import { overruled } from './overruled.ts';
+import { rejected } from './rejected.ts';
 import { repeated } from './repeated.ts';
 import { restarts } from './restarts.ts';
+import { splitVote } from './split-vote.ts';
 import { takeover } from './takeover.ts';
 
 /** Tests that every server has the same command at each index, and that a leader's commands keep their order. */
@@ -28,7 +34,7 @@ export const partB: SharedPart = {
       about:
         'The leader must still commit when one of its two followers is disconnected. When both followers are ' +
         'disconnected, the leader accepts a command but must not commit it, because it has no majority.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/B/leader-failure',
@@ -36,7 +42,7 @@ export const partB: SharedPart = {
       about:
         'The leader is disconnected, and the other two servers continue. Then the second leader is ' +
         'disconnected too. From then on, nothing may be committed, even if start() accepts a command.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/B/fail-agree',
@@ -80,6 +86,12 @@ export const partB: SharedPart = {
     repeated,
     lateTakeover,
     order,
+    rejected,
+    oldPromises,
+    slowBoot,
+    leadsAgain,
+    oldRequests,
+    splitVote,
     {
       from: 'raft/E/even-cluster',
       title: 'Two out of four is not a majority',
@@ -97,7 +109,7 @@ export const partB: SharedPart = {
         'retries and receives the same reply several times. The duplicate replies must count as ' +
         'only one server. Then a leader reaches only one follower, which acknowledges the same entry several ' +
         "times. That isn't a majority either.",
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/E/first-entry',

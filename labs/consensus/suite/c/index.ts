@@ -2,6 +2,11 @@ import type { SharedPart } from '../../src/shared.ts';
 import { withEarlySnapshots } from '../released/index.ts';
 import { adoptedCopy } from '../shared/adoption.ts';
 import { ownEntry, plainCommands } from '../shared/durability.ts';
+import { busyFollower } from './busy-follower.ts';
+import { cutTakeover } from './cut-takeover.ts';
+import { formerLeader } from './former-leader.ts';
+import { keptBallot } from './kept-ballot.ts';
+import { stalledWrite } from './stalled-write.ts';
 
 /** Tests that an applied command is never lost. */
 export const partC: SharedPart = {
@@ -23,7 +28,7 @@ export const partC: SharedPart = {
         'In each of five rounds, two of five servers crash. The other three commit a command and crash too. ' +
         'Then the two servers that crashed first restart, along with one of the other three. Only that ' +
         'server has the committed command, and the new majority must keep it.',
-      points: 3,
+      points: 2,
     },
     {
       from: 'raft/C/persist-3',
@@ -50,10 +55,15 @@ export const partC: SharedPart = {
         'The leader commits a command with the help of one follower, which has a slow disk. That follower ' +
         'crashes as soon as the command commits. It then forms a majority with a server that never saw the ' +
         'command. The command survives only if the follower persisted it before replying.',
-      points: 3,
+      points: 2,
     },
     { ...ownEntry, name: 'own-copy', points: 3, settings: { snapshots: false } },
     adoptedCopy,
+    keptBallot,
+    busyFollower,
+    stalledWrite,
+    formerLeader,
+    cutTakeover,
     {
       from: 'raft/E/truncation',
       title: 'Replaced commands stay replaced',
@@ -90,7 +100,7 @@ export const partC: SharedPart = {
         'The leader accepts a command and crashes after its first message or write. In the next round, the ' +
         'leader crashes after its second message or write, and so on. Only some followers have the command ' +
         'at that point. Whether or not the command survives, the logs must not diverge.',
-      points: 2,
+      points: 1.5,
     },
     {
       from: 'raft/E/paused-leader',
@@ -98,7 +108,7 @@ export const partC: SharedPart = {
       about:
         'The leader pauses for two seconds with commands in flight, and another server takes over. The old ' +
         'leader wakes up thinking that it is still in charge, and must not cause any damage.',
-      points: 2,
+      points: 1,
     },
   ],
 };

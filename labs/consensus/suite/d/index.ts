@@ -1,7 +1,10 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { snapshotInstallCrash } from '../released/index.ts';
 import { lostWrites, ownEntry, plainCommands } from '../shared/durability.ts';
+import { oldSnapshot } from '../shared/old-requests.ts';
+import { slowSnapshotBoot } from '../shared/slow-boot.ts';
 import { repairWorlds } from '../worlds/tests.ts';
+import { tornSnapshot } from './torn-snapshot.ts';
 
 /** Tests that snapshots keep the log short without losing anything. */
 export const partD: SharedPart = {
@@ -24,7 +27,7 @@ export const partD: SharedPart = {
         'In each round, a follower or the leader is disconnected while the others commit commands and ' +
         'compact their logs. When that server returns, it must receive a snapshot, because the others have ' +
         'discarded the commands that it missed. All three servers must then agree again.',
-      points: 4,
+      points: 3,
     },
     {
       from: 'raft/D/snapshot-install-unreliable',
@@ -51,7 +54,7 @@ export const partD: SharedPart = {
       about:
         'Disconnected servers fall behind and receive snapshots. The network delivers half of all messages ' +
         'again, up to three seconds later. An old snapshot must not roll the service back.',
-      points: 1.5,
+      points: 1,
     },
     {
       from: 'raft/E/snapshot-in-pieces',
@@ -65,6 +68,9 @@ export const partD: SharedPart = {
     ownEntry,
     lostWrites,
     plainCommands,
+    slowSnapshotBoot,
+    oldSnapshot,
+    tornSnapshot,
     repairWorlds,
   ],
 };

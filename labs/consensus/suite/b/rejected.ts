@@ -1,0 +1,38 @@
+import type { Cluster } from '@lockstep/lab-raft/cluster';
+import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
+import { defineTest } from '@lockstep/test-harness/suite';
+import { commit, holdPromises, playEach, raiseTerm, STAGED, standBy, waitAtMost } from '../shared/staging.ts';
+import type { Roles } from '../shared/staging.ts';
+
+const SITUATION = 'an outdated server got a reply, and then lost contact with its sender';
+
+/** Usually, the server that rejects phase 1 also ends phase 2, which hides the mistake. */
+export const rejected = defineTest<Cluster>({
+  ...STAGED,
+  id: 'rejected',
+  title: "A rejection isn't a promise",
+  about:
+    'A server that lacks a committed command tries to lead. It gets one reply, from a server in a much ' +
+    'higher ballot or epoch. Then it reaches only the third server. If it counts the rejection, it starts ' +
+    'phase 2 without the command.',
+  points: 0.5,
+  servers: 3,
+  situations: { [SITUATION]: 'always' },
+  run: (cluster) => playEach(cluster, [play]),
+});
+
+async function play(cluster: Cluster, [leader, behind, ahead]: Roles): Promise<void> {
+  cluster.network.partition([leader, ahead]);
+  await commit(cluster, leader, 'kept');
+  cluster.network.partition([leader]);
+  await raiseTerm(cluster, ahead, cluster.termOf(leader) + 2 * cluster.size);
+  await standBy(cluster, leader);
+
+  const replies = await holdPromises(cluster, behind, [ahead]);
+  if (replies.length > 0) cluster.reached(SITUATION);
+  cluster.network.heal();
+  cluster.network.block(behind, ahead);
+  for (const deliver of replies) deliver();
+  await waitAtMost(cluster, () => cluster.claimants().includes(behind), MAX_HEARTBEAT_MS);
+  await commit(cluster, behind, 'in its place');
+}

@@ -1,0 +1,76 @@
+import type { Cluster } from '@lockstep/lab-raft/cluster';
+import { ATTEMPT_MS, MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
+import { defineTest } from '@lockstep/test-harness/suite';
+import {
+  commit,
+  continueWith,
+  elect,
+  holdPromises,
+  playEach,
+  regroup,
+  SETTLE_MS,
+  STAGED,
+  stallDisk,
+  standBy,
+  waitAtMost,
+} from '../shared/staging.ts';
+import type { Roles } from '../shared/staging.ts';
+
+const SITUATION = 'a server missed phase 1, helped to commit a command, and restarted';
+
+/** A term binds a server whichever request carried it. */
+export const keptBallot = defineTest<Cluster>({
+  ...STAGED,
+  id: 'kept-ballot',
+  title: 'A restarted server still rejects the old leader',
+  about:
+    'A server learns of a higher ballot or epoch, replies, and restarts. Then the old leader sends it a ' +
+    'command. The server must reject that command. So it must store the higher ballot or epoch before it ' +
+    "replies, even if it missed phase 1 and only received the new leader's commands.",
+  points: 1,
+  servers: 5,
+  situations: { [SITUATION]: 'always' },
+  run: (cluster) => playEach(cluster, [restartAfterCommand, restartAfterPromise]),
+});
+
+async function restartAfterCommand(
+  cluster: Cluster,
+  [old, late, leader, holder, absent]: Roles,
+): Promise<void> {
+  const { world, network } = cluster;
+  const stale: (() => void)[] = [];
+  await cluster.sleep(SETTLE_MS);
+  network.partition([old, late], [leader, holder, absent]);
+  world.watch((arrival) => {
+    if (arrival.type !== 'request' || arrival.from !== old || arrival.node !== late) return;
+    stale.push(arrival.copy());
+    arrival.hold();
+  });
+  await cluster.start(old, 'stale');
+  await standBy(cluster, holder, absent);
+  await elect(cluster, leader);
+  network.partition([leader, holder, late]);
+  if (await commit(cluster, leader, 'kept', 2 * ATTEMPT_MS)) cluster.reached(SITUATION);
+
+  await regroup(cluster, late);
+  for (const deliver of stale) deliver();
+  await cluster.sleep(SETTLE_MS);
+  await continueWith(cluster, old, late, absent);
+}
+
+/** Unlike in `stored-promise`, the voters have forgotten their leader, so they make a promise in any design. */
+async function restartAfterPromise(cluster: Cluster, [old, candidate, , ...voters]: Roles): Promise<void> {
+  const { network } = cluster;
+  await cluster.sleep(SETTLE_MS);
+  network.partition([old]);
+  await standBy(cluster, ...voters);
+  for (const voter of voters) stallDisk(cluster, voter, SETTLE_MS / 2);
+  const promises = await holdPromises(cluster, candidate, voters);
+  await standBy(cluster, ...voters);
+  network.partition([old, ...voters]);
+  await commit(cluster, old, 'after the promise', 5 * SETTLE_MS);
+  network.partition([candidate, ...voters]);
+  for (const deliver of promises) deliver();
+  await waitAtMost(cluster, () => cluster.claimants().includes(candidate), MAX_HEARTBEAT_MS);
+  await commit(cluster, candidate, 'in its place');
+}
