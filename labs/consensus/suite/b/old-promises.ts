@@ -10,6 +10,7 @@ import {
   SETTLE_MS,
   STAGED,
   standBy,
+  timeOut,
   vary,
   waitAtMost,
 } from '../shared/staging.ts';
@@ -29,7 +30,7 @@ export const oldPromises = defineTest<Cluster>({
   points: 0.5,
   servers: 5,
   situations: { [SITUATION]: 'always' },
-  run: (cluster) => playEach(cluster, vary(play, [true, false])),
+  run: (cluster) => playEach(cluster, [...vary(play, [true, false]), standAtOnce]),
 });
 
 /** The old promises arrive during the later attempt, or one of them arrives on time and the other never. */
@@ -50,4 +51,16 @@ async function play(cluster: Cluster, roles: Roles, isLate: boolean): Promise<vo
   for (const deliver of arriving) deliver();
   await waitAtMost(cluster, () => cluster.claimants().includes(candidate), MAX_HEARTBEAT_MS);
   await commit(cluster, candidate, 'in its place');
+}
+
+/** A deposed leader tries again before its next heartbeat is due. Its only promises are those of its old term. */
+async function standAtOnce(cluster: Cluster, [old, rival, , ...voters]: Roles): Promise<void> {
+  await standBy(cluster, ...voters);
+  await elect(cluster, rival);
+  cluster.disconnect(old);
+  await timeOut(cluster, old);
+  await commit(cluster, rival, 'kept');
+  cluster.connect(old);
+  await waitAtMost(cluster, () => cluster.claimants().includes(old), MAX_HEARTBEAT_MS);
+  await commit(cluster, old, 'in its place');
 }

@@ -21,7 +21,8 @@ export const busyFollower = defineTest<Cluster>({
   points: 0.5,
   servers: 3,
   situations: { [SITUATION]: 'always' },
-  run: (cluster) => playEach(cluster, vary(play, [MIN_CALL_TIMEOUT_MS, MAX_BLOCKING_CALL_MS])),
+  run: (cluster) =>
+    playEach(cluster, [...vary(play, [MIN_CALL_TIMEOUT_MS, MAX_BLOCKING_CALL_MS]), bunchRequests]),
 });
 
 async function play(cluster: Cluster, [leader, slow, other]: Roles, callTimeoutMs: number): Promise<void> {
@@ -37,4 +38,32 @@ async function play(cluster: Cluster, [leader, slow, other]: Roles, callTimeoutM
     await cluster.sleep(STEP_MS);
   }
   await continueWith(cluster, other, slow);
+}
+
+/** If writes take turns, a heartbeat waits for the second one, and only a third batch comes too late for it. */
+async function bunchRequests(cluster: Cluster, [leader, slow, other]: Roles): Promise<void> {
+  const batches: (() => void)[] = [];
+  let batchKind: string | undefined;
+  let heartbeat: (() => void) | undefined;
+  await cluster.sleep(SETTLE_MS);
+  cluster.world.watch((arrival) => {
+    if (arrival.type !== 'request' || arrival.node !== slow) return;
+    batchKind ??= arrival.kind;
+    if (arrival.kind === batchKind) batches.push(arrival.hold());
+    else heartbeat = arrival.hold();
+  });
+  for (const operation of ['x', 'y']) {
+    await cluster.start(leader, operation);
+    await cluster.sleep(MIN_CALL_TIMEOUT_MS + SETTLE_MS);
+  }
+  cluster.crash(other);
+  await cluster.start(leader, 'z');
+  await cluster.sleep(SETTLE_MS);
+
+  stallDisk(cluster, slow, SETTLE_MS);
+  cluster.world.watch(undefined);
+  for (const deliver of [batches[0], heartbeat, batches[1]]) deliver?.();
+  await cluster.sleep(1.5 * SETTLE_MS);
+  batches.at(-1)?.();
+  await cluster.sleep(2 * SETTLE_MS);
 }
