@@ -7,15 +7,22 @@ test('the queue is linearizable', async () => {
   await simulate({
     server: startServer,
     client: startClient,
+    clients: 3,
     model: queue,
-    faults: true,
+    faults: 'harsh',
     async script(cluster) {
-      const produce = () => {
-        const value = cluster.token();
-        return cluster.record({ op: 'enqueue', key: 'q', value }, () => cluster.client('c1').enqueue(value));
+      let backlog = 0;
+      const produce = (id: string, value = cluster.token()) => {
+        backlog++;
+        return cluster.record({ op: 'enqueue', key: 'q', value }, () => cluster.client(id).enqueue(value));
       };
-      const consume = () => cluster.record({ op: 'dequeue', key: 'q' }, () => cluster.client('c2').dequeue());
-      await cluster.repeat(6000, produce, consume);
+      const consume = (id: string) => {
+        backlog--;
+        return cluster.record({ op: 'dequeue', key: 'q' }, () => cluster.client(id).dequeue());
+      };
+      const work = (id: string) => () => (backlog < cluster.draw.integer(3, 6) ? produce(id) : consume(id));
+      await cluster.repeat(6000, ...cluster.clients.map(work));
+      while (backlog >= 0) await consume('c1');
     },
   });
 });

@@ -21,6 +21,7 @@ export interface HostWatch {
   readonly audit: Audit;
   /** Whether a handler that never answers is suspect. A test without random faults may want the timeout. */
   readonly needsAnswers: boolean;
+  readonly onCall: (method: string) => void;
   /** Called whenever the node's code is seen to run. */
   readonly noteActivity: (origin?: Error) => void;
 }
@@ -97,7 +98,12 @@ function auditedService<Service extends object>(
   return new Proxy({}, { get }) as Service;
 }
 
-function auditedPeer(host: Host, id: NodeId, { audit, noteActivity }: HostWatch, prefix: string): object {
+function auditedPeer(
+  host: Host,
+  id: NodeId,
+  { audit, noteActivity, onCall }: HostWatch,
+  prefix: string,
+): object {
   const peer = host.peer(id);
   const node = host.id;
   const failed = ({ code, message }: RpcError, method: string, origin: Error | undefined): void => {
@@ -126,6 +132,7 @@ function auditedPeer(host: Host, id: NodeId, { audit, noteActivity }: HostWatch,
     if (method === 'toJSON') return call;
     return (argument, options) => {
       noteActivity();
+      onCall(prefix + method);
       const origin = audit.here();
       const reply = call(argument, options);
       reply.catch((error: RpcError) => failed(error, prefix + method, origin));

@@ -4,6 +4,7 @@ import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/simulat
 import { violationOf, type Audit, type Problem } from './audit.ts';
 import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
+import { Recovery } from './harsh/recovery.ts';
 import { kindOf, type BadPrefix, type Entry } from './history.ts';
 import type { OpenRejections } from './open-rejections.ts';
 import { outputRule } from './outputs.ts';
@@ -11,6 +12,8 @@ import { among, runningNodes } from './running-nodes.ts';
 import type { Cluster, Condition, Simulation } from './types.ts';
 
 const WAIT_MS = 10_000;
+/** After harsh faults, a workload runs on to see their damage, and until the system answers. */
+const AFTER_FAULTS_MS = { least: 300, most: 30_000 };
 const ENDLESS_RESTART = 'endless restart';
 
 /** What a cluster needs from its run. */
@@ -40,6 +43,16 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   readonly bends = new Map<NodeId, { skewMs: number; rate: number }>();
   /** Resolves when the random faults have healed. */
   faults: Promise<void> | undefined;
+  /** How many recorded operations had returned by then. */
+  operationsDuringFaults = 0;
+  readonly recovery: Recovery;
+  /** When harsh faults are due to end. */
+  faultsDueMs: number | undefined;
+  /** True once a `repeat` has begun that lasts until then. */
+  hasWorkload = false;
+  hasCrashed = false;
+  /** Listens to the nodes' calls to each other. */
+  onCall: ((node: NodeId, method: string) => void) | undefined;
   /** The script's last call. */
   callee: { readonly id: NodeId; readonly method: string } | undefined;
   readonly #invariants: [name: string, holds: Condition][];
@@ -58,6 +71,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     this.#model = model;
     this.#run = run;
     this.#audit = run.audit;
+    this.recovery = new Recovery(run.audit);
   }
 
   get now(): number {
@@ -92,12 +106,13 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     this.callee = { id, method: name };
     const origin = this.#audit.here();
     const args = given.map((value) => this.#copy(value, `an argument of ${name}()`, name));
+    const answered = this.recovery.ask(name, id, 'call');
     const label = `${name}(${args.map(brief).join(', ')})`;
     if (this.#starting([id]).length > 0) await this.started([id]);
     let call: PendingCall | undefined;
     const end = (): void => void (call && this.pending.delete(call));
     try {
-      return await new Promise((resolve, reject) => {
+      const result = await new Promise((resolve, reject) => {
         this.pending.add((call = { id, label, reject }));
         // The sleep makes the script continue in its own event, and not in the middle of the node's.
         const begin = (boot: Boot): void =>
@@ -111,6 +126,8 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
             .then(resolve, reject);
         this.world.invoke(id, label, begin).catch(reject);
       });
+      answered();
+      return result;
     } catch (error) {
       this.#audit.threw(error, name, id, origin);
       if (!(error instanceof Interrupted)) throw error;
@@ -145,7 +162,9 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
       const running = operation();
       const { kind, ...called } = this.#recordCall(copied);
       place = called;
+      const answered = this.recovery.ask(kind, place.node, 'operation');
       output = await running;
+      answered();
       this.#audit.cleared.add(`no result of ${kind}`);
     } catch (error) {
       this.#audit.threw(error, 'record', undefined);
@@ -253,6 +272,33 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     return this.world.fail(violation);
   }
 
+  override repeat(ms: number, ...bodies: readonly (() => Promise<unknown>)[]): Promise<void> {
+    const isWorkload =
+      this.recovery.healedAtMs === undefined &&
+      this.faultsDueMs !== undefined &&
+      this.now + ms >= this.faultsDueMs;
+    return isWorkload && bodies.length > 0
+      ? this.#repeatUntilRecovered(this.now + ms, bodies)
+      : super.repeat(ms, ...bodies);
+  }
+
+  async #repeatUntilRecovered(endMs: number, bodies: readonly (() => Promise<unknown>)[]): Promise<void> {
+    const { recovery } = this;
+    this.hasWorkload = true;
+    const loop = async (body: () => Promise<unknown>): Promise<void> => {
+      for (;;) {
+        const fromMs = this.now;
+        const healedForMs = fromMs - (recovery.healedAtMs ?? Infinity);
+        await body();
+        if (this.now === fromMs) await this.sleep(1);
+        const [problem] = recovery.unanswered;
+        if (problem === undefined && healedForMs >= AFTER_FAULTS_MS.least && this.now >= endMs) return;
+        if (problem !== undefined && healedForMs >= AFTER_FAULTS_MS.most) return this.#audit.report(problem);
+      }
+    };
+    await Promise.all(bodies.map(loop));
+  }
+
   async healed(): Promise<void> {
     await this.faults;
     await this.started();
@@ -306,6 +352,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   override crash(...ids: readonly NodeId[]): void {
+    this.hasCrashed ||= ids.length > 0;
     for (const id of ids) if (this.#run.rejections.allowsCrash(id)) super.crash(id);
     for (const call of this.pending) if (ids.includes(call.id)) call.reject(new Interrupted());
   }

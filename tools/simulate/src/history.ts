@@ -20,6 +20,11 @@ export function kindOf(input: unknown): string | undefined {
   return [op, type, kind].find((name) => typeof name === 'string');
 }
 
+/** Counts the operations that have returned. */
+export function countReturns(history: readonly Entry[]): number {
+  return history.filter(({ kind }) => kind === 'return').length;
+}
+
 /** Finds the first impossible result by bisection. Every prefix of a linearizable history is linearizable. */
 export function findBadPrefix(model: SomeModel, history: readonly Entry[]): BadPrefix | undefined {
   if (isLinearizable(model, history)) return undefined;

@@ -30,7 +30,10 @@ const OPTIONS: Record<keyof Simulation, Rule> = {
     (value) => isRecord(value) && Object.values(value).every(isFunction),
   ],
   model: ['a model with a step function', having('step')],
-  faults: ['true, false or an object', (value) => typeof value === 'boolean' || isRecord(value)],
+  faults: [
+    "true, false, 'harsh' or an object",
+    (value) => value === 'harsh' || typeof value === 'boolean' || isRecord(value),
+  ],
   script: FUNCTION,
   intended: ['a list of strings', (value) => Array.isArray(value) && value.every(STRING[1])],
   network: ['a network such as uniformDelay(1, 10)', having('request')],
@@ -42,12 +45,22 @@ const OPTIONS: Record<keyof Simulation, Rule> = {
   name: STRING,
 };
 
+const HARSH_KINDS = {
+  delays: BOOLEAN,
+  duplicates: BOOLEAN,
+  slowDisks: BOOLEAN,
+  pauses: BOOLEAN,
+  clockJumps: BOOLEAN,
+};
+
 const FAULTS: Record<keyof Faults, Rule> = {
   forMs: COUNT,
   crashes: BOOLEAN,
   maxDown: COUNT,
   partitions: BOOLEAN,
   loss: BOOLEAN,
+  harsh: BOOLEAN,
+  ...HARSH_KINDS,
 };
 
 /** Rejects wrong options. Test runners don't check types, and a misspelled `invariants` would pass any code. */
@@ -56,6 +69,10 @@ export function checkOptions(options: Simulation): void {
   if (options?.server === undefined || options.script === undefined)
     throw new TypeError('simulate() takes one object, with at least the functions server and script.');
   if (isRecord(options.faults)) checkFields(options.faults, FAULTS, 'faults.');
+  const faults = faultsOf(options) ?? {};
+  const kind = Object.keys(HARSH_KINDS).find((name) => Reflect.get(faults, name) !== undefined);
+  if (kind !== undefined && faults.harsh !== true)
+    throw new TypeError(`The option faults.${kind} needs faults.harsh: true.`);
   if (options.clients !== undefined && options.client === undefined)
     throw new TypeError('The option clients needs the function client, which starts one.');
 }
@@ -68,6 +85,12 @@ function checkFields(given: object, rules: Readonly<Record<string, Rule>>, prefi
     if (value !== undefined && !accepts(value))
       throw new TypeError(`The option ${prefix}${name} must be ${expected}, not ${inspect(value)}.`);
   }
+}
+
+/** Expands the short forms of the option `faults`. */
+export function faultsOf({ faults = false }: Simulation): Faults | undefined {
+  if (faults === false) return undefined;
+  return typeof faults === 'object' ? faults : { harsh: faults === 'harsh' };
 }
 
 /** Lists the seeds to run. */

@@ -4,7 +4,8 @@ import { cut, mend } from '@lockstep/simulator/nemesis';
 import type { Draw, NetworkControl } from '@lockstep/simulator/suite';
 import type { Cluster, Faults } from './types.ts';
 
-const DEFAULT_FOR_MS = 5_000;
+/** How long random faults last. */
+export const DEFAULT_FOR_MS = 5_000;
 const MAX_OF_A_KIND = 6;
 
 /** A fault starts `afterMs` after the previous one of its kind has healed. */
@@ -62,15 +63,17 @@ function drawPeriods(draw: Draw, withinMs: number): Period[] {
 /** Injects the faults, and resolves when all have healed. */
 export async function injectFaults(
   plan: FaultPlan,
-  cluster: Cluster,
+  cluster: Pick<Cluster, 'sleep' | 'isUp' | 'crash'> & { restart(id: NodeId): void },
   network: NetworkControl,
   usual: NetworkModel,
+  leftMs = (): number => Infinity,
 ): Promise<void> {
   const inTurn = async <Fault extends Period>(
     faults: readonly Fault[],
     inject: (fault: Fault) => () => void,
   ): Promise<void> => {
     for (const fault of faults) {
+      if (fault.afterMs + fault.forMs > leftMs()) return;
       await cluster.sleep(fault.afterMs);
       const heal = inject(fault);
       await cluster.sleep(fault.forMs);
@@ -81,7 +84,7 @@ export async function injectFaults(
     inTurn(plan.crashes, ({ victims }) => {
       const up = victims.filter((id) => cluster.isUp(id));
       cluster.crash(...up);
-      return () => cluster.restart(...up);
+      return () => up.forEach((id) => cluster.restart(id));
     }),
     inTurn(plan.partitions, ({ side, others }) => {
       cut(network, side, others);

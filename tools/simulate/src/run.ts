@@ -1,18 +1,15 @@
 /* Presents a user's system to the simulator as a lab with one test. */
 import type { Host, NodeId } from '@lockstep/api';
-import { slowDisk, uniformDelay } from '@lockstep/simulator/faults';
 import { runSimulation } from '@lockstep/simulator/node';
 import {
-  defineTest,
   OWN_PART,
   type BootContext,
   type Lab,
   type RunOptions,
   type RunResult,
-  type Test,
 } from '@lockstep/simulator/suite';
 import { Audit, type Problem } from './audit.ts';
-import { auditedHost } from './audited-host.ts';
+import { auditedHost, type HostWatch } from './audited-host.ts';
 import { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { SimulatedCluster } from './cluster.ts';
@@ -21,15 +18,10 @@ import { guarded, isSimulating } from './guard.ts';
 import { OpenRejections } from './open-rejections.ts';
 import { REAL_WORK, realWork, takeRealWork, watchingRealWork } from './real-work.ts';
 import { findBadPrefix, type BadPrefix, type Entry } from './history.ts';
-import { drawFaults, injectFaults, type FaultPlan } from './random-faults.ts';
+import { nodesOf, TEST, testOf } from './scenario.ts';
 import type { Simulation } from './types.ts';
 
-/** In this part, the simulator reports a script's mistakes, such as a missing `await`. */
-const TEST = `simulation/${OWN_PART}/script`;
 const LAB = { id: 'simulation', title: '', entry: '', contract: '', reference: '', layers: [] };
-
-/** How long the invariants watch the recovery from the last random fault. */
-const RECOVERY_MS = 1_000;
 
 /** The property of a call such as `Date.now()`. */
 export const REAL_MACHINE = 'real machine';
@@ -58,6 +50,7 @@ export type RunChoice = Pick<
 /** A finished run. */
 export interface Run extends RunResult {
   readonly history: readonly Entry[];
+  readonly operationsDuringFaults: number;
   readonly audit: Audit;
   readonly suspectCrashes: number;
   /** Lines about the nodes' last states, and the calls that hadn't returned. */
@@ -94,12 +87,18 @@ async function execute(
     if (!isSimulating() && !audit.isIntended(REAL_WORK))
       subject.onEscape(choice.seed, realWork(node, origin ?? new Error('resumed')));
   };
-  const clients = named('c', subject.clients ?? (subject.client === undefined ? 0 : 2));
+  const { clients } = nodesOf(subject);
   const lab: Lab<Boot, SimulatedCluster> = {
     ...LAB,
-    parts: [{ id: OWN_PART, title: '', tests: [testOf(subject, clients, audit)] }],
+    parts: [{ id: OWN_PART, title: '', tests: [testOf(subject, audit)] }],
     extraNodes: () => clients.map((id) => ({ id, role: 'client' })),
-    boot: (context) => start(subject, context, audit, (origin) => noteActivity(context.host.id, origin)),
+    boot: (context) =>
+      start(subject, context, {
+        audit,
+        needsAnswers: Boolean(subject.faults),
+        noteActivity: (origin) => noteActivity(context.host.id, origin),
+        onCall: (method) => cluster?.onCall?.(context.host.id, method),
+      }),
     sample(boot) {
       boot.showState();
       cluster?.checkInvariants();
@@ -127,17 +126,18 @@ async function execute(
   const hasStates = choice.record && result.verdict.status === 'fail' && result.verdict.kind !== 'crash';
   const lastStates = cluster && hasStates ? statesOf(cluster) : [];
   const { suspectCrashes } = rejections;
-  return { ...result, history: cluster?.history ?? [], audit, suspectCrashes, thrown, lastStates };
+  const { history = [], operationsDuringFaults = 0 } = cluster ?? {};
+  return { ...result, history, operationsDuringFaults, audit, suspectCrashes, thrown, lastStates };
 }
 
 async function start(
-  { server, client = server, faults }: Simulation,
+  { server, client = server }: Simulation,
   context: BootContext,
-  audit: Audit,
-  noteActivity: (origin?: Error) => void,
+  watch: HostWatch,
 ): Promise<Boot> {
+  const { audit, noteActivity } = watch;
   let isStarting = true;
-  const host = auditedHost(context.host, { audit, needsAnswers: Boolean(faults), noteActivity });
+  const host = auditedHost(context.host, watch);
   const get = (_: Host, key: keyof Host): unknown => {
     if (isStarting) audit.lastHostUse.set(host.id, audit.here());
     return host[key];
@@ -171,50 +171,6 @@ function watchers(
       return true;
     },
   };
-}
-
-function testOf(simulation: Subject, clients: readonly string[], audit: Audit): Test<SimulatedCluster> {
-  const {
-    servers = 3,
-    network = uniformDelay(1, 10),
-    disk = slowDisk(),
-    faults = false,
-    timeLimitMs,
-  } = simulation;
-  return defineTest<SimulatedCluster, FaultPlan | undefined>({
-    id: TEST,
-    title: '',
-    about: '',
-    points: 0,
-    servers,
-    network: () => network,
-    disk: () => disk,
-    // A real Host's clock starts with its process, so code must not rely on a common time.
-    resetsClocks: true,
-    ...(timeLimitMs !== undefined && { timeLimitMs }),
-    plan: (draw) =>
-      faults === false
-        ? undefined
-        : drawFaults(draw, faults === true ? {} : faults, named('n', servers), clients),
-    async run(cluster, plan) {
-      await cluster.started();
-      cluster.faults = plan && injectFaults(plan, cluster, cluster.world.network, network);
-      const recovered = cluster.faults?.then(() => cluster.sleep(RECOVERY_MS));
-      const fromMs = cluster.now;
-      await simulation.script(cluster);
-      await recovered;
-      if (cluster.now === fromMs && cluster.callee === undefined)
-        throw new Error('The script neither called a node nor let time pass. Is an `await` missing?');
-      await cluster.finishRestarts();
-      audit.isOver = true;
-      const confirmed = audit.suspicions.get(simulation.confirmed ?? '');
-      if (confirmed !== undefined) audit.report(confirmed);
-    },
-  });
-}
-
-function named(prefix: string, count: number): string[] {
-  return Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
 }
 
 function statesOf({ world, pending, bends }: SimulatedCluster): string[] {

@@ -2,6 +2,7 @@ import type { Violation } from '@lockstep/simulator/suite';
 import { violationOf, type Problem } from './audit.ts';
 import { usersFrames } from './errors.ts';
 import { withTraps } from './guard.ts';
+import { countReturns } from './history.ts';
 import { checkOptions, seedsOf } from './options.ts';
 import { REAL_WORK } from './real-work.ts';
 import { REAL_MACHINE, run, type Run, type RunChoice, type Subject } from './run.ts';
@@ -35,13 +36,15 @@ export async function simulate<Server, Client = never, Input = never, Output = n
 
 async function runSeeds(subject: Subject): Promise<Summary> {
   const summary = { seeds: 0, events: 0, operations: 0 };
+  let operationsDuringFaults = 0;
   const firstSeeds = new Map<string, string>();
   const cleared = new Set<string>();
   for (const seed of seedsOf(subject)) {
     const result = await passingRun(subject, seed);
     if (summary.seeds++ === 0) await repeat(subject, { seed }, result);
     summary.events += result.counters.events;
-    summary.operations += result.history.filter(({ kind }) => kind === 'return').length;
+    summary.operations += countReturns(result.history);
+    operationsDuringFaults += result.operationsDuringFaults;
     for (const name of result.audit.suspicions.keys()) if (!firstSeeds.has(name)) firstSeeds.set(name, seed);
     for (const name of result.audit.cleared) cleared.add(name);
   }
@@ -49,7 +52,7 @@ async function runSeeds(subject: Subject): Promise<Summary> {
     if (!cleared.has(confirmed)) await passingRun({ ...subject, confirmed, shrink: false }, seed);
   if (subject.model !== undefined && summary.operations === 0)
     throw new Error('The model checked nothing, because no operation in cluster.record() returned.');
-  return summary;
+  return subject.faults ? { ...summary, operationsDuringFaults } : summary;
 }
 
 async function passingRun(subject: Subject, seed: string): Promise<Run> {

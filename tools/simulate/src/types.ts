@@ -27,8 +27,11 @@ export interface Simulation<
   readonly invariants?: Readonly<Record<string, Condition<Server, Client>>>;
   /** The operations that the script records must be linearizable under this model. */
   readonly model?: Model<State, Input, Output>;
-  /** Adds random crashes, partitions and message loss. The run goes on until a second after they have healed. */
-  readonly faults?: boolean | Faults;
+  /**
+   * `true` adds random crashes, partitions and message loss. `'harsh'` has more kinds, and finds more bugs. The run
+   * goes on until a second after the faults have healed.
+   */
+  readonly faults?: boolean | 'harsh' | Faults;
   /** Drives one run, once all nodes have started. If it throws, the run fails. */
   readonly script: (cluster: Cluster<Server, Client, Input, Output>) => Promise<unknown>;
   /** Problems that shouldn't fail this test, by the names that their failures give, such as `TypeError in vote`. */
@@ -51,7 +54,10 @@ export interface Simulation<
 
 /** Narrows the random faults. Each kind is on unless you turn it off. */
 export interface Faults {
-  /** All faults heal within this time after the script starts. Default: 5,000. */
+  /**
+   * All faults heal within this time after the script starts. Default: 5,000, but harsh faults go on for up to 30,000
+   * if `cluster.repeat` is still running then.
+   */
   readonly forMs?: number;
   /** Servers crash, and restart with their disks. */
   readonly crashes?: boolean;
@@ -61,6 +67,18 @@ export interface Faults {
   readonly partitions?: boolean;
   /** The network loses some messages. */
   readonly loss?: boolean;
+  /** Aims faults at the system's messages, and demands that it answers afterwards. The kinds below need this. */
+  readonly harsh?: boolean;
+  /** Messages arrive up to a few seconds late. */
+  readonly delays?: boolean;
+  /** Messages arrive twice. */
+  readonly duplicates?: boolean;
+  /** A server's writes take up to 600 ms each. */
+  readonly slowDisks?: boolean;
+  /** Servers and clients stop for a while, and their clocks run on. */
+  readonly pauses?: boolean;
+  /** Clocks jump ahead, and timers fire early. This is off by default, because it breaks leases. */
+  readonly clockJumps?: boolean;
 }
 
 /** A condition on the nodes' current state. It may read their clocks, but must not change anything. */
@@ -143,4 +161,6 @@ export interface Summary {
   readonly events: number;
   /** The recorded operations that returned. */
   readonly operations: number;
+  /** With random faults: how many of them returned before the faults had healed. */
+  readonly operationsDuringFaults?: number;
 }
