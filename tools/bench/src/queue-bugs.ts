@@ -5,13 +5,22 @@ import { applyBug, parseBug } from '@lockstep/test-harness/load';
 import { discoverLabs, readReference, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { build, type Plugin } from 'esbuild';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { compileFunction } from 'node:vm';
 import * as rsm from '../../../libs/rsm/src/index.ts';
 import { simulate, SimulationFailure, type Simulation } from '../../simulate/src/index.ts';
 import { print } from './measure.ts';
 import { safetyBugs } from './safety-bugs.ts';
+
+/** The bugs that this test can't trigger with any faults, by what they need. */
+const OUT_OF_REACH = {
+  'another number of servers': ['half-is-a-majority', 'ballots-for-eight-servers', 'acknowledgements-counted-per-answer', 'votes-counted-per-answer', 'votes-kept-in-next-term'],
+  'hundreds of entries between two snapshots, or thousands in all': ['large-batch-cut-short', 'promise-cut-short', 'promise-fits-one-message', 'snapshot-keeps-256-entries', 'write-capped-at-500-entries', 'names-padded-to-four-digits', 'difference-cut-short', 'difference-from-the-last-500'],
+  'a minute without a leader, or a hundred elections': ['open-proposals-expire', 'epochs-compared-as-text'],
+  'a service with empty commands, or one that changes its commands': ['empty-command-lost-on-disk', 'applied-command-shared'],
+};
+const skipped = new Set(Object.values(OUT_OF_REACH).flat());
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -97,7 +106,7 @@ const logs = positionals.length > 0 ? positionals : ['raft', 'paxos', 'zab'];
 const outcomes: boolean[] = [];
 for (const lab of (await discoverLabs()).filter(({ id }) => logs.includes(id))) {
   const bugs = safetyBugs(lab).filter(
-    ({ id, half }) => id.match(values.bug) && half === (values.half ?? half),
+    ({ id, half }) => !skipped.has(basename(id)) && id.match(values.bug) && half === (values.half ?? half),
   );
   for (const { id, file } of values.correct ? [{ id: lab.id, file: undefined }] : bugs)
     outcomes.push(await fails(id, await queueOn(lab, file)));

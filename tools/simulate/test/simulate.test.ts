@@ -339,6 +339,7 @@ describe('the real machine', () => {
 test.each([
   [{ invariant: {} }, 'no option invariant.'],
   [{ faults: { crash: false } }, 'no option faults.crash.'],
+  [{ faults: { pauses: false } }, 'faults.pauses needs faults.harsh'],
   [{ seeds: 0 }, 'seeds must be a positive integer, not 0'],
   [{ invariants: () => false }, 'must be an object of functions'],
   [{ clients: 2 }, 'needs the function client'],
