@@ -21,6 +21,8 @@ export interface RoundsOptions extends Workload {
   readonly servers: readonly NodeId[];
   /** The servers' disk when it isn't slow. */
   readonly disk: DiskModel;
+  /** Called at the start of each round, for faults on other machines. */
+  onRound?(majority: readonly NodeId[]): void;
 }
 
 /** Long enough for a server to read its disk and set its timers. */
@@ -55,7 +57,7 @@ type Hits = Partial<Record<RoundFaultKind, RoundFault & { readonly nodes: readon
  */
 export async function playShortRounds(
   world: ScriptWorld,
-  rounds: readonly ShortRound[],
+  rounds: Iterable<ShortRound>,
   options: RoundsOptions,
 ): Promise<number> {
   const player = new Player(world, options);
@@ -94,6 +96,7 @@ class Player {
     const hits = hitsOf(round, roles, leaderAmong(majority, options));
     this.#number++;
     this.#note(majority, hits);
+    options.onRound?.(majority);
     if (hits.delay !== undefined) await this.#delay(hits.delay);
     const side = majority.filter((node) => hits.bridge?.nodes.includes(node) !== true);
     const links = this.#cut(side, roles.minority);
