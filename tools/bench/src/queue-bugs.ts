@@ -15,10 +15,28 @@ import { safetyBugs } from './safety-bugs.ts';
 
 /** The bugs that this test can't trigger with any faults, by what they need. */
 const OUT_OF_REACH = {
-  'another number of servers': ['half-is-a-majority', 'ballots-for-eight-servers', 'acknowledgements-counted-per-answer', 'votes-counted-per-answer', 'votes-kept-in-next-term'],
-  'hundreds of entries between two snapshots, or thousands in all': ['large-batch-cut-short', 'promise-cut-short', 'promise-fits-one-message', 'snapshot-keeps-256-entries', 'write-capped-at-500-entries', 'names-padded-to-four-digits', 'difference-cut-short', 'difference-from-the-last-500'],
+  'another number of servers': [
+    'half-is-a-majority',
+    'ballots-for-eight-servers',
+    'acknowledgements-counted-per-answer',
+    'votes-counted-per-answer',
+    'votes-kept-in-next-term',
+  ],
+  'hundreds of entries between two snapshots, or thousands in all': [
+    'large-batch-cut-short',
+    'promise-cut-short',
+    'promise-fits-one-message',
+    'snapshot-keeps-256-entries',
+    'write-capped-at-500-entries',
+    'names-padded-to-four-digits',
+    'difference-cut-short',
+    'difference-from-the-last-500',
+  ],
   'a minute without a leader, or a hundred elections': ['open-proposals-expire', 'epochs-compared-as-text'],
-  'a service with empty commands, or one that changes its commands': ['empty-command-lost-on-disk', 'applied-command-shared'],
+  'a service with empty commands, or one that changes its commands': [
+    'empty-command-lost-on-disk',
+    'applied-command-shared',
+  ],
 };
 const skipped = new Set(Object.values(OUT_OF_REACH).flat());
 

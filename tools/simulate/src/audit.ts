@@ -22,13 +22,14 @@ export class Audit {
   readonly lastHostUse = new Map<NodeId, Error | undefined>();
   readonly isRecorded: boolean;
   /** Set before any of the user's code runs. */
-  world: Pick<ScriptWorld, 'spawn' | 'fail'> | undefined;
+  world: ScriptWorld | undefined;
   /** The node whose event is running. */
   node: NodeId | undefined;
   /** Each programming error, with its problem's name. An error counts only for the first call that it ends. */
   readonly mistakes = new Map<unknown, string>();
-  /** Set when the script has ended. Work that it left behind may run on, but has no time to finish. */
-  isOver = false;
+  /** The scopes that some node has served. */
+  readonly served = new Set<string>();
+  readonly #suspected: (readonly [Problem, () => boolean])[] = [];
   readonly #intended: readonly string[];
 
   constructor(intended: readonly string[], isRecorded: boolean) {
@@ -72,10 +73,16 @@ export class Audit {
     this.report({ name, message, node, origin: caller && usersFrames(error) === '' ? caller : error });
   }
 
-  suspect(problem: Problem): void {
-    const { name } = problem;
-    if (!this.isOver && !this.suspicions.has(name) && !this.isIntended(name))
-      this.suspicions.set(name, problem);
+  /** @param isFounded is asked when the script has ended. */
+  suspect(problem: Problem, isFounded = (): boolean => true): void {
+    if (!this.cleared.has(problem.name) && !this.isIntended(problem.name))
+      this.#suspected.push([problem, isFounded]);
+  }
+
+  /** Called when the script has ended. Work that it left behind may run on, but has no time to finish. */
+  finish(): void {
+    for (const [problem, isFounded] of this.#suspected)
+      if (!this.suspicions.has(problem.name) && isFounded()) this.suspicions.set(problem.name, problem);
   }
 }
 

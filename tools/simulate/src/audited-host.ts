@@ -4,6 +4,7 @@
  */
 import {
   copyOf,
+  DEFAULT_CALL_TIMEOUT_MS,
   type RpcError,
   type CallOptions,
   type Client,
@@ -21,6 +22,8 @@ export interface HostWatch {
   readonly audit: Audit;
   /** Whether a handler that never answers is suspect. A test without random faults may want the timeout. */
   readonly needsAnswers: boolean;
+  /** False once this boot has crashed. */
+  readonly isAlive: () => boolean;
   readonly onCall: (method: string) => void;
   /** Called whenever the node's code is seen to run. */
   readonly noteActivity: (origin?: Error) => void;
@@ -55,6 +58,7 @@ function auditedService<Service extends object>(
 ): Service {
   const { audit, needsAnswers, noteActivity } = watch;
   const origin = new Error('served');
+  audit.served.add(prefix);
   const handle = (method: string, run: () => unknown): unknown => {
     const name = `no answer to ${method}`;
     const threw = (error: unknown): void => {
@@ -71,14 +75,14 @@ function auditedService<Service extends object>(
         threw(error);
       }
     };
-    if (needsAnswers)
-      audit.suspect({
-        name,
-        node,
-        origin,
-        message: `The handler of ${method}() on ${node} never returned, in any seed.`,
-      });
-    else audit.cleared.add(name);
+    if (needsAnswers && !audit.cleared.has(name)) {
+      const message = `The handler of ${method}() on ${node} never returned, in any seed.`;
+      const dueMs = (audit.world?.now ?? 0) + DEFAULT_CALL_TIMEOUT_MS;
+      audit.suspect(
+        { name, node, origin, message },
+        () => watch.isAlive() && (audit.world?.now ?? 0) >= dueMs,
+      );
+    } else audit.cleared.add(name);
     try {
       const result = run();
       if (types.isPromise(result)) result.then(returned, threw);
@@ -116,14 +120,17 @@ function auditedPeer(
       });
     // That's normal while a node starts.
     else if (code === 'unavailable' && message.endsWith('does not serve yet'))
-      audit.suspect({
-        name: `no answer to ${method}`,
-        node,
-        origin,
-        message:
-          `${node} called ${method}() on ${id}, but no node answered it in any seed. ` +
-          'Is host.serve() missing, or in another scope?',
-      });
+      audit.suspect(
+        {
+          name: `no answer to ${method}`,
+          node,
+          origin,
+          message:
+            `${node} called ${method}() on ${id}, but no node answered it in any seed. ` +
+            'Is host.serve() missing, or in another scope?',
+        },
+        () => !audit.served.has(prefix),
+      );
   };
   const get = (_: object, method: string): Method | undefined => {
     const call = Reflect.get(peer, method) as Method | undefined;

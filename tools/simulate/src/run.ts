@@ -133,20 +133,20 @@ async function execute(
 async function start(
   { server, client = server }: Simulation,
   context: BootContext,
-  watch: HostWatch,
+  watch: Omit<HostWatch, 'isAlive'>,
 ): Promise<Boot> {
   const { audit, noteActivity } = watch;
-  let isStarting = true;
-  const host = auditedHost(context.host, watch);
+  let boot: Boot | undefined;
+  const isAlive = (): boolean => boot !== undefined && audit.world?.driver(context.host.id) === boot;
+  const host = auditedHost(context.host, { ...watch, isAlive });
   const get = (_: Host, key: keyof Host): unknown => {
-    if (isStarting) audit.lastHostUse.set(host.id, audit.here());
+    if (boot === undefined) audit.lastHostUse.set(host.id, audit.here());
     return host[key];
   };
   const given = audit.isRecorded ? new Proxy(host, { get }) : host;
   const node = await (context.role === 'server' ? server : client)(given, context.servers);
-  isStarting = false;
   noteActivity();
-  return new Boot(node, context);
+  return (boot = new Boot(node, context));
 }
 
 /** Reports any use of the real machine, with the node whose event it was. */

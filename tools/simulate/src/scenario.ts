@@ -69,7 +69,7 @@ export function testOf(subject: Subject, audit: Audit): Test<SimulatedCluster> {
       await cluster.finishRestarts();
       // A lucky run without a crash says little about the recovery.
       if (cluster.hasCrashed || faults?.crashes === false) cluster.recovery.finish();
-      audit.isOver = true;
+      audit.finish();
       const confirmed = audit.suspicions.get(subject.confirmed ?? '');
       if (confirmed !== undefined) audit.report(confirmed);
     },

@@ -58,9 +58,16 @@ describe('a programming error fails the run, unless it is intended', () => {
   ])('%s', (property, call) => expectProblem(calling(ignore, call), property, 'n1'));
 
   test('a handler that never returns, unless the test has no random faults', async () => {
-    await expectProblem({ ...calling(never), faults: true }, 'no answer to vote', 'n2');
+    await expectProblem({ ...calling(never), faults: { crashes: false } }, 'no answer to vote', 'n2');
     await simulate(calling(never));
   });
+
+  test('but not a handler that a crash interrupts', () =>
+    simulate({
+      ...calling(never),
+      faults: { crashes: false },
+      script: (cluster) => cluster.sleep(100).then(() => cluster.crash('n2')),
+    }));
 });
 
 test.each([Error, RangeError, SyntaxError])(

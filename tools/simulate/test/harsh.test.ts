@@ -46,7 +46,10 @@ describe('each kind of fault can be turned off', () => {
 
   async function kindsIn(given: Faults, script = (cluster: Cluster) => cluster.healed()): Promise<string[]> {
     const faults = { harsh: true, forMs: 60_000, ...given };
-    const { trace = [], verdict } = await run({ server, faults, script, onEscape() {} }, { seed: '1', record: true });
+    const { trace = [], verdict } = await run(
+      { server, faults, script, onEscape() {} },
+      { seed: '1', record: true },
+    );
     expect(verdict).toEqual({ status: 'pass' });
     expect(trace.findLast(({ kind }) => kind === 'fault')?.atUs ?? 0).toBeLessThanOrEqual(60_001_000);
     const text = trace.map((event) => `${event.kind} ${event.text}`).join('\n');
@@ -72,7 +75,10 @@ describe('each kind of fault can be turned off', () => {
 
 describe('after the faults', () => {
   /** A restarted server refuses for this long. */
-  const store = (refusesMs: number, work: (cluster: Cluster, get: () => Promise<unknown>) => Promise<void>): Simulation => ({
+  const store = (
+    refusesMs: number,
+    work: (cluster: Cluster, get: () => Promise<unknown>) => Promise<void>,
+  ): Simulation => ({
     faults: 'harsh',
     seeds: 2,
     shrink: false,
@@ -83,19 +89,31 @@ describe('after the faults', () => {
     },
     async script(cluster) {
       void cluster.healed().then(() => (cluster.crash('n1'), cluster.restart('n1')));
-      await work(cluster, () => cluster.sleep(500).then(() => Object(cluster.server('n1')).get()).catch(() => 0));
+      await work(cluster, () =>
+        cluster
+          .sleep(500)
+          .then(() => Object(cluster.server('n1')).get())
+          .catch(() => 0),
+      );
     },
   });
 
   test('a workload goes on until the system answers', () =>
-    simulate(store(20_000, async (cluster, get) => {
-      await cluster.repeat(6000, get);
-      expect(await get()).toBe(1);
-    })));
+    simulate(
+      store(20_000, async (cluster, get) => {
+        await cluster.repeat(6000, get);
+        expect(await get()).toBe(1);
+      }),
+    ));
 
   test.each<[string, Parameters<typeof store>[1]]>([
     ['repeat', (cluster, get) => cluster.repeat(6000, get)],
-    ['its own loop', async (cluster, get) => { while (cluster.now < 7000) await get(); }],
+    [
+      'its own loop',
+      async (cluster, get) => {
+        while (cluster.now < 7000) await get();
+      },
+    ],
   ])('a system that never answers again fails a script with %s, unless that is intended', async (_, work) => {
     const { property, message } = await failureOf(simulate(store(Infinity, work)));
     expect(property).toBe('no recovery of get');

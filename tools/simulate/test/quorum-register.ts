@@ -66,7 +66,8 @@ function startProposer(host: Host, servers: readonly NodeId[], bug: Bug) {
   async function append(token: string): Promise<string> {
     for (;;) {
       await host.clock.sleep(host.random.integer(0, 150));
-      const ballot = (highest += 10 - (highest % 10) + (bug === 'clients share ballots' ? 0 : Number(host.id[1])));
+      const ballot = (highest +=
+        10 - (highest % 10) + (bug === 'clients share ballots' ? 0 : Number(host.id[1])));
       const promises = await ask('prepare', ballot);
       if (bug !== 'the first value wins') promises?.sort((a, b) => b.ballot - a.ballot);
       const old = promises?.[0]?.value;

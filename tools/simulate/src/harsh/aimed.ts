@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { disk } from '@lockstep/simulator/faults';
 import type { Arrival } from '@lockstep/simulator/suite';
-import type { AimedFault } from './plan.ts';
+import type { AimedFault, Episode } from './plan.ts';
 import type { Stage } from './stage.ts';
 
 /** Heartbeats and a steady load repeat sooner than this. */
@@ -12,11 +12,11 @@ const PATIENCE_MS = 700;
 type Heal = () => void;
 
 /** Injects each fault at its message. Faults may overlap, and all have healed when the promise resolves. */
-export async function playAimed(stage: Stage, faults: readonly AimedFault[]): Promise<void> {
+export async function playAimed(stage: Stage, { aimed = [], slowDisks = [] }: Episode): Promise<void> {
   const { world } = stage;
   const sleep = (ms: number): Promise<void> => world.sleep(Math.min(ms, stage.leftMs()));
   const seenAtMs = new Map<string, number>();
-  const waiting = [...faults];
+  const waiting = [...aimed];
   const healed: Promise<void>[] = [];
   let readyAtMs = world.now;
   let skipped = 0;
@@ -32,6 +32,8 @@ export async function playAimed(stage: Stage, faults: readonly AimedFault[]): Pr
     await sleep(fault.forMs);
     heal();
   };
+  const slow = disk({ writeMs: [20, 100], survival: 0.3, order: stage.disk.order });
+  for (const id of slowDisks) world.useDisk(id, slow);
   const allInjected = new Promise<void>((resolve) => {
     if (waiting.length === 0) return;
     world.watch((arrival) => {
@@ -40,6 +42,7 @@ export async function playAimed(stage: Stage, faults: readonly AimedFault[]): Pr
       const kind = `${from} ${arrival.kind}`;
       const matches = {
         any: true,
+        early: arrival.type === 'reply' && world.isWriting?.(from),
         answer: stage.clients.includes(node),
         unusual: world.now - (seenAtMs.get(kind) ?? -Infinity) > UNUSUAL_AFTER_MS,
       };
@@ -55,6 +58,7 @@ export async function playAimed(stage: Stage, faults: readonly AimedFault[]): Pr
   await Promise.race([allInjected, sleep(Infinity)]);
   world.watch(undefined);
   await Promise.all(healed);
+  for (const id of slowDisks) world.useDisk(id, stage.disk);
 }
 
 /** @param other the node at the message's other end. */
@@ -88,14 +92,6 @@ function hit(stage: Stage, { kind, forMs }: AimedFault, victim: NodeId, other: N
       return block([victim], servers);
     case 'deafen':
       return block(servers, [victim]);
-    case 'slow disk': {
-      const slow = disk({ writeMs: [20, 200], survival: 0.3, order: stage.disk.order });
-      return onEach(
-        server,
-        (id) => world.useDisk(id, slow),
-        (id) => world.useDisk(id, stage.disk),
-      );
-    }
     default:
       world.bendClock(victim, { skewMs: forMs });
       return () => undefined;

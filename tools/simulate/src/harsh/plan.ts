@@ -27,7 +27,6 @@ const AIMED = {
   pause: ['pauses', [100, 1000, 1500]],
   // All timers then fire together, so several servers compete.
   'pause all': ['pauses', [1000]],
-  'slow disk': ['slowDisks', [300, 1500]],
   delay: ['delays', [100, 1000, 2000]],
   duplicate: ['duplicates', [100, 1000, 2000]],
   'clock jump': ['clockJumps', [100, 2000]],
@@ -36,8 +35,11 @@ const AIMED = {
 /** A fault that waits for a message, and hits its sender or its receiver. */
 export interface AimedFault {
   readonly kind: keyof typeof AIMED;
-  /** An `unusual` message is the first of its kind for a while, and an `answer` is a reply to a client. */
-  readonly awaits: 'unusual' | 'answer' | 'any';
+  /**
+   * An `unusual` message is the first of its kind for a while. An `early` one arrives while its sender is still
+   * writing, and an `answer` goes to a client.
+   */
+  readonly awaits: 'unusual' | 'early' | 'answer' | 'any';
   readonly skips: number;
   readonly victim: 'sender' | 'receiver';
   readonly forMs: number;
@@ -50,11 +52,24 @@ export interface Round extends ShortRound {
   readonly stranded: readonly NodeId[];
 }
 
+/** See `playDuel`. */
+export interface Duel {
+  readonly voter: NodeId;
+  readonly crashesVoter: boolean;
+  /** How long the voter's writes take, or 0 for its usual disk. */
+  readonly writeMs: number;
+  /** How long the second side has the voter to itself. */
+  readonly turnMs: number;
+}
+
 /** A few seconds with one source of faults, on a network that may be bad too. */
 export interface Episode {
   readonly forMs: number;
   readonly rounds?: readonly Round[];
   readonly aimed?: readonly AimedFault[];
+  /** The servers whose disks are slow during the aimed faults. */
+  readonly slowDisks?: readonly NodeId[];
+  readonly duel?: Duel;
   readonly random?: FaultPlan;
   readonly network: Readonly<Record<'lostPercent' | 'latePercent' | 'duplicatedPercent' | 'lateMs', number>>;
 }
@@ -65,7 +80,6 @@ interface Nodes {
   readonly clients: readonly NodeId[];
 }
 
-/** By default, faults end at a multiple of this. */
 const EPISODE_MS = 5_000;
 const FAULTS_PER_EPISODE = 20;
 /** A longer write would outlast its episode. */
@@ -75,19 +89,22 @@ const MAX_WRITE_MS = 600;
 export function drawEpisodes(draw: Draw, given: Faults, nodes: Nodes, forMs: number): Episode[] {
   const faults = { ...given, clockJumps: given.clockJumps === true };
   const hasRounds = faults.partitions !== false && nodes.servers.length > 2;
+  const hasDuels = hasRounds && ![faults.crashes, faults.pauses, faults.delays].includes(false);
   return Array.from({ length: Math.ceil(forMs / EPISODE_MS) }, (_, index): Episode => {
     const episode = {
       forMs: Math.min(EPISODE_MS, forMs - index * EPISODE_MS),
       network: drawNetwork(draw, faults),
     };
-    const source = draw.pick(['rounds', 'rounds', 'rounds', 'aimed', 'aimed', 'aimed', 'random']);
+    const source = draw.pick(['rounds', 'rounds', 'rounds', 'aimed', 'aimed', 'aimed', 'random', 'duel']);
+    if (source === 'duel' && hasDuels) return { ...episode, duel: drawDuel(draw, faults, nodes) };
     if (source === 'random')
       return {
         ...episode,
         random: drawFaults(draw, { ...faults, forMs: episode.forMs }, nodes.servers, nodes.clients),
       };
     if (source === 'rounds' && hasRounds) return { ...episode, rounds: drawRounds(draw, faults, nodes) };
-    return { ...episode, aimed: drawAimed(draw, faults) };
+    const slowDisks = nodes.servers.filter(() => faults.slowDisks !== false && draw.chance(0.3));
+    return { ...episode, slowDisks, aimed: drawAimed(draw, faults) };
   });
 }
 
@@ -98,6 +115,15 @@ function drawNetwork(draw: Draw, { loss, delays, duplicates }: Faults): Episode[
     latePercent: delays === false ? 0 : draw.pick([0, 5, lateMs > 200 ? 15 : 40]),
     duplicatedPercent: duplicates === false ? 0 : draw.pick([0, 0, 5, 20]),
     lateMs,
+  };
+}
+
+function drawDuel(draw: Draw, { slowDisks }: Faults, { servers }: Nodes): Duel {
+  return {
+    voter: draw.pick(servers),
+    crashesVoter: draw.chance(0.8),
+    writeMs: slowDisks === false ? 0 : draw.pick([0, 30]),
+    turnMs: draw.pick([20, 100, 200]),
   };
 }
 
@@ -133,7 +159,7 @@ function drawAimed(draw: Draw, faults: Faults): AimedFault[] {
     const mostMs = draw.pick<number>(AIMED[kind][1]);
     return {
       kind,
-      awaits: draw.pick(awaited),
+      awaits: AIMED[kind][0] === 'crashes' && draw.chance(0.5) ? 'early' : draw.pick(awaited),
       skips: draw.integer(0, draw.pick([1, 4, 10])),
       victim: draw.pick(['sender', 'sender', 'receiver'] as const),
       forMs: draw.integer(mostMs / 2, mostMs),

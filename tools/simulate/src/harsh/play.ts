@@ -12,11 +12,12 @@ import type { SimulatedCluster } from '../cluster.ts';
 import { DEFAULT_FOR_MS, injectFaults } from '../random-faults.ts';
 import type { Faults } from '../types.ts';
 import { playAimed } from './aimed.ts';
+import { playDuel } from './duel.ts';
 import type { Episode } from './plan.ts';
 import { playRounds } from './rounds.ts';
 
 /** Faults stall most systems, so time is cheap. We limit the nodes' events instead, to keep a seed fast. */
-const MAX_EVENTS = 4_500;
+const MAX_EVENTS = 4_000;
 
 /** The world without faults. */
 interface Usual {
@@ -41,7 +42,8 @@ export async function playEpisodes(
   cluster.faultsDueMs = dueMs;
   // The script starts first, so that we can see its workload.
   await world.sleep(0);
-  for (const { forMs, rounds, aimed = [], random, network } of episodes) {
+  for (const episode of episodes) {
+    const { forMs, rounds, duel, random, network } = episode;
     const endMs = world.now + forMs;
     const leftMs = (): number => (mayGoOn() ? endMs : Math.min(endMs, dueMs)) - world.now;
     if (world.now >= dueMs && !mayGoOn()) break;
@@ -56,7 +58,9 @@ export async function playEpisodes(
     };
     if (model !== usual.network) world.network.use(model);
     if (random !== undefined) await injectFaults(random, world, world.network, model, leftMs);
-    else await (rounds === undefined ? playAimed(stage, aimed) : playRounds(stage, rounds));
+    else if (rounds !== undefined) await playRounds(stage, rounds);
+    else if (duel !== undefined) await playDuel(stage, duel);
+    else await playAimed(stage, episode);
     if (model !== usual.network) world.network.use(usual.network);
   }
   cluster.recovery.healedAtMs = world.now;

@@ -20,7 +20,8 @@ export class Recovery {
     const key = `${level} ${kind}`;
     const isHealed = this.healedAtMs !== undefined;
     if (isHealed && !this.#askedSince.has(key)) {
-      const message = `After the faults had healed, ${kind}() never returned${node === undefined ? '' : ` on ${node} or elsewhere`}.`;
+      const where = node === undefined ? '' : ` on ${node} or elsewhere`;
+      const message = `After the faults had healed, ${kind}() never returned${where}.`;
       this.#askedSince.set(key, {
         name: `no recovery of ${kind}`,
         message,
