@@ -9,7 +9,7 @@ import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { compileFunction } from 'node:vm';
 import * as rsm from '../../../libs/rsm/src/index.ts';
-import { simulate, SimulationFailure, type Simulation } from '../../simulate/src/index.ts';
+import { simulate, SimulationFailure, type SimulationOptions } from '@lockstep/simulate';
 import { print } from './measure.ts';
 import { safetyBugs } from './safety-bugs.ts';
 
@@ -81,7 +81,7 @@ async function load(
 }
 
 /** Returns the options of the example's test, with another log below its queue. */
-async function queueOn(lab: LabInfo, bugFile?: string): Promise<Simulation> {
+async function queueOn(lab: LabInfo, bugFile?: string): Promise<SimulationOptions> {
   const reference = readReference(lab);
   const files =
     bugFile === undefined ? [] : applyBug(parseBug(readFileSync(bugFile, 'utf8'), bugFile), reference.files);
@@ -99,7 +99,7 @@ async function queueOn(lab: LabInfo, bugFile?: string): Promise<Simulation> {
   });
 }
 
-async function fails(id: string, simulation: Simulation): Promise<boolean> {
+async function fails(id: string, simulation: SimulationOptions): Promise<boolean> {
   const began = process.cpuUsage();
   const options = {
     ...simulation,

@@ -9,7 +9,7 @@ import { kindOf, type BadPrefix, type Entry } from './history.ts';
 import type { OpenRejections } from './open-rejections.ts';
 import { outputRule } from './outputs.ts';
 import { among, runningNodes } from './running-nodes.ts';
-import type { Cluster, Condition, Simulation } from './types.ts';
+import type { Cluster, Condition, SimulationOptions } from './types.ts';
 
 const WAIT_MS = 10_000;
 /** After harsh faults, a workload runs on to see their damage, and until the system answers. */
@@ -56,14 +56,14 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   /** The script's last call. */
   callee: { readonly id: NodeId; readonly method: string } | undefined;
   readonly #invariants: [name: string, holds: Condition][];
-  readonly #model: Simulation['model'];
+  readonly #model: SimulationOptions['model'];
   readonly #run: RunContext;
   readonly #audit: Audit;
   readonly #paused = new Set<NodeId>();
   #tokens = 0;
   #isInCondition = false;
 
-  constructor(world: ScriptWorld<Boot>, { invariants = {}, model }: Simulation, run: RunContext) {
+  constructor(world: ScriptWorld<Boot>, { invariants = {}, model }: SimulationOptions, run: RunContext) {
     super(world);
     this.servers = world.servers;
     this.clients = world.nodes.slice(world.servers.length);

@@ -5,7 +5,16 @@
  */
 export { simulate } from './simulate.ts';
 export { SimulationFailure } from './simulation-failure.ts';
-export type { Cluster, Condition, Faults, Remote, RunningNodes, Simulation, Summary } from './types.ts';
+export type {
+  Cluster,
+  Condition,
+  Faults,
+  Remote,
+  RunningNodes,
+  Simulation,
+  SimulationOptions,
+  Summary,
+} from './types.ts';
 export {
   compose,
   disk,

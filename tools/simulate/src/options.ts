@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import type { Faults, Simulation } from './types.ts';
+import type { Faults, SimulationOptions } from './types.ts';
 
 /** Describes and tests the values that are allowed. */
 export type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
@@ -20,7 +20,7 @@ export const STRING: Rule = ['a string', (value) => typeof value === 'string'];
 export const BOOLEAN: Rule = ['true or false', (value) => typeof value === 'boolean'];
 const COUNT: Rule = ['a positive integer', (value) => Number.isSafeInteger(value) && Number(value) > 0];
 
-const OPTIONS: Record<keyof Simulation, Rule> = {
+const OPTIONS: Record<keyof SimulationOptions, Rule> = {
   server: FUNCTION,
   client: FUNCTION,
   servers: COUNT,
@@ -64,7 +64,7 @@ const FAULTS: Record<keyof Faults, Rule> = {
 };
 
 /** Rejects wrong options. Test runners don't check types, and a misspelled `invariants` would pass any code. */
-export function checkOptions(options: Simulation): void {
+export function checkOptions(options: SimulationOptions): void {
   if (isRecord(options)) checkFields(options, OPTIONS, '');
   if (options?.server === undefined || options.script === undefined)
     throw new TypeError('simulate() takes one object, with at least the functions server and script.');
@@ -88,13 +88,13 @@ function checkFields(given: object, rules: Readonly<Record<string, Rule>>, prefi
 }
 
 /** Expands the short forms of the option `faults`. */
-export function faultsOf({ faults = false }: Simulation): Faults | undefined {
+export function faultsOf({ faults = false }: SimulationOptions): Faults | undefined {
   if (faults === false) return undefined;
   return typeof faults === 'object' ? faults : { harsh: faults === 'harsh' };
 }
 
 /** Lists the seeds to run. */
-export function* seedsOf({ seed, seeds = 100 }: Simulation): Generator<string> {
+export function* seedsOf({ seed, seeds = 100 }: SimulationOptions): Generator<string> {
   const only = seed ?? (process.env['LOCKSTEP_SEED']?.trim() || undefined);
   if (only !== undefined) return yield String(only);
   const count = process.env['LOCKSTEP_SEEDS'] || seeds;

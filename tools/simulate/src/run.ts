@@ -19,7 +19,7 @@ import { OpenRejections } from './open-rejections.ts';
 import { REAL_WORK, realWork, takeRealWork, watchingRealWork } from './real-work.ts';
 import { findBadPrefix, type BadPrefix, type Entry } from './history.ts';
 import { nodesOf, TEST, testOf } from './scenario.ts';
-import type { Simulation } from './types.ts';
+import type { SimulationOptions } from './types.ts';
 
 const LAB = { id: 'simulation', title: '', entry: '', contract: '', reference: '', layers: [] };
 
@@ -27,7 +27,7 @@ const LAB = { id: 'simulation', title: '', entry: '', contract: '', reference: '
 export const REAL_MACHINE = 'real machine';
 
 /** A user's test, and what its runs share. */
-export interface Subject extends Simulation {
+export interface Subject extends SimulationOptions {
   /** Called if real work resumes a node's code. That can happen after its run has ended. */
   readonly onEscape: (seed: string, problem: Problem) => void;
   /** A suspicion that no seed has cleared. It fails the run at its end. */
@@ -131,7 +131,7 @@ async function execute(
 }
 
 async function start(
-  { server, client = server }: Simulation,
+  { server, client = server }: SimulationOptions,
   context: BootContext,
   watch: Omit<HostWatch, 'isAlive'>,
 ): Promise<Boot> {

@@ -9,7 +9,7 @@ import { countReturns } from './history.ts';
 import { faultsOf } from './options.ts';
 import { drawFaults, injectFaults, type FaultPlan } from './random-faults.ts';
 import type { Subject } from './run.ts';
-import type { Simulation } from './types.ts';
+import type { SimulationOptions } from './types.ts';
 
 /** In this part, the simulator reports a script's mistakes, such as a missing `await`. */
 export const TEST = `simulation/${OWN_PART}/script`;
@@ -24,7 +24,7 @@ export function nodesOf({
   servers = 3,
   client,
   clients = client ? 2 : 0,
-}: Simulation): Record<'servers' | 'clients', NodeId[]> {
+}: SimulationOptions): Record<'servers' | 'clients', NodeId[]> {
   const named = (prefix: string, length: number): NodeId[] =>
     Array.from({ length }, (_, index) => `${prefix}${index + 1}`);
   return { servers: named('n', servers), clients: named('c', clients) };

@@ -8,7 +8,7 @@ import { REAL_WORK } from './real-work.ts';
 import { REAL_MACHINE, run, type Run, type RunChoice, type Subject } from './run.ts';
 import { shrinkRun } from './shrink.ts';
 import { SimulationFailure } from './simulation-failure.ts';
-import type { Simulation, Summary } from './types.ts';
+import type { SimulationOptions, Summary } from './types.ts';
 
 /**
  * Runs a system and its script once for each seed. Rejects with a `SimulationFailure` at the first run that fails.
@@ -17,9 +17,9 @@ import type { Simulation, Summary } from './types.ts';
  * with later runs. Keep a node's state inside the function that starts it.
  */
 export async function simulate<Server, Client = never, Input = never, Output = never, State = never>(
-  options: Simulation<Server, Client, Input, Output, State>,
+  options: SimulationOptions<Server, Client, Input, Output, State>,
 ): Promise<Summary> {
-  const simulation = options as unknown as Simulation;
+  const simulation = options as unknown as SimulationOptions;
   checkOptions(simulation);
   let escape: SimulationFailure | undefined;
   const onEscape = (seed: string, problem: Problem): void => void (escape ??= unrepeatable(seed, problem));

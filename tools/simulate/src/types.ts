@@ -5,7 +5,7 @@ import type { DiskModel, NetworkModel } from '@lockstep/simulator/faults';
 import type { Draw } from '@lockstep/simulator/suite';
 
 /** A system and its test. List `server` and `client` first, because TypeScript infers the other types from them. */
-export interface Simulation<
+export interface SimulationOptions<
   Server = unknown,
   Client = unknown,
   Input = unknown,
@@ -50,6 +50,17 @@ export interface Simulation<
   readonly shrink?: boolean;
   /** The title of a failure's page, and the start of its file's name. */
   readonly name?: string;
+}
+
+/** Like {@link SimulationOptions}, for code that reads `faults` and expects no string. */
+export interface Simulation<
+  Server = unknown,
+  Client = unknown,
+  Input = unknown,
+  Output = unknown,
+  State = unknown,
+> extends SimulationOptions<Server, Client, Input, Output, State> {
+  readonly faults?: boolean | Faults;
 }
 
 /** Narrows the random faults. Each kind is on unless you turn it off. */

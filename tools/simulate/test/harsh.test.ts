@@ -1,6 +1,6 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, test } from 'vitest';
-import { simulate, type Cluster, type Faults, type Simulation } from '../src/index.ts';
+import { simulate, type Cluster, type Faults, type SimulationOptions } from '../src/index.ts';
 import { run } from '../src/run.ts';
 import { failureOf, isolateTests } from './failure-of.ts';
 import { quorumRegister, REGISTER_BUGS } from './quorum-register.ts';
@@ -78,7 +78,7 @@ describe('after the faults', () => {
   const store = (
     refusesMs: number,
     work: (cluster: Cluster, get: () => Promise<unknown>) => Promise<void>,
-  ): Simulation => ({
+  ): SimulationOptions => ({
     faults: 'harsh',
     seeds: 2,
     shrink: false,

@@ -1,6 +1,6 @@
 import type { Host, NodeId } from '@lockstep/api';
 import { kv } from '@lockstep/linearizability';
-import type { Cluster, Simulation } from '../src/index.ts';
+import type { Cluster, SimulationOptions } from '../src/index.ts';
 
 /** The mistakes that {@link quorumRegister} can make. */
 export const REGISTER_BUGS = [
@@ -81,7 +81,7 @@ function startProposer(host: Host, servers: readonly NodeId[], bug: Bug) {
 }
 
 /** A register without a leader or a log: the clients run CASPaxos, and the servers never call each other. */
-export function quorumRegister(bug?: Bug): Simulation<void, ReturnType<typeof startProposer>> {
+export function quorumRegister(bug?: Bug): SimulationOptions<void, ReturnType<typeof startProposer>> {
   const work = (cluster: Cluster<void, ReturnType<typeof startProposer>>, id: NodeId) => () => {
     const value = cluster.draw.chance(0.5) ? cluster.token() : '';
     const input = value === '' ? { op: 'get', key: 'x' } : { op: 'append', key: 'x', value };
