@@ -3,10 +3,12 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import { endRun, savedOn, withStack, type GoFailed, type GoRun } from './judging.ts';
 import { broken } from './words.ts';
 
-type Context = Pick<BootContext<GoFailed>, 'host' | 'observe'>;
+type Context = Pick<BootContext<GoFailed>, 'host' | 'observe' | 'worldMs'>;
 
 /** This is longer than two calls to unreachable servers can take. */
 const DEADLOCK_MS = 15_000;
+/** A busy node may handle a timer this much too late. */
+const ON_TIME_MS = 1;
 
 /** Watches one boot of the node's program in `run.servers`. It ends the run if that crashes or deadlocks. */
 export class Watchdog {
@@ -43,8 +45,14 @@ export class Watchdog {
   /** Reports a deadlock unless the timer is cancelled in time. */
   expect(id: 'no deadlock/GetState' | 'no deadlock/Start'): Timer {
     const { id: node, clock } = this.#context.host;
-    const lead = { kind: 'stall', sinceMs: clock.now(), waiting: [node] };
-    return clock.after(DEADLOCK_MS, () => {
+    const sinceMs = clock.now();
+    const lead = { kind: 'stall', sinceMs: this.#context.worldMs?.() ?? sinceMs, waiting: [node] };
+    let timer = clock.after(DEADLOCK_MS, () => {
+      // A test has fired the timer early, moved the clock or paused the node, so the program didn't get its time.
+      if (Math.abs(clock.now() - sinceMs - DEADLOCK_MS) > ON_TIME_MS) {
+        timer = this.expect(id);
+        return;
+      }
       const violation = broken(id, { node, seconds: DEADLOCK_MS / 1000 }, { kind: 'liveness', lead });
       void endRun(
         this.#run,
@@ -52,5 +60,6 @@ export class Watchdog {
         withStack(violation, this.#run.servers.get(node)?.blocked() ?? []),
       );
     });
+    return { cancel: () => timer.cancel() };
   }
 }
