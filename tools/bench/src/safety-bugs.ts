@@ -25,13 +25,18 @@ export interface SafetyBug {
   readonly half: 'tuning' | 'held-out';
 }
 
-/** Lists a lab's safety bugs. A bug's name decides its half, so the same mistake is in the same half in every lab. */
+/**
+ * Lists a lab's safety bugs, except those in a lower layer. A bug's name decides its half, so the same mistake is in
+ * the same half in every lab.
+ */
 export function safetyBugs(lab: LabInfo): SafetyBug[] {
   const names = readdirSync(join(lab.folder, 'bugs')).filter((name) => name.endsWith('.json'));
   return names.sort().flatMap((name) => {
     const file = join(lab.folder, 'bugs', name);
-    const { id, breaks } = parseBug(readFileSync(file, 'utf8'), name);
+    const { id, breaks, layer } = parseBug(readFileSync(file, 'utf8'), name);
     const half = createHash('sha256').update(id).digest().readUInt8() % 2 === 0 ? 'tuning' : 'held-out';
-    return breaks.some((property) => SAFETY.has(property)) ? [{ id: `${lab.id}/${id}`, file, half }] : [];
+    return layer === undefined && breaks.some((property) => SAFETY.has(property))
+      ? [{ id: `${lab.id}/${id}`, file, half }]
+      : [];
   });
 }
