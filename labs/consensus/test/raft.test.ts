@@ -28,6 +28,7 @@ const OWN = [
   'C/cut-takeover',
   'D/old-snapshot',
   'D/torn-snapshot',
+  'D/newest-snapshot',
   'D/slow-snapshot-boot',
   'E/costs',
 ];

@@ -29,6 +29,13 @@ export const UNKNOWN = makeCommand('unknown', '');
 /** The handout's limit on the length of a log. */
 const MOST_COMMANDS = 20_000;
 
+const RESTORED = new WeakSet<Service>();
+
+/** True if this service has received a snapshot, from its server's disk or from another server. */
+export function hasRestored(service: Service | undefined): boolean {
+  return service !== undefined && RESTORED.has(service);
+}
+
 /** Settings that the script may change during a run. Each server reads them when it boots. */
 export interface BootSettings {
   /** See `RaftOptions.clockDriftBound`. Change it only while all servers are down. */
@@ -310,6 +317,7 @@ export class Service {
     });
     this.states?.restored(index);
     if (this.lastApplied > 0 && index > this.lastApplied) this.installed++;
+    RESTORED.add(this);
     this.commands.splice(0, this.commands.length, ...snapshot.commands);
     const padding = this.#settings.isStrict === true ? paddingOf(snapshot.commands.at(-1) ?? '') : undefined;
     const extras = padding === undefined ? {} : { padding, payload: everyType() };

@@ -2,3 +2,4 @@
 export { returnCheaply } from '../suite/scale/steps/costs.ts';
 export { lossyDisk, retentiveDisk } from '../suite/shared/disks.ts';
 export { PATIENT, reboot } from '../suite/shared/faults.ts';
+export { demandSnapshot, hasRestoredSnapshot } from '../suite/shared/snapshots.ts';

@@ -1,6 +1,8 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { ATTEMPT_MS, MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
+import { compose, repetition } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
+import { reliable } from '../shared/networks.ts';
 import {
   commit,
   continueWith,
@@ -12,11 +14,19 @@ import {
   STAGED,
   stallDisk,
   standBy,
+  vary,
   waitAtMost,
 } from '../shared/staging.ts';
 import type { Roles } from '../shared/staging.ts';
 
 const SITUATION = 'a server missed phase 1, helped to commit a command, and restarted';
+
+/** A duplicate of a reply would get past the script, which holds back only the original. */
+const REPEATED_REQUESTS = {
+  ...repetition(1),
+  effects: ['every request arrives twice'],
+  reply: (): void => undefined,
+};
 
 /** A term binds a server whichever request carried it. */
 export const keptBallot = defineTest<Cluster>({
@@ -30,7 +40,7 @@ export const keptBallot = defineTest<Cluster>({
   points: 1,
   servers: 5,
   situations: { [SITUATION]: 'always' },
-  run: (cluster) => playEach(cluster, [restartAfterCommand, restartAfterPromise]),
+  run: (cluster) => playEach(cluster, [restartAfterCommand, ...vary(restartAfterPromise, [false, true])]),
 });
 
 async function restartAfterCommand(
@@ -59,13 +69,20 @@ async function restartAfterCommand(
 }
 
 /** Unlike in `stored-promise`, the voters have forgotten their leader, so they make a promise in any design. */
-async function restartAfterPromise(cluster: Cluster, [old, candidate, , ...voters]: Roles): Promise<void> {
+async function restartAfterPromise(
+  cluster: Cluster,
+  [old, candidate, , ...voters]: Roles,
+  isRepeated: boolean,
+): Promise<void> {
   const { network } = cluster;
   await cluster.sleep(SETTLE_MS);
   network.partition([old]);
   await standBy(cluster, ...voters);
   for (const voter of voters) stallDisk(cluster, voter, SETTLE_MS / 2);
+  // A duplicate needs no write of its own, but its reply must wait for the original's.
+  if (isRepeated) network.use(compose(reliable(), REPEATED_REQUESTS));
   const promises = await holdPromises(cluster, candidate, voters);
+  network.use(reliable());
   await standBy(cluster, ...voters);
   network.partition([old, ...voters]);
   await commit(cluster, old, 'after the promise', 5 * SETTLE_MS);

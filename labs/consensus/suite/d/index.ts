@@ -4,6 +4,7 @@ import { lostWrites, ownEntry, plainCommands } from '../shared/durability.ts';
 import { oldSnapshot } from '../shared/old-requests.ts';
 import { slowSnapshotBoot } from '../shared/slow-boot.ts';
 import { repairWorlds } from '../worlds/tests.ts';
+import { newestSnapshot } from './newest-snapshot.ts';
 import { tornSnapshot } from './torn-snapshot.ts';
 
 /** Tests that snapshots keep the log short without losing anything. */
@@ -27,7 +28,7 @@ export const partD: SharedPart = {
         'In each round, a follower or the leader is disconnected while the others commit commands and ' +
         'compact their logs. When that server returns, it must receive a snapshot, because the others have ' +
         'discarded the commands that it missed. All three servers must then agree again.',
-      points: 3,
+      points: 2.5,
     },
     {
       from: 'raft/D/snapshot-install-unreliable',
@@ -71,6 +72,7 @@ export const partD: SharedPart = {
     slowSnapshotBoot,
     oldSnapshot,
     tornSnapshot,
+    newestSnapshot,
     repairWorlds,
   ],
 };

@@ -2,7 +2,13 @@ import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { ATTEMPT_MS, MAX_TIMEOUT_MS } from '@lockstep/lab-raft/limits';
 import { SNAPSHOT_INTERVAL } from '@lockstep/lab-raft/service';
-import { PATIENT, reboot, retentiveDisk } from '@lockstep/lab-raft/steps';
+import {
+  demandSnapshot,
+  hasRestoredSnapshot,
+  PATIENT,
+  reboot,
+  retentiveDisk,
+} from '@lockstep/lab-raft/steps';
 import { disk } from '@lockstep/test-harness/faults';
 import { reliable } from './networks.ts';
 
@@ -49,10 +55,13 @@ export async function playEach(cluster: Cluster, scenarios: readonly Scenario[])
       await play(cluster, roles);
   }
   const [leader] = cluster.claimants();
-  if (leader !== undefined && (await commit(cluster, leader, 'last', SETTLE_MS))) return;
+  // Code that ignores snapshots can't get them wrong, so it must show that it uses them.
+  const owesSnapshot = world.settings['snapshots'] === true && !hasRestoredSnapshot(cluster);
+  if (!owesSnapshot && leader !== undefined && (await commit(cluster, leader, 'last', SETTLE_MS))) return;
   await regroup(cluster);
   reboot(cluster, 1, ...servers);
   await cluster.agree('last');
+  if (owesSnapshot && !hasRestoredSnapshot(cluster)) await demandSnapshot(cluster);
 }
 
 /** Lets only these servers commit a command, which shows if they have lost an earlier one. */

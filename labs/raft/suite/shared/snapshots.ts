@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { hasRestored } from '../../src/service.ts';
 import { say } from '../../src/words.ts';
 import { echoing, reliable } from './networks.ts';
 
@@ -28,6 +29,23 @@ export async function sendSnapshot(cluster: Cluster, behind: NodeId, echoMs: num
   });
   network.use(reliable());
   return from;
+}
+
+/** True if a running server has given its service a snapshot. */
+export function hasRestoredSnapshot({ servers, world }: Cluster): boolean {
+  return servers.some((node) => hasRestored(world.driver(node)?.service));
+}
+
+/** Fails unless a healthy cluster sends a snapshot to a follower that is far behind. */
+export async function demandSnapshot(cluster: Cluster): Promise<void> {
+  const behind = cluster.after(await cluster.waitForLeader(), 1);
+  cluster.crash(behind);
+  await agreeOnMany(cluster, MISSED, cluster.size - 1);
+  cluster.restart(behind);
+  const from = cluster.world.now;
+  await cluster.agree('caught up');
+  if (!hasRestoredSnapshot(cluster))
+    cluster.notLive('snapshot kept', say('to be sent a snapshot', { node: behind }), from);
 }
 
 /** Starts a series of commands and waits until `expected` servers have applied them. */

@@ -6,6 +6,7 @@ import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { PATIENCE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { demandSnapshot, hasRestoredSnapshot } from '../shared/snapshots.ts';
 
 const COMMITTED = 'commands were committed in several short rounds';
 /** A run in which fewer rounds commit a command has shown too little. */
@@ -40,12 +41,11 @@ function roundsTest({ rounds, snapshots, ...test }: RoundsTest): Test<Cluster> {
       for (let i = 0; i < test.id.length; i++) draw.integer(0, 0);
       return { shortRounds: drawShortRounds(draw, rounds, ROUND_FAULTS) };
     },
-    run: (cluster, plan) => play(cluster, plan, snapshots ? 2 : 1),
+    run: (cluster, plan) => play(cluster, plan, snapshots === true),
   });
 }
 
-/** @param batch the number of commands in a request. Snapshots need more. */
-async function play(cluster: Cluster, { shortRounds }: Plan, batch: number): Promise<void> {
+async function play(cluster: Cluster, { shortRounds }: Plan, snapshots: boolean): Promise<void> {
   const { world } = cluster;
   await cluster.agree('first');
   const leader = await cluster.waitForLeader();
@@ -62,11 +62,12 @@ async function play(cluster: Cluster, { shortRounds }: Plan, batch: number): Pro
     statusOf: (node) => world.driver(node)?.status,
     request: () => {
       for (const node of cluster.claimants())
-        for (let i = 0; i < batch; i++) void cluster.start(node, `${++commands}`);
+        for (let i = 0; i < (snapshots ? 2 : 1); i++) void cluster.start(node, `${++commands}`);
     },
   });
   if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);
   await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
+  if (snapshots && !hasRestoredSnapshot(cluster)) await demandSnapshot(cluster);
 }
 
 /** Tests in which the cluster never recovers between faults. */
