@@ -1,3 +1,4 @@
+import { drawShortRounds, ROUND_FAULTS } from '@lockstep/test-harness/services';
 import type { Shared } from '../../src/shared.ts';
 
 /** The Raft lab's tests whose seeds pick the cluster as well as the faults. */
@@ -48,7 +49,7 @@ export const repairWorlds: Shared = {
   points: 1,
 };
 
-/** The Raft lab's tests in which the cluster never recovers between faults. */
+/** The Raft lab's tests in which the cluster never recovers between faults. They're shorter here, like the suite. */
 export const roundWorlds: readonly Shared[] = [
   {
     from: 'raft/E/round-worlds',
@@ -59,11 +60,13 @@ export const roundWorlds: readonly Shared[] = [
       'early, disks stall, and old messages arrive late. The cluster gets no time to recover, and must ' +
       'never lose a committed command.',
     points: 1,
+    plan: (draw) => ({ shortRounds: drawShortRounds(draw, 36, ROUND_FAULTS) }),
   },
   {
     from: 'raft/E/snapshot-round-worlds',
     title: 'Short rounds, with snapshots',
     about: 'Like E/round-worlds, but with three servers, each of which takes a snapshot every ten commands.',
     points: 1,
+    plan: (draw) => ({ shortRounds: drawShortRounds(draw, 72, ROUND_FAULTS) }),
   },
 ];
