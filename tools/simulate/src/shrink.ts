@@ -1,5 +1,6 @@
 import { shrink, type Candidate, type Shrunk } from '@lockstep/simulator/shrink';
 import type { Violation } from '@lockstep/simulator/suite';
+import { EPISODE_MS } from './harsh/plan.ts';
 import { run, type Run, type Subject } from './run.ts';
 
 /** We limit work and not time, so that a seed gives the same report on any machine. */
@@ -14,6 +15,7 @@ export async function shrinkRun(
   first: Run,
   violation: Violation,
 ): Promise<Shrunk | undefined> {
+  const { seed, plan = null } = (await inOneEpisode(simulation, first, violation)) ?? first;
   const seeds = new Set<string>();
   let events = 0;
   const attempt = async (candidate: Candidate): Promise<Run | undefined> => {
@@ -26,7 +28,7 @@ export async function shrinkRun(
     return result;
   };
   const shrunk = await shrink({
-    start: { seed: first.seed, plan: first.plan ?? null, overrides: {} },
+    start: { seed, plan, overrides: {} },
     violation,
     batch: 1,
     maxRuns: MAX_RUNS,
@@ -39,4 +41,25 @@ export async function shrinkRun(
     },
   });
   return shrunk && shrunk.result.counters.events < first.counters.events ? shrunk : undefined;
+}
+
+/**
+ * Removing an episode of harsh faults changes all later ones, so the failure goes away. But a single episode often
+ * fails by itself with another seed.
+ */
+async function inOneEpisode(
+  simulation: Subject,
+  first: Run,
+  { property }: Violation,
+): Promise<Run | undefined> {
+  const episodes: readonly unknown[] = Array.isArray(first.plan) ? first.plan : [];
+  if (episodes.length < 2 || first.simulatedMs < 2 * EPISODE_MS) return undefined;
+  const maxEvents = first.counters.events;
+  for (let tried = 0, events = 0; events < MAX_EVENTS && tried < MAX_RUNS; tried++) {
+    const plan = [episodes[tried % episodes.length]];
+    const result = await run(simulation, { seed: `episode-${tried}`, plan, maxEvents });
+    if (result.verdict.status === 'fail' && result.verdict.property === property) return result;
+    events += result.counters.events;
+  }
+  return undefined;
 }

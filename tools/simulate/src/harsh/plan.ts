@@ -80,7 +80,8 @@ interface Nodes {
   readonly clients: readonly NodeId[];
 }
 
-const EPISODE_MS = 5_000;
+/** The longest time that an episode lasts. */
+export const EPISODE_MS = 5_000;
 const FAULTS_PER_EPISODE = 20;
 /** A longer write would outlast its episode. */
 const MAX_WRITE_MS = 600;
