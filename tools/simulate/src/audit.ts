@@ -29,10 +29,15 @@ export class Audit {
   readonly mistakes = new Map<unknown, string>();
   /** The scopes that some node has served. */
   readonly served = new Set<string>();
+  /** For each node and method: whether the first call found a handler. */
+  readonly #hadHandler = new Map<string, boolean>();
+  readonly #unserved: (readonly [Problem, () => boolean])[] = [];
+  readonly #confirmed: string | undefined;
   readonly #suspected: (readonly [Problem, () => boolean])[] = [];
   readonly #intended: readonly string[];
 
-  constructor(intended: readonly string[], isRecorded: boolean) {
+  constructor(intended: readonly string[], isRecorded: boolean, confirmed: string | undefined) {
+    this.#confirmed = confirmed;
     this.#intended = intended;
     this.isRecorded = isRecorded;
   }
@@ -77,6 +82,25 @@ export class Audit {
   suspect(problem: Problem, isFounded = (): boolean => true): void {
     if (!this.cleared.has(problem.name) && !this.isIntended(problem.name))
       this.#suspected.push([problem, isFounded]);
+  }
+
+  /** A node may serve a method only at times, such as after its recovery or while it leads. */
+  noteLookup(node: NodeId, method: string, hasHandler: boolean): void {
+    const key = `${node} ${method}`;
+    if (!this.#hadHandler.has(key)) this.#hadHandler.set(key, hasHandler);
+    else if (this.#hadHandler.get(key) !== hasHandler) this.cleared.add(`unknown-method in ${method}`);
+  }
+
+  /** Suspects a call that found no handler. Once that is confirmed, the run ends at the call. */
+  suspectCall(problem: Problem, isFounded = (): boolean => true): void {
+    if (problem.name === this.#confirmed) this.report(problem);
+    if (!this.isIntended(problem.name)) this.#unserved.push([problem, isFounded]);
+    this.suspect(problem, isFounded);
+  }
+
+  /** Names the first call that found no handler in the whole run. It may be why the run made no progress. */
+  get unserved(): string | undefined {
+    return this.#unserved.find(([{ name }, isFounded]) => !this.cleared.has(name) && isFounded())?.[0].name;
   }
 
   /** Called when the script has ended. Work that it left behind may run on, but has no time to finish. */

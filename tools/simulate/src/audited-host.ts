@@ -96,6 +96,7 @@ function auditedService<Service extends object>(
   };
   const get = (_: object, method: string): unknown => {
     const handler: unknown = Reflect.get(service, method);
+    audit.noteLookup(node, prefix + method, typeof handler === 'function');
     if (typeof handler !== 'function') return handler;
     return (...args: unknown[]) => handle(prefix + method, () => Reflect.apply(handler, service, args));
   };
@@ -111,22 +112,23 @@ function auditedPeer(
   const peer = host.peer(id);
   const node = host.id;
   const failed = ({ code, message }: RpcError, method: string, origin: Error | undefined): void => {
-    if (code === 'invalid-argument' || code === 'unknown-method')
-      audit.report({
-        name: `${code} in ${method}`,
-        node,
-        origin,
-        message: `${node} can't call ${method}(): ${message}`,
-      });
+    const problem = {
+      name: `${code} in ${method}`,
+      node,
+      origin,
+      message: `${node} can't call ${method}(): ${message}`,
+    };
+    if (code === 'invalid-argument') audit.report(problem);
+    else if (code === 'unknown-method') audit.suspectCall(problem);
     // That's normal while a node starts.
     else if (code === 'unavailable' && message.endsWith('does not serve yet'))
-      audit.suspect(
+      audit.suspectCall(
         {
           name: `no answer to ${method}`,
           node,
           origin,
           message:
-            `${node} called ${method}() on ${id}, but no node answered it in any seed. ` +
+            `${node} called ${method}() on ${id}, but no node ever answered it. ` +
             'Is host.serve() missing, or in another scope?',
         },
         () => !audit.served.has(prefix),

@@ -5,9 +5,9 @@ import { violationOf, type Audit, type Problem } from './audit.ts';
 import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { Recovery } from './harsh/recovery.ts';
-import { kindOf, type BadPrefix, type Entry } from './history.ts';
+import { isReadBack, kindOf, type BadPrefix, type Entry } from './history.ts';
 import type { OpenRejections } from './open-rejections.ts';
-import { outputRule } from './outputs.ts';
+import { isBlindWrite, outputRule } from './outputs.ts';
 import { among, runningNodes } from './running-nodes.ts';
 import type { Cluster, Condition, SimulationOptions } from './types.ts';
 
@@ -15,6 +15,10 @@ const WAIT_MS = 10_000;
 /** After harsh faults, a workload runs on to see their damage, and until the system answers. */
 const AFTER_FAULTS_MS = { least: 300, most: 30_000 };
 const ENDLESS_RESTART = 'endless restart';
+const NO_READ = {
+  name: 'no read',
+  message: 'The model checked nothing, because the script recorded only writes.',
+};
 
 /** What a cluster needs from its run. */
 interface RunContext {
@@ -57,18 +61,24 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   callee: { readonly id: NodeId; readonly method: string } | undefined;
   readonly #invariants: [name: string, holds: Condition][];
   readonly #model: SimulationOptions['model'];
+  readonly #hasRandomFaults: boolean;
   readonly #run: RunContext;
   readonly #audit: Audit;
   readonly #paused = new Set<NodeId>();
   #tokens = 0;
   #isInCondition = false;
 
-  constructor(world: ScriptWorld<Boot>, { invariants = {}, model }: SimulationOptions, run: RunContext) {
+  constructor(
+    world: ScriptWorld<Boot>,
+    { invariants = {}, model, faults }: SimulationOptions,
+    run: RunContext,
+  ) {
     super(world);
     this.servers = world.servers;
     this.clients = world.nodes.slice(world.servers.length);
     this.#invariants = Object.entries(invariants);
     this.#model = model;
+    this.#hasRandomFaults = Boolean(faults);
     this.#run = run;
     this.#audit = run.audit;
     this.recovery = new Recovery(run.audit);
@@ -191,12 +201,12 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     const kind = kindOf(input) ?? method;
     const where = node === undefined ? '' : `on ${node} or elsewhere, `;
     const message = `The model checked nothing about ${kind}, because it never returned ${where}in any seed.`;
-    this.#audit.suspect({
-      name: `no result of ${kind}`,
-      message,
-      node,
-      origin: this.#audit.here(),
-    });
+    const origin = this.#audit.here();
+    // A script may drop a write's reply on purpose, and then look for its effect.
+    const isUnchecked = (): boolean => this.#hasRandomFaults || !isReadBack(this.history, input);
+    this.#audit.suspect({ name: `no result of ${kind}`, message, node, origin }, isUnchecked);
+    if (this.#model && isBlindWrite(this.#model, input)) this.#audit.suspect({ ...NO_READ, origin });
+    else this.#audit.cleared.add(NO_READ.name);
     return { ...place, kind };
   }
 

@@ -20,6 +20,13 @@ export function kindOf(input: unknown): string | undefined {
   return [op, type, kind].find((name) => typeof name === 'string');
 }
 
+/** True if some operation has returned the text that this input writes. */
+export function isReadBack(history: readonly Entry[], input: unknown): boolean {
+  const { value }: Record<string, unknown> = Object(input);
+  if (typeof value !== 'string' || value === '') return false;
+  return history.some((entry) => entry.kind === 'return' && JSON.stringify([entry.output]).includes(value));
+}
+
 /** Counts the operations that have returned. */
 export function countReturns(history: readonly Entry[]): number {
   return history.filter(({ kind }) => kind === 'return').length;

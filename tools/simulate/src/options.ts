@@ -45,6 +45,9 @@ const OPTIONS: Record<keyof SimulationOptions, Rule> = {
   name: STRING,
 };
 
+/** See `Test.timeLimitMs`. */
+const DEFAULT_TIME_LIMIT_MS = 120_000;
+
 const HARSH_KINDS = {
   delays: BOOLEAN,
   duplicates: BOOLEAN,
@@ -73,6 +76,9 @@ export function checkOptions(options: SimulationOptions): void {
   const kind = Object.keys(HARSH_KINDS).find((name) => Reflect.get(faults, name) !== undefined);
   if (kind !== undefined && faults.harsh !== true)
     throw new TypeError(`The option faults.${kind} needs faults.harsh: true.`);
+  const { timeLimitMs = DEFAULT_TIME_LIMIT_MS } = options;
+  if (faults.harsh === true && (faults.forMs ?? 0) >= timeLimitMs)
+    throw new TypeError(`The option faults.forMs must be less than timeLimitMs, which is ${timeLimitMs}.`);
   if (options.clients !== undefined && options.client === undefined)
     throw new TypeError('The option clients needs the function client, which starts one.');
 }

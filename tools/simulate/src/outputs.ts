@@ -29,6 +29,11 @@ const OUTPUTS = new Map<unknown, Readonly<Record<string, Rule>>>([
   [models.versionedKv.step, { get: STORE.get, put: BOOLEAN }],
 ]);
 
+/** True if one of our models accepts this operation in any state, so that only a later read can show a mistake. */
+export function isBlindWrite(model: models.SomeModel, input: unknown): boolean {
+  return OUTPUTS.has(model.step) && model.step !== models.mutex.step && outputRule(model, input) === ANY;
+}
+
 /** Returns the rule for an operation's output, or a message if one of our models has no such input. */
 export function outputRule({ name, step }: models.SomeModel, input: unknown): Rule | string {
   const rules = OUTPUTS.get(step);

@@ -20,7 +20,7 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
   const { seed } = first;
   const repeat = `run this test with LOCKSTEP_SEED=${seed}, or add the option seed: ${JSON.stringify(seed)}`;
   const failure = makeFailure(
-    { ...shown, seed },
+    { ...shown, seed, verdict: withoutIntended(shown) },
     {
       lab: 'simulation',
       contract: '',
@@ -69,6 +69,13 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
     { seed, property, page: page instanceof Error ? undefined : page },
     cause,
   );
+}
+
+/** The simulator blames a failure on any programming error in a handler, but the user may have accepted those. */
+function withoutIntended({ verdict, audit }: Run): Run['verdict'] {
+  if (verdict.status === 'pass' || verdict.explanation?.property !== 'exception in a handler') return verdict;
+  const { explanation: _, ...unexplained } = verdict;
+  return [...audit.mistakes.values()].every((name) => audit.isIntended(name)) ? unexplained : verdict;
 }
 
 async function writePage(shown: Run, failure: Failure): Promise<string> {

@@ -30,7 +30,7 @@ export const REAL_MACHINE = 'real machine';
 export interface Subject extends SimulationOptions {
   /** Called if real work resumes a node's code. That can happen after its run has ended. */
   readonly onEscape: (seed: string, problem: Problem) => void;
-  /** A suspicion that no seed has cleared. It fails the run at its end. */
+  /** A suspicion that no seed has cleared. It fails the run. */
   readonly confirmed?: string;
 }
 
@@ -81,7 +81,7 @@ async function execute(
 ): Promise<Run> {
   let cluster: SimulatedCluster | undefined;
   let thrown: unknown;
-  const audit = new Audit(subject.intended ?? [], choice.record === true);
+  const audit = new Audit(subject.intended ?? [], choice.record === true, subject.confirmed);
   const rejections = new OpenRejections(audit, skippedCrash);
   const noteActivity = (node: NodeId, origin?: Error): void => {
     if (!isSimulating() && !audit.isIntended(REAL_WORK))

@@ -40,7 +40,7 @@ async function runSeeds(subject: Subject): Promise<Summary> {
   const firstSeeds = new Map<string, string>();
   const cleared = new Set<string>();
   for (const seed of seedsOf(subject)) {
-    const result = await passingRun(subject, seed);
+    const result = await passingRun(subject, seed, cleared);
     if (summary.seeds++ === 0) await repeat(subject, { seed }, result);
     summary.events += result.counters.events;
     summary.operations += countReturns(result.history);
@@ -55,10 +55,15 @@ async function runSeeds(subject: Subject): Promise<Summary> {
   return subject.faults ? { ...summary, operationsDuringFaults } : summary;
 }
 
-async function passingRun(subject: Subject, seed: string): Promise<Run> {
+async function passingRun(subject: Subject, seed: string, cleared?: ReadonlySet<string>): Promise<Run> {
   const result = await run(subject, { seed });
-  if (result.verdict.status === 'fail') throw await failureOf(subject, result, result.verdict);
-  return result;
+  const { verdict, audit } = result;
+  if (verdict.status === 'pass') return result;
+  const isStuck = verdict.kind === 'liveness' || verdict.property.startsWith('no recovery of');
+  const confirmed = audit.unserved;
+  if (isStuck && confirmed !== undefined && subject.confirmed === undefined && !cleared?.has(confirmed))
+    await passingRun({ ...subject, confirmed, shrink: false }, seed);
+  throw await failureOf(subject, result, verdict);
 }
 
 /** The run depends on real time, so it has no recording and no page. */

@@ -70,6 +70,30 @@ describe('a programming error fails the run, unless it is intended', () => {
     }));
 });
 
+test('a node may serve a method only later', () =>
+  simulate({
+    ...QUICK,
+    server(host) {
+      host.serve({ veto: ignore });
+      host.clock.after(100, () => host.serve({ vote: ignore }));
+      for (const ms of [1, 200]) host.clock.after(ms, () => void peer(host).vote(1).catch(ignore));
+    },
+  }));
+
+test.each<[string, (host: Host) => Promise<unknown>]>([
+  ['unknown-method in veto', (host) => peer(host).veto(1)],
+  ['no answer to log.vote', (host) => peer(host.scope('log')).vote(1)],
+])('%s is reported instead of the stall that follows', async (property, call) => {
+  const script = (cluster: Cluster) => cluster.until('a leader', () => false);
+  expect((await failureOf(simulate({ ...calling(ignore, call), script }))).property).toBe(property);
+});
+
+test("an intended error doesn't open the report on another failure", async () => {
+  const script = (cluster: Cluster) => cluster.until('a leader', () => false);
+  const simulation = { ...calling(() => Object(1).a.b), script, intended: ['TypeError in vote'] };
+  expect((await failureOf(simulate(simulation))).message).toMatch(/^Seed 1 failed: The test waited/);
+});
+
 test.each([Error, RangeError, SyntaxError])(
   'a %o that is thrown on purpose only rejects the call',
   async (Kind) => {
@@ -191,6 +215,22 @@ describe('a check needs something to look at', () => {
       'n1',
     );
     expect((await simulate(reading(({ draw }) => draw.chance(0.5)))).operations).toBeLessThan(16);
+  });
+
+  test("a write needn't return if the script reads its value", () =>
+    simulate({
+      ...reading(() => true),
+      async script(cluster) {
+        const { run } = Object(cluster.server('n1'));
+        await cluster.record({ op: 'put', key: 'x', value: 'a' }, () => run(false)).catch(ignore);
+        await cluster.record({ op: 'get', key: 'x' }, () => run(true));
+      },
+    }));
+
+  test('a model needs a read', () => {
+    const script: Simulation['script'] = (cluster) =>
+      cluster.record({ op: 'put', key: 'x', value: 'a' }, () => cluster.sleep(1));
+    return expectProblem({ ...reading(() => true), script }, 'no read', '');
   });
 
   test.each(['until', 'invariant'] as const)('%s needs a node', (check) =>

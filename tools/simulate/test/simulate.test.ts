@@ -340,6 +340,7 @@ test.each([
   [{ invariant: {} }, 'no option invariant.'],
   [{ faults: { crash: false } }, 'no option faults.crash.'],
   [{ faults: { pauses: false } }, 'faults.pauses needs faults.harsh'],
+  [{ faults: { harsh: true, forMs: 200_000 } }, 'forMs must be less than timeLimitMs'],
   [{ seeds: 0 }, 'seeds must be a positive integer, not 0'],
   [{ invariants: () => false }, 'must be an object of functions'],
   [{ clients: 2 }, 'needs the function client'],
