@@ -1,18 +1,17 @@
 import { join } from 'node:path';
 import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import type { AskedRun } from '@lockstep/test-harness/runner';
-import { expect, test } from 'vitest';
-import { builtOrThrow, labById } from '../../../test-harness/runner/src/bundle/reference-bundles.ts';
+import { assert, expect, test } from 'vitest';
 
 const TESTS = ['raft/E/round-worlds', 'raft/E/snapshot-round-worlds'];
 
 async function lastRow(runs: AskedRun[], bug?: string) {
-  const lab = labById(await discoverLabs(), 'raft');
-  const implementation = builtOrThrow(
-    await buildReference(lab, bug && join(lab.folder, 'bugs', `${bug}.json`)),
-  );
+  const lab = (await discoverLabs()).find(({ id }) => id === 'raft');
+  assert(lab);
+  const built = await buildReference(lab, bug && join(lab.folder, 'bugs', `${bug}.json`));
+  assert(built.ok);
   const { rows } = await runJob(
-    { lab, implementation, layers: {}, runs, untilFailure: true },
+    { lab, implementation: built.bundle, layers: {}, runs, untilFailure: true },
     () => undefined,
   );
   return rows.at(-1);

@@ -41,7 +41,6 @@ test.each([
   ['primary-backup/D/disk-worlds', 'one disk', 'no packet lost'],
   ['kv/C/worlds', 'progress', 'linearizability'],
   ['paxos/E/scale-worlds', 'bytes to catch up', 'agreement'],
-  ['dynamo/B/scale-worlds', 'bytes sent by equal copies', 'convergence'],
 ])('a stored failure of %s from 1.2.0 is repeated if it broke "%s", but not "%s"', (id, wrong, right) => {
   const isRepeated = (property: string, release: number): boolean => {
     const verdict = { status: 'fail', kind: 'safety', property, message: '', atMs: 0 } as const;
@@ -68,5 +67,7 @@ test("a stored failure from 1.4.0 is repeated if it exceeded Dynamo's idle traff
   const property = 'bytes sent by equal copies';
   const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
   const row = { ...makeRow('dynamo/B/scale-worlds', '1', 'pass'), verdict };
-  expect([9, 10].map((release) => isCorrected(row, {} as Job, release))).toEqual([true, false]);
+  expect([7, 9, 10].map((release) => isCorrected(row, {} as Job, release))).toEqual([true, true, false]);
+  const diverged = { ...row, verdict: { ...verdict, kind: 'safety', property: 'convergence' } } as const;
+  expect(isCorrected(diverged, {} as Job, 7)).toBe(false);
 });
