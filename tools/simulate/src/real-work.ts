@@ -10,7 +10,7 @@ export const REAL_WORK = 'real async work';
 
 /** These run before the simulator's next event. */
 const SIMULATED = new Set(['PROMISE', 'TickObject', 'Microtask']);
-/** Nobody waits for a line of output, and a synchronous function has already finished. */
+/** Code never awaits a line of output, and a synchronous function has already finished. */
 const HARMLESS = /node:internal\/(console|streams\/writable|bootstrap|modules)|Sync\b|\bsync[A-Z]/;
 /** Enough to get past Node's own frames. */
 const FRAMES = 40;
