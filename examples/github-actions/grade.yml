@@ -19,9 +19,9 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
-      - run: npm ci
+      - run: npm ci --ignore-scripts
       - name: Grade
         # Naming bash turns on pipefail, so the step fails if any command in a pipeline does.
         shell: bash

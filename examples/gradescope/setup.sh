@@ -5,10 +5,10 @@ root=${AUTOGRADER:-/autograder}
 # To accept Go submissions, name a release from https://go.dev/dl here, such as go1.26.3.
 go_release=
 
-if ! node -e 'process.exit(process.versions.node.split(".")[0] >= 20 ? 0 : 1)' 2>/dev/null; then
+if ! node -e 'process.exit(process.versions.node.split(".")[0] >= 24 ? 0 : 1)' 2>/dev/null; then
   apt-get update
   apt-get install -y --no-install-recommends npm
-  npm install --global node@20.20.2
+  npm install --global node@24
   hash -r
 fi
 
@@ -20,7 +20,7 @@ fi
 mkdir -p "$root/lockstep"
 tar -xzf "$root/source/lockstep.tar.gz" -C "$root/lockstep"
 cd "$root/lockstep"
-npm ci --no-audit --no-fund
+npm ci --ignore-scripts --no-audit --no-fund
 # Grade the starters once. This reveals mistakes in grading.yaml and fills the caches, so students don't wait for that.
 trial=$(mktemp -d)
 cp -R labs/*/starter/. "$trial"
