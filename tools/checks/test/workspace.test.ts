@@ -62,9 +62,18 @@ describe('installing', () => {
     }
   });
 
-  test('runs no install scripts, and refuses an old version of Node', () => {
+  test('denies the install script of every dependency that has one', () => {
+    const scripted = Object.entries(readJson<Lock>('package-lock.json').packages)
+      .filter(([, entry]) => 'hasInstallScript' in entry)
+      .map(([path]) => [path.split('node_modules/').at(-1), false]);
+    expect(readJson<{ allowScripts: object }>('package.json').allowScripts).toEqual(
+      Object.fromEntries(scripted),
+    );
+  });
+
+  test('refuses an old version of Node', () => {
     const settings = readFileSync(join(root, '.npmrc'), 'utf8').split('\n');
-    expect(settings).toEqual(expect.arrayContaining(['ignore-scripts=true', 'engine-strict=true']));
+    expect(settings).toContain('engine-strict=true');
     expect(readJson<{ engines: object }>('package.json').engines).toEqual({ node: '>=20.20' });
   });
 });

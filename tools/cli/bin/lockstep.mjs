@@ -40,7 +40,7 @@ async function main() {
 function prebuilt() {
   if (existsSync(PREBUILT)) return PREBUILT.href;
   throw new Error(
-    'This installation was never built. An installation from a git URL needs the "prepare" script, which ' +
+    'This installation was never built. A git URL and "npm pack" need the "prepare" script, which ' +
       '--ignore-scripts and ignore-scripts=true turn off. Install it again with --ignore-scripts=false, or install ' +
       'the tarball, which needs no scripts: "npm run package" in a clone writes it into dist.',
   );

@@ -13,7 +13,7 @@ const changedAt = (path) => statSync(join(root, path), { throwIfNoEntry: false }
 if (changedAt('node_modules/.package-lock.json') < changedAt('package-lock.json')) {
   process.stderr.write('lockstep: installing the dependencies with "npm ci"\n');
   // On Windows, npm is a batch file.
-  const { status } = spawnSync('npm ci', { cwd: root, stdio: 'inherit', shell: true });
+  const { status } = spawnSync('npm ci --ignore-scripts', { cwd: root, stdio: 'inherit', shell: true });
   if (status !== 0) process.exit(status ?? 1);
 }
 process.argv.splice(2, 0, 'tour');

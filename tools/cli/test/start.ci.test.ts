@@ -21,5 +21,5 @@ test('npm start installs the dependencies only if they are missing', () => {
   chmodSync(join(cwd, 'npm'), 0o755);
   const env = { PATH: `${cwd}${delimiter}${process.env['PATH']}` };
   const start = () => String(spawnSync(process.execPath, [script, '--lang', 'en'], { cwd, env }).stdout);
-  expect([start(), start()]).toEqual(['npm ci\ntour --lang en\n', 'tour --lang en\n']);
+  expect([start(), start()]).toEqual(['npm ci --ignore-scripts\ntour --lang en\n', 'tour --lang en\n']);
 });

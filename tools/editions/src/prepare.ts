@@ -1,4 +1,4 @@
-// npm runs this in a temporary clone when someone installs Lockstep from a git URL.
+// Builds the `dist` folder of the package.
 import { fileURLToPath } from 'node:url';
 import { makeLibraries, makePrograms } from './programs.ts';
 

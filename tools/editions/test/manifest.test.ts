@@ -31,6 +31,21 @@ test('an installation from a git URL without scripts names the cause and points 
   expect(status).toBe(3);
 });
 
+test.each([
+  ['pack', 'the checkout', true],
+  ['publish', 'the checkout', true],
+  ['install', 'another project', true],
+  ['ci', 'another project', true],
+  ['install', 'the checkout', false],
+  ['install-ci-test', 'the checkout', false],
+])('npm %s in %s tries to build the package: %s', (command, place, builds) => {
+  const cwd = emptyFolder();
+  const env = { npm_command: command, npm_config_local_prefix: place === 'the checkout' ? cwd : REPO_ROOT };
+  const script = join(REPO_ROOT, 'tools/cli/bin/prepare.mjs');
+  const { status, stderr } = spawnSync(process.execPath, [script], { cwd, env, encoding: 'utf8' });
+  expect([status, stderr.includes('Run "npm ci"')]).toEqual([Number(builds), builds]);
+});
+
 test('the package needs exact versions', () => {
   for (const version of Object.values(manifest.dependencies)) expect(version).toMatch(/^\d+\.\d+\.\d+$/);
 });

@@ -30,6 +30,15 @@ async function expectGoToPass(project: string, lab = 'raft', test = 'A/initial-e
   expect(output).toContain('1 of 1 test passed');
 }
 
+async function packedByNpm(): Promise<string> {
+  const clone = emptyFolder();
+  execFileSync('git', ['clone', '--quiet', REPO_ROOT, clone]);
+  expect(await run(clone, 'npm', ['ci'])).toMatchObject({ status: 0 });
+  expect(existsSync(join(clone, 'dist'))).toBe(false);
+  expect(await run(clone, 'npm', ['pack'])).toMatchObject({ status: 0 });
+  return join(clone, readdirSync(clone).find((name) => name.endsWith('.tgz')) ?? '');
+}
+
 let tarball = '';
 
 beforeAll(async () => {
@@ -105,13 +114,19 @@ describe('the package, installed in an empty folder', () => {
   });
 
   // npm first installs all dependencies of a checkout, which takes longer than everything else here.
-  it('works the same when installed from the git URL, including in scripts', async () => {
-    const project = await projectWith(`git+file://${REPO_ROOT}`);
+  it.each([
+    ['the git URL', () => Promise.resolve(`git+file://${REPO_ROOT}`)],
+    ['the tarball of npm pack', packedByNpm],
+  ])('works the same when installed from %s, including in scripts', async (_, source) => {
+    const project = await projectWith(await source());
     copyExample('raft/async-loops', join(project, 'mine'));
     const test = 'lockstep test raft --impl mine --part A --seeds 1 --json results.json';
     writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', scripts: { test } }));
     expect(await run(project, 'npm', ['test'])).toMatchObject({ status: 0 });
     expect(Object.keys(hashesIn(join(project, 'results.json')))).toContain('raft/A/re-election');
+    copyExample('raft/async-loops', join(project, 'class/ann'));
+    const graded = await lockstep(project, 'grade', 'class', '--lab', 'raft', '--seeds', '1');
+    expect(graded.output).toContain('100 of 100 points');
     await runSamples(project, ['rsm', 'host']);
     if (hasGo) await expectGoToPass(project);
     expect(await run(project, 'npx', ['--no-install', 'lockstep-cli', '--version'])).toMatchObject({

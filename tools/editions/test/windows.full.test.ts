@@ -49,7 +49,7 @@ describe.runIf(hasWine)(
       // Later versions don't start under Wine 8.
       cpSync(await otherNode(22, 'win-64'), join(drive, 'node.exe'));
       await must(scratch, 'git', 'clone', REPO_ROOT, clone);
-      await must(clone, 'npm', 'ci', '--os=win32', '--cpu=x64', '--prefer-offline');
+      await must(clone, 'npm', 'ci', '--ignore-scripts', '--os=win32', '--cpu=x64', '--prefer-offline');
     });
 
     afterAll(() => run(scratch, 'wineserver', ['--kill'], env));
