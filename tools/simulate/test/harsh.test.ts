@@ -1,7 +1,9 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, test } from 'vitest';
 import { simulate, type Cluster, type Faults, type SimulationOptions } from '../src/index.ts';
-import { run } from '../src/run.ts';
+import { EPISODE_MS } from '../src/harsh/plan.ts';
+import { run, type Subject } from '../src/run.ts';
+import { shrinkRun } from '../src/shrink.ts';
 import { failureOf, isolateTests } from './failure-of.ts';
 import { quorumRegister, REGISTER_BUGS } from './quorum-register.ts';
 
@@ -17,6 +19,16 @@ describe('a register on quorums', () => {
   test.for(REGISTER_BUGS)('fails if %s', { tags: 'full' }, async (bug) => {
     const failure = await failureOf(simulate({ ...quorumRegister(bug), shrink: false }));
     expect(failure.property).toBe('linearizability');
+  });
+
+  test('a failure in a late episode shrinks to one episode', { tags: 'full' }, async () => {
+    const subject = { ...quorumRegister(REGISTER_BUGS[0]), onEscape: () => undefined } as unknown as Subject;
+    let late = await run(subject, { seed: '1' });
+    for (let seed = 2; late.verdict.status === 'pass' || late.simulatedMs < 2 * EPISODE_MS; seed++)
+      late = await run(subject, { seed: String(seed) });
+    const shrunk = await shrinkRun(subject, late, late.verdict);
+    expect(shrunk?.run.plan).toHaveLength(1);
+    expect(shrunk?.result.simulatedMs).toBeLessThan(2 * EPISODE_MS);
   });
 });
 

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { disk } from '@lockstep/simulator/faults';
 import type { Arrival } from '@lockstep/simulator/suite';
+import { bareQuorums } from './bare-quorums.ts';
 import type { AimedFault, Episode } from './plan.ts';
 import type { Stage } from './stage.ts';
 
@@ -12,7 +13,10 @@ const PATIENCE_MS = 700;
 type Heal = () => void;
 
 /** Injects each fault at its message. Faults may overlap, and all have healed when the promise resolves. */
-export async function playAimed(stage: Stage, { aimed = [], slowDisks = [] }: Episode): Promise<void> {
+export async function playAimed(
+  stage: Stage,
+  { aimed = [], slowDisks = [], spareDelaysMs = [] }: Episode,
+): Promise<void> {
   const { world } = stage;
   const sleep = (ms: number): Promise<void> => world.sleep(Math.min(ms, stage.leftMs()));
   const seenAtMs = new Map<string, number>();
@@ -34,9 +38,12 @@ export async function playAimed(stage: Stage, { aimed = [], slowDisks = [] }: Ep
   };
   const slow = disk({ writeMs: [20, 100], survival: 0.3, order: stage.disk.order });
   for (const id of slowDisks) world.useDisk(id, slow);
+  const holdIfSpare = bareQuorums(stage, spareDelaysMs);
   const allInjected = new Promise<void>((resolve) => {
-    if (waiting.length === 0) return;
+    if (waiting.length + spareDelaysMs.length === 0) return;
     world.watch((arrival) => {
+      const delivered = holdIfSpare(arrival);
+      if (delivered !== undefined) return void healed.push(delivered);
       const [{ node, from }, [fault]] = [arrival, waiting];
       if (from === undefined || fault === undefined) return;
       const kind = `${from} ${arrival.kind}`;

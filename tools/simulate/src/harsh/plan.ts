@@ -62,6 +62,17 @@ export interface Duel {
   readonly turnMs: number;
 }
 
+/** See `playOvertaking`. */
+export interface Overtaking {
+  /** How many requests pass before one is held back. */
+  readonly skips: number;
+  readonly crashes: boolean;
+  /** How long writes take until the crash, or 0 for the usual disk. */
+  readonly writeMs: number;
+  /** How long the overtaken node is heard without its rival. */
+  readonly leadMs: number;
+}
+
 /** A few seconds with one source of faults, on a network that may be bad too. */
 export interface Episode {
   readonly forMs: number;
@@ -69,6 +80,9 @@ export interface Episode {
   readonly aimed?: readonly AimedFault[];
   /** The servers whose disks are slow during the aimed faults. */
   readonly slowDisks?: readonly NodeId[];
+  /** The delays of the requests that a majority doesn't need. See `bareQuorums`. */
+  readonly spareDelaysMs?: readonly number[];
+  readonly overtakings?: readonly Overtaking[];
   readonly duel?: Duel;
   readonly random?: FaultPlan;
   readonly network: Readonly<Record<'lostPercent' | 'latePercent' | 'duplicatedPercent' | 'lateMs', number>>;
@@ -97,6 +111,8 @@ export function drawEpisodes(draw: Draw, given: Faults, nodes: Nodes, forMs: num
       network: drawNetwork(draw, faults),
     };
     const source = draw.pick(['rounds', 'rounds', 'rounds', 'aimed', 'aimed', 'aimed', 'random', 'duel']);
+    if (faults.delays !== false && draw.chance(0.1))
+      return { ...episode, overtakings: drawOvertakings(draw, faults) };
     if (source === 'duel' && hasDuels) return { ...episode, duel: drawDuel(draw, faults, nodes) };
     if (source === 'random')
       return {
@@ -105,7 +121,13 @@ export function drawEpisodes(draw: Draw, given: Faults, nodes: Nodes, forMs: num
       };
     if (source === 'rounds' && hasRounds) return { ...episode, rounds: drawRounds(draw, faults, nodes) };
     const slowDisks = nodes.servers.filter(() => faults.slowDisks !== false && draw.chance(0.3));
-    return { ...episode, slowDisks, aimed: drawAimed(draw, faults) };
+    const aimed = drawAimed(draw, faults);
+    if (faults.delays === false || !draw.chance(0.4)) return { ...episode, slowDisks, aimed };
+    const spareDelaysMs = Array.from({ length: 13 }, () => draw.integer(0, draw.pick([100, 300, 1500])));
+    // Other faults leave no server to spare, so half of these episodes have none.
+    return draw.chance(0.5)
+      ? { ...episode, slowDisks, aimed, spareDelaysMs }
+      : { ...episode, network: { ...episode.network, lostPercent: 0, latePercent: 0 }, spareDelaysMs };
   });
 }
 
@@ -126,6 +148,15 @@ function drawDuel(draw: Draw, { slowDisks }: Faults, { servers }: Nodes): Duel {
     writeMs: slowDisks === false ? 0 : draw.pick([0, 30]),
     turnMs: draw.pick([20, 100, 200]),
   };
+}
+
+function drawOvertakings(draw: Draw, { crashes, slowDisks }: Faults): Overtaking[] {
+  return Array.from({ length: 4 }, () => ({
+    skips: draw.integer(0, 12),
+    crashes: crashes !== false && draw.chance(0.7),
+    writeMs: slowDisks === false ? 0 : draw.pick([0, 40]),
+    leadMs: draw.pick([10, 50, 200]),
+  }));
 }
 
 function drawRounds(draw: Draw, faults: Faults, { servers, clients }: Nodes): Round[] {

@@ -13,6 +13,7 @@ import { DEFAULT_FOR_MS, injectFaults } from '../random-faults.ts';
 import type { Faults } from '../types.ts';
 import { playAimed } from './aimed.ts';
 import { playDuel } from './duel.ts';
+import { playOvertaking } from './overtaking.ts';
 import type { Episode } from './plan.ts';
 import { playRounds } from './rounds.ts';
 
@@ -43,7 +44,7 @@ export async function playEpisodes(
   // The script starts first, so that we can see its workload.
   await world.sleep(0);
   for (const episode of episodes) {
-    const { forMs, rounds, duel, random, network } = episode;
+    const { forMs, rounds, duel, overtakings, random, network } = episode;
     const endMs = world.now + forMs;
     const leftMs = (): number => (mayGoOn() ? endMs : Math.min(endMs, dueMs)) - world.now;
     if (world.now >= dueMs && !mayGoOn()) break;
@@ -60,7 +61,9 @@ export async function playEpisodes(
     if (random !== undefined) await injectFaults(random, world, world.network, model, leftMs);
     else if (rounds !== undefined) await playRounds(stage, rounds);
     else if (duel !== undefined) await playDuel(stage, duel);
-    else await playAimed(stage, episode);
+    else if (overtakings !== undefined) {
+      for (const one of overtakings) if (leftMs() > 0) await playOvertaking(stage, one);
+    } else await playAimed(stage, episode);
     if (model !== usual.network) world.network.use(usual.network);
   }
   cluster.recovery.healedAtMs = world.now;
