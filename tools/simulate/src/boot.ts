@@ -15,13 +15,15 @@ export class Boot {
     this.#context = context;
   }
 
-  /** Calls a method for the script, and adds the outcome to the trace. */
-  call(name: string, args: readonly unknown[], label: string): Promise<unknown> {
+  /** Calls a method for the script, and adds the outcome to the trace. `origin` has the script's line. */
+  call(name: string, args: readonly unknown[], label: string, origin?: Error): Promise<unknown> {
     const { host, role } = this.#context;
     const method = this.#method(name);
     // This ends the run. A rejection wouldn't, if the script ignores failed calls.
-    if (method === undefined)
-      throw new TypeError(`${host.id} has no method ${name}(). Return it from the function ${role}.`);
+    if (method === undefined) {
+      const error = new TypeError(`${host.id} has no method ${name}(). Return it from the function ${role}.`);
+      throw Object.assign(error, origin && { stack: origin.stack });
+    }
     return this.#traced(label, async () => copyOf(await method(...args), `the result of ${name}()`));
   }
 

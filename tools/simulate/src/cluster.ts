@@ -127,7 +127,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
         // The sleep makes the script continue in its own event, and not in the middle of the node's.
         const begin = (boot: Boot): void =>
           void boot
-            .call(name, args, label)
+            .call(name, args, label, origin)
             .finally(() => {
               end();
               this.#run.noteActivity(id);
@@ -165,6 +165,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     const rule = outputRule(this.#model, input);
     if (typeof rule === 'string') this.#abort('check', rule);
     const copied = this.#copy(input, 'the input', 'record');
+    const origin = this.#audit.here();
     let place: Pick<Entry, 'id' | 'node'>;
     let output: Result;
     try {
@@ -182,7 +183,11 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     }
     const [expected, accepts] = rule;
     if (!accepts(output))
-      this.#abort('output', `${brief(input)} returned ${brief(output)}, but the model expects ${expected}.`);
+      this.#abort(
+        'output',
+        `${brief(input)} returned ${brief(output)}, but the model expects ${expected}.`,
+        origin,
+      );
     this.history.push({
       ...place,
       atMs: this.now,
@@ -270,8 +275,14 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     return this.#abort('check', `The condition "${name}" must return true or false, not ${given}.`);
   }
 
-  #abort(property: string, message: string): never {
-    return this.#fail({ kind: 'safety', property, message, declared: { headline: 'failed check' } });
+  #abort(property: string, message: string, origin?: Error): never {
+    const violation: Violation = {
+      kind: 'safety',
+      property,
+      message,
+      declared: { headline: 'failed check' },
+    };
+    return this.#fail(this.#audit.at(origin, violation));
   }
 
   /** Fails the run in a thread of its own too, so that the script can't catch the failure. */

@@ -83,10 +83,14 @@ export async function withTraps<Result>(body: () => Promise<Result>): Promise<Re
 
 /** Runs simulated code. A forbidden call throws, and `listener` gets its error too. */
 export function guarded(body: () => void, listener: (error: Error) => void): void {
+  const { stackTraceLimit } = Error;
+  // With Node's default, our own frames can push the user's line off a stack.
+  Error.stackTraceLimit = Math.max(stackTraceLimit, 30);
   report = listener;
   try {
     body();
   } finally {
+    Error.stackTraceLimit = stackTraceLimit;
     report = undefined;
   }
 }

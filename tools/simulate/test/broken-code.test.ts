@@ -5,7 +5,7 @@ import { generateKeyPairSync, pbkdf2, pbkdf2Sync, sign } from 'node:crypto';
 import { promisify } from 'node:util';
 import { runInNewContext } from 'node:vm';
 import { gzip, gzipSync } from 'node:zlib';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { simulate, type Cluster, type Simulation } from '../src/index.ts';
 import { failureOf, isolateTests } from './failure-of.ts';
 
@@ -68,6 +68,46 @@ describe('a programming error fails the run, unless it is intended', () => {
       faults: { crashes: false },
       script: (cluster) => cluster.sleep(100).then(() => cluster.crash('n2')),
     }));
+});
+
+test.each<[string, Partial<Simulation>]>([
+  [
+    'a Map for the disk',
+    {
+      server: (host) => ({
+        async save() {
+          const slip = () => host.disk.write({ a: { b: [{ c: new Map() }] } });
+          await slip();
+        },
+      }),
+      script: (cluster) => Object(cluster.server('n1')).save().catch(ignore),
+    },
+  ],
+  [
+    'a method that the node lacks',
+    {
+      async script(cluster) {
+        const slip = () => Object(cluster.server('n1')).vote();
+        await slip().catch(ignore);
+      },
+    },
+  ],
+  [
+    'a missing output',
+    {
+      model: kv as never,
+      async script(cluster) {
+        const slip = () => Object(cluster).record({ op: 'get', key: 'x' }, async () => undefined);
+        await slip();
+      },
+    },
+  ],
+])('the report of %s has the line of the slip', async (_, simulation) => {
+  const { stackTraceLimit } = Error;
+  onTestFinished(() => void (Error.stackTraceLimit = stackTraceLimit));
+  Error.stackTraceLimit = 10;
+  const { message } = await failureOf(simulate({ ...QUICK, server: ignore, ...simulation } as Simulation));
+  expect(message).toMatch(/at slip .*broken-code\.test\.ts:\d+/);
 });
 
 test('a node may serve a method only later', () =>
