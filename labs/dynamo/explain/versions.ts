@@ -16,6 +16,7 @@ import {
   methodOf,
   movesOf,
   quote,
+  restartAfter,
   restartOf,
 } from '@lockstep/test-harness/explain';
 import type { Evidence, FailedRun, Finding, Move, Stamp, Wrote } from '@lockstep/test-harness/explain';
@@ -73,7 +74,7 @@ export function* lostVersion(run: FailedRun): Iterable<Finding> {
     };
   }
   const restarts = nodes.flatMap(
-    (one) => restartOf(run, one, moves.findLast((move) => move.node === one)?.atMs) ?? [],
+    (one) => restartAfter(run, moves.findLast((move) => move.node === one) ?? first) ?? [],
   );
   const matters = restarts.some((boot) => boot.node === node) || deliveriesOf(run, value, node).length === 0;
   yield { evidence: matters ? restarts.map(describeBoot) : [] };

@@ -12,11 +12,15 @@ const PERSISTENT = ['currentTerm', 'votedFor', 'lastIndex', 'lastIncludedIndex',
 const MAX_WRITES = 2;
 
 /**
- * Describes a server's last restart in a period: how its state differed afterwards, and its last writes before. That
- * shows whether the state was never written or never read back.
+ * Describes the last restart in a period that changed a server's state, or else its last one. The writes before it
+ * show whether the state was never written or never read back.
  */
 export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = Infinity): Evidence[] {
-  const boot = restartOf(run, node, fromMs, toMs);
+  const boots = factsOf(run, 'boot').filter(
+    (one) => one.node === node && one.atMs > fromMs && one.atMs <= toMs,
+  );
+  const boot =
+    boots.findLast((one) => (changesAt(run, one)?.length ?? 0) > 0) ?? restartOf(run, node, fromMs, toMs);
   if (boot === undefined) return [];
   const changes = changesAt(run, boot) ?? [];
   const isReady = observationsOf(run, 'status').some(
@@ -30,7 +34,7 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
   );
   return [
     ...latest
-      .slice(0, seemsIntact(run, node, toMs) ? 0 : MAX_WRITES)
+      .slice(0, seemsIntact(run, node, boot.atMs) ? 0 : MAX_WRITES)
       .map(([at]) => ({ at, sentence: describeWrite(at) })),
     { at: boot, sentence: say(changes.length === 0 ? 'booted' : 'booted with changes', { node, changes }) },
     ...(isReady || toMs === Infinity ? [] : [{ at: { atMs: toMs }, sentence: say('booting', { node }) }]),
@@ -48,7 +52,7 @@ export function failedRecovery(run: LogRun): Finding[] {
   const hasRecovered = statuses.some(
     ({ atMs, seen }) => atMs >= boot.atMs && atMs < run.endMs && seen.applied >= before,
   );
-  return hasRecovered ? [] : [{ evidence: describeRestart(run, node) }];
+  return hasRecovered ? [] : [{ evidence: describeRestart(run, node, boot.atMs - 1) }];
 }
 
 /** True if `inspect()` showed the same state before and after a server's last restart up to `toMs`. */

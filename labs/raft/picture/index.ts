@@ -1,4 +1,4 @@
-import { brief, circleOf, findPart, hasString, nthValue } from '@lockstep/test-harness/explain';
+import { brief, circleOf, findPart, hasString, namedIn, nthValue } from '@lockstep/test-harness/explain';
 import type {
   Chip,
   Machine,
@@ -27,6 +27,7 @@ export function picture(scene: Scene): Painter<RaftSeen> {
   const servers = new Servers(scene);
   const circle = circleOf(scene, scene.servers);
   const shown = servers.all.filter(({ node }) => circle.nodes.includes(node));
+  const index = scene.isPlayed ? undefined : namedIn(scene.violation, 'index');
   return {
     ...circle,
     see(fact) {
@@ -37,7 +38,10 @@ export function picture(scene: Scene): Painter<RaftSeen> {
     },
     label: (message) => labelOf(message, servers),
     draw() {
-      const first = firstShown(servers);
+      const first = firstShown(
+        servers,
+        typeof index === 'number' && Number.isSafeInteger(index) ? index : Infinity,
+      );
       return [
         ...circle.background,
         ...shown.map((server): Machine => ({ ...circle.machine(server.node), ...stateOf(server, servers) })),
@@ -87,13 +91,13 @@ function stateOf(server: Server, servers: Servers): Partial<Machine> {
   };
 }
 
-/** Shows the end of the longest log, unless a server has just applied a wrong entry. */
-function firstShown({ all, committed }: Servers): number {
+/** Shows the end of the longest log, unless a server has just applied a wrong entry, or the run fails at an index. */
+function firstShown({ all, committed }: Servers, failing: number): number {
   const wrong = all.find(
     ({ log, applied }) => log[applied] && log[applied].command !== committed.get(applied),
   );
   const longest = Math.max(...all.map(({ log, compacted }) => Math.max(log.length - 1, compacted)));
-  return Math.max(1, Math.min(longest, (wrong?.applied ?? Infinity) + 2) - SLOTS + 1);
+  return Math.max(1, Math.min(longest, (wrong?.applied ?? failing) + 2) - SLOTS + 1);
 }
 
 function slotOf({ log, applied, compacted }: Server, index: number, { committed }: Servers): Chip {

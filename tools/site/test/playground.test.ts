@@ -27,7 +27,7 @@ function recordingOf(lab: string, take: Take): Take {
     ...frame,
     parts: frame.parts.map((piece) => (piece.kind === 'row' ? { ...piece, offers: undefined } : piece)),
   }));
-  const shown = JSON.stringify([frames, take.news, take.moves]);
+  const shown = JSON.stringify([frames, film.labels, take.news, take.moves]);
   return {
     ...take,
     failure: undefined,

@@ -61,6 +61,7 @@ export const SYSTEM_STYLE = `
 .logs li { display: block; height: 1.45rem; overflow: hidden; border: 1px solid var(--edge); border-radius: .3rem;
   background: var(--back); color: var(--text); text-align: center; white-space: nowrap; }
 .logs ol:not(.slots) li { padding: 0 .4rem; } .logs .look-dashed { border-style: dashed; }
+.logs .slots span { display: inline-block; max-width: calc(100% - var(--digits, 0) * .85ch); overflow-x: clip; }
 .logs .look-empty { opacity: .6; }
 .logs sub { font-weight: 400; line-height: 0; } .logs .is-down ol { opacity: .5; }
 

@@ -6,6 +6,7 @@ import { spreadAxis, trueAxis } from '../src/page/axis.ts';
 import { firstStep } from '../src/page/first-step.ts';
 import { placeLabel } from '../src/page/labels.ts';
 import { Run } from '../src/page/run.ts';
+import { fittedLabel } from '../src/page/system/shapes.tsx';
 import type { FailureView } from '../src/run-view.ts';
 
 const NODES = ['n1', 'n2', 'g1a', 'g1b', 'g2a'];
@@ -73,4 +74,9 @@ test("a label moves along its arrow until it's clear of the others, or else is l
     placeLabel({ x: 0, y: 0 }, { x: 0, y: 100 }, 40, [{ x: 0, y: 50, width: 40, height }]);
   expect(beside(10)).toMatchObject({ x: 0, y: 75 });
   expect(beside(100)).toBeUndefined();
+});
+
+test("a server's label keeps its number", () => {
+  const labels = ['ballot 22', 'ballot 1024', '提案编号 22'].map((text) => fittedLabel(text, 68, 12));
+  expect(labels).toEqual(['ballot 22', '#1024', '#22']);
 });

@@ -29,6 +29,12 @@ export type RaftUse =
   | { readonly kind: 'read index' | 'lease' }
   | { readonly kind: 'snapshot taken' | 'snapshot restored'; readonly index: number; readonly data: unknown };
 
+/** A service has started its log. Only the record of a failed run has this observation. */
+export interface LogStarted extends Observation {
+  readonly kind: 'log started';
+  readonly peers: readonly NodeId[];
+}
+
 /** How many bytes of snapshots one boot adds to the record. Replicas usually diverge soon after a boot. */
 const RECORDED_BYTES = 200_000;
 
@@ -79,6 +85,8 @@ export class RaftBelow {
     const { host } = this.#context;
     if (this.#raft !== undefined) throw refused(say('contract/second Raft', {}));
     const factory = readRaftFactory(this.#context.layer(RAFT_SCOPE));
+    const seen: LogStarted = { kind: 'log started', peers: this.#peers };
+    this.#context.peek?.(seen);
     const deliver: Apply = (message) => {
       this.#cameUp(message);
       return apply(message);

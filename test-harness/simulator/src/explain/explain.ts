@@ -14,11 +14,12 @@ import { messageAt } from './facts.ts';
 import { firstException } from './follow/crash.ts';
 import { stalledCalls } from './follow/handover.ts';
 import { lostValue } from './follow/history.ts';
-import { lastRestart } from './follow/restart.ts';
+import { relevantRestart } from './follow/restart.ts';
 import { stateOfTheWorld } from './outages.ts';
 import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
 import { isOnChain } from './relevance.ts';
+import { brokenLog } from './store/broken-log.ts';
 import { lockedUp } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
@@ -198,9 +199,9 @@ function findingsBy(run: FailedRun, explainer: Explainer<never>): Finding[] {
 }
 
 function labFindings(run: FailedRun, { explainers = [] }: Lab): Finding[] {
-  const stuck = findingsBy(run, lockedUp);
-  // A stuck server breaks the lab's rules about progress, but those aren't its bug.
-  return stuck.length > 0 ? stuck : explainers.flatMap((explainer) => findingsBy(run, explainer));
+  const causes = [lockedUp, brokenLog].flatMap((explainer) => findingsBy(run, explainer));
+  // A server that is stuck, or whose log is broken, also breaks the lab's rules, but those aren't its bug.
+  return causes.length > 0 ? causes : explainers.flatMap((explainer) => findingsBy(run, explainer));
 }
 
 function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): Finding[] {
@@ -223,7 +224,7 @@ function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): F
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : general.flatMap(ask)),
     ...(isAside ? [aside(summary, threw.at)] : []),
-    ...(isExplained ? [] : ask(() => lastRestart(run, own))),
+    ...(isExplained ? [] : ask(() => relevantRestart(run, own))),
     ...ask(stateOfTheWorld),
     ...ask(() => longestWaits(stalled, layers, isExplained || thrown.length > 0)),
   ];
@@ -239,8 +240,11 @@ function pointingAt(trace: readonly TraceEvent[], findings: readonly Finding[]):
     ...(finding.events ?? []),
   ]);
   if (violation === undefined || events.length === 0) return trace;
+  // A path prefers the first events. Times without a node keep their order, which marks a measurement.
+  const all = events.map(contradictedBy);
+  const [placed, times] = [all.filter(({ node }) => node), all.filter(({ node }) => !node)];
   return trace.with(end, {
     ...violation,
-    contradicts: [...(violation.contradicts ?? []), ...events.map(contradictedBy)],
+    contradicts: [...placed, ...(violation.contradicts ?? []), ...times],
   });
 }

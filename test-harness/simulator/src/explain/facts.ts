@@ -1,8 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun } from '../suite/explainer.ts';
-import type { Lead } from '../suite/verdict.ts';
+import type { Lead, Violation } from '../suite/verdict.ts';
 import { groupBy } from '../trace/group-by.ts';
 import type { Fact, Observed, Received, Returned, RunRecord, Stamp } from '../trace/record.ts';
+import { findPart } from './store/data.ts';
 
 /** The part of a run that most queries need. */
 export type Facts<Seen = unknown> = Pick<RunRecord<Seen>, 'facts'>;
@@ -66,6 +67,16 @@ export function restartOf(run: Facts, node: NodeId, fromMs = 0, toMs = Infinity)
     .filter((boot) => boot.node === node)
     .slice(1);
   return restarts.findLast(({ atMs }) => atMs > fromMs && atMs <= toMs);
+}
+
+/** Returns the first restart of a node after one of its facts. Later restarts find nothing left to lose. */
+export function restartAfter(run: Facts, { node, event }: Stamp): Stamp | undefined {
+  return factsOf(run, 'boot').find((boot) => boot.node === node && boot.event > event);
+}
+
+/** Returns a value of a violation's sentence, such as its `key` or `index`. */
+export function namedIn(violation: Pick<Violation, 'phrase'> | undefined, name: string): unknown {
+  return findPart(violation?.phrase?.values, (_, own) => own === name)?.value;
 }
 
 /** Returns each server's changes of term or role, from its `status` observations. A crash ends a leadership. */

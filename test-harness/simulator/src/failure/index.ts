@@ -23,7 +23,7 @@ export {
   type Report,
   type WaitRow,
 } from '../released/failure-sentences.ts';
-export { expectationOf, headline, propertyOf } from '../suite/properties.ts';
+export { BROKEN_LOG, expectationOf, headline, propertyOf } from '../suite/properties.ts';
 export { describeFailure, firstMistake, MAX_SUMMARY_WORDS, toldBy } from './report.ts';
 export type { FailureReport, Reported, ReportRow } from './report.ts';
 export type { Profile, ProfileRow } from './profile.ts';

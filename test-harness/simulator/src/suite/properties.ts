@@ -76,3 +76,6 @@ export function headline(verdict: { readonly kind: string } & Labeled): string {
 export function expectationOf(property: string | Labeled): string | undefined {
   return propertyOf(typeof property === 'string' ? { property } : property).expected;
 }
+
+/** The property of an explanation which shows that the log below a service broke its contract. */
+export const BROKEN_LOG = 'broken log';

@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { ProfileView, type Marking } from './profile.tsx';
 import { say } from './words.ts';
 
-/** Further rows are folded, so that a laptop shows the picture too. */
+/** Further rows are folded, except for the violation, so that a laptop shows the picture too. */
 const UNFOLDED = 6;
 
 interface Props {
@@ -26,16 +26,17 @@ export function Report({ report, render = (text) => text, marking }: Props): VNo
       ))}
     </ul>
   );
-  const shown = rows.length > UNFOLDED + 1 ? UNFOLDED : rows.length;
+  const folded =
+    rows.length > UNFOLDED + 1 ? rows.slice(UNFOLDED).filter((row) => row.isViolation !== true) : [];
   return (
     <>
       <p class="opening">{render(summary)}</p>
       {profile && <ProfileView profile={profile} marking={marking} />}
-      {shown > 0 && list(rows.slice(0, shown))}
-      {shown < rows.length && (
+      {rows.length > 0 && list(rows.filter((row) => !folded.includes(row)))}
+      {folded.length > 0 && (
         <details class="more-evidence">
           <summary>{say('More about this failure')}</summary>
-          {list(rows.slice(shown))}
+          {list(folded)}
         </details>
       )}
       {stack !== undefined && stack !== '' && <pre>{render(visibleLines(stack))}</pre>}

@@ -42,6 +42,7 @@ export const FOLLOW = sentences('follow', {
   wrote: '{node} wrote {what, }',
   'write lost': '{node} began to write {what, }, but a crash at {lost} discarded that write',
   // Crashes.
+  'later write kept': "{node}'s later write of {key} survived that crash.",
   restarted: '{node} restarted.',
   read: '{node} read {keys, } from its disk after that restart.',
   'read a device': '{what}, and got {result}.',

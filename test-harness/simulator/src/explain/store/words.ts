@@ -18,6 +18,12 @@ export const STORE = sentences('store', {
   'shared id': '{write} had no effect, and the clerks {clerk} and {other} use the same id, {id}.',
   'reused id': '{write} had no effect, and has the same id and number as {other}.',
   'overtaken write': '{write} had no effect after {other}, a later write of the same clerk, overtook it.',
+  // The log below the store.
+  'log/leaders': 'The log below the store made both {other} and {node} the leader of term {term}.',
+  'log/order': 'The log below the store delivered index {index} to {node}, although index {next} was next.',
+  'log/rollback':
+    'The log below the store delivered a snapshot up to index {index} to {node}, after index {last}.',
+  'log/agreement': 'The log below the store delivered two different commands at index {index}.',
   // The server that answered.
   replied: '{node} answered {operation} with {reply}.',
   unanswered: '{operation} returned, although no reply had just arrived.',

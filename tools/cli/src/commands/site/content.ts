@@ -72,7 +72,7 @@ export function textsIn(
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),
     demos: shown.demos(say),
-    words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...siteWords(language) },
+    words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...io.page?.words, ...siteWords(language) },
   };
   const contracts = Object.entries(contractFiles(io)).map(([path, text]) => [`${API_FOLDER}/${path}`, text]);
   const types: Types = {

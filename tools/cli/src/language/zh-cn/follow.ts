@@ -38,6 +38,7 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   overwrote: '{node} 用 {content} 覆盖了 "{key}"，磁盘上从此没有 {value}',
   wrote: '{node} 写入了 {what、}',
   'write lost': '{node} 开始写入 {what、}，但 {lost} 的崩溃使这次写入丢失',
+  'later write kept': '{node} 随后对 {key} 的写入在那次崩溃中保留了下来。',
   restarted: '{node} 重启了。',
   read: '这次重启之后，{node} 从磁盘读取了 {keys、}。',
   'read a device': '{what}，得到 {result}。',

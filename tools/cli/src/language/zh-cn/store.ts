@@ -4,6 +4,10 @@ import type { STORE as ENGLISH } from '../../../../../test-harness/simulator/src
 /** The sentences that explain the failure of a key/value store. */
 export const STORE: Translation<typeof ENGLISH> = {
   operation: '{clerk} 的 {call}',
+  'log/leaders': '存储下层的日志让 {other} 和 {node} 都成了任期 {term} 的领导者。',
+  'log/order': '存储下层的日志向 {node} 交付了索引 {index}，但下一个应该是索引 {next}。',
+  'log/rollback': '存储下层的日志在交付索引 {last} 之后，又向 {node} 交付了到索引 {index} 为止的快照。',
+  'log/agreement': '存储下层的日志在索引 {index} 交付了两条不同的命令。',
   change: '{field} 从 {before} 变为 {after}',
   'has the value': '这份数据在 {path} 处包含 {value}。',
   'lacks the value': '这份数据中没有 {value}。',

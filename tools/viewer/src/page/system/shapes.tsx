@@ -14,6 +14,12 @@ export function fitted(text: string, width: number, size = 12): string {
   return room >= 0 ? text : `${kept.slice(0, -1).join('')}…`;
 }
 
+/** Like {@link fitted}, but a label such as "ballot 1024" loses its words before it loses a digit. */
+export function fittedLabel(text: string, width: number, size: number): string {
+  const number = /^\D+ (\d+)$/.exec(text)?.[1];
+  return fitted(number !== undefined && widthOfText(text, size) > width ? `#${number}` : text, width, size);
+}
+
 /** Estimates the width of a text. */
 export function widthOfText(text: string, size: number): number {
   return Array.from(text).reduce((sum, character) => sum + widthOf(character), 0) * size * CHARACTER;
@@ -100,7 +106,7 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
       </text>
       {detail !== undefined && (
         <text class="detail" y="14" font-size={radius < RADIUS.caption ? 10 : 12}>
-          {fitted(say(detail), 2 * radius + 2, radius < RADIUS.caption ? 10 : 12)}
+          {fittedLabel(say(detail), 2 * radius + 2, radius < RADIUS.caption ? 10 : 12)}
         </text>
       )}
       {dots.slice(0, 7).map((isSet, i, all) => (

@@ -50,7 +50,7 @@ export function Table({ still, buttonsOf }: Props): VNode {
                   title={chip.title && say(chip.title)}
                   aria-hidden={chip.look === 'empty'}
                 >
-                  {say(chip.text)}
+                  <span style={{ '--digits': chip.sub?.length }}>{say(chip.text)}</span>
                   {chip.sub !== undefined && <sub>{chip.sub}</sub>}
                 </li>
               ))}
