@@ -23,20 +23,22 @@ function readReport(folder: string, file: string): SuiteReport {
 describe('lockstep test --with', () => {
   const on = (id: string): string[] => ['test', LAB, '--impl', 'mine', '--with', 'raft=mine', '--test', id];
 
-  test("blames the lower layer if the test passes on that layer's reference", async () => {
+  test('names a lower layer that fails its own tests', async () => {
     const cwd = withIdleRaft('lanes');
     const { status, out } = await lockstep([...on(TEST), '--seed', '1'], { cwd });
     expect(out).toContain(`✗ ${TEST}`);
-    expect(out).toContain(`With the reference raft and the same seeds, these tests pass: ${TEST}.`);
-    expect(out).toContain('test raft --impl mine');
+    expect(out).toContain('your raft fails its own test raft/A/');
     expect(status).toBe(1);
   });
 
-  test("doesn't blame the lower layer if the test also fails on its reference", async () => {
+  test("doesn't blame a correct layer for the store's bug", { tags: 'full' }, async () => {
     const cwd = withIdleRaft('reads-at-home');
-    const { status, out } = await lockstep([...on('kv/B/minority'), '--seed', '1'], { cwd });
+    cpSync(join(EXAMPLES, '../raft/async-loops'), join(cwd, 'log'), { recursive: true });
+    const { status, out } = await lockstep([...on('kv/B/minority'), '--with', 'raft=log', '--seed', '1'], {
+      cwd,
+    });
     expect(out).toContain('✗ kv/B/minority');
-    expect(out).not.toContain('probably in a lower layer');
+    expect(out).not.toContain('lower layer');
     expect(status).toBe(1);
   });
 });

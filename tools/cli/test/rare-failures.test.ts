@@ -87,6 +87,7 @@ test('submit warns about a known failure of a graded test', async () => {
   await run(cwd, '--seed', '7');
   expect(await submit()).not.toContain('failed with');
   await run(cwd, '--seed', '7', '--test', 'raft/A/re-election');
+  writeFiles(cwd, raft(2));
   expect(await submit()).toContain('! raft/A/re-election failed with seed 7 before');
 });
 

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 
 /** Writes a file atomically, creating its folders. Readers see either the old or the new contents. */
 export function writeWhole(path: string, contents: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
+  ignoreInGit(path);
   const temporary = `${path}.${process.pid}.part`;
   try {
     writeFileSync(temporary, contents);
@@ -13,6 +14,18 @@ export function writeWhole(path: string, contents: string | Uint8Array): void {
     // The next attempt has another process id, and would leave this file on a disk that may be full.
     rmSync(temporary, { force: true });
     throw error;
+  }
+}
+
+/** If a path is in a folder `.lockstep`, gives that folder a `.gitignore`, unless it has one. */
+export function ignoreInGit(path: string): void {
+  const [folder] = /^(?:.*[\\/])?\.lockstep(?=[\\/])/.exec(path) ?? [];
+  if (folder === undefined) return;
+  try {
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, '.gitignore'), '*\n', { flag: 'wx' });
+  } catch {
+    // If the folder can't be written, the caller's own write reports that.
   }
 }
 

@@ -2,7 +2,7 @@ import { describeFailure, failureFileName, makeFailure, type Failure } from '@lo
 import { formatMs } from '@lockstep/simulator/text';
 import { Phrases, renderTimeline } from '@lockstep/simulator/trace';
 import { renderRunPage, viewOf } from '@lockstep/viewer';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { REAL_MACHINE, type Run } from './run.ts';
 import { SimulationFailure } from './simulation-failure.ts';
@@ -85,6 +85,7 @@ async function writePage(shown: Run, failure: Failure): Promise<string> {
   const path = resolve('.lockstep/simulations', file);
   const facts = { lab, test, seed, implementation: implementation.name, layers: [], commands: [] };
   mkdirSync(dirname(path), { recursive: true });
+  if (!existsSync('.lockstep/.gitignore')) writeFileSync('.lockstep/.gitignore', '*\n');
   writeFileSync(path, await renderRunPage(viewOf(shown, facts, failure)));
   return path;
 }

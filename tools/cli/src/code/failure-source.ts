@@ -52,12 +52,17 @@ export function whatToLoad(
   failure: Failure,
   file: string,
   tests: readonly string[],
-  { impl, debug = false, env = failure.source.env }: Pick<ImplementationOptions, 'impl' | 'debug' | 'env'>,
+  { impl, debug = false, env = failure.source.env, with: given = [] }: ImplementationOptions,
 ): ImplementationOptions {
   const { source, layers } = failure;
   const own = impl ?? (source.kind === 'folder' ? findPath(source.path ?? '.', file) : undefined);
   const below = Object.entries(layers).flatMap(([id, { path, lab }]) => {
-    const choice = path === undefined ? lab : findPath(path, file);
+    if (given.some((choice) => choice.startsWith(`${id}=`))) return [];
+    const choice = path === undefined ? lab : lookFor(path, file);
+    if (path !== undefined && choice === undefined)
+      throw new UsageError(
+        `The failure ran on the layer in ${path}, which wasn't found. Use --with ${id}=FOLDER to say where it is.`,
+      );
     return choice === undefined ? [] : [`${id}=${choice}`];
   });
   return {
@@ -67,7 +72,7 @@ export function whatToLoad(
     ...(failure.dialect === undefined
       ? {}
       : { edition: failure.dialect.edition, testsIn: () => [failure.test.id] }),
-    with: below,
+    with: [...below, ...given],
     suite: findSuites(failure, file, tests),
     debug,
   };
@@ -142,8 +147,12 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
     );
   }
   for (const [id, layer] of Object.entries(failure.layers)) {
-    if (now.layers[id]?.hash !== layer.hash)
-      changed.push(`The ${id} layer has changed since the failure was recorded.`);
+    const { path, hash } = now.layers[id] ?? {};
+    if (layer.path === undefined && path !== undefined)
+      changed.push(
+        `The failure happened on our ${layer.lab ?? id}, and this runs on ${path}. The failure's page shows the original run.`,
+      );
+    else if (hash !== layer.hash) changed.push(`The ${id} layer has changed since the failure was recorded.`);
   }
   const uncompared = [failure.nodeMajor, now.nodeMajor].filter((major) => !COMPARED_MAJORS.includes(major));
   if (failure.nodeMajor !== now.nodeMajor && uncompared.length > 0) {

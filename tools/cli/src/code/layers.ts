@@ -102,6 +102,11 @@ function standInsFor(labs: readonly LabInfo[], below: LabInfo): LabInfo[] {
   return labs.filter(({ id, contract }) => id !== below.id && contract === below.contract);
 }
 
+/** Returns the lab that a layer's folder was written for, such as Paxos in place of Raft. */
+export function labOfLayer(labs: readonly LabInfo[], below: LabInfo, path: string): LabInfo {
+  return [below, ...standInsFor(labs, below)].find(({ entry }) => existsSync(join(path, entry))) ?? below;
+}
+
 async function loadLayer(
   shelf: ReferenceShelf,
   below: LabInfo,
@@ -112,11 +117,8 @@ async function loadLayer(
   // A folder takes precedence over a lab with the same name.
   const named = existsSync(resolve(choice)) ? undefined : standIns.find(({ id }) => id === choice);
   const lab = named ?? below;
-  if (named === undefined && choice !== 'reference') {
-    const written = standIns.find(({ entry }) => existsSync(join(resolve(choice), entry)));
-    const hasOwn = existsSync(join(resolve(choice), below.entry));
-    return loadFolder(shelf, below, hasOwn ? below : (written ?? below), choice, options);
-  }
+  if (named === undefined && choice !== 'reference')
+    return loadFolder(shelf, below, labOfLayer(standIns, below, choice), choice, options);
   if (!hasReference(lab)) return loadFolder(shelf, below, lab, ownWork(lab), options);
   const bundle = await shelf.bundle(lab.id);
   if (named === undefined) return { bundle };

@@ -2,7 +2,7 @@
 import type { Loaded } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isInside } from '../terminal/shell.ts';
 import { placeAmong, rootOf, withModule } from './own-work.ts';
@@ -15,10 +15,23 @@ export function outputFolder({ lab, source }: Pick<Loaded, 'lab' | 'source'>): s
 
 /** Lists the output folders that earlier commands may have used for a solution, from here or from around it. */
 export function outputFoldersOf({ lab, source: { path = '.' } }: Pick<Loaded, 'lab' | 'source'>): string[] {
-  const folders = [resolve('.lockstep'), ...(lab.dialect === undefined ? [] : [cacheFolderOf(path)])];
+  // A repository that has been renamed had another folder in the cache.
+  const folders = [
+    resolve('.lockstep'),
+    ...(lab.dialect === undefined ? [] : pathsIn(cacheFolderHere(), 'work-')),
+  ];
   for (let folder = rootOf(path); folder !== dirname(folder); folder = dirname(folder))
     folders.push(join(folder, '.lockstep'));
   return [...new Set(folders)];
+}
+
+/** Lists a folder's entries whose names begin with `prefix`. A folder that can't be read has none. */
+export function pathsIn(folder: string, prefix = ''): string[] {
+  try {
+    return readdirSync(folder).flatMap((name) => (name.startsWith(prefix) ? join(folder, name) : []));
+  } catch {
+    return [];
+  }
 }
 
 /** Returns the folder in the cache that belongs to a repository in Go, from whichever of its folders. */

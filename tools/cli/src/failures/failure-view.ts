@@ -32,6 +32,8 @@ export interface FailureViewOptions {
   readonly page?: string;
   /** The implementation to replay it with, if the file doesn't name it. */
   readonly impl?: string;
+  /** The same for lower layers, as the values of `--with`. */
+  readonly layers?: readonly string[] | undefined;
   /**
    * How many rows from the end of the timeline to print. By default, only the events that led to the failure are
    * printed.
@@ -148,15 +150,19 @@ function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: Fail
   else showListing(io, events, { nodes, phrases, rows: rows ?? ROWS, toEnd: rows !== undefined });
 }
 
-function showWhatNext(io: Io, failure: Failure, { file, page, impl, next }: FailureViewOptions): void {
+function showWhatNext(
+  io: Io,
+  failure: Failure,
+  { file, page, impl, layers, next }: FailureViewOptions,
+): void {
   // A path or a command stays on one line, so that it can be copied.
   const offer = (label: string, text: string): void =>
     io.out(`${INDENT}${io.colors.bold(padded(io, label))}${text}`);
   if (page !== undefined) offer('Page', page);
   if (file === undefined) return;
-  const again = replayCommand(io, file, impl);
+  const again = replayCommand(io, file, impl, layers);
   if (failure.verdict.kind === 'hang' && failure.dialect === undefined)
-    offer('Debug it', debugCommand(io, failure, file, impl));
+    offer('Debug it', debugCommand(again, failure));
   else if (next === 'shrink' && isShrinkable(failure)) offer('Shrink it', `${again} --shrink`);
   else offer('Replay it', again);
 }
@@ -184,20 +190,16 @@ export function viewCommands(
 }
 
 /** Returns the command that replays this run. */
-export function replayCommand(io: Io, file: string, impl?: string): string {
+export function replayCommand(io: Io, file: string, impl?: string, layers: readonly string[] = []): string {
   const code = impl === undefined ? '' : ` --impl ${shellWord(impl)}`;
-  return nextCommand(io, `replay ${shellWord(shortFailure(file))}${code}`);
+  const below = layers.map((choice) => ` --with ${shellWord(choice)}`).join('');
+  return nextCommand(io, `replay ${shellWord(shortFailure(file))}${code}${below}`);
 }
 
 /** Returns the command that stops in a debugger just before the failing event. */
-function debugCommand(
-  io: Io,
-  { verdict: { node, atMs } }: Failure,
-  file: string,
-  impl: string | undefined,
-): string {
+function debugCommand(replay: string, { verdict: { node, atMs } }: Failure): string {
   const where = node === undefined ? '' : ` --node ${node}`;
-  return `${replayCommand(io, file, impl)} --inspect-brk${where} --from ${Math.floor(atMs)}ms`;
+  return `${replay} --inspect-brk${where} --from ${Math.floor(atMs)}ms`;
 }
 
 /** Escapes control characters: the text may come from the code under test, or from an untrusted file. */

@@ -95,7 +95,7 @@ export function contextOf(failure: Failure, now: Context): FailureContext {
   const { contract, nodeMajor, runIdentity, implementation, layers, dialect } = now;
   return {
     ...failure,
-    source: { ...failure.source, ...(now.source.env && { env: now.source.env }) },
+    source: now.source,
     ...(dialect && { dialect }),
     contract,
     nodeMajor,

@@ -1,6 +1,6 @@
 import { engine, failureContext, type Loaded } from '@lockstep/runs';
 import { hadFormerReferences, withFormerReferences } from '@lockstep/runs/released';
-import type { AskedRun, LabInfo } from '@lockstep/test-harness/runner';
+import { hasReference, type AskedRun, type LabInfo } from '@lockstep/test-harness/runner';
 import {
   failureFileName,
   visibleText,
@@ -21,6 +21,7 @@ import { COURSE_NAME } from '../labs/course-tests.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { isInside } from '../terminal/shell.ts';
+import { RUN_ID } from './graded-run.ts';
 import { askedRun, contextOf } from './run-again.ts';
 
 /** The options that choose a run and its code. */
@@ -29,6 +30,8 @@ export interface RunChoice extends Pick<
   'impl' | 'reference' | 'env' | 'with' | 'suite' | 'debug'
 > {
   readonly seed?: string;
+  /** The id of the run that a teacher's answer is about. */
+  readonly graded?: string;
   /** Runs the code as it was when it failed. */
   readonly recorded?: true;
 }
@@ -48,9 +51,11 @@ export function isTestId(argument: string, options: RunChoice): boolean {
     !existsSync(resolve(argument)) &&
     (/^[\w-]+\/[\w-]+\/[\w-]+$/.test(argument) || COURSE_NAME.test(argument));
   if (isTest && options.recorded === true) throw new UsageError('--recorded works only with a failure file.');
-  for (const name of ['seed', 'with', 'suite'] as const)
+  for (const name of ['seed', 'suite'] as const)
     if (!isTest && options[name] !== undefined)
       throw new UsageError(`--${name} works only with a test id. A failure file already has its own.`);
+  if (options.graded !== undefined && !(isTest && RUN_ID.test(options.graded)))
+    throw new UsageError("--graded needs a test id, and the whole run id from your teacher's command.");
   return isTest;
 }
 
@@ -67,7 +72,15 @@ export async function runOfFile(
     const [chosen] = await chooseCode(labs, lab.id, codeFor(io, lab, failure, file, options), {
       code: 'ours',
     });
-    return loadImplementation(labs, lab, { ...chosen.options, io });
+    // A layer that the file doesn't name was ours, even in a course whose default is the student's own.
+    const ours = Object.keys(failure.layers).flatMap((id) =>
+      hasReference(findLab(labs, id)) ? `${id}=reference` : [],
+    );
+    return loadImplementation(labs, lab, {
+      ...chosen.options,
+      with: [...ours, ...(chosen.options.with ?? [])],
+      io,
+    });
   };
   const code = options.recorded === true ? await loadRecorded(labs, lab, failure, file) : await loadCurrent();
   const loaded = hadFormerReferences(failure) ? withFormerReferences(code) : code;

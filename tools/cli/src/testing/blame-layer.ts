@@ -1,59 +1,98 @@
-import { engine, jobBase, runMany, type Loaded } from '@lockstep/runs';
+/* A pass on another layer proves nothing, because that layer changes all the timing. So we examine the layer itself. */
+import { engine, jobBase, recordFailures, runMany, testsOf, writeWhole, type Loaded } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
+import { BROKEN_LOG, wrap, type Failure } from '@lockstep/test-harness/trace';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { failuresOfCode, type KnownFailure } from '../code/known-failures.ts';
+import { labOfLayer } from '../code/layers.ts';
+import { outputFolder } from '../code/output-folder.ts';
+import { replayCommand } from '../failures/failure-view.ts';
+import { writeFailures } from '../failures/write-failures.ts';
+import { findLab } from '../labs/choose.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { ownCommand, shellWord } from '../terminal/shell.ts';
+import { defaultJobs } from '../terminal/options.ts';
+import { whileSaying } from '../terminal/progress.ts';
+import { LOOK_MINUTES } from '../terminal/seed-option.ts';
+import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
+import type { SuiteRun } from './prepare.ts';
 
-/** Runs that fail with the given layers, but pass with the reference layers. */
-export interface ProbablyBelow {
-  readonly tests: readonly string[];
-  /** The layers that aren't references: each id, and its folder as the user typed it. */
-  readonly layers: readonly (readonly [id: string, path: string])[];
-}
-
-/** How many failing runs to repeat. */
-const MAX_RUNS = 5;
-
-/**
- * Repeats the first failing runs on the reference implementations of the layers below. If a test then passes, the
- * fault is in a lower layer or in how the two interact.
- */
+/** Names a lower layer of the student's that broke its contract in the failing run, or that fails its own tests. */
 export async function blameLayer(
-  loaded: Loaded,
-  failing: readonly Pick<Row, 'test' | 'seed'>[],
-  parallel: number,
+  io: Io,
+  { loaded, options }: SuiteRun,
+  { verdict }: Failure,
   signal: AbortSignal,
-): Promise<ProbablyBelow | undefined> {
-  const layers = Object.entries(loaded.layers).flatMap(([id, { path }]) =>
-    path === undefined ? [] : [[id, path] as const],
-  );
-  if (layers.length === 0 || failing.length === 0 || signal.aborted) return undefined;
-  const references = Object.fromEntries(
-    Object.entries(loaded.layers).map(([id, { bundle, reference }]) => [id, { bundle: reference ?? bundle }]),
-  );
-  const runs = failing.slice(0, MAX_RUNS).map(({ test, seed }) => ({ test, seed }));
-  const { rows } = await runMany(engine, jobBase({ ...loaded, layers: references }), runs, {
-    parallel,
-    signal,
-  });
-  const tests = rows.filter(({ verdict }) => verdict.status === 'pass').map(({ test }) => test);
-  return tests.length === 0
-    ? undefined
-    : { tests: runs.map(({ test }) => test).filter((id) => tests.includes(id)), layers };
+): Promise<void> {
+  for (const [id, { path, bundle }] of Object.entries(loaded.layers)) {
+    if (path === undefined || verdict.notImplemented === true || signal.aborted) continue;
+    const labs = await engine.discoverLabs();
+    const lab = labOfLayer(labs, findLab(labs, id), path);
+    const show = (text: string, command: string): void =>
+      io.out(`\n${wrap(text, io.columns).join('\n')}\n  ${io.colors.bold(command)}`);
+    if (verdict.explanation?.property === BROKEN_LOG) {
+      show(
+        said(
+          io,
+          `The bug is in a lower layer: your ${lab.id} broke its contract in this run. Test it on its own:`,
+        ),
+        nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} --minutes ${LOOK_MINUTES}`),
+      );
+      continue;
+    }
+    // A layer can't run without the layers below it.
+    if (lab.layers.length > 0) continue;
+    const layer: Loaded = { lab, bundle, source: { kind: 'folder', path }, layers: {}, suites: [] };
+    const known = (): KnownFailure | undefined => failuresOfCode(layer).find((one) => mayHarm(one.verdict));
+    if (known() === undefined)
+      await whileSaying(
+        io,
+        'testing the lower layer',
+        testLayer(io, layer, options.jobs ?? defaultJobs(), signal),
+      );
+    const own = known();
+    if (own !== undefined)
+      show(
+        said(
+          io,
+          `The bug may be in a lower layer: your ${lab.id} fails its own test ${own.test}. To see that failure:`,
+        ),
+        replayCommand(io, shortPath(own.file), path),
+      );
+  }
 }
 
-/** Prints which layer to suspect, and the command that tests it. */
-export function showBlamedLayer(io: Io, { tests, layers }: ProbablyBelow): void {
-  const names = layers.map(([id]) => id).join(' and ');
-  io.out('');
-  io.out(
-    said(
-      io,
-      `The bug is probably in a lower layer. With the reference ${names} and the same seeds, these tests ` +
-        `pass: ${tests.join(', ')}.`,
-    ),
+/** A layer that only costs too much, or lacks a part that the failing run didn't call, still keeps its contract. */
+function mayHarm({
+  kind,
+  notImplemented,
+}: {
+  readonly kind: string;
+  readonly notImplemented?: true;
+}): boolean {
+  return kind !== 'budget' && notImplemented !== true;
+}
+
+/** Runs a layer's tests with one seed, and saves the first failure. A version that has passed isn't tested again. */
+async function testLayer(io: Io, layer: Loaded, parallel: number, signal: AbortSignal): Promise<void> {
+  const passed = resolve(outputFolder(layer), 'passed', layer.bundle.hash);
+  if (existsSync(passed)) return;
+  const [tests, found] = [testsOf(layer.lab), new AbortController()];
+  const fails = ({ verdict }: Row): boolean => verdict.status === 'fail' && mayHarm(verdict);
+  const { rows } = await runMany(
+    engine,
+    jobBase(layer),
+    tests.map(({ id }) => ({ test: id, seed: '1' })),
+    {
+      parallel,
+      signal: AbortSignal.any([signal, found.signal]),
+      onRow: (row) => fails(row) && found.abort(),
+    },
   );
-  for (const [id, path] of layers)
-    io.out(
-      `  ${said(io, 'Test yours')}: ${io.colors.bold(`${ownCommand()} test ${id} --impl ${shellWord(path)}`)}`,
-    );
+  if (signal.aborted) return;
+  const { failures } = await recordFailures(engine, layer, tests, rows.filter(fails).slice(0, 1), {
+    isRecorded: false,
+  });
+  await writeFailures(io, failures, layer, { hasPages: false, isRare: () => false });
+  if (failures.length === 0) writeWhole(passed, '');
 }

@@ -7,9 +7,8 @@ import { testIds } from '../labs/choose.ts';
 import { asInternalError } from '../terminal/internal-error.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
 import type { Io } from '../terminal/io.ts';
-import { defaultJobs } from '../terminal/options.ts';
 import { whileSaying } from '../terminal/progress.ts';
-import { blameLayer, showBlamedLayer } from './blame-layer.ts';
+import { blameLayer } from './blame-layer.ts';
 import { isOwnRun, type SuiteRun } from './prepare.ts';
 import type { Tested } from './results.ts';
 
@@ -23,7 +22,6 @@ export async function explainFirst(
   signal: AbortSignal,
 ): Promise<void> {
   const { suite, failing, failures } = tested;
-  const ofLab = failing.filter((row) => !isOwnRun(suite, row));
   const limit =
     signal.aborted && signal.reason !== CODE_CHANGED ? AbortSignal.timeout(AFTER_INTERRUPT_MS) : signal;
   const [first] =
@@ -38,9 +36,8 @@ export async function explainFirst(
   const { failure, ...places } = first;
   io.out('');
   showFailure(io, failure, places);
-  const blaming = blameLayer(suite.loaded, ofLab, suite.options.jobs ?? defaultJobs(), signal);
-  const below = await whileSaying(io, 'trying the reference layers', blaming);
-  if (below !== undefined) showBlamedLayer(io, below);
+  // The check saves its result next to the failure's file.
+  if (places.file !== undefined) await blameLayer(io, suite, failure, signal);
 }
 
 /** Writes a file for each failing run. Recording takes several times as long as the run did. */

@@ -1,7 +1,7 @@
 import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { knownFailures, type KnownFailure } from '../code/known-failures.ts';
+import { hasSameChoices, knownFailures, type KnownFailure } from '../code/known-failures.ts';
 import { keepLonger } from '../code/recorded-code.ts';
 import { CHECK_MS, checkFix, showUnchecked, versionOf } from '../failures/check-fix.ts';
 import type { WrittenFailure } from '../failures/write-failures.ts';
@@ -103,12 +103,12 @@ async function runKnown(
   signal: AbortSignal,
 ): Promise<Row[]> {
   const usualRow = (one: KnownFailure): Row | undefined =>
-    Object.keys(one.overrides).length > 0 ? undefined : usual.find((row) => keyOf(row) === keyOf(one));
+    usual.find((row) => keyOf(row) === keyOf(one) && hasSameChoices(row, one));
   const rows = known.flatMap((one) => usualRow(one) ?? []);
   for (const code of [suite.loaded, suite.own.loaded]) {
     const runs = known
       .filter((one) => usualRow(one) === undefined && codeOfTest(suite, one.test) === code)
-      .map(({ test, seed, overrides }) => ({ test, seed, overrides }));
+      .map(({ test, seed, overrides, plan }) => ({ test, seed, overrides, plan }));
     if (runs.length === 0) continue;
     const parallel = suite.options.jobs ?? defaultJobs();
     const outcome = await runMany(engine, jobBase(code), runs, { parallel, signal });

@@ -220,12 +220,13 @@ async function record(
   settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'recordLines' | 'tellLoops'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
-  const requests = runs.map(({ test, seed, overrides, verdict, counters }): AskedRun => {
+  const requests = runs.map(({ test, seed, overrides, plan, verdict, counters }): AskedRun => {
     const isStorm = verdict.status === 'fail' && RUNAWAY.includes(verdict.property);
     return {
       test,
       seed,
-      ...(overrides && { overrides }),
+      // A run that came from a search may not have its seed's plan.
+      ...(overrides && { overrides, plan }),
       ...(isStorm && { thinUntil: counters.events - LAST_EVENTS }),
     };
   });

@@ -1,4 +1,5 @@
 import { checkBackup, ClusterRefused, restoreBackup, takeBackup } from '@lockstep/cluster';
+import { ignoreInGit } from '@lockstep/runs';
 import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
@@ -35,6 +36,7 @@ export async function restore(io: Io, file: string, options: RestoreOptions): Pr
   const { header } = await refusing(checkBackup(file));
   const { system } = header.kind;
   const data = options.data ?? `.lockstep/run/${system}`;
+  ignoreInGit(data);
   await refusing(restoreBackup(file, data));
   const { bold } = io.colors;
   io.out(said(io, `restored ${shortPath(data)} from the backup taken at ${header.taken}`));

@@ -1,4 +1,5 @@
 import { ClusterRefused, followCluster } from '@lockstep/cluster';
+import { ignoreInGit } from '@lockstep/runs';
 import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
@@ -13,6 +14,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   const { host, port, data } = options;
   const { bold, dim } = io.colors;
   const where = `${host}:${port}`;
+  ignoreInGit(data);
   const folder = shortPath(data);
   let system: string | undefined;
   let answersSince: boolean | undefined;

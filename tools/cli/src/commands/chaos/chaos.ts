@@ -1,6 +1,6 @@
 import { ChaosRefused, ClusterFailed, DEFAULT_FAULTS, FAULT_KINDS, runChaos } from '@lockstep/chaos';
 import type { ChaosOptions, ChaosOutcome, CountedFault, FaultKind, RedisAddress } from '@lockstep/chaos';
-import { engine } from '@lockstep/runs';
+import { engine, ignoreInGit } from '@lockstep/runs';
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
@@ -40,6 +40,7 @@ export async function chaos(io: Io, labId: string, options: ChaosCommandOptions)
   const target = await targetOf(labId, options);
   const seed = options.seed ?? String(randomInt(MAX_SEED));
   const folder = options.out ?? '.lockstep/chaos';
+  ignoreInGit(folder);
   const view = new ChaosView(io);
   const { seconds } = options;
   const causes = 'redis' in target ? said(io, 'clients alone') : faults.join(', ');

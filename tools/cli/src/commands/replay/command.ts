@@ -31,11 +31,13 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     )
     .addOption(referenceOption().conflicts('recorded'))
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
-    .option('--with <layer=folder>', 'with a test id: use this for a lower layer', collect)
+    .option('--with <layer=folder>', 'use this for a lower layer', collect)
+    .option('--graded <id>', "with a test id: check that this is the run from your teacher's answer")
     .option('--suite <file>', 'with a test id: the file that defines the test', collect)
     .addOption(
       new Option('--recorded', 'run the version of the code that failed').conflicts([
         'impl',
+        'with',
         'inspectBrk',
         'env',
         'race',

@@ -6,6 +6,7 @@ import { hasKeptCode } from '../../code/recorded-code.ts';
 import { showWhose } from '../../code/whose.ts';
 import { showEvents, showLogs } from '../../failures/events.ts';
 import { replayCommand, showFailure } from '../../failures/failure-view.ts';
+import { compareWithGraded, runId } from '../../failures/graded-run.ts';
 import { runAgain, runDebugged, runRecorded, type DebuggerStop } from '../../failures/run-again.ts';
 import { showPass } from '../../failures/show-pass.ts';
 import { isTestId, runOfFile, runOfTest, type WantedRun } from '../../failures/wanted-run.ts';
@@ -68,10 +69,22 @@ async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Pr
   const row = await execute(io, wanted, request.stop, (signal) => runRecorded(loaded, asked, signal));
   if (row === undefined) return EXIT.interrupted;
   const failure = makeFailure(row, context);
+  const { graded } = request.choice;
+  const isOther =
+    graded !== undefined && !compareWithGraded(io, graded, { ...context, traceHash: row.traceHash }, loaded);
+  if (failure === undefined && isOther) {
+    showRows(io, row, request.listing);
+    io.out(
+      io.colors.yellow(
+        `? ${said(io, 'This other run passes, which says nothing about the graded failure.')}`,
+      ),
+    );
+    return EXIT.unknown;
+  }
   if (failure === undefined) {
     showRows(io, row, { ...request.listing, last: request.listing.last ?? LAST_ROWS });
     const status = showPass(io, loaded.lab, row, 'passes.');
-    await checkReplayed(io, wanted, request);
+    await checkReplayed(io, { ...wanted, asked: { ...asked, plan: row.plan } }, request);
     return status;
   }
   const [{ file = wanted.file } = {}] = await writeFailures(io, [failure], loaded);
@@ -112,11 +125,11 @@ function show(io: Io, failure: Failure, row: Row, file: string, { choice, listin
     );
     return;
   }
-  const impl = choice.impl === undefined ? {} : { impl: choice.impl };
+  const code = { ...(choice.impl !== undefined && { impl: choice.impl }), layers: choice.with };
   const listed = window === undefined ? {} : { window };
   const rows = last ?? ((failure.why?.length ?? 0) > 1 ? undefined : LAST_ROWS);
   const end = rows === undefined ? {} : { rows };
-  showFailure(io, failure, { file, next: 'shrink', ...end, ...listed, recorded: row, ...impl });
+  showFailure(io, failure, { file, next: 'shrink', ...end, ...listed, recorded: row, ...code });
 }
 
 /** Says whether the run is the one in the file. */
@@ -129,6 +142,9 @@ function compare(io: Io, failure: Failure, { context, file }: WantedRun, { trace
     throw asInternalError(
       `${failure.test.id} with seed ${failure.seed} gave ${traceHash}, and ${failure.traceHash} when recorded`,
     );
-  else if (context.implementation.hash !== failure.implementation.hash && hasKeptCode(failure, file))
+  else if (
+    runId({ ...context, traceHash }) !== runId({ ...failure, traceHash }) &&
+    hasKeptCode(failure, file)
+  )
     remark(`To see the run that failed: ${replayCommand(io, file)} --recorded`);
 }

@@ -2,7 +2,7 @@
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { asKnown, knownFailures } from '../../code/known-failures.ts';
+import { asKnown, hasSameChoices, knownFailures } from '../../code/known-failures.ts';
 import { outputFolder } from '../../code/output-folder.ts';
 import { CHECK_MS, checkFix, showUnchecked } from '../../failures/check-fix.ts';
 import { replayCommand } from '../../failures/failure-view.ts';
@@ -35,7 +35,7 @@ export async function checkReplayed(
   failure?: Failure,
 ): Promise<void> {
   if (loaded.source.kind !== 'folder' || stop !== undefined) return;
-  const known = knownFailures(loaded).filter(({ test, seed }) => test === asked.test && seed === asked.seed);
+  const known = knownFailures(loaded).filter((one) => hasSameChoices(one, asked));
   const [first, ...others] =
     failure === undefined
       ? known.filter(({ isSettled }) => !isSettled)
@@ -44,7 +44,12 @@ export async function checkReplayed(
           asKnown(failure, file),
         ];
   if (first === undefined) return;
-  const again = replayCommand(io, failure === undefined ? shortPath(first.file) : file, choice.impl);
+  const again = replayCommand(
+    io,
+    failure === undefined ? shortPath(first.file) : file,
+    choice.impl,
+    choice.with,
+  );
   const longer = `${again} ${longerThan(minutes)}`;
   const ms = minutes === undefined ? CHECK_MS : minutes * 60_000;
   if (ms === 0) return showUnchecked(io, longer);

@@ -22,6 +22,7 @@ import {
 import { failureFileName, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { basename, join } from 'node:path';
+import { runId } from '../../failures/graded-run.ts';
 import { prepareGrading } from '../../grading/prepare.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
@@ -64,7 +65,7 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const needsFile = isSearch(test.id);
   const command = needsFile
     ? `npx lockstep replay ${basename(file)} ${homeOptions({ ...lab, below: {} })}`
-    : `npx lockstep replay ${test.id} --seed ${seed} ${homeOptions(lab)}`;
+    : `npx lockstep replay ${test.id} --seed ${seed} ${homeOptions(lab)} --graded ${gradedId(lab, failure)}`;
   const say = (text: string): void => io.out(visibleText(said(io, text)));
   io.out(visibleText(`${fullName(row)}, ${test.id}: ${said(io, causeOf(chosen.failure))}`));
   if (failure === undefined)
@@ -83,10 +84,22 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   else if (failure !== undefined || !needsFile) {
     say('The student can replay the run on the graded code with:');
     io.out(`  ${command}`);
+    for (const id of lab.below === undefined ? Object.keys(failure?.layers ?? {}) : []) {
+      say(
+        `This run used our ${id}. If your course doesn't include it, the student can't repeat the run, and has only the page.`,
+      );
+      say(`"course --update --reference ${id}" includes it, but gives all students our compiled solution.`);
+    }
   }
   const others = all.filter((one) => one !== chosen).map((one) => one.test.id);
   if (others.length > 0) say(`For another failure, add --test with one of: ${others.join(', ')}`);
   return EXIT.ok;
+}
+
+/** The results have the hashes of the code, even if the run has no file. */
+function gradedId({ hash = '', below = {} }: LabResult, failure: Failure | undefined): string {
+  const layers = Object.entries(below).map(([id, own]) => [id, { hash: own, path: id }]);
+  return runId(failure ?? { traceHash: '', implementation: { hash }, layers: Object.fromEntries(layers) });
 }
 
 /** Describes the data race that caps a lab. It costs points without failing a test. */

@@ -1,7 +1,7 @@
 import { ClusterRefused, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
-import { engine } from '@lockstep/runs';
+import { engine, ignoreInGit } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { chooseCode } from '../../code/choose-code.ts';
 import { codeOf, describeCode, SYSTEMS } from '../../code/cluster-code.ts';
@@ -50,6 +50,7 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   const loaded = await loadImplementation(labs, lab, { ...code.options, ...onlySimulated() });
   const machines = readMachines(options);
   const data = options.data ?? `.lockstep/run/${machines === undefined ? id : `${id}-${machines.node}`}`;
+  ignoreInGit(data);
   const cluster: Omit<RunClusterOptions, 'signal' | 'events'> = {
     system,
     servers:

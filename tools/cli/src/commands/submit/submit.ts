@@ -2,12 +2,13 @@ import { otherVersions } from '@lockstep/grader/class/other-versions';
 import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
 import { archiveOf, submittedFiles, withLayers } from '@lockstep/site/archive';
 import type { Sources } from '@lockstep/test-harness/load';
-import { LANGUAGE_FILES, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
+import { LANGUAGE_FILES, readSubmission, type Bundle, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
+import { wrap } from '@lockstep/test-harness/trace';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
-import { knownFailures } from '../../code/known-failures.ts';
+import { failuresOfCode, knownFailures } from '../../code/known-failures.ts';
 import { layersToHandIn, loadLayers } from '../../code/layers.ts';
 import { loadOtherLanguage } from '../../code/other-language.ts';
 import { isStarter } from '../../code/own-work.ts';
@@ -38,6 +39,8 @@ interface Packed {
   readonly notes: readonly string[];
   /** Reasons to think that the student meant other code. */
   readonly doubts: readonly string[];
+  /** The lab's own code, without lower layers. */
+  readonly bundle: Bundle | undefined;
   /** For code in Go, the lab with its edition's tests. */
   readonly adapted?: LabInfo;
 }
@@ -67,7 +70,7 @@ export async function submit(
     const command = (impl: string): string =>
       `${ownCommand()} test ${lab.id} --impl ${shellWord(shortPath(impl))}${layers.join('')}`;
     showPacked(io, lab, packed, command(code), target);
-    await showOpenFailure(io, labs, packed.adapted ?? lab, { ...options, impl: path });
+    await showFailures(io, labs, packed.adapted ?? lab, packed, { ...options, impl: path });
     // A failure in the archive wouldn't be remembered for the folder in which the student fixes it.
     const look = command(packed.adapted === undefined ? code : path);
     io.out(`${suggestLooking(io, lab)}\n  ${look} --minutes ${LOOK_MINUTES}`);
@@ -94,6 +97,7 @@ async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
     entries: [],
     notes: other.found,
     doubts,
+    bundle: other.bundle,
     adapted: other.lab,
   };
 }
@@ -105,6 +109,7 @@ async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): 
   const files = withLayers(all.map(({ one, sources }) => [workFolder(one), sources.files]));
   return {
     files,
+    bundle: all[0]?.bundle,
     listed: submittedFiles(files)
       .map(([name]) => visibleText(name))
       .join(', '),
@@ -121,7 +126,10 @@ async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): 
 }
 
 /** Finds and builds a lab's code as the grader does. `versions` names other versions of the entry file. */
-async function build(lab: LabInfo, path: string): Promise<{ sources: Sources; versions: readonly string[] }> {
+async function build(
+  lab: LabInfo,
+  path: string,
+): Promise<{ sources: Sources; bundle: Bundle; versions: readonly string[] }> {
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
   if (!read.ok) throw new UsageError(read.message);
   const { sources, folder = '', spelled, missing = '' } = locateEntry(lab, read.sources);
@@ -137,7 +145,7 @@ async function build(lab: LabInfo, path: string): Promise<{ sources: Sources; ve
   if (!built.ok) throw Object.assign(new BrokenWork(''), { message: built.message });
   const others =
     notes.length === 0 ? [] : [`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
-  return { sources, versions: others };
+  return { sources, bundle: built.bundle, versions: others };
 }
 
 function showPacked(io: Io, lab: LabInfo, packed: Packed, command: string, target: string): void {
@@ -156,21 +164,31 @@ function showPacked(io: Io, lab: LabInfo, packed: Packed, command: string, targe
   io.out(said(io, `This didn't run any tests. To see your points, run "${command}".`));
 }
 
-/** Names the oldest open failure. A student who tests step by step may not have run its test since. */
-async function showOpenFailure(
+/**
+ * Names the tests that this code has failed, and the oldest other failure that is still open. A student who tests step
+ * by step may not have run its test since.
+ */
+async function showFailures(
   io: Io,
   labs: readonly LabInfo[],
   lab: LabInfo,
+  { bundle }: Packed,
   options: SubmitOptions & { readonly impl: string },
 ): Promise<void> {
+  if (bundle === undefined) return;
   // A lower layer that isn't handed in may be missing or broken.
   const layers = lab.dialect === undefined ? await loadLayers(labs, lab, options).catch(() => ({})) : {};
-  const open = knownFailures({ lab, layers, source: { kind: 'folder', path: options.impl } }).find(
-    ({ test, isSettled }) => !isSettled && testsOf(lab).some(({ id }) => id === test),
+  const solution = { lab, bundle, layers, source: { kind: 'folder', path: options.impl } } as const;
+  const warn = (text: string): void =>
+    io.out(io.colors.yellow(`! ${wrap(visibleText(text), io.columns - 2).join('\n  ')}`));
+  const failed = [...new Set(failuresOfCode(solution).map(({ test }) => test))].sort();
+  if (failed.length > 0) warn(said(io, `This version of your code has failed: ${failed.join(', ')}`));
+  const open = knownFailures(solution).find(
+    ({ test, isSettled }) =>
+      !isSettled && !failed.includes(test) && testsOf(lab).some(({ id }) => id === test),
   );
-  if (open === undefined) return;
-  const text = said(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`);
-  io.out(io.colors.yellow(`! ${visibleText(text)}`));
+  if (open !== undefined)
+    warn(said(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`));
 }
 
 function writeArchive(target: string, archive: Uint8Array): void {
