@@ -72,7 +72,7 @@ export const SYSTEM_STYLE = `
 .system .cluster { height: 100%; padding: .3rem; }
 .system .logs { overflow: auto; border-left: 1px solid var(--line); font-size: 12px; }
 .system .logs > div { gap: .1rem; padding: .25rem .45rem .35rem; }
-.system .logs :is(h3, span) { font-size: 12px; } .system .logs .slots { gap: 2px; font-size: 10px; }
+.system .logs :is(h3, h3 span) { font-size: 12px; } .system .logs .slots { gap: 2px; font-size: 10px; }
 .system .logs li { height: 1.3rem; font-weight: 400; line-height: 1.15rem; }
 @media (min-width: 1200px) {
   .system:only-child > div { grid-template: min(27rem, 55vh) auto / minmax(0, 1fr); }

@@ -150,7 +150,8 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
     const { path, hash } = now.layers[id] ?? {};
     if (layer.path === undefined && path !== undefined)
       changed.push(
-        `The failure happened on our ${layer.lab ?? id}, and this runs on ${path}. The failure's page shows the original run.`,
+        `The failure happened on our ${layer.lab ?? id}, and this runs on ${path}. ` +
+          "The failure's page shows the original run.",
       );
     else if (hash !== layer.hash) changed.push(`The ${id} layer has changed since the failure was recorded.`);
   }

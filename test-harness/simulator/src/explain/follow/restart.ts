@@ -29,7 +29,7 @@ export function relevantRestart(run: FailedRun<unknown>, findings: readonly Find
   return [{ evidence }, ...(boot === undefined ? [] : describeBoot(run, boot, findings))];
 }
 
-/** Finds a write that a crash discarded. Correct code loses writes too, so a write that was made up for doesn't count. */
+/** Finds a write that a crash discarded. A value that the node has stored all the same isn't lost. */
 function lostWrite(run: FailedRun<unknown>, text: string | undefined): Wrote | undefined {
   const key = namedIn(run.violation, 'key');
   const isOfKey = ({ scope, entries }: Wrote): boolean =>

@@ -11,6 +11,9 @@ import {
 } from '../../terminal/options.ts';
 import type { ReplayOptions } from './request.ts';
 
+/** The options that build the code again. */
+const OTHER_CODE = ['impl', 'with', 'inspectBrk', 'env', 'race'];
+
 /** Adds `lockstep replay`. */
 export function addReplay(program: Command, io: Io, settle: (status: number) => void): void {
   const closing = said(
@@ -34,15 +37,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     .option('--with <layer=folder>', 'use this for a lower layer', collect)
     .option('--graded <id>', "with a test id: check that this is the run from your teacher's answer")
     .option('--suite <file>', 'with a test id: the file that defines the test', collect)
-    .addOption(
-      new Option('--recorded', 'run the version of the code that failed').conflicts([
-        'impl',
-        'with',
-        'inspectBrk',
-        'env',
-        'race',
-      ]),
-    )
+    .addOption(new Option('--recorded', 'run the version of the code that failed').conflicts(OTHER_CODE))
     .option(
       '--last <rows>',
       'show this many rows from the end of the run (default: only the events that led to the failure)',

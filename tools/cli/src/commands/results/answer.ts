@@ -86,7 +86,8 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
     io.out(`  ${command}`);
     for (const id of lab.below === undefined ? Object.keys(failure?.layers ?? {}) : []) {
       say(
-        `This run used our ${id}. If your course doesn't include it, the student can't repeat the run, and has only the page.`,
+        `This run used our ${id}. If your course doesn't include it, the student can't repeat the run, ` +
+          'and has only the page.',
       );
       say(`"course --update --reference ${id}" includes it, but gives all students our compiled solution.`);
     }
