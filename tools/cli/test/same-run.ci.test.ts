@@ -35,7 +35,7 @@ function edit(cwd: string, file: string, before: string | RegExp, after: string)
 }
 
 describe('every printed command works when pasted', () => {
-  test('from test and submit', async () => {
+  test('from test and submit', { tags: 'full' }, async () => {
     const cwd = makeFolder({ [`${OWN}/raft.ts`]: unluckyRaft(1) });
     const args = ['test', 'raft', '--impl', OWN, '--test', 'raft/A/re-election,raft/A/leader-crash'];
     await pasteAll(await lockstep(args, { cwd }), cwd);
