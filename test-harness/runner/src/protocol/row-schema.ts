@@ -103,6 +103,16 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
     )
     .max(1000),
   plan: z.unknown().default(null),
+  actions: z
+    .array(
+      z.tuple([
+        z.enum(['event', 'receive', 'call', 'reply', 'disk', 'output', 'timer', 'draw']),
+        z.number(),
+        z.union([z.string(), z.number()]),
+        z.number(),
+      ]),
+    )
+    .exactOptional(),
   exploration: z
     .strictObject({
       effects: z.record(name, count),

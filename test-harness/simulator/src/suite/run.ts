@@ -61,6 +61,8 @@ export interface RunOptions {
   readonly behaviors?: Behaviors | undefined;
   /** Records every choice, for exploration and shrinking. This costs memory. */
   readonly recordChoices?: boolean;
+  /** Lists the run's actions, to compare it with a run of other code. */
+  readonly listsActions?: boolean;
   /**
    * Wraps each synchronous slice of the simulation, which is at most a thousand events. It may call `slice` several
    * times, as long as that returns true. The runner uses it for its watchdog.
@@ -134,7 +136,20 @@ export interface RunResult {
   readonly behaviors?: Readonly<Record<string, number>>;
   /** With `recordChoices`: each choice made, in order. */
   readonly choices?: readonly Choice[];
+  /** With `listsActions`. A very long run has only its first actions. */
+  readonly actions?: readonly RunAction[];
 }
+
+/**
+ * The start of an event, or something that the code does in it. `place` identifies a node, link, device or timer.
+ * `value` is a timer's due time, a draw's domain, or else a hash of the content.
+ */
+export type RunAction = readonly [
+  kind: 'event' | 'receive' | 'call' | 'reply' | 'disk' | 'output' | 'timer' | 'draw',
+  atUs: number,
+  place: string | number,
+  value: number,
+];
 
 /** The data that exploration uses to tell runs apart. */
 export interface Exploration {

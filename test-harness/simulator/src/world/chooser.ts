@@ -140,6 +140,31 @@ export class OverridingChooser implements Chooser {
   }
 }
 
+/** A fork keeps the test's plan and script. It keeps the ties too, because events of one source must stay in order. */
+const FORKED_KINDS: readonly SiteKind[] = [SITE.message, SITE.disk, SITE.random, SITE.device];
+
+/**
+ * Returns the chooser for a seed and its overrides. The override `fork:1250000` draws new delays, losses and random
+ * numbers from that time (µs) on. Its value numbers the fork.
+ */
+export function chooserOf(
+  seed: string,
+  overrides: Readonly<Record<string, number>>,
+  nowUs: () => number,
+): Chooser {
+  const names = Object.keys(overrides);
+  const forks = names.filter((name) => name.startsWith('fork:'));
+  const seeded = forks.reduce<Chooser>((before, name) => {
+    const fromUs = Number(name.slice('fork:'.length));
+    const after = new SeedChooser(`${seed}/${name}/${overrides[name]}`);
+    return {
+      choose: (kind, a, b, c, domain) =>
+        (nowUs() >= fromUs && FORKED_KINDS.includes(kind) ? after : before).choose(kind, a, b, c, domain),
+    };
+  }, new SeedChooser(seed));
+  return names.length === forks.length ? seeded : new OverridingChooser(seeded, overrides);
+}
+
 /** A recorded choice. */
 export interface Choice {
   readonly site: string;

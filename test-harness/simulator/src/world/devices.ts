@@ -106,6 +106,7 @@ function call({ incarnation, stream }: Caller, to: Named, method: string, args: 
     const hopUs = (): number => (lo === hi ? lo : draw.integer(lo, hi));
     const source = FIRST_DEVICE + to.index;
     const device = world.nodes.length + to.index;
+    world.actionLog?.add('call', to.name, copied.hash);
     const asked = world.happenedBefore?.sent(node.index);
     const step = to.device.waits?.includes(method) === true ? undefined : `${to.name}.${method}`;
     count(incarnation.calling, step, 1);

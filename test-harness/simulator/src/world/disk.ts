@@ -256,6 +256,7 @@ export class SimDisk {
     const { world } = this.#node;
     const operation = ++incarnation.diskOperations;
     const { value: copy, bytes } = copyValue(value, 'the stored value');
+    world.actionLog?.add('disk', this.#node.index, 0);
     hostWork.steps += WORK_STEPS.operation + bytes;
     const latency = Math.max(1, Math.floor(this.#model.readLatencyUs(this.#draw(incarnation, operation))));
     const submit = (resolve: (value: unknown) => void): void => {
@@ -274,6 +275,7 @@ export class SimDisk {
       account.diskBytes += copied.bytes;
     }
     this.#node.world.hash.add(this.#node.index, CODE.diskWrite, copied.hash);
+    this.#node.world.actionLog?.add('disk', this.#node.index, copied.hash);
   }
 
   #draw(incarnation: Incarnation, operation: number): DiskDraw {

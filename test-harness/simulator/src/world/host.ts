@@ -230,6 +230,7 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
   const dueUs = dueAt(world, node, world.nowUs + node.clock.trueUs(ms));
   const work = new TimerWork(incarnation, run, ms);
   hostWork.steps += WORK_STEPS.timer;
+  world.actionLog?.add('timer', `${node.id}:${node.account.timers}`, dueUs);
   node.account.timers++;
   incarnation.pendingTimers++;
   if (incarnation.pendingTimers > world.limits.timers) {
@@ -360,8 +361,10 @@ function round(ms: number): number {
 function makeRandom(incarnation: Incarnation): Random {
   const { world, node } = incarnation;
   const place = node.index * 65_536 + incarnation.boot;
-  const draw = (domain: number): number =>
-    world.chooser.choose(SITE.random, place, ++incarnation.randomDraws, 0, domain);
+  const draw = (domain: number): number => {
+    world.actionLog?.add('draw', place, domain);
+    return world.chooser.choose(SITE.random, place, ++incarnation.randomDraws, 0, domain);
+  };
   return {
     uniform: () => draw(0x1_0000_0000) / 0x1_0000_0000,
     integer: (lo, hi) => {

@@ -65,6 +65,7 @@ export class Judging {
     const copied = copyValue(seen, 'the observation');
     const copy = copied.value as Observation;
     world.hash.add(incarnation?.node.index ?? -1, CODE.observe, copied.hash);
+    world.actionLog?.add('output', incarnation?.node.index ?? -1, copied.hash);
     if (this.#isFinished) return;
     this.observed?.push(copy);
     if (incarnation !== undefined) world.novelty?.observed(incarnation.node.id, copy);

@@ -61,6 +61,7 @@ export function resultOf(world: World, setup: Setup, verdict: Verdict, bounds: B
     ...(options.explore === true ? { exploration: explorationOf(world, drawn) } : {}),
     ...recordingOf(world, options.lab),
     ...behaviorsOf(world, options.behaviors, servers, test.settings),
+    ...(world.actionLog && { actions: [...world.actionLog.actions] }),
     ...(chooser instanceof RecordingChooser ? { choices: [...chooser.choices] } : {}),
   };
 }

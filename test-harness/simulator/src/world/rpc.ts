@@ -53,6 +53,7 @@ function transmit(
   scopeAccount.bytes += bytes;
   checkBudget(world, from);
   world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);
+  world.actionLog?.add(message.isRequest ? 'call' : 'reply', from.index * MAX_NODES + to.index, message.hash);
   resetFate(fate, draw);
   if (message.isRequest) network.model.request(fate, draw);
   else network.model.reply(fate, draw);
@@ -182,6 +183,7 @@ export abstract class Message extends NodeWork {
 
   /** Records that the receiver's code has seen the message. */
   markReceived(world: World): void {
+    world.actionLog?.add('receive', this.from.index, this.hash);
     if (this.past !== undefined) world.happenedBefore?.received(this.node.index, this.from.index, this.past);
   }
 

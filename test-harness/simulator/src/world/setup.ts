@@ -6,14 +6,8 @@ import type { RunOptions } from '../suite/run.ts';
 import type { Lab, NodeSpec, Test } from '../suite/types.ts';
 import { TraceHash } from '../trace/hash.ts';
 import { Recorder } from '../trace/recorder.ts';
-import {
-  OverridingChooser,
-  RecordingChooser,
-  SeedChooser,
-  SITE,
-  type Choice,
-  type Chooser,
-} from './chooser.ts';
+import { ActionLog } from './action-log.ts';
+import { chooserOf, RecordingChooser, SITE, type Choice, type Chooser } from './chooser.ts';
 import { SimDisk } from './disk.ts';
 import { makeDraw } from './draw.ts';
 import type { Engine } from './engine.ts';
@@ -35,10 +29,9 @@ export interface Setup {
 }
 
 /** Finds the test, and draws its plan. */
-export function setUp(options: RunOptions): Setup {
+export function setUp(options: RunOptions, nowUs: () => number): Setup {
   const declared = findTest(options.lab, options.test);
-  const seeded = new SeedChooser(options.seed);
-  const given = options.overrides === undefined ? seeded : new OverridingChooser(seeded, options.overrides);
+  const given = chooserOf(options.seed, options.overrides ?? {}, nowUs);
   const chooser = options.recordChoices === true ? new RecordingChooser(given) : given;
   const situations = new Set(Object.keys(declared.situations ?? {}));
   const planning = options.explore === true ? new RecordingChooser(chooser) : chooser;
@@ -72,6 +65,7 @@ export function buildWorld(
   });
   world.testFrames = options.testFrames;
   if (options.explore === true) world.novelty = new Novelty();
+  if (options.listsActions === true) world.actionLog = new ActionLog(world);
   const specs: NodeSpec[] = [
     ...servers.map((id) => ({ id, role: 'server' })),
     ...(options.lab.extraNodes?.(test) ?? []),

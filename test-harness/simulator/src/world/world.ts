@@ -24,6 +24,7 @@ import type { MessageWaits } from './message-waits.ts';
 import type { Network } from './network.ts';
 import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
+import type { ActionLog } from './action-log.ts';
 import type { Arrivals } from './arrivals.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
 import { rewordedViolation } from './reworded.ts';
@@ -132,6 +133,8 @@ export class World {
   happenedBefore: HappenedBefore | undefined = undefined;
   /** Set if a search needs the run's features. */
   novelty: Novelty | undefined = undefined;
+  /** See `RunOptions.listsActions`. */
+  actionLog: ActionLog | undefined = undefined;
   /** Set once a script has waited for an overlap. */
   overlaps: Waits<Overlap, NodeId> | undefined = undefined;
   /** Set once a script has waited for an event. */
@@ -274,6 +277,7 @@ export class World {
     this.running = undefined;
     this.cause = parent;
     this.hash.add(this.nowUs, (code << 16) ^ source, detail);
+    this.actionLog?.add('event', (code << 16) ^ source, detail);
     if (this.sequence > this.limits.events) {
       const lead = { kind: 'amount', unit: 'messages' } as const;
       this.fail(broken('bounded work/events', { limit: this.limits.events }, { kind: 'budget', lead }));
