@@ -6,6 +6,7 @@
  */
 export * from './count.ts';
 export * from './failures/artefacts.ts';
+export * from './failures/compare-versions.ts';
 export * from './files.ts';
 export * from './points/ceiling.ts';
 export * from './points/credit.ts';
