@@ -1,6 +1,6 @@
 import { chanceOfLuck } from '@lockstep/runs';
-import { readFileSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { lockstep, makeFolder, unluckyRaft, writeFiles } from './run-cli.ts';
 
@@ -68,7 +68,7 @@ describe('a failure that the usual seeds miss', () => {
     writeFiles(cwd, raft(0));
     rmSync(join(cwd, '.lockstep/failures/code'), { recursive: true });
     const { status, out } = await lockstep(['replay', file, '--minutes', '0.01'], { cwd });
-    expect(out).toMatch(/too rare to tell.*--minutes 5/s);
+    expect(out).toMatch(/Time ran out.*--minutes 5/s);
     expect(status).toBe(0);
   });
 
@@ -79,6 +79,111 @@ describe('a failure that the usual seeds miss', () => {
     });
     expect(out).toMatch(/1 of 1 test passed.*Found failures/s);
   });
+});
+
+describe('the check of a fix', () => {
+  /** A lone leader that runs this code at its start. */
+  const leader = (code: string) => ({
+    'impl/raft.ts': unluckyRaft(0).replace('options.onLeader(1);', `${code}; options.onLeader(1);`),
+  });
+  const CRASH = `throw new Error('rare')`;
+
+  async function afterEdit(old: string, now: string, ...args: string[]) {
+    const cwd = makeFolder(leader(old));
+    const found = await run(cwd, '--minutes', '60', '--first-seed', '1000');
+    writeFiles(cwd, leader(now));
+    const [file = ''] = /\.lockstep\S+\.json/.exec(found.out) ?? [];
+    return { cwd, ...(await lockstep(['replay', file, ...args], { cwd })) };
+  }
+
+  /** With one seed in twenty, a timer runs this code. */
+  const rarely = (code: string) =>
+    `if (host.random.integer(1, 20) === 1) host.clock.after(0.1, () => { ${code} })`;
+  const WRITE = `void host.disk.write({ x: 1 }); ${CRASH}`;
+
+  test('confirms it on the failing run, and then asks no more', { tags: 'ci' }, async () => {
+    const { cwd, out } = await afterEdit(rarely(WRITE), rarely(''), '--minutes', '60');
+    expect(out).toMatch(/This failure is fixed.*30\s+new\s+seeds/s);
+    expect((await run(cwd)).out).not.toContain('passes now');
+  });
+
+  test('finds a half-fixed failure with other timing, in a file that replays', { tags: 'ci' }, async () => {
+    const draw = 'const isHigh = host.random.uniform() > 0.5;';
+    const { cwd, out } = await afterEdit(
+      rarely(`${draw} ${WRITE}`),
+      rarely(`${draw} if (!isHigh) { ${WRITE} }`),
+    );
+    const [, file = ''] = /and other timing.* (\S+\.json)/s.exec(out) ?? [];
+    expect((await lockstep(['replay', file], { cwd })).status).toBe(1);
+  });
+
+  test('sees through an edit that only changes a timer', { tags: 'ci' }, async () => {
+    const timed = (ms: number) => rarely(`host.clock.after(${ms}, () => { ${CRASH} })`);
+    const { cwd, out } = await afterEdit(timed(0.1), timed(1e9));
+    expect(out).toContain('still fails if its timers fire as they did');
+    expect((await run(cwd)).out).toContain('still fails if its timers');
+  });
+
+  test('goes on from the last check of the same code', { tags: 'ci' }, async () => {
+    const { cwd, file } = await withRareFailure();
+    writeFiles(cwd, raft(0));
+    const check = async () => {
+      const { out } = await lockstep(['replay', file, '--minutes', '60'], { cwd });
+      const [folder = ''] = readdirSync(join(cwd, '.lockstep/known'));
+      const note = readFileSync(join(cwd, '.lockstep/known', folder, basename(file)), 'utf8');
+      const { oldRuns, newRuns, nextSeed } = JSON.parse(note).evidence;
+      expect(out).toContain(`of ${oldRuns} seeds, and yours none of ${newRuns}.`);
+      return { runs: oldRuns + newRuns, nextSeed };
+    };
+    const { runs, nextSeed } = await check();
+    expect(await check()).toEqual({ runs: runs + 1, nextSeed: nextSeed + 1 });
+  });
+});
+
+test(
+  '--minutes on a whole lab includes the guided search, whose failures are repeated',
+  { tags: 'ci' },
+  async () => {
+    const cwd = makeFolder(raft(1));
+    const found = await lockstep(['test', 'raft', '--impl', 'impl', '--minutes', '60', '--bail'], { cwd });
+    const [, id = ''] =
+      /The guided search made.*Found failures in: (raft\/search\/\S+)/s.exec(found.out) ?? [];
+    expect(found.status).toBe(1);
+    const again = await lockstep(['test', 'raft', '--impl', 'impl', '--test', id, '--minutes', '60'], {
+      cwd,
+    });
+    expect(again.out).toMatch(/ 0 runs with new seeds.*Found failures/s);
+  },
+);
+
+test('an idle --watch tries the earlier steps before new seeds', { tags: 'ci' }, async () => {
+  const cwd = makeFolder();
+  await lockstep(['new', 'raft', 'impl', '--step', '4'], { cwd });
+  const file = join(cwd, 'impl/raft.ts');
+  let code: string | undefined = `${readFileSync(file, 'utf8').replace('export default ', '')}
+    export default (host, peers, ...rest) => createRaft(peers.length > 1 ? host : undefined, peers, ...rest);`;
+  const { out } = await lockstep(
+    ['test', 'raft', '--impl', 'impl', '--test', 'raft/A/initial-election', '--watch'],
+    {
+      cwd,
+      onOutput: (text, interrupt) => {
+        if (text.includes("isn't finished")) interrupt();
+        if (code === undefined || !text.includes('trying new seeds')) return;
+        writeFiles(cwd, { 'impl/raft.ts': code });
+        code = undefined;
+      },
+    },
+  );
+  expect(out).toMatch(
+    /No test of an earlier step fails.*[=═]{2} \d\d:.*1 of 1 test passed.*isn't finished: raft\/0/s,
+  );
+});
+
+test('the search is suggested only after the last step of a part', { tags: 'ci' }, async () => {
+  const after = async (step: string) =>
+    (await lockstep(['test', 'raft', '--step', step, '--seeds', '1'], { cwd: makeFolder() })).out;
+  expect(await after('1')).not.toContain('--minutes');
+  expect(await after('3')).toMatch(/The grader uses other seeds.*\n.* test raft --part A --minutes 5/);
 });
 
 test('submit warns about a known failure of a graded test', async () => {

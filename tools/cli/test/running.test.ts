@@ -60,12 +60,12 @@ describe('lockstep labs', () => {
 });
 
 describe('lockstep test', () => {
-  test('passes the reference, and says that the grader uses other seeds', async () => {
+  test('passes the reference, and suggests no search after a few tests', async () => {
     const cwd = makeFolder();
     const { status, out } = await lockstep(['test', 'raft', '--test', ELECTION, '--seeds', '2'], { cwd });
     expect(out).toContain('1 of 1 test passed');
     expect(out).toContain('2 seeds (1 to 2)');
-    expect(out).toMatch(/The grader uses other seeds.*\n.* test raft --test \S+ --minutes 5/);
+    expect(out).not.toContain('--minutes');
     expect(status).toBe(0);
   });
 

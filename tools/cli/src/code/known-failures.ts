@@ -23,6 +23,16 @@ const noteSchema = z.object({
   foundAt: z.number(),
   /** The versions of the code on which the failure was too rare to check. */
   checked: z.array(z.string()),
+  /** What the checks of the latest version have counted so far. */
+  evidence: z
+    .object({
+      version: z.string(),
+      nextSeed: z.int(),
+      oldRuns: z.int(),
+      oldFailures: z.int(),
+      newRuns: z.int(),
+    })
+    .optional(),
   /** True once it's fixed, or a later failure has taken its place. Its seed is still repeated. */
   isSettled: z.boolean(),
 });

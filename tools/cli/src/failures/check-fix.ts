@@ -8,6 +8,7 @@ import {
   recordFailures,
   type Comparison,
   type Loaded,
+  type VersionComparison,
 } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { headline, visibleText, wrap } from '@lockstep/test-harness/trace';
@@ -17,6 +18,7 @@ import { allTests } from '../labs/choose.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { count } from '../terminal/table.ts';
+import { checkExactly, describeForks, describeHidden } from './check-exactly.ts';
 import { replayCommand } from './failure-view.ts';
 import { probeOf, tryNewSeeds, withDeadline, type Probe } from './new-seeds.ts';
 import { writeFailures, type WrittenFailure } from './write-failures.ts';
@@ -30,6 +32,8 @@ const FIRST_SEED = 101;
 const NEW_WEIGHT = 2;
 /** A fix of a frequent failure may leave a rarer one. */
 const LEAST_SEEDS = 30;
+/** The share of the time for those seeds, if the failing run itself has confirmed the fix. */
+const SHARE_AFTER_FIX = 0.025;
 
 /** Options for {@link checkFix}. */
 export interface CheckOptions {
@@ -40,15 +44,18 @@ export interface CheckOptions {
   readonly longer: string;
 }
 
+type Evidence = NonNullable<KnownFailure['evidence']> & { readonly test: string };
+
 interface Findings {
-  readonly tests: readonly Comparison[];
+  /** Includes the earlier checks of the same code. */
+  readonly tests: readonly Evidence[];
   /** A run of the new code with the same failure. */
-  readonly same: Row | undefined;
-  readonly other: Row | undefined;
+  readonly same?: Row | undefined;
+  readonly other?: Row | undefined;
 }
 
 /**
- * Tries new seeds on failures that pass now, and prints whether they are fixed. Returns the new failures.
+ * Checks failures that pass now, and prints whether they are fixed. Returns the new failures.
  *
  * @param known failures of one property, on one version of the code.
  */
@@ -58,25 +65,43 @@ export async function checkFix(
   known: readonly [KnownFailure, ...KnownFailure[]],
   options: CheckOptions,
 ): Promise<WrittenFailure[]> {
-  const checking = compare(loaded, known, options);
-  const { tests, same, other } = await whileSaying(io, 'trying more seeds; Ctrl-C skips this', checking);
-  const isFixed = same === undefined && looksFixed(tests);
-  const isSettled = isFixed || same !== undefined;
-  if (isSettled || !options.signal.aborted)
-    for (const one of known) saveNote({ ...one, isSettled, checked: [...one.checked, versionOf(loaded)] });
+  const checking = withDeadline(options.ms, options.signal, (signal) =>
+    gather(loaded, known, { ...options, signal }),
+  );
+  const [exact, { tests, same, other }] = await whileSaying(
+    io,
+    'checking your fix; Ctrl-C skips this',
+    checking,
+  );
+  const isSettled = same !== undefined || exact.kind === 'fixed' || looksFixed(tests);
+  // The answer `hidden` takes no time, so the next command gives it again.
+  const versions = options.signal.aborted || exact.kind === 'hidden' ? [] : [versionOf(loaded)];
+  for (const one of known) {
+    // The counts say that the new code never failed.
+    const evidence = same ? undefined : (tests.find(({ test }) => test === one.test) ?? one.evidence);
+    const checked = [...new Set([...one.checked, ...versions])];
+    saveNote({
+      ...one,
+      isSettled: isSettled || (one.isSettled && options.signal.aborted),
+      checked,
+      evidence,
+    });
+  }
   const rows = [same ?? [], other ?? []].flat();
   const { failures } = await recordFailures(engine, loaded, allTests(loaded.lab), rows, {
     isRecorded: false,
   });
   const written = await writeFailures(io, failures, loaded, { hasPages: false });
-  if (same === undefined) showCounts(io, tests, isFixed, options);
+  if (same === undefined) showAnswer(io, exact, tests, options);
   else io.out(said(io, 'That pass was luck: an edit changes which seeds fail.'));
   for (const [i, { failure, file }] of written.entries()) {
     const [{ id }, { seed }] = [failure.test, failure];
     const text =
-      rows[i] === same
-        ? said(io, `${id} still fails, with seed ${seed}: `)
-        : said(io, `${id} fails in another way, with seed ${seed}: `);
+      exact.kind === 'fails'
+        ? said(io, `${id} still fails, with seed ${seed} and other timing: `)
+        : rows[i] === same
+          ? said(io, `${id} still fails, with seed ${seed}: `)
+          : said(io, `${id} fails in another way, with seed ${seed}: `);
     io.out(io.colors.red(`✗ ${visibleText(text)}${said(io, headline(failure.verdict))}`));
     if (file !== undefined) io.out(`  ${replayCommand(io, file)}`);
   }
@@ -93,25 +118,59 @@ export function versionOf({ bundle, layers }: Loaded): string {
   return [bundle.hash, ...Object.values(layers).map((layer) => layer.bundle.hash)].join();
 }
 
-async function compare(
+async function gather(
   loaded: Loaded,
   known: readonly [KnownFailure, ...KnownFailure[]],
-  { ms, jobs, signal }: CheckOptions,
-): Promise<Findings> {
-  const [{ verdict: was }] = known;
+  options: CheckOptions,
+): Promise<[VersionComparison, Findings]> {
+  const exact = await checkExactly(loaded, known, options.signal);
+  if (exact.kind === 'fails') return [exact, { tests: [], same: exact.row }];
+  // A timer can be the real fix, as with a lease. Only new seeds show that, so a longer check goes on.
+  if (exact.kind === 'hidden' && options.ms <= CHECK_MS) return [exact, { tests: [] }];
+  return [exact, await countSeeds(loaded, known, options, exact.kind === 'fixed')];
+}
+
+/** One test on both versions, and how often the old one has failed it. */
+interface Pair {
+  readonly now: Probe;
+  readonly old: Probe | undefined;
+  failed: number;
+}
+
+function pairsOf(loaded: Loaded, known: readonly KnownFailure[], oldWeight: number): Pair[] {
   const recorded = known.reduce<Loaded | undefined>(
     (old, one) => old ?? withRecordedCode(loaded, one),
     undefined,
   );
-  const pairs = [...new Set(known.map(({ test }) => test))]
+  return [...new Set(known.map(({ test }) => test))]
     .flatMap((test) => allTests(loaded.lab).find(({ id }) => id === test) ?? [])
-    .map((test) => ({
-      now: probeOf(loaded, test, NEW_WEIGHT),
-      old: recorded && probeOf(recorded, test, 1),
-      failed: 0,
-    }));
-  const tests = (): Comparison[] =>
+    .map((test) => {
+      const earlier = known.find(
+        (one) => one.test === test.id && one.evidence?.version === versionOf(loaded),
+      )?.evidence;
+      return {
+        now: { ...probeOf(loaded, test, NEW_WEIGHT), counted: earlier?.newRuns ?? 0 },
+        old: recorded && { ...probeOf(recorded, test, oldWeight), counted: earlier?.oldRuns ?? 0 },
+        failed: (recorded && earlier?.oldFailures) ?? 0,
+      };
+    });
+}
+
+async function countSeeds(
+  loaded: Loaded,
+  known: readonly [KnownFailure, ...KnownFailure[]],
+  { ms, jobs, signal }: CheckOptions,
+  isConfirmed: boolean,
+): Promise<Findings> {
+  const [{ verdict: was }] = known;
+  const version = versionOf(loaded);
+  const pairs = pairsOf(loaded, known, isConfirmed ? 0 : 1);
+  let nextSeed = Math.max(...known.map(({ evidence }) => evidence?.nextSeed ?? FIRST_SEED));
+  const tests = (): Evidence[] =>
     pairs.map(({ now, old, failed }) => ({
+      test: now.test.id,
+      version,
+      nextSeed,
       oldRuns: old?.counted ?? 0,
       oldFailures: failed,
       newRuns: now.counted,
@@ -120,6 +179,7 @@ async function compare(
   let other: Row | undefined;
   const take = (row: Row, probe: Probe): void => {
     const { verdict } = row;
+    nextSeed = Math.max(nextSeed, Number(row.seed) + 1);
     if (verdict.status === 'pass') return;
     const pair = pairs.find(({ old }) => old === probe);
     // We knew that this seed fails on the old code, so it says nothing about the rate.
@@ -137,14 +197,16 @@ async function compare(
     tryNewSeeds(
       pairs.flatMap(({ now, old }) => (old === undefined ? now : [now, old])),
       {
-        firstSeed: FIRST_SEED,
+        firstSeed: nextSeed,
         jobs,
         signal: limited,
         onRow: (row, probe) => {
           take(row, probe);
-          const isClear = chanceOfLuck(tests()) <= CLEAR;
+          const isClear = isConfirmed || chanceOfLuck(tests()) <= CLEAR;
           if (isClear) for (const { old } of pairs) if (old !== undefined) old.weight = 0;
-          if (same !== undefined || (isClear && pairs.every(({ now }) => now.counted >= LEAST_SEEDS))) stop();
+          const hasEnough = ({ counted, spentMs }: Probe): boolean =>
+            counted >= LEAST_SEEDS || (isConfirmed && spentMs + row.wallMs > ms * SHARE_AFTER_FIX);
+          if (same !== undefined || (isClear && pairs.every(({ now }) => hasEnough(now)))) stop();
         },
       },
     ),
@@ -152,10 +214,10 @@ async function compare(
   return { tests: tests(), same, other };
 }
 
-function showCounts(
+function showAnswer(
   io: Io,
+  exact: VersionComparison,
   tests: readonly Comparison[],
-  isFixed: boolean,
   { signal, longer }: CheckOptions,
 ): void {
   const sum = (name: keyof Comparison): number => tests.reduce((total, one) => total + one[name], 0);
@@ -169,11 +231,20 @@ function showCounts(
           io,
           `The old code failed ${sum('oldFailures')} of ${sum('oldRuns')} seeds, and yours none of ${sum('newRuns')}.`,
         );
-  if (isFixed) return io.out(io.colors.green(`✓ ${said(io, 'That looks fixed.')} ${counts}`));
+  const show = (color: 'green' | 'yellow', mark: string, ...sentences: string[]): void => {
+    for (const [i, line] of wrap(sentences.join(' '), io.columns - 2).entries())
+      io.out(io.colors[color](`${i === 0 ? mark : ' '} ${line}`));
+  };
+  if (exact.kind === 'fixed') {
+    const seeds =
+      sum('newRuns') === 0 ? [] : [said(io, `It also passed ${count(sum('newRuns'), 'new seed')}.`)];
+    return show('green', '✓', describeForks(io, exact.atMs), ...seeds);
+  }
+  if (exact.kind === 'hidden') show('yellow', '!', describeHidden(io));
+  if (looksFixed(tests)) return show('green', '✓', said(io, 'That looks fixed.'), counts);
   const doubt = signal.aborted
     ? said(io, 'The check was skipped, so that pass may be luck.')
-    : said(io, "This failure is too rare to tell whether it's fixed.");
-  for (const [i, line] of wrap(`${doubt} ${counts}`, io.columns - 2).entries())
-    io.out(io.colors.yellow(`${i === 0 ? '?' : ' '} ${line}`));
+    : said(io, 'Time ran out, so that pass may be luck.');
+  if (tests.length > 0) show('yellow', '?', doubt, counts);
   io.out(`  ${said(io, `To look longer: ${longer}`)}`);
 }

@@ -2,7 +2,15 @@ import { engine, jobBase, runMany } from '@lockstep/runs';
 import { HARDER_FAULTS, OPTIONAL, type Step } from '@lockstep/site/handout/steps';
 import type { Row } from '@lockstep/test-harness/runner';
 import { allTests } from '../labs/choose.ts';
+import { readSteps } from '../labs/handout-order.ts';
+import { EXIT } from '../terminal/exit.ts';
+import { faultOf } from '../terminal/internal-error.ts';
+import { said, type Io } from '../terminal/io.ts';
 import { defaultJobs } from '../terminal/options.ts';
+import { whileSaying } from '../terminal/progress.ts';
+import { earlyReport } from './last-failures.ts';
+import { isNotImplemented } from './pick-failure.ts';
+import { stepCommand, type SuiteRun } from './prepare.ts';
 import type { Tested } from './results.ts';
 
 /**
@@ -30,4 +38,33 @@ export async function firstUnfinished(
   if (requests.length === 0 || signal.aborted) return known;
   const settings = { parallel: options.jobs ?? defaultJobs(), bail: true, signal };
   return failingIn((await runMany(engine, jobBase(loaded), requests, settings)).rows) ?? known;
+}
+
+/** Runs the steps before the chosen tests, since an edit may have broken one. Returns the exit status. */
+export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSignal): Promise<number> {
+  const { lab, loaded, options, tests, seeds } = suite;
+  // A student in Go follows MIT's handout.
+  const steps = loaded.lab.dialect === undefined ? readSteps(lab) : [];
+  const current = steps.findIndex((step) => tests.some(({ id }) => step.tests.includes(id)));
+  const earlier = steps.filter(({ text }, i) => i < current && !text.includes(OPTIONAL));
+  const requests = seeds.flatMap((seed) =>
+    earlier.flatMap((step) => step.tests.map((test) => ({ test, seed }))),
+  );
+  if (requests.length === 0) return EXIT.ok;
+  const settings = { parallel: options.jobs ?? defaultJobs(), bail: true, signal };
+  const running = runMany(engine, jobBase(loaded), requests, settings);
+  const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
+  if (signal.aborted) return EXIT.interrupted;
+  if (internalError !== undefined) throw faultOf(internalError, defects);
+  const failed = rows.find(({ verdict }) => verdict.status === 'fail');
+  if (failed === undefined) {
+    io.out(said(io, 'No test of an earlier step fails.'));
+    return EXIT.ok;
+  }
+  const step = earlier.find((one) => one.tests.includes(failed.test));
+  io.out(`\n${io.colors.red(said(io, `An earlier step isn't finished: ${failed.test} fails.`))}`);
+  for (const line of earlyReport(io, failed)) io.err(line);
+  io.out(`  ${stepCommand(io, suite, step?.id)}`);
+  // The student may have skipped that step on purpose.
+  return isNotImplemented(failed) ? EXIT.ok : EXIT.failed;
 }

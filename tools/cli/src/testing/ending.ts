@@ -1,19 +1,18 @@
 import { describeCeiling } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { OWN_PART } from '@lockstep/test-harness/suite';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
 import { replayCommand } from '../failures/failure-view.ts';
-import { FIRST_STEPS } from '../labs/choose.ts';
-import { scoringOf, suggestLooking } from '../labs/course-scoring.ts';
+import { scoringOf } from '../labs/course-scoring.ts';
 import { readSteps } from '../labs/handout-order.ts';
 import { outdatedInstallation } from '../system/installation.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
+import { suggestSearch } from './advice.ts';
 import { showNextStep } from './next-step.ts';
-import { lookCommand, replayOfRun, stepCommand, type SuiteRun, type TestOptions } from './prepare.ts';
+import { replayOfRun, stepCommand, type SuiteRun, type TestOptions } from './prepare.ts';
 import { showRaceChecks } from './races.ts';
 import type { Tested } from './results.ts';
 import { sameSeedsAgain, type SeedRange } from './seeds.ts';
@@ -47,9 +46,11 @@ export async function showEnd(
   if (signal.aborted) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
   const failed =
     labs.find(({ failures }) => failures.length > 0) ?? labs.find(({ status }) => status !== EXIT.ok);
-  const final = failed === undefined ? labs.filter(looksFinal).map(({ suite }) => suite) : [];
-  if (final[0] !== undefined) io.out(suggestLooking(io, final[0].lab));
-  for (const suite of final) io.out(`  ${lookCommand(io, suite)}`);
+  if (failed === undefined)
+    suggestSearch(
+      io,
+      labs.map(({ suite }) => suite),
+    );
   if (
     failed !== undefined &&
     failed.status === EXIT.failed &&
@@ -73,14 +74,6 @@ export function showStart(io: Io, { failures: [first] }: Tested): void {
   if (first === undefined) return;
   io.out(io.colors.bold(said(io, `Start with ${first.failure.test.id}. Its report is above.`)));
   if (first.file !== undefined) io.out(`  ${replayCommand(io, first.file)}`);
-}
-
-/** True if a student could take this pass for the grade. */
-function looksFinal({ suite, report }: Tested): boolean {
-  return (
-    suite.options.seed === undefined &&
-    report.tests.some(({ part }) => part !== FIRST_STEPS && part !== OWN_PART)
-  );
 }
 
 /** A student who picks a test, or whose code logs, may be looking for that output. */

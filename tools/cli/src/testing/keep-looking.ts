@@ -1,5 +1,5 @@
 import { DATA_RACE, isUnsafe, weightOf } from '@lockstep/runs';
-import { RACE_VARIABLE, type Row } from '@lockstep/test-harness/runner';
+import { RACE_VARIABLE, type Row, type TestInfo } from '@lockstep/test-harness/runner';
 import { visibleText, wrap } from '@lockstep/test-harness/trace';
 import { probeOf, tryNewSeeds, withDeadline, type Probe } from '../failures/new-seeds.ts';
 import type { WrittenFailure } from '../failures/write-failures.ts';
@@ -14,20 +14,31 @@ import { RANDOM } from '../terminal/seed-option.ts';
 import { count } from '../terminal/table.ts';
 import { showCauses } from './causes.ts';
 import { explainFirst, saveFailures } from './failures.ts';
+import { guidedSearch } from './guided-search.ts';
 import { earlyReport } from './last-failures.ts';
 import { isNotImplemented } from './pick-failure.ts';
-import { codeOfTest, replayOfRun, type SuiteRun } from './prepare.ts';
+import { choiceOf, codeOfTest, replayOfRun, type SuiteRun } from './prepare.ts';
 import { checkFixes, repeatKnown } from './repeat-known.ts';
 import { chooseSeeds } from './seeds.ts';
 
 const MOST_NAMED = 5;
+/** The guided search's share of the time. */
+const GUIDED_SHARE = 0.25;
+/** The weight of the short rounds, relative to all other tests together. */
+const ROUNDS_WEIGHT = 1 / 3;
 
 /** Implements `lockstep test --minutes` for one lab, and returns the exit status. */
-export async function keepLooking(io: Io, suite: SuiteRun, ms: number, signal: AbortSignal): Promise<number> {
-  const { lab, options } = suite;
+export async function keepLooking(
+  io: Io,
+  chosen: SuiteRun,
+  ms: number,
+  signal: AbortSignal,
+): Promise<number> {
+  const { lab, options } = chosen;
+  const suite = { ...chosen, tests: [...chosen.tests, ...searchedBy(chosen)] };
   const startMs = performance.now();
-  const tests = inHandoutOrder(suite.tests, readHandout(lab));
-  const probes = tests.map((test) => probeOf(codeOfTest(suite, test.id), test));
+  const tests = inHandoutOrder(chosen.tests, readHandout(lab));
+  const probes = tests.map((test) => probeOf(codeOfTest(suite, test.id), test, weightAmong(tests, test)));
   io.err(
     said(io, `${lab.id}: trying new seeds on ${count(tests.length, 'test')} for ${Math.ceil(ms / 1000)} s`),
   );
@@ -35,12 +46,13 @@ export async function keepLooking(io: Io, suite: SuiteRun, ms: number, signal: A
   const known = options.watch === true ? undefined : await repeatKnown(io, suite, [], signal);
   const again = await checkFixes(io, suite, known?.passing ?? [], ms / 2, signal, true);
   const leftMs = options.bail === true && again.length > 0 ? 0 : startMs + ms - performance.now();
-  const found = await withDeadline(leftMs, signal, (limited, stop) =>
-    look(io, suite, probes, known?.failing ?? [], limited, stop),
+  const { found, guidedRuns } = await withDeadline(leftMs, signal, (limited, stop) =>
+    look(io, suite, probes, known?.failing ?? [], { ms: leftMs, signal: limited, stop }),
   );
   if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
   const seconds = Math.round((performance.now() - startMs) / 1000);
-  const place = (row: Row): number => tests.findIndex(({ id }) => id === row.test);
+  const place = (row: Row): number =>
+    [...tests, ...searchedBy(chosen)].findIndex(({ id }) => id === row.test);
   const failing = [...found.keys()]
     .filter((row) => !isNotImplemented(row))
     .sort((a, b) => Number(isUnsafeRun(b)) - Number(isUnsafeRun(a)) || place(a) - place(b));
@@ -49,6 +61,7 @@ export async function keepLooking(io: Io, suite: SuiteRun, ms: number, signal: A
   await explainFirst(io, { suite, failing, failures }, signal);
   io.out('');
   showCoverage(io, suite, probes, seconds);
+  if (guidedRuns > 0) io.out(said(io, `The guided search made ${count(guidedRuns, 'run')} in that time.`));
   const failed = [...failures, ...again].map(({ failure }) => failure.test.id);
   const unwritten = [...found.keys()].filter(isNotImplemented).map(({ test }) => test);
   const untried = probes.flatMap(({ test, counted, weight }) => (counted === 0 && weight > 0 ? test.id : []));
@@ -65,6 +78,18 @@ export async function keepLooking(io: Io, suite: SuiteRun, ms: number, signal: A
   return signal.aborted ? EXIT.interrupted : status;
 }
 
+/** The guided search's scenarios need every part of the lab. */
+function searchedBy({ loaded, options }: SuiteRun): readonly TestInfo[] {
+  return Object.keys(choiceOf(options)).length === 0 ? (loaded.lab.searched ?? []) : [];
+}
+
+/** Short rounds find bugs that no other test does, so their share doesn't shrink in a large suite. */
+function weightAmong(tests: readonly TestInfo[], test: TestInfo): number {
+  const rounds = tests.filter(({ id }) => id.endsWith('round-worlds'));
+  const others = tests.reduce((sum, one) => sum + (rounds.includes(one) ? 0 : weightOf(one)), 0);
+  return Math.max(weightOf(test), rounds.includes(test) ? (others * ROUNDS_WEIGHT) / rounds.length : 0);
+}
+
 function isUnsafeRun({ verdict }: Row): boolean {
   return verdict.status === 'fail' && isUnsafe(verdict);
 }
@@ -75,9 +100,8 @@ async function look(
   suite: SuiteRun,
   probes: readonly Probe[],
   known: readonly Row[],
-  signal: AbortSignal,
-  stop: () => void,
-): Promise<Map<Row, WrittenFailure[]>> {
+  { ms, signal, stop }: { readonly ms: number; readonly signal: AbortSignal; readonly stop: () => void },
+): Promise<{ readonly found: Map<Row, WrittenFailure[]>; readonly guidedRuns: number }> {
   const { bail, firstSeed, namesSeeds, watch, jobs = defaultJobs() } = suite.options;
   const progress = new Progress(io, said(io, 'trying new seeds'));
   const seen = new Set<string>();
@@ -87,9 +111,11 @@ async function look(
     if (verdict.status === 'pass' || seen.has(`${row.test} ${verdict.property}`)) return;
     const probe = probes.find(({ test }) => test.id === row.test);
     if (probe !== undefined) probe.weight = Math.min(probe.weight, weightOf(probe.test, verdict));
+    // A seed alone doesn't repeat a run of the guided search.
+    const replay = probe && replayOfRun(io, suite, row);
     if (bail === true) stop();
     else if (!seen.has(verdict.property))
-      for (const line of earlyReport(io, row, replayOfRun(io, suite, row))) progress.above(line);
+      for (const line of earlyReport(io, row, replay)) progress.above(line);
     seen.add(verdict.property).add(`${row.test} ${verdict.property}`);
     const saving = saveFailures(io, suite, isNotImplemented(row) ? [] : [row], { isRecorded: false, signal });
     saved.push(saving.then((failures) => [row, failures]));
@@ -99,8 +125,16 @@ async function look(
     firstSeed: namesSeeds === true && watch !== true ? firstSeed : RANDOM,
   });
   for (const row of known) onRow(row);
-  await tryNewSeeds(probes, { firstSeed: first, jobs, signal, onRow }).finally(() => progress.end());
-  return new Map(await Promise.all(saved));
+  const search = (limited: AbortSignal): Promise<number> =>
+    guidedSearch(suite.loaded, { seed: String(first), jobs, signal: limited }, onRow);
+  try {
+    const guidedRuns =
+      searchedBy(suite).length === 0 ? 0 : await withDeadline(ms * GUIDED_SHARE, signal, search);
+    await tryNewSeeds(probes, { firstSeed: first, jobs, signal, onRow });
+    return { found: new Map(await Promise.all(saved)), guidedRuns };
+  } finally {
+    progress.end();
+  }
 }
 
 function showCoverage(io: Io, { lab, loaded }: SuiteRun, probes: readonly Probe[], seconds: number): void {
@@ -109,7 +143,7 @@ function showCoverage(io: Io, { lab, loaded }: SuiteRun, probes: readonly Probe[
     'run',
   );
   // A test that has failed gets few seeds, and that is no gap.
-  const clean = probes.filter(({ test, weight, counted }) => weight === weightOf(test) && counted > 0);
+  const clean = probes.filter(({ test, weight, counted }) => weight >= weightOf(test) && counted > 0);
   const counts = clean.map(({ counted }) => counted);
   const sentences = [said(io, `${lab.id}: ${runs} with new seeds in ${seconds} s.`)];
   if (counts.length > 1)

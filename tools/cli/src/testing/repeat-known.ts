@@ -3,6 +3,7 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { knownFailures, type KnownFailure } from '../code/known-failures.ts';
 import { keepLonger } from '../code/recorded-code.ts';
+import { checkExactly } from '../failures/check-exactly.ts';
 import { CHECK_MS, checkFix, showUnchecked, versionOf } from '../failures/check-fix.ts';
 import type { WrittenFailure } from '../failures/write-failures.ts';
 import { testIds } from '../labs/choose.ts';
@@ -144,7 +145,9 @@ export async function checkFixes(
   for (const known of causes.values()) {
     const [{ test, seed, checked }] = known;
     const isChecked = checked.includes(versionOf(suite.loaded));
-    if (!checksAll && !isChecked && checked.length >= MOST_CHECKS) continue;
+    if (!checksAll && !isChecked && checked.length >= MOST_CHECKS)
+      if (ms === 0 || (await checkExactly(codeOfTest(suite, test), known, signal)).kind === 'unknown')
+        continue;
     io.out(
       `\n${visibleText(said(io, `${test} failed with seed ${seed} before, and that seed passes now.`))}`,
     );

@@ -9,6 +9,7 @@ import { CODE_CHANGED, interruptible } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
 import { showCauses } from './causes.ts';
+import { tryEarlierSteps } from './earlier-steps.ts';
 import { showEnd, showStart, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { LastFailures } from './last-failures.ts';
@@ -77,7 +78,9 @@ export async function test(
   const { watchFolders } = await import('./watch.ts');
   const { keepLooking } = await import('./keep-looking.ts');
   const ms = (options.minutes ?? LOOK_MINUTES) * 60_000;
-  return watchFolders(io, watched, reports, once, async (signal) =>
-    passed === undefined || ms === 0 ? EXIT.ok : keepLooking(io, passed, ms, signal),
-  );
+  return watchFolders(io, watched, reports, once, async (signal) => {
+    if (passed === undefined || ms === 0) return EXIT.ok;
+    const status = await tryEarlierSteps(io, passed, signal);
+    return status === EXIT.ok ? keepLooking(io, passed, ms, signal) : status;
+  });
 }

@@ -66,8 +66,9 @@ export async function watchFolders(
   process.on('SIGINT', interrupt);
   process.on('SIGTERM', interrupt);
   try {
-    while (!isOver) {
+    for (let run = 1; !isOver; run++) {
       const seen = await settled(() => changes);
+      if (run > 1) showSeparator(io);
       current = new AbortController();
       await attempt(io, work, current.signal);
       if (isOver) break;
@@ -85,6 +86,13 @@ export async function watchFolders(
     process.off('SIGTERM', interrupt);
     await watcher.close();
   }
+}
+
+/** Clearing the screen would remove the report that the student is working from. */
+function showSeparator(io: Io): void {
+  const rule = io.ascii ? '=' : '═';
+  const time = new Date().toTimeString().slice(0, 'hh:mm:ss'.length);
+  io.out(`\n${io.colors.bold(`${rule.repeat(2)} ${time} `.padEnd(io.columns, rule))}\n`);
 }
 
 /** Waits until the changes stop, and returns their count. */
