@@ -1,4 +1,5 @@
 import { compareVersions, engine, FORKS, keyOf, type Loaded, type VersionComparison } from '@lockstep/runs';
+import type { AskedRun } from '@lockstep/test-harness/runner';
 import type { KnownFailure } from '../code/known-failures.ts';
 import { withRecordedCode } from '../code/recorded-code.ts';
 import { said, type Io } from '../terminal/io.ts';
@@ -17,8 +18,8 @@ export async function checkExactly(
   for (const one of runs.values()) {
     const old = withRecordedCode(now, one);
     if (old === undefined || runs.size > MOST_RUNS) return { kind: 'unknown' };
-    const { test, seed, overrides } = one;
-    answer = await compareVersions(engine, { old, now }, { test, seed, overrides }, signal);
+    const { test, seed, overrides, plan }: AskedRun & KnownFailure = one;
+    answer = await compareVersions(engine, { old, now }, { test, seed, overrides, plan }, signal);
     if (answer.kind !== 'fixed') break;
   }
   return answer;

@@ -22,7 +22,7 @@ type Run = (changes: Pick<AskedRun, 'overrides' | 'listsActions'>) => Promise<Ro
 
 const UNKNOWN = { kind: 'unknown' } as const;
 
-/** Finds out why a run that failed on the old code passes now. Go's scheduler hides its timers, so Go gets no answer. */
+/** Finds out why a run that failed on the old code passes now. This works only for TypeScript. */
 export async function compareVersions(
   engine: Engine,
   { old, now }: { readonly old: Loaded; readonly now: Loaded },
