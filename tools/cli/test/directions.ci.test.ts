@@ -22,7 +22,7 @@ test("--step runs a step's tests, and its commands keep to steps", async () => {
   const run = await zabBeforeStep4();
   const { status, out } = await run('--step', '3', '--seeds', '1');
   expect(status).toBe(0);
-  expect(out).toMatch(/--step 3 --impl mine --minutes[^]*Next: .* --step 4/);
+  expect(out).toMatch(/--part A --impl mine --minutes[^]*Next: .* --step 4/);
   expect((await run('--step', '99')).err).toContain('zab has no step "99"');
   expect(await run('--step', '3', '--part', 'A')).toMatchObject({ status: 2 });
 });
