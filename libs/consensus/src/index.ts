@@ -11,6 +11,6 @@ export type { Writable } from '@lockstep/raft';
 export type { Command, Place, Snapshot } from './place.ts';
 
 // Building blocks for elections.
-export { majorityOf, replyOf } from '@lockstep/raft';
+export { majorityOf, replyOf, withTimers, type LogFactory } from '@lockstep/raft';
 export { Inquiry } from './calls.ts';
 export { QUESTION_TIMEOUT_MS, REPAIR_TIMEOUT_MS } from './timing.ts';

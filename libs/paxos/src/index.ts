@@ -1,6 +1,6 @@
 import { RAFT_CONTRACT } from '@lockstep/api';
-import type { Client, NodeId, RaftFactory } from '@lockstep/api';
-import { Journal, readStored, Server, Storage } from '@lockstep/consensus';
+import type { Client, NodeId } from '@lockstep/api';
+import { Journal, readStored, Server, Storage, withTimers, type LogFactory } from '@lockstep/consensus';
 import type { Batch, Writable } from '@lockstep/consensus';
 import { Acceptor } from './acceptor.ts';
 import type { Promised } from './instances.ts';
@@ -17,7 +17,8 @@ export const contract = RAFT_CONTRACT;
 const CHOSEN = 'chosen';
 
 /** Creates one Paxos server. It loads its state from disk before it starts serving requests. */
-export const createPaxos: RaftFactory = async (host, peers, apply, options) => {
+export const createPaxos: LogFactory = async (given, peers, apply, options) => {
+  const host = withTimers(given, options);
   const instances = new Journal<Promised, Accepted>(await readStored(host.disk), { ballot: 0, chosen: 0 });
   const known = await host.disk.read<number>(CHOSEN);
   const written: Writable<Batch> = {

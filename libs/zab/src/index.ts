@@ -1,6 +1,6 @@
 import { RAFT_CONTRACT } from '@lockstep/api';
-import type { Client, NodeId, RaftFactory } from '@lockstep/api';
-import { Journal, readStored, Server, Storage } from '@lockstep/consensus';
+import type { Client, NodeId } from '@lockstep/api';
+import { Journal, readStored, Server, Storage, withTimers, type LogFactory } from '@lockstep/consensus';
 import { FollowerService } from './follower.ts';
 import type { Epochs } from './history.ts';
 import type { Transaction, ZabRpc } from './messages.ts';
@@ -10,7 +10,8 @@ import { Zab } from './zab.ts';
 export const contract = RAFT_CONTRACT;
 
 /** Creates one Zab server. It loads its state from disk before it starts serving requests. */
-export const createZab: RaftFactory = async (host, peers, apply, options) => {
+export const createZab: LogFactory = async (given, peers, apply, options) => {
+  const host = withTimers(given, options);
   const history = new Journal<Epochs, Transaction>(await readStored(host.disk), { accepted: 0, current: 0 });
   const storage = new Storage(host, history, () => server.stored());
   const node = { host, history, storage };
