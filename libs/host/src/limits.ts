@@ -30,8 +30,9 @@ export interface HostLimits {
 
 /** The default limits of `startHost`. */
 export const DEFAULT_LIMITS: HostLimits = {
-  maxFrameBytes: 16 * 1_048_576,
-  maxQueuedBytes: 64 * 1_048_576,
+  // A snapshot is one message, so a message may be as large as a write to the disk.
+  maxFrameBytes: 1_024 * 1_048_576,
+  maxQueuedBytes: 512 * 1_048_576,
   maxCallsPerPeer: 10_000,
   maxHandledPerPeer: 10_000,
   handlerCountsForMs: 10_000,

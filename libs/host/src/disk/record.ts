@@ -21,7 +21,7 @@ const MARK = Buffer.from('LSr1');
 const HEADER_BYTES = 18;
 
 /** The maximum total size of a batch's names and values. */
-export const MAX_BATCH_BYTES = 256 * 1_048_576;
+export const MAX_BATCH_BYTES = 1_024 * 1_048_576;
 
 /** A record that was read from the log. */
 export interface StoredRecord {

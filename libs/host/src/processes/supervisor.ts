@@ -51,7 +51,9 @@ export class Supervisor<Settings extends object, Message> {
 
   signal(id: string, signal: NodeJS.Signals): void {
     const child = this.#running.get(id);
-    if (child !== undefined) process.kill(child.pid, signal);
+    // Unlike `process.kill`, this doesn't throw if the process has just exited.
+    if (signal === 'SIGKILL') child?.kill();
+    else if (child !== undefined) process.kill(child.pid, signal);
   }
 
   send(id: string, message: object): void {

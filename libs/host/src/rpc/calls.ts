@@ -55,10 +55,15 @@ export function startCall(
     const encoded = encodeArguments(target, args, parts.limits);
     return handled(new Call(parts, target).run(link, encoded, timeoutMs, signal));
   } catch (error) {
-    return handled(
-      Promise.reject(error instanceof RpcError ? error : refusal(target, describeThrown(error))),
-    );
+    const failure = error instanceof RpcError ? error : refusal(target, describeThrown(error));
+    reportIfPermanent(parts, target, failure);
+    return handled(Promise.reject(failure));
   }
+}
+
+function reportIfPermanent({ network }: CallParts, { peer, method }: CallTarget, error: RpcError): void {
+  if (error.code === 'invalid-argument' || error.code === 'unknown-method')
+    network.report(`${method} to ${peer}`, error);
 }
 
 function refusal({ method }: CallTarget, why: string): RpcError {
@@ -113,6 +118,7 @@ class Call {
       };
       const fail = (error: RpcError): void => {
         cleanUp();
+        reportIfPermanent(this.#parts, this.#target, error);
         if (this.#parts.life.isAlive) reject(error);
       };
       const cancel = (): void =>

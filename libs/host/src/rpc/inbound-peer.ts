@@ -103,6 +103,7 @@ export class InboundPeer {
     const bytes = frameBytes(outcome.result.length) + ENVELOPE_BYTES;
     if (bytes <= limits.maxFrameBytes) return wire.send({ kind: 'reply', id, result: outcome.result });
     const reason = `the result has ${outcome.result.length} bytes, but the message limit is ${limits.maxFrameBytes}`;
+    log.warn(`a reply to ${this.id} can't be sent: ${reason}`);
     wire.send({ kind: 'failure', id, code: 'handler-failed', reason });
   }
 }

@@ -1,4 +1,4 @@
-import type { NodeId } from '@lockstep/api';
+import type { NodeId, RpcError } from '@lockstep/api';
 import type { Life } from '../life.ts';
 import type { HostOptions } from '../options.ts';
 import { Acceptor } from './acceptor.ts';
@@ -12,6 +12,7 @@ export class Network {
   readonly #parts: LinkParts;
   readonly #acceptor: Acceptor;
   readonly #links = new Map<NodeId, PeerLink>();
+  readonly #reported = new Set<string>();
 
   constructor(
     parts: LinkParts,
@@ -44,6 +45,13 @@ export class Network {
 
   link(id: NodeId): PeerLink | undefined {
     return this.#links.get(id);
+  }
+
+  /** Logs an error that no retry can cure, once for each call. Callers often mistake it for a lost message. */
+  report(call: string, { code, message }: RpcError): void {
+    if (this.#reported.has(`${call} ${code}`)) return;
+    this.#reported.add(`${call} ${code}`);
+    this.#parts.log.warn(`${call} failed, and a retry won't help: ${message}`);
   }
 
   /** Drops all messages to and from these nodes. Each call replaces the previous set. */

@@ -95,6 +95,24 @@ describe('calls between two nodes', () => {
     }
   });
 
+  it('are logged once if no retry can help, even if the caller ignores the error', async () => {
+    const { host } = await nodes.start('n1', { maxFrameBytes: 1_000 });
+    host.serve({ echo: service.echo });
+    const self = host.peer<Service>('n1');
+    for (const text of ['x', 'y'])
+      await Promise.allSettled([self.echo(text.repeat(1_000)), self.hang(1, LONG)]);
+    expect(JSON.stringify(nodes.log.lines).match(/\w+ to n1 failed[^"]*/g)).toEqual([
+      expect.stringMatching(/^echo .* a retry won't help: .* 1003 bytes/),
+      expect.stringMatching(/^hang /),
+    ]);
+  });
+
+  it('carry a snapshot of 17 MiB by default', async () => {
+    const { host } = await nodes.start('n1');
+    host.serve({ echo: (bytes: Uint8Array) => bytes.length });
+    expect(await host.peer<Service>('n1').echo(new Uint8Array(17 << 20), LONG)).toBe(17 << 20);
+  });
+
   it('fail if too many are in flight, but only after yielding to other events', async () => {
     const { host } = await nodes.start('n1', { maxCallsPerPeer: 2 });
     host.serve(service);
