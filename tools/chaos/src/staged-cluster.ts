@@ -1,7 +1,8 @@
 import type { NodeId, Random } from '@lockstep/api';
-import { runCluster, topologyOf } from '@lockstep/cluster';
+import { FRONT_END, runCluster, topologyOf } from '@lockstep/cluster';
 import type { RunClusterOptions } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/host';
+import { Redis } from 'ioredis';
 import type { RedisAddress } from './clients/client.ts';
 import { Stage } from './faults/stage.ts';
 import type { Note } from './faults/stage.ts';
@@ -17,6 +18,14 @@ export type ChaosCluster = Pick<RunClusterOptions, 'system' | 'code' | 'servers'
 /** Thrown if the cluster stops on its own. */
 export class ClusterFailed extends Error {
   override readonly name = 'ClusterFailed';
+}
+
+function sendCommand(at: RedisAddress | undefined, args: readonly string[]): Promise<unknown> {
+  if (at === undefined) throw new RangeError('the cluster has no front end yet');
+  const redis = new Redis({ ...at, enableReadyCheck: false, retryStrategy: () => null });
+  // The call rejects too.
+  redis.on('error', () => undefined);
+  return redis.call('LOCKSTEP', ...args).finally(() => redis.disconnect());
 }
 
 /** A local cluster with fault injection. */
@@ -55,15 +64,18 @@ export class StagedCluster {
     const look = (): void => {
       if (stage?.isWhole === true && frontEnds.size === FRONT_ENDS) begin(stage);
     };
+    const command = (...args: string[]): Promise<unknown> => sendCommand(frontEnds.get(FRONT_END), args);
     const run = runCluster({
       ...cluster,
       data,
       listenAt: { host: HOST, port: 0 },
       frontEnds: FRONT_ENDS,
-      takesFaults: (controls) => (stage = new Stage({ groups, frontEnds, random, controls, note })),
+      takesFaults: (controls) => (stage = new Stage({ groups, frontEnds, random, controls, note, command })),
       signal: controller.signal,
       events: {
         started: (id) => stage?.started(id),
+        group: (group, isRunning) => stage?.runs(group, isRunning),
+        shard: (move) => stage?.moves(move),
         up: (id) => {
           stage?.isUp(id, true);
           look();

@@ -15,6 +15,7 @@ test.each([1, 2, 3, 5])('every scene plays to its end in a group of %i', async (
     frontEnds: new Map([['front-end', {}]]),
     random,
     controls: { signal: (id) => void signalled.add(id), order: () => undefined },
+    command: async () => 'OK',
     note: () => undefined,
   });
   stage.leads('store', { id: 'n1', term: 1 });

@@ -1,18 +1,8 @@
 import { createWriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import {
-  shardOf,
-  SHARDS,
-  type Host,
-  type KvOptions,
-  type NodeId,
-  type Raft,
-  type RaftStatus,
-  type ShardDeps,
-  type StartRaft,
-} from '@lockstep/api';
-import { startHost, type HostLimits, type ParentProcess, type RunningHost } from '@lockstep/host';
+import type { Host, KvOptions, NodeId, Raft, RaftStatus, ShardDeps, StartRaft } from '@lockstep/api';
+import { startHost, type ParentProcess, type RunningHost } from '@lockstep/host';
 import { backupCommand } from './backup/command.ts';
 import { readParts } from './backup/parts.ts';
 import { Recorder } from './backup/recorder.ts';
@@ -27,35 +17,20 @@ import {
   type ServerSettings,
   type Settings,
 } from './messages.ts';
-import { Clerks } from './redis/clerks.ts';
 import { FrontEnd } from './redis/front-end.ts';
-import { KvStrings } from './redis/kv-strings.ts';
 import { cutCommand, MergedData } from './redis/merged-data.ts';
 import type { SessionParts } from './redis/session.ts';
-import { LogLists } from './redis/log-lists.ts';
-import { ShardStrings } from './redis/shard-strings.ts';
-import type { Store } from './redis/store.ts';
 import { identityOf, introduceDisk } from './disk-identity.ts';
-import { joinGroups } from './join-groups.ts';
+import { openStore, STORE } from './open-store.ts';
+import { watchPeers } from './size/grace.ts';
+import { minLogBytes, UsageMeter } from './size/usage.ts';
 import { describeCluster, serveStatus } from './status.ts';
 
 /** How often a process checks its status and command count for changes. */
 const LOOK_EVERY_MS = 50;
 
-/** The timeout for a request. It allows for several elections and a server restart. */
-const REQUEST_TIMEOUT_MS = 10_000;
-
-/** Raft's log is compacted when it reaches this size. */
-const MAX_LOG_BYTES = 16 * 1_048_576;
-
-/** A snapshot of the whole store must fit into one message. */
-const LIMITS: Partial<HostLimits> = { maxFrameBytes: 256 * 1_048_576, maxQueuedBytes: 512 * 1_048_576 };
-
 /** The clock drift that leases tolerate. Quartz clocks are a thousand times more accurate. */
 const CLOCK_DRIFT_BOUND = 0.05;
-
-/** The RPC scope of the store's servers and clerks. */
-const STORE = 'store';
 
 /** The process that started this part of the cluster. */
 export interface Starter extends Pick<ParentProcess<News>, 'send'> {
@@ -93,7 +68,6 @@ async function startNode(
     ...(secret === undefined ? {} : { secret }),
     directory,
     log,
-    limits: LIMITS,
     diskFailed: parent.diskFailed,
     ...(parent.faults === undefined ? {} : { wrapFiles: parent.faults.wrapFiles }),
   });
@@ -114,11 +88,16 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
     });
   const { restored, place } = settings;
   const earlier = await readParts(restored, place.group.name);
-  const recorder = new Recorder();
+  const meter = new UsageMeter(settings.maxBytes);
+  const recorder = new Recorder(meter);
   serveBackups(host, recorder);
   let raft: Raft | undefined;
+  let hasStarted = false;
+  const status = (): RaftStatus => raft?.status() ?? { term: 0, isLeader: false };
+  const timers = { graceMs: watchPeers(host, peers, () => ({ ...status(), usage: meter.usage })) };
   const startRaft: StartRaft = async (apply, options) => {
-    const startBelow: StartRaft = async (...above) => createRaft(host.scope('raft'), peers, ...above);
+    const startBelow: StartRaft = async (deliver, given) =>
+      createRaft(host.scope('raft'), peers, deliver, { ...given, ...timers });
     raft = await recorder.start(startBelow, { apply, options }, earlier);
     return raft;
   };
@@ -128,13 +107,16 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
     peers,
     { raft: startRaft },
     {
-      maxLogBytes: MAX_LOG_BYTES,
+      // A service may copy this value while it starts, and must then get the lowest one.
+      get maxLogBytes() {
+        return hasStarted ? meter.maxLogBytes : minLogBytes(settings.maxBytes);
+      },
       reads,
       ...(reads === 'lease' ? { clockDriftBound: CLOCK_DRIFT_BOUND } : {}),
     },
   );
-  const status = (): RaftStatus => raft?.status() ?? { term: 0, isLeader: false };
-  serveStatus(host, status);
+  hasStarted = true;
+  serveStatus(host, status, meter);
   reportChanges(parent, () => {
     const { term, isLeader, leaderHint } = status();
     const appliedTerm = recorder.position.term;
@@ -179,61 +161,23 @@ function loadServer({ code, place }: ServerSettings): StartServer {
   return (host, peers, deps, options) => server(host, { group: number, peers, controllers }, deps, options);
 }
 
-interface OpenStore {
-  /** The store as its clients see it. */
-  readonly store: Store;
-  /** Resolves once every group has applied all writes that were acknowledged before the call. */
-  readonly settle: () => Promise<unknown>;
-}
-
-async function openStore(
-  running: RunningHost,
-  { code, sharding, servers }: FrontEndSettings,
-): Promise<OpenStore> {
-  const clerksOf = <Clerk>(open: (host: Host) => Clerk): Clerks<Clerk> =>
-    new Clerks(() => {
-      const { host, end } = running.openPart();
-      return { clerk: open(host.scope(STORE)), end };
-    }, REQUEST_TIMEOUT_MS);
-  if (sharding === undefined) {
-    if (code['kv'] === undefined) {
-      const { LogClerk } = loadLog(code['log'] ?? '');
-      const log = clerksOf((host) => new LogClerk(host, servers));
-      const settle = (): Promise<unknown> => log.ask((clerk) => clerk.read({ key: '', first: 1, last: 0 }));
-      return { store: new LogLists(log), settle };
-    }
-    const { clerk: openClerk } = loadKv(code['kv']);
-    const clerks = clerksOf((host) => openClerk(host, servers));
-    return { store: new KvStrings(clerks), settle: () => clerks.ask((clerk) => clerk.get('')) };
-  }
-  const host = running.host.scope(STORE);
-  const { administrator, clerk: openClerk } = loadShardKv(code['shardkv'] ?? '');
-  const controller = administrator(host, sharding.controllers);
-  await joinGroups(host, controller, sharding);
-  const clerks = clerksOf((own) => openClerk(own, sharding.controllers));
-  const settle = (): Promise<unknown> =>
-    Promise.all([
-      controller.query(),
-      ...ONE_KEY_PER_SHARD.map((key) => clerks.ask((clerk) => clerk.get(key))),
-    ]);
-  return { store: new ShardStrings(clerks), settle };
-}
-
-/** One key from each shard. */
-const ONE_KEY_PER_SHARD = Array.from({ length: SHARDS }, (_, shard) => {
-  for (let n = 0; ; n++) if (shardOf(String(n)) === shard) return String(n);
-});
-
 async function receiveClients(settings: FrontEndSettings, parent: Starter): Promise<void> {
   const running = await startNode(parent, settings);
   const { host } = running;
-  const { store, settle } = await openStore(running, settings);
-  const { listenAt, servers, groups, kind, isSpread } = settings;
-  const lockstep = backupCommand(
-    { host, groups, settle, ...(isSpread === true ? { history: () => identityOf(host, servers) } : {}) },
+  const { store, settle, measure, changes, command } = await openStore(running, settings, parent.send);
+  const { listenAt, servers, kind, isSpread, maxBytes } = settings;
+  const cluster = changes ?? settings;
+  const backup = backupCommand(
+    { host, cluster, settle, ...(isSpread === true ? { history: () => identityOf(host, servers) } : {}) },
     kind,
   );
-  await open(parent, listenAt, { store, lockstep }, (door) => describeCluster(host, servers, door));
+  const lockstep: SessionParts['lockstep'] = async (args) => command?.(args) ?? backup(args);
+  await open(parent, listenAt, { store, lockstep }, async (door, sections) => {
+    // Many clients send a plain INFO when they connect, so that one must be cheap.
+    if (sections.some((name) => name.toLowerCase() === 'memory')) await measure().catch(() => undefined);
+    const ids = cluster.groups.flatMap((group) => group.servers);
+    return describeCluster(host, ids, door, maxBytes);
+  });
 }
 
 /** Starts accepting clients, and reports their number to the parent. */
@@ -241,12 +185,15 @@ async function open(
   parent: Starter,
   listenAt: ClientAddress,
   parts: Pick<SessionParts, 'store' | 'lockstep'>,
-  describe: (door: { readonly port: number; readonly clients: number }) => Promise<string>,
+  describe: (
+    door: { readonly port: number; readonly clients: number },
+    sections: readonly string[],
+  ) => Promise<string>,
 ): Promise<void> {
   const frontEnd: FrontEnd = new FrontEnd({
     ...parts,
     ...(listenAt.password === undefined ? {} : { password: listenAt.password }),
-    info: () => describe({ port, clients: frontEnd.clients }),
+    info: (sections) => describe({ port, clients: frontEnd.clients }, sections),
   });
   const port = await listen(frontEnd, listenAt);
   parent.opened(() => frontEnd.close());

@@ -2,7 +2,9 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { DiskError, type NodeId } from '@lockstep/api';
 import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
-import { findRestored, type Restored } from './backup/restore.ts';
+import { findParts } from './backup/parts.ts';
+import { checkRestored, type Restored } from './backup/restore.ts';
+import { founding, readMembership, type Membership } from './groups/membership.ts';
 import { ClusterRefused, type BackupKind } from './messages.ts';
 
 /** The format version of the manifest. */
@@ -27,16 +29,21 @@ export interface ClusterIdentity {
 export class DataFolder {
   readonly path: string;
   /** The backups that the cluster was restored from, if any. */
-  readonly restored: readonly string[];
-  /** The id of the restored backup. */
-  readonly begunWith: string | undefined;
+  readonly restored: Restored;
+  /** The groups, if this is a sharded store. */
+  readonly membership: Membership;
   readonly #lock: DirectoryLock;
   readonly #sockets: SocketFolder;
 
-  private constructor(path: string, lock: DirectoryLock, sockets: SocketFolder, { files, id }: Restored) {
+  private constructor(
+    path: string,
+    lock: DirectoryLock,
+    sockets: SocketFolder,
+    found: Pick<DataFolder, 'restored' | 'membership'>,
+  ) {
     this.path = path;
-    this.restored = files;
-    this.begunWith = id;
+    this.restored = found.restored;
+    this.membership = found.membership;
     this.#lock = lock;
     this.#sockets = sockets;
   }
@@ -44,16 +51,26 @@ export class DataFolder {
   /**
    * Locks the folder for a cluster, creating it if necessary.
    *
-   * @param kind the kind that a restored backup must have.
+   * @param kindOf the kind that a restored backup must have, given the number of groups at the first start.
    * @throws {@link ClusterRefused} if the data belongs to another cluster, or another command is using it.
    */
-  static async open(folder: string, identity: ClusterIdentity, kind: BackupKind): Promise<DataFolder> {
+  static async open(
+    folder: string,
+    identity: ClusterIdentity,
+    kindOf: (groups: number) => BackupKind,
+  ): Promise<DataFolder> {
     const path = resolve(folder);
     const lock = await lockFolder(folder);
     try {
-      const restored = await findRestored(path, kind);
-      await checkManifest(path, folder, identity);
-      return new DataFolder(path, lock, await SocketFolder.open(path), restored);
+      const parts = await findParts(path);
+      const changed = (await readMembership(path)) ?? parts.last?.membership;
+      // After a change of groups, both the original command and the current number are right.
+      const isCurrent = changed !== undefined && changed.members.length === identity.groups;
+      const first = isCurrent ? { ...identity, groups: changed.founded } : identity;
+      const restored = checkRestored(path, parts, kindOf(first.groups ?? 1));
+      await checkManifest(path, folder, first);
+      const membership = changed ?? founding(first.groups ?? 1);
+      return new DataFolder(path, lock, await SocketFolder.open(path), { restored, membership });
     } catch (error) {
       await lock.release();
       throw error;
@@ -107,15 +124,46 @@ async function checkManifest(path: string, folder: string, identity: ClusterIden
     await writeFile(`${file}.new`, `${JSON.stringify(wanted, null, 2)}\n`);
     return rename(`${file}.new`, file);
   }
-  const elsewhere = 'remove the folder, or choose another one with --data';
+  const elsewhere = 'For an empty cluster, choose another folder with --data.';
   if (found.version !== VERSION)
-    throw new ClusterRefused(`${join(folder, MANIFEST)} was written by another version: ${elsewhere}.`);
-  if (JSON.stringify(found) === JSON.stringify(wanted)) return;
-  const { system, servers, code } = found;
-  const sources = Object.entries(code).map(([name, source]) => `${name} from ${source}`);
+    throw new ClusterRefused(`${join(folder, MANIFEST)} was written by another version. ${elsewhere}`);
+  const [before, now] = [describe(found), describe(wanted)];
+  const differing = (Object.keys(before) as (keyof typeof before)[]).find((key) => before[key] !== now[key]);
+  if (differing === undefined) return;
   throw new ClusterRefused(
-    `${folder} has the data of another cluster (${system} on ${servers} servers, ${sources.join(', ')}): ${elsewhere}.`,
+    `${folder} was created with ${before[differing]}, not ${now[differing]}. Start it as before to keep its ` +
+      `data. ${adviceOn(differing, found)}${elsewhere}`,
   );
+}
+
+function describe({
+  system,
+  nodes,
+  node,
+  servers,
+  groups,
+  code,
+}: ClusterIdentity): Record<keyof ClusterIdentity, string> {
+  const sources = Object.entries(code).map(([name, source]) => `${name} from ${source}`);
+  return {
+    system,
+    nodes: nodes === undefined ? 'one machine' : `the --peers ${nodes.join(', ')}`,
+    node: `--node ${node}`,
+    servers: `--servers ${servers}`,
+    groups: `--groups ${groups}`,
+    code: sources.join(' and '),
+  };
+}
+
+/** Describes how to make a change without losing data. */
+function adviceOn(change: keyof ClusterIdentity, { system, nodes }: ClusterIdentity): string {
+  if (change === 'system' || change === 'node') return '';
+  if (change === 'groups' && nodes === undefined)
+    return 'Then change its groups with "redis-cli lockstep addgroup" or "redis-cli lockstep removegroup N". ';
+  if (system === 'dynamo' || (system === 'shardkv' && change !== 'code'))
+    return 'To make this change, stop the clients, and copy the keys to a new cluster. ';
+  const what = change === 'code' ? 'switch to another replicated log' : 'make this change';
+  return `To ${what}, stop the clients, take a backup, and restore it into new folders. `;
 }
 
 async function readManifest(

@@ -29,8 +29,9 @@ const ASK_AGAIN_MS = 500;
 /** The message for a node in a multi-machine cluster that has lost its disk. */
 export function diskIsGone(id: NodeId): string {
   return (
-    `The disk of ${id} is gone: take a backup from another node, and restore it on all nodes. If the ` +
-    'cluster has never started, remove the folders of all nodes instead.'
+    `The disk of ${id} is gone. Stop the clients, take a backup from another node, stop all nodes, and ` +
+    'restore it into a new folder on each. If the cluster has never started, remove the folders of all ' +
+    'nodes instead.'
   );
 }
 

@@ -8,7 +8,7 @@ type PartOptions = Pick<SupervisorOptions<News>, 'received' | 'started'>;
 export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'signal' | 'end'> {
   readonly #options: PartOptions;
   readonly #failed: (error: Error) => void;
-  readonly #open: (() => unknown)[] = [];
+  readonly #open = new Map<string, (() => unknown)[]>();
   readonly #opening: Promise<void>[] = [];
   #isOver = false;
   #isClosed = false;
@@ -27,7 +27,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
       const opened = (close: () => unknown): void => {
         resolve();
         if (this.#isClosed) void close();
-        else this.#open.push(close);
+        else this.#open.set(id, [...(this.#open.get(id) ?? []), close]);
       };
       const send = (news: News): void => {
         if (!this.#isOver) this.#options.received(id, news);
@@ -44,11 +44,16 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
     );
   }
 
+  /** Stops one part for good. */
+  async stop(id: string): Promise<void> {
+    await Promise.all((this.#open.get(id) ?? []).map((close) => close()));
+  }
+
   async end(): Promise<void> {
     this.#isOver = true;
     // Wait for parts that are still opening their disks, or they would create files afterwards.
     await Promise.all(this.#opening);
     this.#isClosed = true;
-    await Promise.all(this.#open.map((close) => close()));
+    await Promise.all([...this.#open.keys()].map((id) => this.stop(id)));
   }
 }

@@ -167,13 +167,18 @@ export const createLogServer = async (
   host: Host,
   _peers: readonly NodeId[],
   { raft }: Required<Pick<Parameters<KvServerFactory>[2], 'raft'>>,
-  { maxLogBytes }: { readonly maxLogBytes: number },
+  options: { readonly maxLogBytes: number },
 ): Promise<void> => {
   const machine = new LogMachine();
   const rsm = await ReplicatedStateMachine.start<AppendInSession, Appended>(
     { clock: host.clock, raft },
     machine,
-    { maxLogBytes, reads: 'index' },
+    {
+      get maxLogBytes() {
+        return options.maxLogBytes;
+      },
+      reads: 'index',
+    },
   );
   host.serve(new LogService(host.id, machine, rsm));
 };

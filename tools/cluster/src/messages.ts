@@ -1,5 +1,6 @@
 import type { KvOptions, NodeId } from '@lockstep/api';
 import type { PeerAddress } from '@lockstep/host';
+import type { Membership } from './groups/membership.ts';
 
 /** The id of the process that clients connect to. Additional front ends get a number appended. */
 export const FRONT_END = 'front-end';
@@ -39,6 +40,8 @@ export interface ProcessSettings {
   readonly folder: string;
   /** The path of the module for each lab. */
   readonly code: Readonly<Record<string, string>>;
+  /** The size at which a group refuses writes. */
+  readonly maxBytes: number;
   /** Enables fault injection. Unsynced writes are then lost when the process is killed. */
   readonly takesFaults?: true;
 }
@@ -65,16 +68,26 @@ export interface ClientAddress {
 /** The sharded store's controller, and its groups. */
 export interface Sharding {
   readonly controllers: readonly NodeId[];
-  readonly groups: readonly ReplicaGroup[];
-  /** True for the one process that adds the groups. The others wait for it. */
+  /** The groups when the cluster started. The cluster's folder, `data`, records later changes. */
+  readonly membership: Membership;
+  readonly data: string;
+  /** True for the one process that adds and removes groups. */
   readonly isFounder: boolean;
+}
+
+/** A shard that has started or finished moving between two groups. */
+export interface ShardMove {
+  readonly shard: number;
+  readonly from: number;
+  readonly to: number;
+  readonly hasArrived: boolean;
 }
 
 /** The settings of a front end. */
 export interface FrontEndSettings extends ProcessSettings {
   readonly role: 'front-end';
   readonly sharding?: Sharding;
-  /** All servers, by replica group. */
+  /** All servers, by replica group. In a sharded store, this includes past and future groups. */
   readonly groups: readonly ReplicaGroup[];
   readonly kind: BackupKind;
   readonly listenAt: ClientAddress;
@@ -98,6 +111,9 @@ export type News =
   | { readonly kind: 'listening'; readonly port: number }
   /** The number of commands that the front end has answered since it started. */
   | { readonly kind: 'answered'; readonly commands: number; readonly clients: number }
+  /** These groups of the sharded store must run from now on. */
+  | { readonly kind: 'groups'; readonly numbers: readonly number[] }
+  | ({ readonly kind: 'shard' } & ShardMove)
   /** The process can't run, and a restart won't help. The reason is shown to the user. */
   | { readonly kind: 'refused'; readonly reason: string };
 
@@ -105,7 +121,7 @@ export type News =
 export interface BackupKind {
   /** The id of the lab. `raft` stands for any bare log. */
   readonly system: string;
-  /** The names of all servers. Only a sharded store has them in its data. */
+  /** The names of all servers at the first start. Only a sharded store has them in its data. */
   readonly servers?: readonly string[];
   /** Where the code for each lab came from: a folder, or `reference`. */
   readonly code: Readonly<Record<string, string>>;

@@ -11,6 +11,7 @@ import {
 import { DataFolder } from './data-folder.ts';
 import { Embedded } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
+import { runningGroups } from './groups/membership.ts';
 import { LostDisks, type ServerStatus } from './lost-disks.ts';
 import {
   checkMachines,
@@ -32,7 +33,10 @@ import {
   type Reads,
   type Settings,
   type BackupKind,
+  type ReplicaGroup,
+  type ShardMove,
 } from './messages.ts';
+import { DEFAULT_MAX_BYTES, HIGHEST_MAX_BYTES, MIB } from './size/usage.ts';
 
 /** An implementation and its origin. */
 export interface Code {
@@ -54,6 +58,8 @@ export interface RunClusterOptions extends Size {
   readonly isEmbedded?: boolean;
   /** How servers handle reads. The default is through the log. */
   readonly reads?: Reads;
+  /** The size at which a group refuses writes: 1 to 512 MiB, by default 256. It doesn't apply to `dynamo`. */
+  readonly maxBytes?: number;
   /** The number of front ends, each with its own port (default: 1). Several front ends require port 0. */
   readonly frontEnds?: number;
   /**
@@ -87,6 +93,10 @@ export interface ClusterEvents {
   died?(id: NodeId, ending: Ending): void;
   /** A server has lost its disk. It rejoins with an empty one after the next election. */
   diskLost?(id: NodeId): void;
+  /** The servers of a new group were started, or those of a removed group were stopped. */
+  group?(group: ReplicaGroup, isRunning: boolean): void;
+  /** A shard has started or finished moving. */
+  shard?(move: ShardMove): void;
 }
 
 /** A group's leader. */
@@ -125,13 +135,18 @@ async function logProgram(): Promise<string> {
   }
 }
 
+/** A process learns all addresses when it starts, so we reserve addresses for this many future groups. */
+const SPARE_GROUPS = 100;
+
 /**
  * Runs a cluster on this machine until it is stopped. Reusing the folder continues with the same data.
  *
  * @throws {@link ClusterRefused} if the options are invalid, or the folder or port can't be used.
  */
 export async function runCluster(options: RunClusterOptions): Promise<ClusterOutcome> {
-  const { system, servers, groups, code, listenAt, machines } = options;
+  const { system, servers, groups, code, listenAt, machines, maxBytes = DEFAULT_MAX_BYTES } = options;
+  if (!(maxBytes >= MIB && maxBytes <= HIGHEST_MAX_BYTES))
+    throw new ClusterRefused(`--max-size must be between 1MiB and ${HIGHEST_MAX_BYTES / MIB}MiB.`);
   if (listenAt.password === undefined && !isLoopback(listenAt.host))
     throw new ClusterRefused(
       `Other machines can connect to ${listenAt.host}, so clients need a password: pass --password-file.`,
@@ -141,21 +156,25 @@ export async function runCluster(options: RunClusterOptions): Promise<ClusterOut
     checkMachines(machines);
   }
   const part = machines === undefined ? {} : { node: machines.node, nodes: nodesOf(machines) };
-  const topology = topologyOf(options, part.nodes);
   const sources = Object.fromEntries(Object.entries(code).map(([name, { source }]) => [name, source]));
   const program = options.isEmbedded === true ? undefined : await bundleOf(CLUSTER_PROGRAM);
-  const names = topology.controller && { servers: topology.groups.flatMap((group) => group.servers) };
-  const kind: BackupKind = { system, code: sources, ...names };
+  const kindOf = (founded: number): BackupKind => {
+    const first = topologyOf({ ...options, groups: founded }, part.nodes);
+    const names = first.controller && { servers: first.groups.flatMap((group) => group.servers) };
+    return { system, code: sources, ...names };
+  };
   const size = { servers, ...(groups === undefined ? {} : { groups }) };
-  const folder = await DataFolder.open(options.data, { system, ...size, code: sources, ...part }, kind);
+  const folder = await DataFolder.open(options.data, { system, ...size, code: sources, ...part }, kindOf);
   try {
     const placed: Record<string, string> = {};
     for (const [name, { bundle }] of Object.entries(code))
       placed[name] = await folder.placeCode(name, toNodeModule(bundle));
     if (system === 'raft') placed['log'] = await logProgram();
-    return await new ClusterRun(options, topology, program).run(
-      settingsOf(options, { topology, kind }, folder, placed),
-    );
+    const { founded, highest } = folder.membership;
+    const spare = machines === undefined ? SPARE_GROUPS : 0;
+    const topology = topologyOf({ ...options, groups: highest + spare }, part.nodes);
+    const settings = settingsOf(options, { topology, kind: kindOf(founded), maxBytes }, folder, placed);
+    return await new ClusterRun(options, topology, settings, program).run(runningGroups(folder.membership));
   } finally {
     await folder.close();
   }
@@ -163,7 +182,7 @@ export async function runCluster(options: RunClusterOptions): Promise<ClusterOut
 
 function settingsOf(
   { system, listenAt, machines, reads = 'log', frontEnds = 1, takesFaults }: RunClusterOptions,
-  { topology, kind }: { readonly topology: Topology; readonly kind: BackupKind },
+  { topology, kind, maxBytes }: { readonly topology: Topology } & Pick<FrontEndSettings, 'kind' | 'maxBytes'>,
   folder: DataFolder,
   code: Readonly<Record<string, string>>,
 ): Settings[] {
@@ -174,7 +193,7 @@ function settingsOf(
   const doors = layout === undefined ? frontEndIds(isOpen ? 0 : frontEnds) : [layout.frontEnd];
   const addresses = layout?.addresses ?? folder.makeAddresses([...servers, ...doors]);
   // Mix the backup's id into the secret. This keeps out any node that still has data from before the restore.
-  const begun = machines === undefined ? undefined : folder.begunWith;
+  const begun = machines === undefined ? undefined : folder.restored.id;
   const secret = begun === undefined ? machines?.secret : `${machines?.secret ?? ''} ${begun}`;
   const common = (id: NodeId): ProcessSettings => ({
     id,
@@ -182,28 +201,23 @@ function settingsOf(
     servers,
     folder: join(folder.path, id),
     code,
+    maxBytes,
     ...(layout === undefined ? {} : { callers: layout.callers }),
     ...(secret === undefined ? {} : { secret }),
     ...(machines === undefined ? {} : { isSpread: true }),
     ...(takesFaults === undefined ? {} : { takesFaults: true }),
   });
-  const { restored } = folder;
+  const { restored, membership, path: data } = folder;
   const controllers = controller?.servers;
   const isFirstNode = machines === undefined || nodesOf(machines)[0] === machines.node;
   const sharding = (door: number): Pick<FrontEndSettings, 'sharding'> =>
     controllers === undefined
       ? {}
-      : {
-          sharding: {
-            controllers,
-            groups: groups.filter((group) => group !== controller),
-            isFounder: isFirstNode && door === 0,
-          },
-        };
+      : { sharding: { controllers, membership, data, isFounder: isFirstNode && door === 0 } };
   const all: Settings[] = [
     ...groups.flatMap((group) => {
       const place = { group, ...(controllers === undefined ? {} : { controllers }) };
-      const rest = { place, reads, restored };
+      const rest = { place, reads, restored: restored.groups.includes(group.name) ? restored.files : [] };
       return group.servers.map((id, n): Settings => {
         const port = listenAt.port === 0 ? 0 : listenAt.port + n;
         const door = isOpen ? { listenAt: { ...listenAt, port } } : {};
@@ -235,7 +249,11 @@ const RESTART_AFTER_MS = 1_000;
 /** One run of a cluster, until its last process has exited. */
 class ClusterRun {
   readonly #options: RunClusterOptions;
-  readonly #processes: Pick<Supervisor<Settings, News>, 'start' | 'signal' | 'end'>;
+  readonly #processes: Supervisor<Settings, News> | Embedded;
+  /** The settings of every process, including those of past and future groups. */
+  readonly #settings: readonly Settings[];
+  /** The groups that run now. */
+  #groups: readonly ReplicaGroup[] = [];
   /** How often each process has exited since its last message. */
   readonly #failedStarts = new Map<NodeId, number>();
   /** The last status of each server that is up. */
@@ -249,7 +267,13 @@ class ClusterRun {
   #fail: (error: Error) => void = () => undefined;
 
   /** @param program the program for the processes. Without it, everything runs in this process. */
-  constructor(options: RunClusterOptions, topology: Topology, program: string | undefined) {
+  constructor(
+    options: RunClusterOptions,
+    topology: Topology,
+    settings: readonly Settings[],
+    program: string | undefined,
+  ) {
+    this.#settings = settings;
     this.#options = options;
     this.#topology = topology;
     const { events } = options;
@@ -280,7 +304,8 @@ class ClusterRun {
     this.#processes = processes;
   }
 
-  async run(settings: readonly Settings[]): Promise<ClusterOutcome> {
+  async run(groups: readonly number[]): Promise<ClusterOutcome> {
+    this.#groups = this.#select(groups);
     const { signal } = this.#options;
     const ended = new Promise<ClusterOutcome>((settle, fail) => {
       this.#settle = settle;
@@ -290,7 +315,7 @@ class ClusterRun {
     signal.addEventListener('abort', stop);
     try {
       if (signal.aborted) stop();
-      else for (const each of settings) this.#start(each);
+      else for (const each of this.#settings) this.#start(each);
       return await ended;
     } finally {
       signal.removeEventListener('abort', stop);
@@ -298,14 +323,42 @@ class ClusterRun {
     }
   }
 
-  /** Starts a process. If it has lost its disk, the start is delayed. */
+  #select(numbers: readonly number[]): ReplicaGroup[] {
+    return this.#topology.groups.filter(({ number }) => number === undefined || numbers.includes(number));
+  }
+
+  #shouldRun(id: NodeId): boolean {
+    const has = ({ servers }: ReplicaGroup): boolean => servers.includes(id);
+    return this.#groups.some(has) || !this.#topology.groups.some(has);
+  }
+
+  /** Starts and stops servers, so that exactly these groups run. */
+  #runGroups(numbers: readonly number[]): void {
+    const before = this.#groups;
+    this.#groups = this.#select(numbers);
+    for (const group of this.#topology.groups) {
+      const isRunning = this.#groups.includes(group);
+      if (isRunning === before.includes(group)) continue;
+      for (const settings of this.#settings.filter(({ id }) => group.servers.includes(id))) {
+        if (isRunning) this.#start(settings);
+        else if (this.#processes instanceof Embedded) void this.#processes.stop(settings.id);
+        else this.#processes.signal(settings.id, 'SIGKILL');
+      }
+      this.#options.events?.group?.(group, isRunning);
+    }
+  }
+
+  /** Starts a process if it should run. If it has lost its disk, the start is delayed. */
   #start(settings: Settings): void {
     this.#processes.start(settings.id, () =>
-      this.#failing(() => this.#lostDisks.holdsBack(settings)) === false ? settings : undefined,
+      this.#shouldRun(settings.id) && this.#failing(() => this.#lostDisks.holdsBack(settings)) === false
+        ? settings
+        : undefined,
     );
   }
 
   #noteEnd(id: NodeId, ending: Ending): boolean {
+    if (!this.#shouldRun(id)) return false;
     const failedStarts = (this.#failedStarts.get(id) ?? 0) + 1;
     this.#failedStarts.set(id, failedStarts);
     if (failedStarts >= MAX_FAILED_STARTS) {
@@ -342,6 +395,10 @@ class ClusterRun {
       case 'answered':
         this.#answered.set(id, news);
         return events?.answered?.(this.#sumOf('commands'), this.#sumOf('clients'));
+      case 'groups':
+        return this.#runGroups(news.numbers);
+      case 'shard':
+        return events?.shard?.(news);
       case 'refused':
         return this.#fail(new ClusterRefused(news.reason));
     }
@@ -352,7 +409,7 @@ class ClusterRun {
   }
 
   #lookForLeaders(): void {
-    for (const { name, servers } of this.#topology.groups) {
+    for (const { name, servers } of this.#groups) {
       const before = this.#leaders.get(name);
       const found = this.#leaderOf(servers);
       if (found?.id === before?.id && found?.term === before?.term) continue;

@@ -1,14 +1,25 @@
 import type { Host, NodeId } from '@lockstep/api';
+import { REQUEST_TIMEOUT_MS } from './redis/clerks.ts';
 import { REDIS_VERSION } from './redis/connection.ts';
+import type { Usage, UsageMeter } from './size/usage.ts';
 
 /** A server's own view of its role. */
 export interface ServerStatus {
   readonly term: number;
   readonly isLeader: boolean;
+  /** Absent if the server still runs 1.4.0 or earlier. */
+  readonly usage?: Usage;
+  /** True while the server waits for a snapshot to measure. */
+  readonly isMeasuring?: boolean;
+}
+
+interface StatusRequest {
+  /** Makes a leader measure its state at the next opportunity. */
+  readonly measure: boolean;
 }
 
 interface StatusRpc {
-  status(): ServerStatus;
+  status(request: StatusRequest | undefined): ServerStatus;
 }
 
 /** The RPC scope for status requests. */
@@ -18,14 +29,46 @@ const CLUSTER = 'cluster';
 const ANSWER_WITHIN_MS = 200;
 
 /** Lets other processes of the cluster ask for this server's status. */
-export function serveStatus(host: Host, status: () => ServerStatus): void {
+export function serveStatus(host: Host, status: () => ServerStatus, meter: UsageMeter): void {
   const service: StatusRpc = {
-    status: () => {
+    status: (request) => {
       const { term, isLeader } = status();
-      return { term, isLeader };
+      if (isLeader && request?.measure === true) meter.request();
+      return { term, isLeader, usage: meter.usage, isMeasuring: meter.isWanted };
     },
   };
   host.scope(CLUSTER).serve(service);
+}
+
+/** Returns a server's status, or undefined if it doesn't respond. */
+export function askStatus(
+  host: Host,
+  id: NodeId,
+  timeoutMs: number,
+  request?: StatusRequest,
+): Promise<ServerStatus | undefined> {
+  const peer = host.scope(CLUSTER).peer<StatusRpc>(id);
+  return peer.status(request, { timeoutMs }).catch(() => undefined);
+}
+
+/** Returns the status of a group's leader, or undefined if it has none. */
+export function askLeader(
+  host: Host,
+  servers: readonly NodeId[],
+  request?: StatusRequest,
+): Promise<ServerStatus | undefined> {
+  return new Promise((resolve) => {
+    const asked = servers.map(async (id) => {
+      const status = await askStatus(host, id, REQUEST_TIMEOUT_MS / 2, request);
+      if (status?.isLeader === true) resolve(status);
+    });
+    void Promise.all(asked).then(() => resolve(undefined));
+  });
+}
+
+/** Returns an upper estimate of the size of a server's state. */
+export function usedBy(status: ServerStatus | undefined): number {
+  return (status?.usage?.measured ?? 0) + (status?.usage?.logged ?? 0);
 }
 
 /** Builds the reply to INFO: the fields that Redis clients expect, plus each server's role. */
@@ -33,18 +76,23 @@ export async function describeCluster(
   host: Host,
   servers: readonly NodeId[],
   { port, clients }: { readonly port: number; readonly clients: number },
+  maxBytes?: number,
 ): Promise<string> {
-  const lines = await Promise.all(
-    servers.map(async (id) => {
-      try {
-        const peer = host.scope(CLUSTER).peer<StatusRpc>(id);
-        const { term, isLeader } = await peer.status(undefined, { timeoutMs: ANSWER_WITHIN_MS });
-        return `server_${id}:role=${isLeader ? 'leader' : 'follower'},term=${term}`;
-      } catch {
-        return `server_${id}:role=down`;
-      }
-    }),
-  );
+  const statuses = await Promise.all(servers.map((id) => askStatus(host, id, ANSWER_WITHIN_MS)));
+  const lines = statuses.map((status, n) => {
+    const role = status && `${status.isLeader ? 'leader' : 'follower'},term=${status.term}`;
+    return `server_${servers[n]}:role=${role ?? 'down'}`;
+  });
+  // Leaders have the best figures, because only they measure on request.
+  const leaders = statuses.filter((status) => status?.isLeader);
+  const used = Math.max(...(leaders.length > 0 ? leaders : statuses).map(usedBy));
+  const memory = [
+    '# Memory',
+    `used_memory:${used}`,
+    `maxmemory:${maxBytes}`,
+    'maxmemory_policy:noeviction',
+    '',
+  ];
   return [
     '# Server',
     `redis_version:${REDIS_VERSION}`,
@@ -55,6 +103,7 @@ export async function describeCluster(
     '# Clients',
     `connected_clients:${clients}`,
     '',
+    ...(maxBytes === undefined ? [] : memory),
     '# Persistence',
     'loading:0',
     '',

@@ -41,7 +41,9 @@ test('a store survives the death of its leader, and of all its processes', async
   await second.stop();
 
   const others = { ...code, raft: { ...code['raft'], source: 'work/raft' } } as typeof code;
-  await expect(new RunningCluster(data, others).ready()).rejects.toThrow('has the data of another cluster');
+  await expect(new RunningCluster(data, others).ready()).rejects.toThrow(
+    'was created with kv from reference and raft from reference, not kv from reference and raft from work/raft',
+  );
 });
 
 test('a store that other machines can reach needs a password', async () => {

@@ -22,7 +22,9 @@ test('a node can rejoin with its disk, but not without it, because it has forgot
   await second.stop();
   cpSync(clusters.in('m3'), clusters.in('old'), { recursive: true });
   rmSync(clusters.in('m3'), { recursive: true });
-  await expect((await start('m3')).ready()).rejects.toThrow('The disk of m3 is gone: take a backup');
+  await expect((await start('m3')).ready()).rejects.toThrow(
+    'The disk of m3 is gone. Stop the clients, take a backup',
+  );
 
   // Two nodes start from a backup, and the third keeps its old data.
   const { port } = await (others[0] ?? first).ready();

@@ -57,6 +57,9 @@ export class Replica {
     const below = options.maxLogBytes === undefined ? raft : trigger.wrap(raft, watched.snapshot);
     replica.#rsm = await ReplicatedStateMachine.start({ clock: host.clock, raft: below }, watched, {
       ...options,
+      get maxLogBytes() {
+        return options.maxLogBytes ?? Infinity;
+      },
       reads: 'index',
       onLeader: () => onLeader(replica),
     });

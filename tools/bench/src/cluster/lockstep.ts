@@ -1,10 +1,13 @@
 import { referenceCode, runCluster } from '@lockstep/cluster';
-import type { Reads, Size } from '@lockstep/cluster';
+import type { RunClusterOptions, Size } from '@lockstep/cluster';
 import { RedisClients } from './redis.ts';
 import type { RunningStore } from './store.ts';
 
 /** A running Lockstep cluster. */
 export interface RunningLockstep extends RunningStore {
+  readonly port: number;
+  /** The process of each server and of the front end. */
+  readonly pids: ReadonlyMap<string, number>;
   /** Kills a leader, like `kill -9`. It restarts a second later. */
   killLeader(): void;
 }
@@ -13,7 +16,7 @@ export interface RunningLockstep extends RunningStore {
 export async function startLockstep(
   data: string,
   size: Size,
-  options: { readonly reads?: Reads } = {},
+  options: Pick<RunClusterOptions, 'reads' | 'maxBytes'> = {},
 ): Promise<RunningLockstep> {
   const controller = new AbortController();
   const pids = new Map<string, number>();
@@ -48,6 +51,8 @@ export async function startLockstep(
   await until(() => port !== undefined && leaders.size > 0);
   const clients = new RedisClients(port ?? 0);
   return {
+    port: port ?? 0,
+    pids,
     connect: (count) => clients.connect(count),
     killLeader: () => {
       // Take the last group, because the controller's servers come first.

@@ -3,12 +3,12 @@ import type { DiskFault } from '@lockstep/cluster';
 import type { Stage } from './stage.ts';
 
 /** The kinds of faults that can be chosen. */
-export const FAULT_KINDS = ['kill', 'pause', 'partition', 'disk', 'lying-disk'] as const;
+export const FAULT_KINDS = ['kill', 'pause', 'partition', 'disk', 'lying-disk', 'groups'] as const;
 
 /** A kind of fault. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** By default, use every fault that a correct system must survive. */
+/** By default, use the faults that every correct store must survive. */
 export const DEFAULT_FAULTS: readonly FaultKind[] = ['kill', 'pause', 'partition', 'disk'];
 
 /** A short sequence of faults that is likely to expose bugs. The faults are healed afterwards. */
@@ -144,6 +144,16 @@ async function killWithLyingDisks(stage: Stage): Promise<void> {
   await stage.wait(SETTLE_MS);
 }
 
+/** Adds a group, and then removes a random one. */
+async function replaceGroup(stage: Stage, whileMoving?: () => void): Promise<void> {
+  if (await stage.changeGroups('add', whileMoving)) await stage.changeGroups('remove', whileMoving);
+}
+
+/** During each move, kills the leader or all servers of a group that sends or receives a shard. */
+function killDuringMoves(stage: Stage): Promise<void> {
+  return replaceGroup(stage, () => void (stage.random.integer(0, 1) === 0 ? killLeader : killAll)(stage));
+}
+
 /** All scenes. */
 const SCENES: readonly Scene[] = [
   { needs: ['kill'], weight: 2, play: killLeader },
@@ -157,6 +167,8 @@ const SCENES: readonly Scene[] = [
   { needs: ['disk', 'kill'], weight: 1, play: killWithSlowDisk },
   { needs: ['disk', 'kill', 'pause', 'partition'], weight: 4, play: forgetVote },
   { needs: ['lying-disk', 'kill'], weight: 4, play: killWithLyingDisks },
+  { needs: ['groups'], weight: 1, play: replaceGroup },
+  { needs: ['groups', 'kill'], weight: 6, play: killDuringMoves },
 ];
 
 /** Picks a random scene that uses only the given kinds of faults. */

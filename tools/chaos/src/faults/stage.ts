@@ -1,8 +1,8 @@
 import type { NodeId, Random } from '@lockstep/api';
-import type { DiskFault, FaultControls, Leader } from '@lockstep/cluster';
+import type { DiskFault, FaultControls, Leader, ReplicaGroup, ShardMove } from '@lockstep/cluster';
 
 /** The faults that the summary counts. */
-export type CountedFault = 'kill' | 'stop' | 'cut' | 'disk fault';
+export type CountedFault = 'kill' | 'stop' | 'cut' | 'disk fault' | 'group change';
 
 /** Receives a short description of each action, and its kind if it was a fault. */
 export type Note = (what: string, fault?: CountedFault) => void;
@@ -16,6 +16,8 @@ export interface StageParts {
   readonly random: Random;
   readonly controls: FaultControls;
   readonly note: Note;
+  /** Sends a `LOCKSTEP` command to the cluster, and returns its reply. */
+  readonly command: (...args: string[]) => Promise<unknown>;
 }
 
 /** Tracks a running cluster and injects faults into it. In a sharded store, scenes act on one group at a time. */
@@ -28,7 +30,9 @@ export class Stage {
   readonly #disks = new Map<NodeId, DiskFault>();
   /** For each process, the processes that it can't reach. Links are always cut in both directions. */
   readonly #cuts = new Map<NodeId, ReadonlySet<NodeId>>();
-  readonly #groups: StageParts['groups'];
+  readonly #groups: Map<string, readonly NodeId[]>;
+  readonly #command: StageParts['command'];
+  #whileMoving: (() => void) | undefined;
   readonly #frontEnds: StageParts['frontEnds'];
   readonly #leaders = new Map<string, Leader>();
   /** The group that scenes act on. */
@@ -36,7 +40,8 @@ export class Stage {
   #changed: () => void = () => undefined;
 
   constructor(parts: StageParts) {
-    this.#groups = parts.groups;
+    this.#groups = new Map(parts.groups);
+    this.#command = parts.command;
     this.#frontEnds = parts.frontEnds;
     this.random = parts.random;
     this.#controls = parts.controls;
@@ -66,6 +71,22 @@ export class Stage {
     if (leader === undefined) this.#leaders.delete(group);
     else this.#leaders.set(group, leader);
     this.#changed();
+  }
+
+  /** Records that a group was added or removed. */
+  runs({ name, servers }: ReplicaGroup, isRunning: boolean): void {
+    if (isRunning) this.#groups.set(name, servers);
+    else this.#groups.delete(name);
+    this.#note(`${name} ${isRunning ? 'starts' : 'stops'}`, 'group change');
+    this.leads(name, undefined);
+  }
+
+  moves({ shard, from, to, hasArrived }: ShardMove): void {
+    this.#note(`shard ${shard} ${hasArrived ? 'has moved' : 'moves'} from group ${from} to group ${to}`);
+    if (this.#whileMoving === undefined) return;
+    this.#group = `group ${this.random.integer(0, 1) === 0 ? from : to}`;
+    this.#whileMoving();
+    this.#whileMoving = undefined;
   }
 
   // ---- Queries for scenes ----
@@ -169,6 +190,21 @@ export class Stage {
     this.#note(`disk of ${id} ${fault === 'slow' || fault === 'full' ? 'is ' : ''}${fault}`, 'disk fault');
     this.#disks.set(id, fault);
     this.#order(id);
+  }
+
+  /**
+   * Adds a group or removes a random one, and waits for the shards. Returns false if the cluster refuses.
+   *
+   * @param whileMoving called when the first shard starts moving. Its old or new owner is then the current group.
+   */
+  async changeGroups(change: 'add' | 'remove', whileMoving?: () => void): Promise<boolean> {
+    const numbers = [...this.#groups.keys()].flatMap((name) => /\d+/.exec(name) ?? []);
+    const which = change === 'add' ? [] : [numbers[Math.floor(this.random.uniform() * numbers.length)] ?? ''];
+    this.#whileMoving = whileMoving;
+    const reply = await this.#command(`${change}group`, ...which).catch((error: unknown) => error);
+    this.#whileMoving = undefined;
+    this.#note(String(reply));
+    return !(reply instanceof Error);
   }
 
   /** Ends all faults. Killed processes restart on their own. */

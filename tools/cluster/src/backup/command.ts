@@ -15,7 +15,9 @@ export interface BackupOffer extends Omit<BackupHeader, 'groups'> {
 }
 
 /** The dependencies of the backup command. */
-export interface BackupCommandParts extends Pick<CutSource, 'groups' | 'settle'> {
+export interface BackupCommandParts extends Pick<CutSource, 'settle'> {
+  /** The current groups, which may change at any time. */
+  readonly cluster: Pick<CutSource, 'groups'> & Pick<BackupHeader, 'membership'>;
   readonly host: Host;
   /** Returns the cluster's unique id. By default, this front end generates one. */
   readonly history?: () => Promise<string>;
@@ -30,13 +32,26 @@ const PIECE_WITHIN_MS = 10_000;
  * the data piece by piece.
  */
 export function backupCommand(
-  { host, history, ...source }: BackupCommandParts,
+  { host, history, cluster, settle }: BackupCommandParts,
   kind: BackupKind,
 ): (args: readonly string[]) => Promise<Reply> {
   const peer: CutSource['peer'] = (id) => host.scope(BACKUP).peer<BackupRpc>(id);
-  const cuts = new Cuts({ ...source, clock: host.clock, peer });
+  const cuts = new Cuts({
+    get groups() {
+      return cluster.groups;
+    },
+    settle,
+    clock: host.clock,
+    peer,
+  });
+  const take = async (after: Positions): Promise<Pick<BackupOffer, 'groups' | 'membership'>> => {
+    const { membership } = cluster;
+    const groups = await cuts.take(after);
+    // A group that joined meanwhile may have shards, but be missing from the cut.
+    return membership === cluster.membership ? { groups, ...(membership && { membership }) } : take(after);
+  };
   const read = async (server: string, id: number, offset: number): Promise<Reply> => {
-    if (!source.groups.some(({ servers }) => servers.includes(server)))
+    if (!cluster.groups.some(({ servers }) => servers.includes(server)))
       throw new RedisError('ERR there is no such server');
     const piece = await peer(server).read({ id, offset }, { timeoutMs: PIECE_WITHIN_MS });
     if (piece === undefined)
@@ -49,15 +64,18 @@ export function backupCommand(
     const asked = word.toLowerCase();
     if (asked === 'backup' && args.length <= 1) {
       const taken = new Date().toISOString();
-      const groups = await cuts.take(readPositions(args[0]));
-      const offer: BackupOffer = { taken, kind, history: await (history?.() ?? historyOf(host)), groups };
+      const cut = await take(readPositions(args[0]));
+      const offer: BackupOffer = { taken, kind, history: await (history?.() ?? historyOf(host)), ...cut };
       return Buffer.from(JSON.stringify(offer)).toString('latin1');
     }
     const [server = '', id, offset] = args;
     const numbers = [Number(id), Number(offset)] as const;
     if (asked === 'read' && args.length === 3 && numbers.every((number) => Number.isSafeInteger(number)))
       return read(server, ...numbers);
-    throw new RedisError('ERR syntax error: LOCKSTEP BACKUP, or LOCKSTEP READ server id offset');
+    throw new RedisError(
+      'ERR syntax error: LOCKSTEP BACKUP, or LOCKSTEP READ server id offset. ' +
+        'shardkv also has LOCKSTEP SHARDS, LOCKSTEP ADDGROUP and LOCKSTEP REMOVEGROUP number',
+    );
   };
 }
 

@@ -60,11 +60,12 @@ export class Cuts {
    * @throws `Error` with a message for the user if no cut is possible.
    */
   async take(after: Positions = {}): Promise<GroupPin[]> {
-    const { clock, groups, settle } = this.#source;
-    const servers = groups.flatMap((group) => group.servers);
+    const { clock, settle } = this.#source;
     let missing: readonly NodeId[] = [];
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       if (attempt > 0) await clock.sleep(PAUSE_MS);
+      const { groups } = this.#source;
+      const servers = groups.flatMap((group) => group.servers);
       const before = await this.#ask(servers, (server) => server.look(undefined, WITHIN));
       missing = servers.filter((id) => !before.has(id));
       if (groups.length > 1 && missing.length > 0) continue;

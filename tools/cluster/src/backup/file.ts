@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { open, rename, rm, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import type { Membership } from '../groups/membership.ts';
 import { ClusterRefused, type BackupKind } from '../messages.ts';
 import { splitEntries } from './entries.ts';
 
@@ -14,6 +15,8 @@ export interface BackupHeader {
    * extends.
    */
   readonly history: string;
+  /** The groups of a sharded store. Backups from 1.4.0 and earlier don't have it. */
+  readonly membership?: Membership;
   /** The parts that follow, in this order. */
   readonly groups: readonly BackupPart[];
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { lockFolder, MANIFEST } from '../data-folder.ts';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
 import type { BackupHeader } from './file.ts';
@@ -63,13 +64,14 @@ export async function followCluster(options: FollowOptions): Promise<void> {
 /** Downloads any new entries as the next part. */
 async function takePart(source: BackupSource, data: string, parts: Parts): Promise<Parts> {
   const { last, files, next } = parts;
-  const known = files.length < MAX_PARTS ? last : undefined;
+  let known = files.length < MAX_PARTS ? last : undefined;
   let offer = await source.offer(known);
   if (last !== undefined && offer.history !== last.history)
     throw new ClusterRefused(`${data} is the standby of another cluster: choose another folder with --data.`);
+  if (!isDeepStrictEqual(known?.membership, offer.membership)) known = undefined;
   if (known !== undefined && offer.groups.every(({ index }, n) => index === known.groups[n]?.index))
     return parts;
-  // If only some groups have compacted their logs, take a full backup.
+  // If only some groups have compacted their logs, or the groups have changed, take a full backup.
   if (!isWhole(offer) && !(known !== undefined && continues(known, offer))) offer = await source.offer();
   const file = partFile(data, next);
   const header = await source.write(offer, file);

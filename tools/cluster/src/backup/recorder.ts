@@ -1,4 +1,5 @@
 import type { Apply, ApplyMessage, Raft, RaftOptions, StartRaft } from '@lockstep/api';
+import { DEFAULT_MAX_BYTES, UsageMeter } from '../size/usage.ts';
 import { decodeMessage, encodeMessage } from './entries.ts';
 import { EntryLog } from './entry-log.ts';
 
@@ -30,6 +31,11 @@ export class Recorder {
   readonly #log = new EntryLog();
   #held: Promise<void> | undefined;
   #release: () => void = () => undefined;
+  readonly #meter: UsageMeter;
+
+  constructor(meter = new UsageMeter(DEFAULT_MAX_BYTES)) {
+    this.#meter = meter;
+  }
 
   /**
    * Starts the log for the service.
@@ -81,8 +87,13 @@ export class Recorder {
     const { kind, index, term } = message;
     // Record before applying, so that every later recording includes what the service acknowledges.
     const entry = encodeMessage(message);
-    if (kind === 'snapshot') this.#log.replace(index, entry);
-    else this.#log.push(index, entry);
+    if (kind === 'snapshot') {
+      this.#meter.addSnapshot(message.data, true);
+      this.#log.replace(index, entry);
+    } else {
+      this.#meter.addCommand(message.command, entry.length);
+      this.#log.push(index, entry);
+    }
     this.#last = { index, term };
     return apply(message);
   }
@@ -108,6 +119,7 @@ export class Recorder {
         return { ...status, term: status.term + earlier };
       },
       snapshot: (index, data) => {
+        if (!this.#meter.addSnapshot(data, false)) return;
         // Restored data is read from its file at every start, until the fresh log has its own snapshot.
         if (index > skipped) raft.snapshot(index - skipped, data);
         this.#compact(index, data);

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { copyFile, mkdir, readdir } from 'node:fs/promises';
 import { ClusterRefused, type BackupKind } from '../messages.ts';
 import { checkBackup, keepFile, type BackupHeader } from './file.ts';
-import { findParts, isWhole, partFile } from './parts.ts';
+import { isWhole, partFile, type Parts } from './parts.ts';
 
 /**
  * Prepares a new folder, so that a cluster started there begins with the backup's data.
@@ -31,20 +31,23 @@ export interface Restored {
   readonly files: readonly string[];
   /** Identifies the first backup. The id is the same in every folder that the backup is restored to. */
   readonly id: string | undefined;
+  /** The names of the groups in the backup. */
+  readonly groups: readonly string[];
 }
 
 /**
- * Finds the backups that a folder was restored from, if any.
+ * Checks the backups that a folder was restored from, if any.
  *
- * @throws {@link ClusterRefused} if they are damaged, or come from a different system.
+ * @throws {@link ClusterRefused} if they come from a different system.
  */
-export async function findRestored(folder: string, kind: BackupKind): Promise<Restored> {
-  const { files, first, last } = await findParts(folder);
+export function checkRestored(folder: string, { files, first, last }: Parts, kind: BackupKind): Restored {
+  const groups = last?.groups.map(({ group }) => group) ?? [];
   const id = first === undefined ? undefined : `${first.history} ${first.taken}`;
-  if (last === undefined || describe(last.kind) === describe(kind)) return { files, id };
+  if (last === undefined || describe(last.kind) === describe(kind)) return { files, id, groups };
   throw new ClusterRefused(
     `The backup in ${folder} was written by ${describe(last.kind)}; it can't be read by ` +
-      `${describe(kind)}.`,
+      `${describe(kind)}. Start it with the same lab and --impl, and for shardkv the same --groups, ` +
+      '--servers and node names.',
   );
 }
 

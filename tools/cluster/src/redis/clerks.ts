@@ -1,3 +1,6 @@
+/** The timeout for a request. It allows for several elections and a server restart. */
+export const REQUEST_TIMEOUT_MS = 10_000;
+
 /** Thrown when a request times out. A write may still take effect. */
 export class Unanswered extends Error {
   override readonly name = 'Unanswered';
@@ -19,19 +22,20 @@ interface UsedClerk<Clerk> extends OpenedClerk<Clerk> {
  * timeout, we send new requests to a new clerk. We stop the old clerk once its other requests have finished.
  */
 export class Clerks<Clerk> {
-  readonly #open: () => OpenedClerk<Clerk>;
+  /** Opens a new clerk, which has no timeout. */
+  readonly open: () => OpenedClerk<Clerk>;
   readonly #patienceMs: number;
   #current: UsedClerk<Clerk> | undefined;
 
   /** @param patienceMs the timeout for each request. */
   constructor(open: () => OpenedClerk<Clerk>, patienceMs: number) {
-    this.#open = open;
+    this.open = open;
     this.#patienceMs = patienceMs;
   }
 
   /** Rejects with {@link Unanswered} on a timeout. */
   async ask<T>(request: (clerk: Clerk) => Promise<T>): Promise<T> {
-    const used = (this.#current ??= { ...this.#open(), waiting: 0 });
+    const used = (this.#current ??= { ...this.open(), waiting: 0 });
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
       timer = setTimeout(() => {

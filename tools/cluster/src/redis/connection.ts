@@ -10,7 +10,7 @@ export const REDIS_VERSION = '7.0.15';
 /** The parts that all connections share. */
 export interface ConnectionParts {
   /** The reply to INFO. */
-  readonly info: () => Promise<string>;
+  readonly info: (sections: readonly string[]) => Promise<string>;
   /** The password that clients must send first. Without it, anyone who can connect may use the store. */
   readonly password?: string;
   /** The commands that other modules handle. The reply to COMMAND lists them too. */
@@ -59,7 +59,7 @@ export class Connection {
   readonly #commands: Readonly<Record<string, OwnCommand>> = {
     ping: { arity: -1, run: ping },
     echo: { arity: 2, run: ([text = '']) => text },
-    info: { arity: -1, run: () => this.#parts.info() },
+    info: { arity: -1, run: (sections) => this.#parts.info(sections) },
     select: { arity: 2, run: ([index = '']) => select(index) },
     hello: { arity: -1, run: (args) => this.#hello(args) },
     auth: { arity: -2, run: (args) => this.#auth(args) },

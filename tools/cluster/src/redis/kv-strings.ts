@@ -6,8 +6,8 @@ import type { Result } from './keyspace.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
 import { eachOf, inSteps, partition } from './steps.ts';
-import { NotExecuted, OutcomeUnknown, toError } from './store.ts';
-import type { SentCommand, Store } from './store.ts';
+import { NotExecuted, OutcomeUnknown, OutOfMemory, toError } from './store.ts';
+import type { Admit, SentCommand, Store } from './store.ts';
 import { keysOf, STRING_COMMANDS } from './string-commands.ts';
 import type { StringCommand } from './string-commands.ts';
 
@@ -32,10 +32,12 @@ const REASON = 'this store has no atomic multi-key operations; use shardkv';
 export class KvStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
   readonly #clerks: Clerks<KvClerk>;
+  readonly #admit: Admit;
   /** Read-modify-writes of one key take turns, since they would otherwise keep invalidating each other. */
   readonly #queues = new KeyQueues();
 
-  constructor(clerks: Clerks<KvClerk>) {
+  constructor(clerks: Clerks<KvClerk>, admit: Admit = (_, send) => send()) {
+    this.#admit = admit;
     this.#clerks = clerks;
   }
 
@@ -74,6 +76,11 @@ export class KvStrings implements Store<StringCommand> {
     try {
       return await this.#execute(task);
     } catch (error) {
+      if (error instanceof OutOfMemory && task.commands.length > 1) {
+        // The reads and deletions among these commands must still work.
+        const steps = task.commands.map((sent) => toTask([{ ...sent, key: task.key }]));
+        return Promise.all(inSteps(steps, (step) => eachOf(step.commands, this.#answer(step))));
+      }
       return task.commands.map(({ command }) => toError(error, command.isWrite));
     }
   }
@@ -85,7 +92,9 @@ export class KvStrings implements Store<StringCommand> {
       return execute(commands, new Map([[key, fromStored(value)]])).replies;
     }
     const { replies, written } = blind;
-    if (written.has(key)) await this.#clerks.ask((clerk) => clerk.put(key, toStored(written.get(key))));
+    const value = toStored(written.get(key));
+    if (written.has(key))
+      await this.#admit([{ key, value }], () => this.#clerks.ask((clerk) => clerk.put(key, value)));
     return replies;
   }
 
@@ -95,7 +104,9 @@ export class KvStrings implements Store<StringCommand> {
       const { replies, written } = execute(commands, new Map([[key, fromStored(value)]]));
       if (!written.has(key)) return replies;
       const next = toStored(written.get(key));
-      if ((await this.#clerks.ask((clerk) => clerk.putIf(key, next, version))) !== undefined) return replies;
+      const write = { key, value: next, isDeletion: next === '' && value !== '' };
+      const put = (): Promise<unknown> => this.#clerks.ask((clerk) => clerk.putIf(key, next, version));
+      if ((await this.#admit([write], put)) !== undefined) return replies;
     }
   }
 }

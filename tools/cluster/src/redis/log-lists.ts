@@ -3,7 +3,7 @@ import type { Clerks } from './clerks.ts';
 import { Status, type Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
 import { eachOf, inSteps, partition } from './steps.ts';
-import { toError, type SentCommand, type Store, type StoreCommand } from './store.ts';
+import { toError, type Admit, type SentCommand, type Store, type StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
 
 /** A list command. Every command except `RPUSH` has a `read` function. */
@@ -44,8 +44,10 @@ const LIST_COMMANDS: Readonly<Record<string, ListCommand>> = {
 export class LogLists implements Store<ListCommand> {
   readonly commands = LIST_COMMANDS;
   readonly #clerks: Clerks<LogClerk>;
+  readonly #admit: Admit;
 
-  constructor(clerks: Clerks<LogClerk>) {
+  constructor(clerks: Clerks<LogClerk>, admit: Admit = (_, send) => send()) {
+    this.#admit = admit;
     this.#clerks = clerks;
   }
 
@@ -75,7 +77,9 @@ export class LogLists implements Store<ListCommand> {
     const [key = ''] = commands[0]?.args ?? [];
     const lines = commands.flatMap(({ args }) => args.slice(1));
     try {
-      let length = (await this.#clerks.ask((clerk) => clerk.append(key, lines))) - lines.length;
+      const writes = lines.map((value) => ({ key, value }));
+      const append = (): Promise<number> => this.#clerks.ask((clerk) => clerk.append(key, lines));
+      let length = (await this.#admit(writes, append)) - lines.length;
       return commands.map(({ args }) => (length += args.length - 1));
     } catch (error) {
       return commands.map(() => toError(error, true));

@@ -11,7 +11,7 @@ import type { SentCommand, Store } from './store.ts';
 /** The parts that all sessions share. */
 export interface SessionParts extends Omit<ConnectionParts, 'others'> {
   readonly store: Store;
-  /** Handles our own `LOCKSTEP` command, for backups and partitions. */
+  /** Handles our own `LOCKSTEP` command, for backups, groups and partitions. */
   readonly lockstep?: (args: Request) => Promise<Reply>;
 }
 

@@ -5,7 +5,7 @@ import { KvStrings } from './kv-strings.ts';
 import type { Reply } from './reply.ts';
 import { eachOf, inSteps, partition } from './steps.ts';
 import { toError } from './store.ts';
-import type { SentCommand, Store } from './store.ts';
+import type { Admit, SentCommand, Store } from './store.ts';
 import { keysOf, STRING_COMMANDS } from './string-commands.ts';
 import type { StringCommand } from './string-commands.ts';
 
@@ -15,11 +15,13 @@ type Sent = SentCommand<StringCommand>;
 export class ShardStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
   readonly #clerks: Clerks<ShardClerk>;
+  readonly #admit: Admit;
   readonly #single: KvStrings;
 
-  constructor(clerks: Clerks<ShardClerk>) {
+  constructor(clerks: Clerks<ShardClerk>, admit: Admit = (_, send) => send()) {
+    this.#admit = admit;
     this.#clerks = clerks;
-    this.#single = new KvStrings(clerks);
+    this.#single = new KvStrings(clerks, admit);
   }
 
   /**
@@ -49,7 +51,8 @@ export class ShardStrings implements Store<StringCommand> {
     const blind = executeWithoutReading(commands);
     if (blind !== undefined) {
       const writes = [...blind.written].map(([key, value]) => ({ key, value: toStored(value) }));
-      if (writes.length > 0) await this.#clerks.ask((clerk) => clerk.transact([], writes));
+      if (writes.length > 0)
+        await this.#admit(writes, () => this.#clerks.ask((clerk) => clerk.transact([], writes)));
       return blind.replies;
     }
     const names = namesOf(commands);
@@ -64,7 +67,13 @@ export class ShardStrings implements Store<StringCommand> {
         value: toStored(written.has(key) ? written.get(key) : read.get(key)),
         version: entries[n]?.version ?? 0,
       }));
-      const { hasCommitted } = await this.#clerks.ask((clerk) => clerk.transact([], writes));
+      const isDeletion = [...written].every(
+        ([key, value]) => value === undefined && read.get(key) !== undefined,
+      );
+      const { hasCommitted } = await this.#admit(
+        writes.map((write) => ({ ...write, isDeletion })),
+        () => this.#clerks.ask((clerk) => clerk.transact([], writes)),
+      );
       if (hasCommitted) return replies;
     }
   }

@@ -38,6 +38,24 @@ export interface Store<Command extends StoreCommand = StoreCommand> {
   transact?(commands: readonly SentCommand<Command>[]): Promise<readonly Reply[]>;
 }
 
+/** A value that is about to be stored. */
+export interface Write {
+  readonly key: string;
+  readonly value: string;
+  /** True if it belongs to a deletion, which a full store must accept. */
+  readonly isDeletion?: boolean;
+}
+
+/** Calls `send` if the store has room for the writes. Otherwise it rejects with {@link OutOfMemory}. */
+export type Admit = <T>(writes: readonly Write[], send: () => Promise<T>) => Promise<T>;
+
+/** The store is full, and the command had no effect. The first sentence is Redis's. */
+export class OutOfMemory extends RedisError {
+  constructor(details: string) {
+    super(`OOM command not allowed when used memory > 'maxmemory'. ${details}`);
+  }
+}
+
 const NO_ANSWER = 'The servers did not respond (no majority, or no leader)';
 
 /** The reply to a command when no server responded in time. */

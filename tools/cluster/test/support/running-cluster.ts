@@ -1,8 +1,8 @@
 import { runCluster } from '../../src/index.ts';
-import type { ClusterOutcome, Code, Leader, RunClusterOptions, Size } from '../../src/index.ts';
+import type { ClusterOutcome, Code, Leader, RunClusterOptions, ShardMove, Size } from '../../src/index.ts';
 
 /** How large a cluster is, and where it runs. */
-export type ClusterSize = Size & Pick<RunClusterOptions, 'machines' | 'isEmbedded'>;
+export type ClusterSize = Size & Pick<RunClusterOptions, 'machines' | 'isEmbedded' | 'maxBytes'>;
 
 /** A running cluster and the events that it has reported. */
 export class RunningCluster {
@@ -12,6 +12,7 @@ export class RunningCluster {
   readonly pids = new Map<string, number>();
   readonly deaths: string[] = [];
   readonly lostDisks: string[] = [];
+  readonly moves: ShardMove[] = [];
   port = 0;
   leader: Leader | undefined;
   /** The groups that have had a leader. */
@@ -43,6 +44,7 @@ export class RunningCluster {
           this.leader = leader;
           if (leader !== undefined) this.groups.add(group);
         }),
+        shard: changing((move) => void this.moves.push(move)),
         died: changing((id) => void this.deaths.push(id)),
         diskLost: changing((id) => void this.lostDisks.push(id)),
       },

@@ -38,6 +38,8 @@ export async function chaos(io: Io, labId: string, options: ChaosCommandOptions)
   if (options.redis === undefined) demandUnix();
   const faults = faultsOf(options);
   const target = await targetOf(labId, options);
+  if (faults.includes('groups') && 'system' in target && target.system !== 'shardkv')
+    throw new UsageError('The fault "groups" applies only to shardkv.');
   const seed = options.seed ?? String(randomInt(MAX_SEED));
   const folder = options.out ?? '.lockstep/chaos';
   const view = new ChaosView(io);

@@ -27,7 +27,7 @@ export function addChaos(program: Command, io: Io, settle: Settle): void {
     )
     .option(
       '--faults <kinds>',
-      'the faults to inject: kill, pause, partition, disk, lying-disk (default: all but the last)',
+      'the faults to inject: kill, pause, partition, disk, lying-disk, groups (default: the first four)',
     )
     .option(
       '--seed <n>',

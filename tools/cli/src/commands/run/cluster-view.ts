@@ -1,4 +1,4 @@
-import type { ClusterEvents, Ending, Leader } from '@lockstep/cluster';
+import type { ClusterEvents, Ending, Leader, ReplicaGroup, ShardMove } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
 import { said, type Io } from '../../terminal/io.ts';
 
@@ -73,6 +73,18 @@ export class ClusterView implements ClusterEvents {
 
   diskLost(id: string): void {
     this.#say(`${id} has lost its disk; it will rejoin with an empty one after an election`);
+  }
+
+  group({ name, servers }: ReplicaGroup, isRunning: boolean): void {
+    this.#leaders.delete(name);
+    const processes = servers.map((id) => `${id} ${this.#pids.get(id)}`).join(', ');
+    if (isRunning) this.#say(`${name} is joining, with the processes ${processes}`);
+    else this.#say(`${name} has left; the folders of ${servers.join(', ')} are no longer needed`);
+  }
+
+  shard({ shard, from, to, hasArrived }: ShardMove): void {
+    if (hasArrived) this.#say(`shard ${shard} has arrived in group ${to}`);
+    else this.#say(`shard ${shard} is moving from group ${from} to group ${to}`);
   }
 
   end(): void {

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
-import { collect, parseCount, parsePeers, parsePort } from '../../terminal/options.ts';
+import { collect, parseBytes, parseCount, parsePeers, parsePort } from '../../terminal/options.ts';
 import type { RunOptions } from './run.ts';
 
 type Settle = (status: number) => void;
@@ -29,6 +29,7 @@ export function addRun(program: Command, io: Io, settle: Settle): void {
       'require a password from clients, and read it from the first line of this file',
     )
     .option('--data <folder>', "folder for the servers' disks (default: .lockstep/run/LAB)")
+    .option('--max-size <size>', 'refuse writes when a group holds this much (default: 256MiB)', parseBytes)
     .option('--embedded', 'run all servers in this process; they start faster, but crash together')
     .option(
       '--node <name>',

@@ -24,6 +24,7 @@ export interface RunOptions extends Pick<ImplementationOptions, 'impl' | 'with'>
   readonly host: string;
   readonly passwordFile?: string;
   readonly data?: string;
+  readonly maxSize?: number;
   readonly embedded?: boolean;
   readonly node?: string;
   readonly peers?: Machines['peers'];
@@ -46,6 +47,8 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     );
   if (system !== 'shardkv' && options.groups !== undefined)
     throw new UsageError(`--groups applies only to shardkv: ${id} has a single group.`);
+  if (system === 'dynamo' && options.maxSize !== undefined)
+    throw new UsageError("--max-size doesn't apply to dynamo, which takes no snapshots.");
   const [code] = await chooseCode(labs, lab.id, options, { code: 'ours' });
   const loaded = await loadImplementation(labs, lab, { ...code.options, ...onlySimulated() });
   const machines = readMachines(options);
@@ -57,6 +60,7 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     ...(system === 'shardkv' ? { groups: options.groups ?? DEFAULT_GROUPS } : {}),
     code: codeOf(lab.id, loaded),
     data,
+    ...(options.maxSize === undefined ? {} : { maxBytes: options.maxSize }),
     isEmbedded: options.embedded === true,
     listenAt: { host: options.host, port: options.port, ...readPassword(options) },
     ...(machines === undefined ? {} : { machines }),

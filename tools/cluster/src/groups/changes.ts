@@ -1,0 +1,146 @@
+import { SHARDS, type Host } from '@lockstep/api';
+import type { FrontEndSettings, News, ReplicaGroup, Sharding } from '../messages.ts';
+import { RedisError, Status, type Reply } from '../redis/reply.ts';
+import { askLeader } from '../status.ts';
+import { configure } from './configure.ts';
+import { readMembership, runningGroups, writeMembership, type Membership } from './membership.ts';
+import type { Shards } from './shards.ts';
+
+const LOOK_EVERY_MS = 100;
+
+/**
+ * After the shards have arrived, the groups may still exchange acknowledgements. The contract doesn't show those, so a
+ * group stops only once all groups have had a leader for this long.
+ */
+const LINGER_MS = 2_000;
+
+/** A command replies after this long, even if its change goes on. */
+const REPLY_WITHIN_MS = 40_000;
+
+/** What {@link GroupChanges} needs from its front end. */
+export interface GroupChangesParts {
+  readonly host: Host;
+  readonly settings: FrontEndSettings;
+  readonly sharding: Sharding;
+  readonly shards: Shards;
+  readonly send: (news: News) => void;
+}
+
+/** Adds and removes the groups of a running store, one at a time. It uses only the lab's contract. */
+export class GroupChanges {
+  readonly #parts: GroupChangesParts;
+  #membership: Membership;
+  #isBusy = false;
+
+  constructor(parts: GroupChangesParts) {
+    this.#parts = parts;
+    this.#membership = parts.sharding.membership;
+  }
+
+  get membership(): Membership {
+    return this.#membership;
+  }
+
+  /** The running groups, with the controller first. */
+  get groups(): readonly ReplicaGroup[] {
+    return this.#select([undefined, ...runningGroups(this.#membership)]);
+  }
+
+  /** Resolves once the shards are assigned. An interrupted change goes on in the background. */
+  async start(): Promise<void> {
+    const { host, sharding, shards, send } = this.#parts;
+    this.#membership = (await readMembership(sharding.data)) ?? this.#membership;
+    if (sharding.isFounder) {
+      send({ kind: 'groups', numbers: runningGroups(this.#membership) });
+      if (this.#membership.changing === undefined) await this.#configure();
+      else void this.#finish();
+    }
+    while (Object.keys((await shards.refresh()).groups).length === 0) await host.clock.sleep(LOOK_EVERY_MS);
+  }
+
+  /** Runs `LOCKSTEP ADDGROUP`. */
+  add(): Promise<Reply> {
+    return this.#change(async ({ founded, members, highest }) => {
+      const number = highest + 1;
+      if (members.length >= SHARDS) throw new RedisError(`ERR there are only ${SHARDS} shards to share`);
+      if (this.#select([number]).length === 0)
+        throw new RedisError('ERR restart the cluster before you add more groups');
+      return { founded, members: [...members, number], highest: number, changing: number };
+    });
+  }
+
+  /** Runs `LOCKSTEP REMOVEGROUP number`. */
+  remove(word: string): Promise<Reply> {
+    const { shards, settings } = this.#parts;
+    return this.#change(async (before) => {
+      const members = before.members.filter((number) => String(number) !== word);
+      if (members.length === before.members.length)
+        throw new RedisError(`ERR there is no such group: choose one of ${members.join(', ')}`);
+      if (members.length === 0) throw new RedisError("ERR the last group can't be removed");
+      const changing = Number(word);
+      const [moving = 0, ...staying] = await Promise.all([changing, ...members].map((n) => shards.sizeOf(n)));
+      if (Math.max(...staying) + moving / members.length >= settings.maxBytes)
+        throw new RedisError(`OOM the other groups have no room for the ${moving} bytes of group ${word}`);
+      return { ...before, members, changing };
+    });
+  }
+
+  async #change(plan: (before: Membership) => Promise<Membership>): Promise<Reply> {
+    const { host, settings, sharding } = this.#parts;
+    if (settings.isSpread === true || !sharding.isFounder)
+      throw new RedisError('ERR groups can change only in a cluster on one machine, at its first port');
+    if (this.#isBusy || this.#membership.changing !== undefined)
+      throw new RedisError('ERR another group is joining or leaving: try again when it has finished');
+    this.#isBusy = true;
+    try {
+      await this.#store(await plan(this.#membership));
+    } finally {
+      this.#isBusy = false;
+    }
+    const late = host.clock
+      .sleep(REPLY_WITHIN_MS)
+      .then(() => 'the shards are still moving: see LOCKSTEP SHARDS');
+    return new Status(await Promise.race([this.#finish(), late]));
+  }
+
+  /** Carries out the stored change. Every step can be repeated after a crash. */
+  async #finish(): Promise<string> {
+    const { shards, send } = this.#parts;
+    const { changing = 0, ...after } = this.#membership;
+    const isJoining = after.members.includes(changing);
+    // A shard is unavailable while it moves, so don't send it to a group that is still starting.
+    await this.#untilLed(0);
+    await this.#configure();
+    await shards.followMoves((move) => send({ kind: 'shard', ...move }));
+    if (!isJoining) await this.#untilLed(LINGER_MS);
+    await this.#store(after);
+    return `group ${changing} has ${isJoining ? 'joined' : 'left'}`;
+  }
+
+  /** Waits until every group has had a leader for this long. */
+  async #untilLed(ms: number): Promise<void> {
+    const { host } = this.#parts;
+    for (let ledMs = 0; ledMs <= ms; await host.clock.sleep(LOOK_EVERY_MS)) {
+      const leaders = await Promise.all(this.groups.map(({ servers }) => askLeader(host, servers)));
+      ledMs = leaders.includes(undefined) ? 0 : ledMs + LOOK_EVERY_MS;
+    }
+  }
+
+  #configure(): Promise<unknown> {
+    const { members } = this.#membership;
+    const leaving = runningGroups(this.#membership).find((number) => !members.includes(number));
+    const { host, controller } = this.#parts.shards;
+    return configure(host, controller, this.#select(members), leaving);
+  }
+
+  async #store(membership: Membership): Promise<void> {
+    await writeMembership(this.#parts.sharding.data, membership);
+    this.#membership = membership;
+    this.#parts.send({ kind: 'groups', numbers: runningGroups(membership) });
+  }
+
+  /** Finds groups by their numbers. The controller has none. */
+  #select(numbers: readonly (number | undefined)[]): ReplicaGroup[] {
+    return this.#parts.settings.groups.filter(({ number }) => numbers.includes(number));
+  }
+}

@@ -1,0 +1,46 @@
+import { existsSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { keepFile } from '../backup/file.ts';
+import { ClusterRefused } from '../messages.ts';
+
+/** The groups that a sharded store should have. A change is stored before it starts, so a restart finishes it. */
+export interface Membership {
+  /** The number of groups at the first start. */
+  readonly founded: number;
+  readonly members: readonly number[];
+  /** The highest number that a group has had. Numbers are never reused. */
+  readonly highest: number;
+  /** The group that is joining, or leaving if it isn't a member. */
+  readonly changing?: number;
+}
+
+/** A cluster's folder has this file once its groups have changed. */
+const FILE = 'groups.json';
+
+/** The groups of a new store. */
+export function founding(count: number): Membership {
+  return { founded: count, members: Array.from({ length: count }, (_, n) => n + 1), highest: count };
+}
+
+/** The groups whose servers must run. */
+export function runningGroups({ members, changing }: Membership): readonly number[] {
+  return changing === undefined || members.includes(changing) ? members : [...members, changing];
+}
+
+/** Reads the groups from a cluster's folder, if they have ever changed there. */
+export async function readMembership(data: string): Promise<Membership | undefined> {
+  const file = join(data, FILE);
+  try {
+    return existsSync(file) ? (JSON.parse(await readFile(file, 'utf8')) as Membership) : undefined;
+  } catch (error) {
+    throw new ClusterRefused(`${file} can't be read: ${(error as Error).message}.`);
+  }
+}
+
+/** Stores the groups atomically and durably. */
+export async function writeMembership(data: string, membership: Membership): Promise<void> {
+  const file = join(data, FILE);
+  await writeFile(`${file}.new`, `${JSON.stringify(membership)}\n`);
+  await keepFile(`${file}.new`, file);
+}

@@ -1,0 +1,121 @@
+import { shardOf, SHARDS } from '@lockstep/api';
+import type { Host, ShardAdministrator, ShardClerk, ShardConfiguration } from '@lockstep/api';
+import type { ShardMove } from '../messages.ts';
+import type { Clerks } from '../redis/clerks.ts';
+import type { Admit } from '../redis/store.ts';
+import type { Quota, QuotaParts } from '../size/quota.ts';
+
+/** One key from each shard. */
+const KEYS = Array.from({ length: SHARDS }, (_, shard) => {
+  for (let n = 0; ; n++) if (shardOf(String(n)) === shard) return String(n);
+});
+
+/** A conditional write with this version changes nothing. */
+export const NO_VERSION = Number.MAX_SAFE_INTEGER;
+
+/** What a front end knows about the shards: their owners, their moves, and the room in their groups. */
+export class Shards {
+  readonly host: Host;
+  readonly controller: ShardAdministrator;
+  readonly #clerks: Clerks<ShardClerk>;
+  readonly #makeQuota: (group: Pick<QuotaParts, 'settle' | 'pad'>) => Quota;
+  readonly #quotas = new Map<number, Quota>();
+  /** The previous owner of each shard that is moving. */
+  readonly #moving = new Map<number, number>();
+  #latest: ShardConfiguration = { number: 0, shards: [], groups: {} };
+  #refreshing: Promise<unknown> | undefined;
+
+  constructor(
+    host: Host,
+    controller: ShardAdministrator,
+    clerks: Clerks<ShardClerk>,
+    makeQuota: (group: Pick<QuotaParts, 'settle' | 'pad'>) => Quota,
+  ) {
+    this.host = host;
+    this.controller = controller;
+    this.#clerks = clerks;
+    this.#makeQuota = makeQuota;
+  }
+
+  /** Fetches the latest configuration. */
+  async refresh(): Promise<ShardConfiguration> {
+    const found = await this.controller.query();
+    if (found.number > this.#latest.number) {
+      this.#latest = found;
+      this.#quotas.clear();
+    }
+    return this.#latest;
+  }
+
+  /** Resolves once every group has applied all writes that were acknowledged before the call. */
+  settle(): Promise<unknown> {
+    return Promise.all([this.refresh(), ...KEYS.map((key) => this.#clerks.ask((clerk) => clerk.get(key)))]);
+  }
+
+  /** Admits writes if each of their groups does. Groups are asked in order, so two transactions can't deadlock. */
+  readonly admit: Admit = (writes, send) => {
+    const owners = writes.map(({ key }) => this.#latest.shards[shardOf(key)] ?? 0);
+    let next = send;
+    for (const group of new Set(owners.toSorted((a, b) => a - b))) {
+      const [quota, rest] = [this.#quotaOf(group), next];
+      next = () =>
+        quota.admit(
+          writes.filter((_, n) => owners[n] === group),
+          rest,
+        );
+    }
+    return next();
+  };
+
+  /** Measures a group. */
+  async sizeOf(group: number): Promise<number> {
+    return this.#latest.shards.includes(group) ? this.#quotaOf(group).size() : 0;
+  }
+
+  /** Describes where each shard is. */
+  describe(): string[] {
+    return this.#latest.shards.map((owner, shard) => {
+      const from = this.#moving.get(shard);
+      return `shard ${shard}: ${from === undefined ? '' : `moving from group ${from} to `}group ${owner}`;
+    });
+  }
+
+  /** Reports the moves of the latest change. Resolves once every shard is served by its owner. */
+  async followMoves(report: (move: ShardMove) => void): Promise<void> {
+    const { number, shards } = await this.refresh();
+    const before = await this.controller.query(number - 1);
+    // An older clerk could still be served by the previous owner.
+    const { clerk, end } = this.#clerks.open();
+    const follow = async (key: string, shard: number): Promise<void> => {
+      const move = { shard, from: before.shards[shard] ?? 0, to: shards[shard] ?? 0 };
+      if (move.from !== move.to) {
+        this.#moving.set(shard, move.from);
+        report({ ...move, hasArrived: false });
+      }
+      await clerk.get(key);
+      if (this.#moving.delete(shard)) report({ ...move, hasArrived: true });
+    };
+    await Promise.all(KEYS.map(follow)).finally(end);
+    this.#quotas.clear();
+  }
+
+  #quotaOf(group: number): Quota {
+    const known = this.#quotas.get(group);
+    if (known !== undefined) return known;
+    // Prefer a shard that the group already serves.
+    const owned = [...KEYS.keys()].filter((shard) => this.#latest.shards[shard] === group);
+    const shard = (): number => owned.find((one) => !this.#moving.has(one)) ?? owned[0] ?? 0;
+    const quota = this.#makeQuota({
+      settle: async () => {
+        // Another front end may have changed the groups. Don't wait, since writes must work without the controller.
+        if (this.#refreshing === undefined)
+          this.#refreshing = this.refresh().finally(() => (this.#refreshing = undefined));
+        await this.#clerks.ask((clerk) => clerk.get(KEYS[shard()] ?? ''));
+        return this.#latest.groups[String(this.#latest.shards[shard()])] ?? [];
+      },
+      pad: (padding) => this.#clerks.ask((clerk) => clerk.putIf(KEYS[shard()] ?? '', padding, NO_VERSION)),
+    });
+    this.#quotas.set(group, quota);
+    return quota;
+  }
+}

@@ -1,0 +1,44 @@
+import type { Host, NodeId, RaftStatus } from '@lockstep/api';
+import { askStatus, usedBy, type ServerStatus } from '../status.ts';
+import { MIB } from './usage.ts';
+
+/** How long a server may take to copy, write or send each MiB of its state. */
+const GRACE_MS_PER_MIB = 40;
+
+/** How often a server asks the others for their status, and how long it waits for a reply. */
+const ASK_EVERY_MS = 200;
+
+/**
+ * Returns the option `graceMs` for our logs. A server is silent while it handles a large snapshot, so the others wait
+ * longer as the store grows. They don't wait for a leader whose process has exited.
+ *
+ * @param own this server's status. The others' sizes count too, because it may be about to receive their snapshot.
+ */
+export function watchPeers(
+  host: Host,
+  peers: readonly NodeId[],
+  own: () => RaftStatus & ServerStatus,
+): () => number {
+  const sizes = new Map<NodeId, number>();
+  let leaderlessTerm: number | undefined;
+  const watch = async (id: NodeId): Promise<void> => {
+    for (let refusals = 0; ;) {
+      const { term, leaderHint } = own();
+      const askedAt = host.clock.now();
+      const status = await askStatus(host, id, ASK_EVERY_MS);
+      if (status !== undefined) sizes.set(id, usedBy(status));
+      // A call to a busy process times out. It fails early just once, when the silent connection is closed.
+      refusals = status === undefined && host.clock.now() - askedAt < ASK_EVERY_MS ? refusals + 1 : 0;
+      if (id === leaderHint && (refusals > 1 || status?.isLeader === false)) leaderlessTerm = term;
+      if (refusals !== 1) await host.clock.sleep(ASK_EVERY_MS);
+    }
+  };
+  for (const id of peers) void watch(id);
+  return () => {
+    const status = own();
+    if (status.leaderHint === undefined || status.term === leaderlessTerm) return 0;
+    // After a restart, the log is on the disk but hasn't been applied yet.
+    const bytes = Math.max(usedBy(status), host.scope('raft').disk.usedBytes, ...sizes.values());
+    return (bytes / MIB) * GRACE_MS_PER_MIB;
+  };
+}

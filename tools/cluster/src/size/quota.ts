@@ -1,0 +1,110 @@
+import type { Host, NodeId } from '@lockstep/api';
+import { REQUEST_TIMEOUT_MS, Unanswered } from '../redis/clerks.ts';
+import { OutOfMemory, type Admit } from '../redis/store.ts';
+import { askLeader, usedBy, type ServerStatus } from '../status.ts';
+import { HIGHEST_MAX_BYTES, minLogBytes } from './usage.ts';
+
+/** What a key's version, session and log entry add to a write, roughly. */
+const WRITE_OVERHEAD = 256;
+
+/** A group may exceed its limit by this fraction. Otherwise a nearly full one would be measured after each write. */
+const SLACK = 1 / 256;
+
+/** Measuring pauses the leader. So unless a key was deleted, we wait this many times as long before repeating it. */
+const REST_FACTOR = 20;
+
+/** Each padded entry is a sixteenth of `maxLogBytes`, and the contract allows a log of eight times that option. */
+const MAX_PADDED_ENTRIES = 8 * 16;
+
+const RETRY_MS = 20;
+
+/** How a quota reaches its group. The requests reject with `Unanswered` on a timeout. */
+export interface QuotaParts {
+  readonly host: Host;
+  readonly maxBytes: number;
+  /** What makes room in this system, apart from a higher limit. */
+  readonly advice: string;
+  /** Resolves with the group's servers, once its leader has applied every acknowledged write. */
+  settle(): Promise<readonly NodeId[]>;
+  /** Commits an entry that contains `padding` and changes no data. */
+  pad(padding: string): Promise<unknown>;
+}
+
+/** Refuses writes to a full group. It asks the leader for the group's size only when its credit has run out. */
+export class Quota {
+  readonly #parts: QuotaParts;
+  /** The bytes that may be written before the next check. */
+  #credit = 0;
+  #inFlight = 0;
+  #renewing: Promise<void> | undefined;
+  #measureAfterMs = -Infinity;
+
+  constructor(parts: QuotaParts) {
+    this.#parts = parts;
+  }
+
+  /** See {@link Admit}. */
+  readonly admit: Admit = async (writes, send) => {
+    if (writes.every(({ isDeletion }) => isDeletion))
+      return send().finally(() => (this.#measureAfterMs = -Infinity));
+    const giveUpAt = performance.now() + REQUEST_TIMEOUT_MS;
+    while (this.#credit <= 0) {
+      if (performance.now() > giveUpAt) throw new Unanswered('the servers are not responding');
+      await (this.#renewing ??= this.#renew().finally(() => (this.#renewing = undefined)));
+    }
+    const bytes = writes.reduce(
+      (sum, { key, value }) => sum + Buffer.byteLength(key) + Buffer.byteLength(value) + WRITE_OVERHEAD,
+      0,
+    );
+    this.#credit -= bytes;
+    this.#inFlight += bytes;
+    return send().finally(() => (this.#inFlight -= bytes));
+  };
+
+  /** Returns the group's size. It's measured first, unless that has been done recently. */
+  async size(): Promise<number> {
+    return usedBy(await this.#status(() => this.#isRested));
+  }
+
+  get #isRested(): boolean {
+    return performance.now() >= this.#measureAfterMs;
+  }
+
+  async #renew(): Promise<void> {
+    const { host, maxBytes, advice } = this.#parts;
+    const unseen = this.#inFlight;
+    const slack = maxBytes * SLACK;
+    const status = await this.#status(
+      ({ usage: { measured = 0, logged = 0 } = {} }) =>
+        measured + logged >= maxBytes && (this.#isRested || (measured < maxBytes && logged >= slack)),
+    );
+    const measured = status?.usage?.measured ?? 0;
+    if (measured >= maxBytes) {
+      const higher = maxBytes < HIGHEST_MAX_BYTES ? ' You can also restart with a higher --max-size.' : '';
+      throw new OutOfMemory(`${measured} of ${maxBytes} bytes are used. ${advice}${higher}`);
+    }
+    const room = Math.max(slack, maxBytes - usedBy(status)) - unseen;
+    // Other front ends write too, so take only a part of the room.
+    if (status !== undefined) this.#credit = Math.min(room, minLogBytes(maxBytes));
+    if (this.#credit <= 0) await host.clock.sleep(RETRY_MS);
+  }
+
+  /** Returns the leader's status, or undefined during an election. */
+  async #status(needsMeasuring: (status: ServerStatus) => boolean): Promise<ServerStatus | undefined> {
+    const { host, maxBytes, settle, pad } = this.#parts;
+    const servers = await settle();
+    let status = await askLeader(host, servers);
+    if (status === undefined || !needsMeasuring(status)) return status;
+    const began = performance.now();
+    status = await askLeader(host, servers, { measure: true });
+    // Any entry will do, unless the service has copied `maxLogBytes`. Then the log must really grow that much.
+    for (let entries = 0; status?.isMeasuring === true; entries++) {
+      const takesNoSnapshots = entries > (status.usage?.measured === 0 ? 0 : MAX_PADDED_ENTRIES);
+      if (takesNoSnapshots) return { ...status, usage: { measured: usedBy(status), logged: 0 } };
+      await pad(' '.repeat(entries === 0 ? 0 : minLogBytes(maxBytes) / 16));
+      status = await askLeader(host, servers);
+    }
+    this.#measureAfterMs = began + REST_FACTOR * (performance.now() - began);
+    return status;
+  }
+}

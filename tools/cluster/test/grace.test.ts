@@ -1,0 +1,25 @@
+import type { Host } from '@lockstep/api';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { watchPeers } from '../src/size/grace.ts';
+import { MIB } from '../src/size/usage.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const failAfter = (ms: number) => () => sleep(ms).then(() => Promise.reject(new Error('unavailable')));
+const LEADER = { term: 1, isLeader: true, usage: { measured: 100 * MIB, logged: 0 } };
+
+test.each([
+  ['is busy', 4_000, failAfter(200)],
+  ['has exited', 0, failAfter(1)],
+  ['has restarted', 0, async () => ({ ...LEADER, isLeader: false })],
+])('if a leader with 100 MiB %s, an empty follower waits %i ms for it', async (_, expected, later) => {
+  const peer = { status: async (): Promise<unknown> => LEADER };
+  const scope = { peer: () => peer, disk: { usedBytes: 0 } };
+  const host = { clock: { now: Date.now, sleep }, scope: () => scope } as unknown as Host;
+  const graceMs = watchPeers(host, ['n1'], () => ({ term: 1, isLeader: false, leaderHint: 'n1' }));
+  peer.status = later;
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(graceMs()).toBe(expected);
+});
