@@ -30,8 +30,8 @@ const ASK_AGAIN_MS = 500;
 export function diskIsGone(id: NodeId): string {
   return (
     `The disk of ${id} is gone. Stop the clients, take a backup from another node, stop all nodes, and ` +
-    'restore it into a new folder on each. If the cluster has never started, remove the folders of all ' +
-    'nodes instead.'
+    'restore it into a new folder on each. Only if the cluster has never started, remove the folders of ' +
+    'all nodes instead.'
   );
 }
 

@@ -45,3 +45,18 @@ test('a backup starts over if a server restarts, because it may have lost what i
   expect(calls.filter((call) => call === 'settle')).toHaveLength(2);
   expect(calls.filter((call) => call.startsWith('pin'))).toHaveLength(2);
 });
+
+test('while a server is down, several groups can be recorded only if they commit nothing meanwhile', async () => {
+  let index = 0;
+  const server = { look: async () => ({ index, term: 1, boot: '' }), pin: async () => ({ index }) };
+  const down = { look: () => Promise.reject(new Error('unavailable')) };
+  const peer = (id: string) => (id === 'a' ? down : server) as unknown as Client<BackupRpc>;
+  const source = { clock: { sleep: async () => undefined }, groups: GROUPS, peer };
+  await expect(new Cuts({ ...source, settle: async () => index++ }).take()).rejects.toThrow(
+    'stop the clients',
+  );
+  expect(await new Cuts({ ...source, settle: async () => index }).take()).toMatchObject([
+    { index },
+    { index },
+  ]);
+});

@@ -1,5 +1,6 @@
 import type { Client, Clock, NodeId } from '@lockstep/api';
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import type { ReplicaGroup } from '../messages.ts';
 import type { Position } from './recorder.ts';
 import type { BackupRpc, Pin, Sighting } from './service.ts';
@@ -41,7 +42,8 @@ type Sightings = ReadonlyMap<NodeId, Sighting>;
  *
  * With one group, any long enough prefix of its log is a consistent cut. With several groups, the logs depend on each
  * other. So no server may apply anything between the first pin and the last. Every server must also be up. A server
- * that is down may have sent a result to another group before the rest of its own group applied it.
+ * that is down may have sent a result to another group before the rest of its own group applied it. Without
+ * that server, a cut is consistent only if no group has committed anything beyond it.
  */
 export class Cuts {
   readonly #source: CutSource;
@@ -68,16 +70,18 @@ export class Cuts {
       const servers = groups.flatMap((group) => group.servers);
       const before = await this.#ask(servers, (server) => server.look(undefined, WITHIN));
       missing = servers.filter((id) => !before.has(id));
-      if (groups.length > 1 && missing.length > 0) continue;
       if (missing.length > 0 || !areSame(before, this.#settled)) await settle();
-      const pins = await (groups.length > 1 ? this.#pinHeld(before, after) : this.#pinFree(before, after));
+      const holdsAll = groups.length > 1 && missing.length === 0;
+      const pins = await (holdsAll ? this.#pinHeld(before, after) : this.#pinFree(before, after));
       if (pins === undefined) continue;
+      if (groups.length > 1 && !holdsAll && !(await this.#isIdleSince(before))) continue;
       this.#settled = before;
       return pins;
     }
     throw new Error(
       missing.length > 0
-        ? `${missing.join(', ')} can't be reached, and a backup of several groups needs every server`
+        ? `${missing.join(', ')} can't be reached, and a backup of several groups needs every server, ` +
+            'unless the store is idle: stop the clients'
         : 'servers keep failing, or other backups are being taken: try again',
     );
   }
@@ -85,6 +89,12 @@ export class Cuts {
   async #pinFree(before: Sightings, after: Positions): Promise<GroupPin[] | undefined> {
     const now = await this.#ask([...before.keys()], (server) => server.look(undefined, WITHIN));
     return areSame(before, now) ? this.#pinAll(now, after, undefined) : undefined;
+  }
+
+  async #isIdleSince(before: Sightings): Promise<boolean> {
+    await this.#source.settle();
+    const now = await this.#ask([...before.keys()], (server) => server.look(undefined, WITHIN));
+    return isDeepStrictEqual(before, now);
   }
 
   /** Pins all groups while their servers are on hold. */
