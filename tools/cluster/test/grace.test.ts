@@ -11,7 +11,7 @@ const failAfter = (ms: number) => () => sleep(ms).then(() => Promise.reject(new 
 const LEADER = { term: 1, isLeader: true, usage: { measured: 100 * MIB, logged: 0 } };
 
 test.each([
-  ['is busy', 4_000, failAfter(200)],
+  ['is busy', 8_000, failAfter(200)],
   ['has exited', 0, failAfter(1)],
   ['has restarted', 0, async () => ({ ...LEADER, isLeader: false })],
 ])('if a leader with 100 MiB %s, an empty follower waits %i ms for it', async (_, expected, later) => {

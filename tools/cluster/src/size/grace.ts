@@ -2,8 +2,9 @@ import type { Host, NodeId, RaftStatus } from '@lockstep/api';
 import { askStatus, usedBy, type ServerStatus } from '../status.ts';
 import { MIB } from './usage.ts';
 
-/** How long a server may take to copy, write or send each MiB of its state. */
-const GRACE_MS_PER_MIB = 40;
+/** How long a server may take to copy, write or send each MiB of its state. Small values need about 20 ms of CPU. */
+const GRACE_MS_PER_MIB = 80;
+const MAX_GRACE_MS = 20_000;
 
 /** How often a server asks the others for their status, and how long it waits for a reply. */
 const ASK_EVERY_MS = 200;
@@ -39,6 +40,6 @@ export function watchPeers(
     if (status.leaderHint === undefined || status.term === leaderlessTerm) return 0;
     // After a restart, the log is on the disk but hasn't been applied yet.
     const bytes = Math.max(usedBy(status), host.scope('raft').disk.usedBytes, ...sizes.values());
-    return (bytes / MIB) * GRACE_MS_PER_MIB;
+    return Math.min(MAX_GRACE_MS, (bytes / MIB) * GRACE_MS_PER_MIB);
   };
 }

@@ -56,8 +56,8 @@ export class UsageMeter {
 
   /** The current value of the service's option. A service that reads it only once produces more snapshots. */
   get maxLogBytes(): number {
-    if (this.#isWanted) return 1;
-    return Math.max(this.#minLogBytes, this.#storedLog < this.#storedSnapshot ? this.#storedSnapshot : 0);
+    const dueAt = Math.max(this.#minLogBytes, this.#storedSnapshot);
+    return this.#isWanted || this.#storedLog >= dueAt ? 1 : dueAt;
   }
 
   /** Asks for a snapshot after the next command, to measure it. */
