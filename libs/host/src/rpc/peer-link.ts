@@ -7,6 +7,9 @@ import { PROTOCOL, type Message } from './messages.ts';
 import { drawChallenge, SharedSecret, type Handshake } from './secret.ts';
 import { Wire } from './wire.ts';
 
+/** The size limit for a message from a peer that hasn't finished the handshake. */
+const MAX_UNTRUSTED_BYTES = 16 * 1_048_576;
+
 /** The components that a link needs from its node. */
 export interface LinkParts {
   readonly self: NodeId;
@@ -143,7 +146,7 @@ export class PeerLink {
   #dial(): void {
     const { limits, clock, self } = this.#parts;
     const socket = connect({ ...this.#address });
-    const wire = new Wire(socket, limits.maxFrameBytes, {
+    const wire = new Wire(socket, Math.min(limits.maxFrameBytes, MAX_UNTRUSTED_BYTES), {
       message: (message) => this.#receive(wire, message),
       underWay: () => this.#noteLife(wire),
       closed: (reason) => this.#lose(wire, reason),
@@ -190,6 +193,7 @@ export class PeerLink {
     if (message.id !== this.#peer) return wire.destroy(`${message.id} answers at its address`);
     if (!this.#isTrusted) return wire.destroy(`${this.#peer} has not proved that it knows the secret`);
     this.#deadline?.cancel();
+    wire.allow(this.#parts.limits.maxFrameBytes);
     this.#isWelcome = true;
     this.#lastComplaint = '';
     this.#parts.log.debug(`connected to ${this.#peer}`);
