@@ -50,6 +50,8 @@ export interface Edition {
   /** `ApplyMsg` is in `raftapi` and the Persister in `tester1`. Before, both were in Raft's own package. */
   readonly hasRaftApi: boolean;
   readonly hasKill: boolean;
+  /** When Raft's tester restarts a server, it also lets the killed ones send again. */
+  readonly reconnectsKilled: boolean;
   /** RPCs get labgob's checks. */
   readonly usesLabgob: boolean;
   /** The arguments of an RPC may have another type than the handler's parameter. */
@@ -102,6 +104,7 @@ const E2016: Edition = {
   goMinor: 21,
   hasRaftApi: false,
   hasKill: true,
+  reconnectsKilled: false,
   usesLabgob: false,
   convertsArguments: false,
   readsNil: true,
@@ -199,6 +202,7 @@ const E2025: Edition = {
   preference: 6,
   goMinor: 22,
   hasRaftApi: true,
+  reconnectsKilled: true,
   hasVersions: true,
   losesMoreMessages: true,
 };
@@ -213,6 +217,7 @@ export const LATEST: Edition = {
   fits: () => true,
   preference: 7,
   hasKill: false,
+  reconnectsKilled: false,
   convertsArguments: true,
   bytesPerClerk: 10,
   hasProcesses: true,

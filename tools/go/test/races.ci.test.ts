@@ -97,7 +97,7 @@ describe('the check for data races', () => {
       ],
       'Raft.matchIndex',
     ],
-    ['a Kill without the lock', ['Kill()             {}', 'Kill() { r.isLeader = false }'], 'Raft.isLeader'],
+    ['a Kill without the lock', ['Kill() {', 'Kill() { r.isLeader = false'], 'Raft.isLeader'],
   ])('finds %s', async (_, edit, variable) => {
     const [row] = await checked('raft', ['B/basic-agree'], edit);
     expect(row?.verdict).toMatchObject({ message: expect.stringContaining(`Data race on ${variable}`) });

@@ -50,6 +50,10 @@ const (
 	OutReturn
 )
 
+// Revision tells the host which of its rules a server was built for, so that a stored program replays as recorded.
+// Programs up to version 1.4.0 report 0.
+const Revision = 1
+
 // Input is one message from the host.
 type Input struct {
 	Kind, A, B int
@@ -139,7 +143,7 @@ func dispatch(input Input) {
 	case InInvoke:
 		OnInvoke(input)
 	case InKill:
-		go kill()
+		go kill(input)
 	case InStacks:
 		stacks := make([]byte, 1<<20)
 		Emit(OutText, 0, 0, 0, "", stacks[:runtime.Stack(stacks, true)])

@@ -14,7 +14,13 @@ var (
 	answers   = map[int]chan Input{}
 	lastID    int
 	handlers  = map[string]*handler{}
+	served    []servedObject
 )
+
+type servedObject struct {
+	receiver any
+	isRaft   bool
+}
 
 // Expect returns the id for a message to the host, and the channel on which Deliver will pass on the answer.
 func Expect() (id int, answer chan Input) {
@@ -101,6 +107,7 @@ func Call(server int, name, method string, args, reply any) bool {
 
 // Serve publishes the receiver's methods of the form Name(args, *reply), as "Type.Name".
 func Serve(receiver any, isRaft bool) {
+	served = append(served, servedObject{receiver, isRaft})
 	value := reflect.ValueOf(receiver)
 	service := reflect.Indirect(value).Type().Name()
 	for i := range value.NumMethod() {
@@ -118,15 +125,15 @@ func Serve(receiver any, isRaft bool) {
 	}
 }
 
-// kill calls Kill on each object that handles RPCs. Only the check for data races asks for that.
-func kill() {
-	killed := map[reflect.Value]bool{}
-	for _, h := range handlers {
-		if service, ok := h.receiver.Interface().(interface{ Kill() }); ok && !killed[h.receiver] {
-			killed[h.receiver] = true
+// kill calls Kill on the server's objects, in the order in which its constructor has returned them.
+func kill(input Input) {
+	storeKillsRaft := input.B != 0 && len(served) > 1
+	for _, one := range served {
+		if service, ok := one.receiver.(interface{ Kill() }); ok && !(one.isRaft && storeKillsRaft) {
 			service.Kill()
 		}
 	}
+	Emit(OutReturn, input.A, 0, 0, "", []byte("null"))
 }
 
 func handle(request Input) {

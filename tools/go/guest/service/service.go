@@ -47,7 +47,7 @@ func ServeAlone(services []any) {
 		bridge.Serve(service, false)
 		address, typ = bridge.Addresses(service)
 	}
-	bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
+	bridge.Emit(bridge.OutBooted, address, typ, bridge.Revision, "", nil)
 }
 
 // ServeReplica starts a server, and never returns. start returns the objects that handle RPCs, including the Raft.
@@ -88,7 +88,7 @@ func watch(raft Stateful, services ...any) {
 		address, typ := bridge.Addresses(service)
 		others = fmt.Appendln(others, address, typ)
 	}
-	bridge.Emit(bridge.OutBooted, address, typ, 0, "", others)
+	bridge.Emit(bridge.OutBooted, address, typ, bridge.Revision, "", others)
 	look := func() {
 		term, isLeader := raft.GetState()
 		bridge.Emit(bridge.OutStatus, term, bridge.Bit(isLeader), 0, "", nil)

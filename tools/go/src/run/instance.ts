@@ -20,6 +20,9 @@ export interface InstanceOwner extends Omit<Owner, 'random'> {
   crashed(error: string, frames: readonly string[]): void;
 }
 
+/** Lets time pass for a detached program, and gives it inputs. Returns why and where it has ended, if it has. */
+export type DetachedStep = (ms: number, inputs: readonly Packet[]) => ReturnType<typeof crashOf> | undefined;
+
 /**
  * After a step that only fires a timer and has no output, timers are due no sooner than this. Goroutines that poll then
  * wake up together. On Linux, an idle Go program also sleeps for at least a millisecond.
@@ -47,6 +50,7 @@ export class Instance {
   #logsShownNs = 0;
   #exitTrace = '';
   #stacks = '';
+  #onDetachedOutput: ((output: Output) => void) | undefined;
 
   constructor(program: string, host: Host, recording: Recording, seed: number, owner: InstanceOwner) {
     this.#program = program;
@@ -55,7 +59,7 @@ export class Instance {
     this.#owner = owner;
     this.#fields = recording.show && new Fields(program, recording.show);
     this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
-    this.races = watchRaces(program, host.id, () => this.#sendLast(INPUT.kill()));
+    this.races = watchRaces(program, host.id, () => this.isStopped || this.#sendLast(INPUT.kill()));
     this.machine = Machine.for(program, host.id, {
       ...owner,
       races: this.races,
@@ -86,6 +90,24 @@ export class Instance {
     this.#goroutines?.stop();
   }
 
+  /** Takes a running program out of the run. From now on, the caller steps it and gets its outputs. */
+  detach(onOutput: (output: Output) => void): DetachedStep | undefined {
+    const { machine } = this;
+    if (this.isStopped || machine.isInside) return undefined;
+    this.isStopped = true;
+    this.#onDetachedOutput = onOutput;
+    return (ms, inputs) => {
+      machine.nowNs += ms * 1e6;
+      machine.inputs.push(...inputs);
+      try {
+        if (inputs.length > 0 || machine.dueNs <= machine.nowNs) machine.step();
+        return undefined;
+      } catch (error) {
+        return crashOf(error, machine, this.#exitTrace);
+      }
+    };
+  }
+
   /** Returns the stack traces of all goroutines. The program has no effects after that, but its waits stay open. */
   stacks(): string {
     this.#sendLast(INPUT.stacks());
@@ -110,7 +132,7 @@ export class Instance {
   }
 
   #sendLast(input: Packet): void {
-    if (this.isStopped || !this.hasStarted || this.machine.isInside) return;
+    if ((this.isStopped && !this.#onDetachedOutput) || !this.hasStarted || this.machine.isInside) return;
     this.isStopped = true;
     this.machine.inputs.push(input);
     this.#guarded(() => this.machine.step());
@@ -182,7 +204,7 @@ export class Instance {
     if (output.kind === 'endless') throw new Exit(ENDLESS);
     if (output.kind === 'flood')
       throw new Exit(`fatal error: out of memory, with ${output.goroutines} goroutines that haven't ended`);
-    if (this.isStopped) return;
+    if (this.isStopped) return this.#onDetachedOutput?.(output);
     if (output.kind !== 'status') this.#isIdle = false;
     if (output.kind === 'booted') this.#fields?.watch(output);
     this.#owner.output(output);

@@ -41,7 +41,8 @@ export const INPUT = {
   operation: (clerk: number, method: string, key: string, value: string, version: number) =>
     packet(8, clerk, toBytes(`${method} ${key}`), toBytes(value), version),
   invoke: (id: number, name: string, json: string) => packet(9, id, name, json),
-  kill: () => packet(10, 0),
+  // Up to 2024, a store's own `Kill` passes the call on to its Raft.
+  kill: (id = 0, storeKillsRaft = false) => packet(10, id, '', '', Number(storeKillsRaft)),
   answer: (id: number, { shape, data, error }: Answer) => packet(100, id, shape, data, error),
   main: (role: string, gapEvery: number) => packet(101, gapEvery, role),
   processRequest: (id: number, method: string, { shape, data }: Encoded) =>
@@ -72,9 +73,9 @@ const OUTPUTS = {
   2: ({ a, name: method, data }) =>
     ({ kind: 'serve', method, signature: signatureOf(data), isRaft: a === 1 }) as const,
   3: ({ c: callers, name: snapshot, data: state }) => ({ kind: 'save', state, snapshot, callers }) as const,
-  4({ a: address, b: type, data }) {
+  4({ a: address, b: type, c: revision, data }) {
     const services = (data.match(/.+/g) ?? []).map((line) => line.split(' ').map(Number));
-    return { kind: 'booted', address, type, services } as const;
+    return { kind: 'booted', address, type, services, revision } as const;
   },
   5: ({ a: term, b }) => ({ kind: 'status', term, isLeader: b === 1 }) as const,
   6: ({ a: index, b: term, c, name: command }) =>

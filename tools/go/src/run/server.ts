@@ -1,7 +1,7 @@
 import type { Host, NodeId, RaftStatus, RpcError } from '@lockstep/api';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { fromPayload, toAscii, toPayload, type Handlers, type Service, type Signature } from './handlers.ts';
-import { Instance, type Recording } from './instance.ts';
+import { Instance, type DetachedStep, type Recording } from './instance.ts';
 import { INPUT, type Encoded, type Output, type OutputOf, type Packet } from './protocol.ts';
 import { blockedGoroutines } from './stacks.ts';
 import { stateOf, StoredState } from './state.ts';
@@ -57,6 +57,10 @@ export class GoServer {
   readonly saved = { state: '', snapshot: '' };
   /** The latest result of `GetState`. */
   status: RaftStatus = { term: 0, isLeader: false };
+  /** See `Revision` in guest/bridge. It's 0 until a server has booted, and on a client machine. */
+  revision = 0;
+  /** The ids of the calls for which the program is waiting. */
+  readonly openCalls = new Set<number>();
   #onBooted: (() => void) | undefined;
   /** Resolves once the solution's constructor has returned. */
   readonly booted = new Promise<void>((resolve) => (this.#onBooted = resolve));
@@ -121,6 +125,11 @@ export class GoServer {
     this.#go.send(input);
   }
 
+  /** See {@link Instance.detach}. */
+  detach(onOutput: (output: Output) => void): DetachedStep | undefined {
+    return this.#go.detach(onOutput);
+  }
+
   /** Calls a function that the program has published with `calls.Export`. Never resolves if the program ends first. */
   invoke<Result>(name: string, argument: unknown = null): Promise<Result> {
     return new Promise((resolve) => {
@@ -154,6 +163,7 @@ export class GoServer {
     else this.#lookAtNs = 0;
     switch (output.kind) {
       case 'call': {
+        this.openCalls.add(output.id);
         const lines = this.#go.linesOf(output, CALLERS);
         return this.hold(() => this.#call(output, lines));
       }
@@ -177,6 +187,7 @@ export class GoServer {
         return warning && this.#host.log.warn(String(warning));
       }
       case 'booted':
+        this.revision = output.revision;
         for (const [host, service] of this.#services) host.serve(service);
         return this.#onBooted?.();
       default:
@@ -187,9 +198,12 @@ export class GoServer {
 
   #call({ id, to, method, shape, data }: OutputOf<'call'>, lines: readonly SourcePlace[]): void {
     const { handlers, handlersOn } = this.#listener.shared;
+    const answer = (input: Packet): void => {
+      this.openCalls.delete(id);
+      this.send(input);
+    };
     const node = typeof to === 'string' ? this.#listener.nodeNamed?.(to) : this.#servers[to];
-    if (node === undefined)
-      return void this.#host.clock.after(UNKNOWN_MS, () => this.send(INPUT.noReply(id)));
+    if (node === undefined) return void this.#host.clock.after(UNKNOWN_MS, () => answer(INPUT.noReply(id)));
     const unknown = (): Packet => INPUT.noHandler(id, [...handlers.keys()]);
     const call = this.#hostFor(method).peer<Service>(node)[withoutService(method)];
     if (call === undefined) return;
@@ -201,10 +215,10 @@ export class GoServer {
       (payload) => {
         // The network carries only the method's name, so a wrong name of the service shows here.
         const handler = signature();
-        if (handler === undefined) return this.send(unknown());
-        return this.send(INPUT.reply(id, handler.parameter, fromPayload(payload, handler.replyShape)));
+        if (handler === undefined) return answer(unknown());
+        return answer(INPUT.reply(id, handler.parameter, fromPayload(payload, handler.replyShape)));
       },
-      ({ code }: RpcError) => this.send(code === 'unknown-method' ? unknown() : INPUT.noReply(id)),
+      ({ code }: RpcError) => answer(code === 'unknown-method' ? unknown() : INPUT.noReply(id)),
     );
   }
 

@@ -6,10 +6,11 @@ import { labrpc, promptDisk } from '@lockstep/test-harness/faults';
 import { ViolationError, type ScriptWorld, type Test, type Violation } from '@lockstep/test-harness/suite';
 import type { Ability, Rules } from '../rules.ts';
 import { advise, NOT_IMPLEMENTED, overriding, recordRemarks, withStack, type GoRun } from './judging.ts';
+import { withKill, type KillOptions } from './kill.ts';
 import { broken, say } from './words.ts';
 
 /** What a lab adds to {@link underRule}. */
-export interface Examiner<Driver> {
+export interface Examiner<Driver> extends Pick<KillOptions, 'needsSilence'> {
   readonly rules: Rules;
   readonly current: () => GoRun;
   /** Runs the test's script in this world. */
@@ -63,7 +64,9 @@ export function underRule<Driver, Script extends { readonly world: ScriptWorld<D
     timeLimitMs: limitMs + BASICS_LIMIT_MS,
     run({ world }, plan) {
       const run = examiner.current();
-      return examine(world, plan, run).catch((error: unknown) => {
+      const isCourseTest = (): boolean => examiner.rules(test.id, run.edition).use === 'counts';
+      const options = { isCourseTest, needsSilence: examiner.needsSilence };
+      return withKill(world, run, (own) => examine(own, plan, run), options).catch((error: unknown) => {
         throw diagnosed(error, world, run);
       });
     },
@@ -171,7 +174,7 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promis
 /** Recognizes the skeleton in a timeout, or adds the goroutines that are blocked. */
 export function diagnosed(error: unknown, world: ScriptWorld, run: GoRun): unknown {
   const violation = ViolationError.violationOf(error);
-  if (violation?.kind !== 'liveness') return error;
+  if (violation?.kind !== 'liveness' || violation.phrase?.id === 'go/no deadlock/Kill') return error;
   const servers = world.nodes.flatMap((node) => (world.isUp(node) ? (run.servers.get(node) ?? []) : []));
   const stack = servers.flatMap((server) => server.blocked());
   const isSilent = world.servers.every((node) => world.driver(node) && world.counters(node).calls === 0);

@@ -6,7 +6,7 @@ import { broken } from './words.ts';
 type Context = Pick<BootContext<GoFailed>, 'host' | 'observe' | 'worldMs'>;
 
 /** This is longer than two calls to unreachable servers can take. */
-const DEADLOCK_MS = 15_000;
+export const DEADLOCK_MS = 15_000;
 /** A busy node may handle a timer this much too late. */
 const ON_TIME_MS = 1;
 

@@ -3,6 +3,7 @@ import { violations } from '@lockstep/test-harness/suite';
 const PROPERTIES = {
   'log size': { headline: 'too much stored data' },
   'no deadlock': { headline: 'deadlock' },
+  shutdown: { headline: 'still running after Kill' },
   'snapshot kept': { headline: 'lost snapshot' },
   'snapshot size': { headline: 'too much stored data' },
   speed: { headline: 'too slow' },
@@ -10,6 +11,11 @@ const PROPERTIES = {
 
 const ENGLISH = {
   'no crash/exit': '{node} crashed: {error}',
+  'no crash/Kill': '{node} crashed after the test had called Kill(): {error}',
+  'no deadlock/Kill': 'Kill() on {node} has been blocked for {seconds} s',
+  'shutdown/sends':
+    "{node} still sends {method} {seconds} s after Kill(). MIT's tester reconnects it when {restarted} restarts, " +
+    'so it can disrupt the others. Check killed() in each loop.',
   'bounded work/runaway': 'the servers did far more work than this test needs, so the test ended early',
   'not implemented/silent':
     'No server has sent an RPC. Make must start a goroutine that calls an election after a timeout.',

@@ -43,6 +43,8 @@ const current = (): RaftRun => run;
 /** MIT allows 120 s. Our tests of part D have a long last round. */
 const TIME_LIMIT_MS = { usual: 120_000, snapshots: 150_000 };
 const RESTARTS_ALL = ['raft/D/snapshot-all-crash', 'raft/D/snapshot-init'];
+/** These need an agreement while a killed server is down, and after another one has restarted. */
+const NEEDS_SILENCE = ['raft/C/persist-2', 'raft/C/persist-3'];
 
 /** The course's service does none of these things. */
 const SETTINGS = { isStrict: false, changesData: false, repeatsSnapshots: false, startsNoOps: false };
@@ -187,6 +189,7 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
       current,
       play: (world, plan) => play(test, world, plan),
       checkBasics: (world, needs) => new CourseCluster(world, current).checkBasics(needs),
+      needsSilence: NEEDS_SILENCE.includes(test.id),
       limitMs: TIME_LIMIT_MS[test.id.startsWith('raft/D/') ? 'snapshots' : 'usual'],
     }),
     settings: { ...test.settings, ...SETTINGS },

@@ -1,0 +1,98 @@
+/*
+ * Up to 2025, MIT's tester can't stop a server. It cuts the server off and calls `Kill`, and the goroutines run on in
+ * the tester's process. Here the machine crashes as usual, and its program then runs on alone, outside the run's time.
+ */
+import type { NodeId } from '@lockstep/api';
+import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import { overriding, withStack, type GoRun } from './judging.ts';
+import { ENDLESS } from './machine.ts';
+import { INPUT } from './protocol.ts';
+import type { GoServer } from './server.ts';
+import { DEADLOCK_MS } from './watchdog.ts';
+import { broken } from './words.ts';
+
+/** By then, a goroutine that was waiting for an election timeout has woken up. */
+const QUIET_MS = 1000;
+/** A loop may finish its round after `Kill`, but no round takes this long. */
+const GRACE_MS = 3000;
+/** Timers fire together, so that code that polls costs little. */
+const STEP_MS = 25;
+/** The ids of `GoServer.invoke` begin at 1. */
+const KILL_ID = 0;
+
+/** When a test calls `Kill`, and what it demands. */
+export interface KillOptions {
+  /** The default is true. This is a function, because we know the edition only once a machine has booted. */
+  readonly isCourseTest?: () => boolean;
+  /** The test fails at MIT if a killed server gets through to the others; see `Edition.reconnectsKilled`. */
+  readonly needsSilence?: boolean | undefined;
+}
+
+/** Runs a script, and calls `Kill` on each server that it crashes, and on all others at its end. */
+export async function withKill<Driver>(
+  world: ScriptWorld<Driver>,
+  run: GoRun,
+  script: (world: ScriptWorld<Driver>) => Promise<void>,
+  { isCourseTest = () => true, needsSilence = false }: KillOptions = {},
+): Promise<void> {
+  const stillSending = new Map<NodeId, string>();
+  const killable = (node: NodeId): GoServer | undefined =>
+    run.edition.hasKill && isCourseTest() && world.driver(node) ? run.servers.get(node) : undefined;
+  await script(
+    overriding(world, {
+      crash(node) {
+        const server = killable(node);
+        world.crash(node);
+        // Shrinking may leave a crash out.
+        if (world.isUp(node)) return;
+        const method = kill(world, run, node, server, needsSilence && run.edition.reconnectsKilled);
+        if (method !== undefined) stillSending.set(node, method);
+      },
+      restart(restarted) {
+        stillSending.delete(restarted);
+        for (const [node, method] of stillSending)
+          world.fail(broken('shutdown/sends', { node, method, restarted, seconds: GRACE_MS / 1000 }));
+        world.restart(restarted);
+      },
+    }),
+  );
+  for (const node of world.nodes) kill(world, run, node, killable(node), false);
+}
+
+/** Fails if the program panics, or if `Kill` blocks. With `awaitsSilence`, returns the RPC that it keeps sending. */
+function kill(
+  world: ScriptWorld,
+  run: GoRun,
+  node: NodeId,
+  server: GoServer | undefined,
+  awaitsSilence: boolean,
+): string | undefined {
+  if (server === undefined || server.revision === 0) return undefined;
+  const calls = [...server.openCalls];
+  const seen = { hasReturned: false, method: '', sentMs: 0 };
+  let ms = 0;
+  const step = server.detach((output) => {
+    if (output.kind === 'return' && output.id === KILL_ID) seen.hasReturned = true;
+    if (output.kind !== 'call') return;
+    calls.push(output.id);
+    if (awaitsSilence) Object.assign(seen, { method: output.method, sentMs: ms });
+  });
+  if (step === undefined) return undefined;
+  let crash = step(0, [INPUT.kill(KILL_ID, !run.edition.hasRaftApi)]);
+  while (crash === undefined && (!seen.hasReturned || ms < seen.sentMs + QUIET_MS)) {
+    if (seen.hasReturned && seen.sentMs > GRACE_MS) return seen.method;
+    if (ms >= DEADLOCK_MS) {
+      const violation = broken('no deadlock/Kill', { node, seconds: ms / 1000 }, { kind: 'liveness' });
+      world.fail(withStack(violation, server.blocked()));
+    }
+    // Later calls stay open unless `Kill` waits for them. So a loop that only retries a lost call falls silent.
+    const lost = ms === 0 || !seen.hasReturned ? calls.splice(0) : [];
+    ms += STEP_MS;
+    crash = step(STEP_MS, lost.map(INPUT.noReply));
+  }
+  if (crash === undefined) return undefined;
+  const [error, frames] = crash;
+  // MIT sets no limit on what a killed server wastes.
+  if (seen.hasReturned && (error.startsWith(ENDLESS) || error.includes('out of memory'))) return undefined;
+  return world.fail(withStack(broken('no crash/Kill', { node, error }, { kind: 'crash' }), frames));
+}
