@@ -1,7 +1,8 @@
-import { appendFileSync, cpSync, existsSync, readdirSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { print, quoted, timed, type Cost } from './measure.ts';
+import { print, quoted, type Cost } from './measure.ts';
+import { buildTests, copySources, filesIn, hasScript, inside, scriptCommand } from './mit-tests.ts';
 import { sampled, type Usage } from './process-tree.ts';
 
 interface Bench {
@@ -26,8 +27,6 @@ const BENCHES = new Map<string, Bench>([
 /** The time of a further seed is the mean of this many. */
 const FURTHER_SEEDS = 3;
 
-const inside = (folder: string, line: string): string => `cd ${quoted(folder)} && ${line}`;
-const filesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
 const shown = ({ wall, cpu, mib }: Usage): string =>
   `${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time, ${mib.toFixed(0)} MiB in all processes)`;
 
@@ -39,20 +38,8 @@ async function theirTests(
   run: string,
   flags: string,
 ): Promise<string> {
-  const main = join(src, 'main');
-  const apps = join(src, 'mrapps');
-  const hasScript = lab === 'mapreduce' && !filesIn(join(src, 'mr')).includes('mr_test.go');
-  if (lab === 'mapreduce')
-    for (const file of filesIn(apps).filter((name) => name.endsWith('.go')))
-      await timed(inside(apps, `go build ${flags} -buildmode=plugin ${quoted(file)}`));
-  // From 2026, the tests start each server as a process.
-  const programs = lab === 'mapreduce' ? /^mr\w+\.go$/ : /1d\.go$/;
-  for (const file of filesIn(main).filter((name) => programs.test(name)))
-    await timed(inside(main, `go build ${flags} ${quoted(file)}`));
-  // The script builds the programs again, with the flags in its variable RACE.
-  if (hasScript)
-    return inside(main, `sed '/^#* *RACE=/d' test-mr.sh > bench.sh && RACE=${flags} bash bench.sh`);
-  for (const path of packages) await timed(inside(path, `go test ${flags} -vet=off -c -o tests`));
+  for (const path of packages) await buildTests(src, lab, path, flags);
+  if (hasScript(src, lab)) return scriptCommand(src, flags);
   return packages
     .map((path) => inside(path, `./tests -test.timeout 20m -test.run ${quoted(run)}`))
     .join(' && ');
@@ -76,17 +63,13 @@ export async function againstMit(
   const bench = BENCHES.get(lab);
   if (bench === undefined)
     throw new Error(`Name a folder, and then one of ${[...BENCHES.keys()].join(', ')}.`);
-  if (!existsSync(join(repository, 'src'))) throw new Error(`${repository} must have MIT's folder src.`);
-  const src = join(folder, 'src');
-  cpSync(join(repository, 'src'), src, { recursive: true });
+  const src = copySources(repository, folder);
   const packages = bench.packages.map((name) => join(src, name)).filter((path) => existsSync(path));
   if (packages.length === 0) throw new Error(`${repository} has none of ${bench.packages.join(', ')}.`);
   const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test'];
   const chosen = run === undefined ? bench.args : [lab, '--run', run];
   const lockstep = (...args: readonly string[]): Promise<Usage> =>
     sampled(inside(folder, quoted(...command, '--impl', 'src', '--seeds', '1', ...args)));
-  if (!existsSync(join(src, 'go.mod'))) process.env['GO111MODULE'] = 'off';
-  process.env['CGO_ENABLED'] = '1';
   const first = [...bench.args, '--test', bench.first];
   const edit = (): void => {
     for (const path of packages)

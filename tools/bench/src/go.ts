@@ -3,6 +3,8 @@
  * `--beside FOLDER` also runs the finished one with the version of Lockstep in that folder.
  *
  * `nx run bench:go FOLDER [LAB] [--run PATTERN]` compares seeds with MIT's tests instead; see go-against-mit.ts.
+ *
+ * `nx run bench:go --agreement FOLDER[=PATTERN]...` compares verdicts with MIT's tests; see go-agreement.ts.
  */
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { execFileSync, spawn } from 'node:child_process';
@@ -11,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { againstMit } from './go-against-mit.ts';
+import { compareWithMit } from './go-agreement.ts';
 import { print, quoted, type Cost } from './measure.ts';
 import { ProcessSampler, sampled } from './process-tree.ts';
 
@@ -84,14 +87,30 @@ async function finished(folder: string, root: string, name: string): Promise<num
 }
 
 const { values, positionals } = parseArgs({
-  options: { beside: { type: 'string' }, run: { type: 'string' } },
+  options: {
+    beside: { type: 'string' },
+    run: { type: 'string' },
+    agreement: { type: 'boolean' },
+    jobs: { type: 'string', default: '8' },
+    count: { type: 'string', default: '1' },
+    seeds: { type: 'string' },
+    race: { type: 'boolean', default: false },
+  },
   allowPositionals: true,
 });
 const typed = (path: string): string => resolve(process.env['INIT_CWD'] ?? '.', path);
 const [given, lab = 'raft'] = positionals;
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
 try {
-  if (given === undefined) {
+  if (values.agreement === true) {
+    const [jobs, count] = [Number(values.jobs), Number(values.count)];
+    if (given === undefined || !(jobs >= 1 && count >= 1))
+      throw new Error('Name at least one folder. --jobs and --count must be at least 1.');
+    const folders = positionals
+      .map((one) => one.split(/=(.*)/))
+      .map(([path = '', run]) => [typed(path), run ?? values.run ?? '.'] as const);
+    await compareWithMit(folders, folder, { jobs, count, seeds: values.seeds, race: values.race });
+  } else if (given === undefined) {
     cpSync(join(REPO_ROOT, 'tools/go/example'), join(folder, 'own'), { recursive: true });
     await unfinished(folder);
     const ours = await finished(folder, REPO_ROOT, 'this version');
