@@ -71,7 +71,7 @@ export const go: Language = {
 };
 
 function vendored(sources: Sources): Sources {
-  return { ...sources, files: withCachedModules(sources.files, findToolchain()) };
+  return withCachedModules(sources, findToolchain());
 }
 
 function editionFor({ buildable, editions }: Solution, wanted: string | undefined): Edition {

@@ -6,7 +6,7 @@ import { makeZip } from '../../../test-harness/runner/test/submission/make-archi
 import { writeFiles } from '../src/build/compile.ts';
 
 /** The files of each module, by names such as `example.org/ring@v1.0.0`. */
-type Modules = Readonly<Record<string, Readonly<Record<string, string>>>>;
+type Modules = Readonly<Record<string, Readonly<Record<string, string | Buffer>>>>;
 
 /** Lets Go fill a module cache from a proxy in the same folder. Returns the cache, and the text of a go.sum. */
 export function cacheWith(folder: string, modules: Modules): { moduleCache: string; sums: string } {

@@ -1,3 +1,4 @@
+import type { Sources } from '@lockstep/test-harness/load';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,6 +26,9 @@ const MODULES = {
     'go.mod': 'module example.org/queue\ngo 1.16\nrequire example.org/ring v1.10.0\n',
     'fifo/fifo.go': 'package fifo\nimport _ "example.org/ring"\n',
     'fifo/fifo_test.go': 'package fifo\n',
+    'fifo/logo.png': Buffer.from([0xff]),
+    'table/table.go': 'package table\nimport _ "embed"\n//go:embed data.bin\nvar Data []byte\n',
+    'table/data.bin': Buffer.from([0xff]),
     'unused/unused.go': 'package unused\n',
   },
 };
@@ -34,13 +38,14 @@ const [FIFO, RING] = ['vendor/example.org/queue/fifo/fifo.go', 'vendor/example.o
 
 let cache: ReturnType<typeof cacheWith> | undefined;
 
-function vendored(own: Readonly<Record<string, string>> = {}): Files {
+function withModules(own: Readonly<Record<string, string>>): Sources {
   const { moduleCache, sums } = (cache ??= cacheWith(join(folder, 'user'), MODULES));
   const user = 'package raft\nimport _ "example.org/queue/fifo"\n';
   const files = { 'go.mod': MANIFEST, 'go.sum': sums, 'raft1/user.go': user, ...own };
-  return withCachedModules(new Map(Object.entries(files)), { ...findToolchain(), moduleCache });
+  return withCachedModules(sourcesOf(files), { ...findToolchain(), moduleCache });
 }
 
+const vendored = (own: Readonly<Record<string, string>>): Files => withModules(own).files;
 const added = (own: Readonly<Record<string, string>> = {}): string[] =>
   [...vendored(own).keys()].filter((path) => /^vendor.*\.go$/.test(path) && !(path in own)).sort();
 
@@ -58,6 +63,14 @@ describe("the user's module cache", () => {
     expect(added({ 'vendor/example.org/ring/own.go': 'package ring\n' })).toEqual([FIFO]);
     const tester = 'package tester\nimport _ "example.org/ring"\n';
     expect(added({ 'raft1/user.go': 'package raft\n', 'tester1/config.go': tester })).toEqual([]);
+  });
+
+  it('refuses a module by name if it embeds a binary file', async () => {
+    const user = 'package raft\nimport _ "example.org/queue/table"\n';
+    const sources = withModules({ ...exampleFiles(), 'go.mod': MANIFEST, 'raft1/user.go': user });
+    expect(await go.build(sources, { id: 'raft' })).toMatchObject({
+      message: expect.stringMatching(/data\.bin isn't text.* the module example\.org\/queue\./),
+    });
   });
 
   it('follows a "replace" only inside the folder', () => {

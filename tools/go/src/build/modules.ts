@@ -1,3 +1,4 @@
+import type { Sources } from '@lockstep/test-harness/load';
 import { isUtf8 } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -17,15 +18,16 @@ const REPLACEMENT = /(?<==>\s*)(?:"(?:[./\\]|\w:).*"|(?:[./\\]|\w:)\S*)/g;
  * Adds what `go mod vendor` finds in the user's module cache. The cache has the modules if the user has ever built the
  * code. Go's errors don't matter here, because the build names each package that it misses.
  */
-export function withCachedModules(files: Files, go: Toolchain): Files {
+export function withCachedModules(sources: Sources, go: Toolchain): Sources {
+  const { files } = sources;
   // MIT's own packages import a module too, but we don't compile them.
   const isNeeded = [...files].some(
     ([path, text]) =>
       isCompiled(path) && !COURSE_PACKAGE.test(posix.dirname(path)) && REMOTE_IMPORT.test(text),
   );
   const manifests = manifestsOf(files).filter(([, text]) => text.includes('require'));
-  if (!isNeeded || manifests.length === 0) return files;
-  const all = new Map(files);
+  if (!isNeeded || manifests.length === 0) return sources;
+  const [all, unread] = [new Map(files), new Map(sources.unread)];
   const temporary = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
   try {
     const [copy, empty] = [join(temporary, 'copy'), join(temporary, 'empty')];
@@ -44,20 +46,36 @@ export function withCachedModules(files: Files, go: Toolchain): Files {
         Number(minor) < go.minor ? line : `go 1.${go.minor}.0`,
       );
       writeFiles(copy, [[manifest, usable]]);
-      for (const [name, contents] of vendor(join(copy, folder), go, temporary)) {
+      const binaries: string[] = [];
+      const texts = vendor(join(copy, folder), go, temporary, binaries);
+      for (const [name, contents] of texts) {
         const path = posix.join(folder, 'vendor', name);
         const isOwn = files.has(path) || (isCompiled(path) && filesIn(files, posix.dirname(path)).length > 0);
-        if (!isOwn) all.set(path, contents);
+        if (isOwn) continue;
+        all.set(path, contents);
+        const reason = whyRefused(name, texts, binaries);
+        if (reason !== undefined) unread.set(path, reason);
       }
     }
-    return all;
+    return { ...sources, files: all, unread };
   } finally {
     rmSync(temporary, { recursive: true, force: true });
   }
 }
 
-/** Vendors the module in a folder, and returns the text files of the result. */
-function vendor(folder: string, go: Toolchain, temporary: string): Files {
+/** A submission has only text. A module can do without its logo, but not without a file that it embeds. */
+function whyRefused(name: string, texts: Files, binaries: readonly string[]): string | undefined {
+  const binary = binaries.find((path) => path.startsWith(`${posix.dirname(name)}/`));
+  if (binary === undefined || !/^\s*\/\/go:embed /m.test(texts.get(name) ?? '')) return undefined;
+  const module = texts
+    .get('modules.txt')
+    ?.match(/(?<=^# )\S+/gm)
+    ?.findLast((one) => name.startsWith(`${one}/`));
+  return `embeds files, and ${posix.basename(binary)} isn't text. So Lockstep can't use the module ${module}`;
+}
+
+/** Vendors the module in a folder. Returns the text files of the result, and adds the others to `binaries`. */
+function vendor(folder: string, go: Toolchain, temporary: string, binaries: string[]): Files {
   const env = { ...environment(go, temporary, join(temporary, 'cache')), GOMODCACHE: go.moduleCache };
   const run = (...args: string[]): string =>
     String(spawnSync(join(go.root, 'bin', GO), args, { cwd: folder, env, timeout: WALL_MS }).stdout);
@@ -67,6 +85,7 @@ function vendor(folder: string, go: Toolchain, temporary: string): Files {
   for (const name of existsSync(root) ? readdirSync(root, { recursive: true, encoding: 'utf8' }) : []) {
     const bytes = statSync(join(root, name)).isFile() && readFileSync(join(root, name));
     if (bytes !== false && isUtf8(bytes)) files.set(name.replaceAll(sep, '/'), bytes.toString());
+    else if (bytes !== false) binaries.push(name.replaceAll(sep, '/'));
   }
   const list = files.get('modules.txt') ?? '';
   // A vendor folder without packages would only keep Go from downloading them.
