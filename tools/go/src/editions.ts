@@ -70,6 +70,8 @@ export interface Edition {
   readonly hasTimeLimit: boolean;
   /** The Raft lab has a part D. */
   readonly hasSnapshots: boolean;
+  /** The tester reads applyCh only once `Make` has returned. */
+  readonly readsAfterMake: boolean;
   /** The service calls `CondInstallSnapshot`. */
   readonly asksToInstall: boolean;
   /**
@@ -114,6 +116,7 @@ const E2016: Edition = {
   losesMoreMessages: false,
   hasTimeLimit: false,
   hasSnapshots: false,
+  readsAfterMake: false,
   asksToInstall: false,
   readsStoredSnapshot: false,
   hasVersions: false,
@@ -180,6 +183,7 @@ const E2023: Edition = {
   isTester: (tester) => tester.has('SnapshotValid') && !tester.has('CondInstallSnapshot'),
   fits: (own) => own.has('SnapshotValid') || (own.has('Save') && !own.has('SaveRaftState')),
   preference: 3,
+  readsAfterMake: true,
   asksToInstall: false,
 };
 

@@ -6,14 +6,15 @@ import (
 	"net/http"
 	"net/rpc"
 	"os"
+	"strconv"
 	"sync"
 	"time"
 )
 
-const (
-	socket = "/var/tmp/example-mapreduce"
-	lease  = 10 * time.Second
-)
+const lease = 10 * time.Second
+
+// MIT's script replaces a crashed worker only while this file exists.
+var socket = "/var/tmp/5840-mr-" + strconv.Itoa(os.Getuid())
 
 // Task is a map or a reduce. Its Kind can also be "wait" or "exit".
 type Task struct {

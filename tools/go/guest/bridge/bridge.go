@@ -93,6 +93,7 @@ func Emit(kind, a, b, c int, name string, data []byte) {
 
 // Save passes the contents of the Persister to the host.
 func Save(state, snapshot []byte) {
+	hasSavedSinceCall = true
 	emitWithCallers(OutSave, 0, 0, unsafe.String(unsafe.SliceData(snapshot), len(snapshot)), state)
 }
 
@@ -173,7 +174,16 @@ var (
 //go:linkname startingStackSize runtime.startingStackSize
 var startingStackSize uint32
 
+// How often a goroutine that has just become ready runs next; see glue/order-runtime.go.
+//
+//go:linkname newestFirstPercent runtime.lockstepNewestFirstPercent
+var newestFirstPercent uint32
+
+//go:wasmimport lockstep goroutineOrder
+func goroutineOrder() uint32
+
 func init() {
+	newestFirstPercent = goroutineOrder()
 	startingStackSize = 8 << 10
 	// Go has to notice an endless recursion before the WebAssembly engine does.
 	debug.SetMaxStack(256 << 10)

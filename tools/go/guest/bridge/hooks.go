@@ -17,6 +17,8 @@ const (
 	longestRest    = 5 * time.Millisecond
 	// The pauses before Lock take at most this much of each window.
 	mostPaused, pauseWindow = 10 * time.Millisecond, 100 * time.Millisecond
+	// The longest RPC on a reliable network, with a save on each side.
+	roundTrip = time.Millisecond
 )
 
 var (
@@ -74,6 +76,10 @@ func Gap(place int) {
 	if locks == 1 || gapEvery == 0 || serviceCalls > 0 {
 		return
 	}
+	if overtakingStep == steps {
+		pauseFor(roundTrip)
+		return
+	}
 	now, drawn := time.Since(booted), &drawnAt[place%len(drawnAt)]
 	if *drawn != 0 && now-*drawn < pauseWindow {
 		return
@@ -81,14 +87,36 @@ func Gap(place int) {
 	if *drawn = now; rand.IntN(gapEvery) != 0 {
 		return
 	}
-	pause := rand.N(longestPauses[rand.IntN(len(longestPauses))])
+	pauseFor(rand.N(longestPauses[rand.IntN(len(longestPauses))]))
+}
+
+func pauseFor(pause time.Duration) {
 	// A goroutine may hold another lock while it pauses. So the pauses must not add up to a timeout.
-	if now-pausesSince > pauseWindow {
+	if now := time.Since(booted); now-pausesSince > pauseWindow {
 		pausesSince, paused = now, 0
 	}
 	if paused += pause; paused <= mostPaused {
 		time.Sleep(pause)
 	}
+}
+
+var (
+	// The latest step with a call that overtakes the other goroutines.
+	overtakingStep    int
+	hasSavedSinceCall bool
+)
+
+//go:wasmimport lockstep callsOvertake
+func callsOvertake() int32
+
+// calling lets an RPC return before the goroutines that are ready get their locks. In labrpc, an RPC is a chain of
+// goroutines, and each is the newest when it wakes. So a leader may commit and compact an entry before it has sent that
+// to its second follower. Heartbeats change nothing, so they don't get this pause.
+func calling() {
+	if hasSavedSinceCall && callsOvertake() != 0 {
+		overtakingStep = steps
+	}
+	hasSavedSinceCall = false
 }
 
 // UseGaps sets gapEvery.

@@ -85,6 +85,7 @@ func Call(server int, name, method string, args, reply any) bool {
 	if err != nil {
 		panic(fmt.Sprintf("can't send the arguments of %s: %v", method, err))
 	}
+	calling()
 	id, done := Expect()
 	emitWithCallers(OutCall, id, server, method+"\t"+shape+"\t"+name, data)
 	buffer = data

@@ -54,9 +54,15 @@ func (s *raftService[Message]) start(command string) {
 	bridge.Emit(bridge.OutStarted, index, term, bridge.Bit(isLeader), command, nil)
 }
 
+// ReadsAfterMake is true for the years in which a Make that sends on applyCh never returns.
+var ReadsAfterMake bool
+
 // apply reads applyCh and calls Snapshot in one goroutine, as the course's tester does. So a Raft that holds its lock
 // while it sends on applyCh deadlocks here as it does there.
 func (s *raftService[Message]) apply(applyCh chan Message) {
+	if ReadsAfterMake {
+		<-s.made
+	}
 	for {
 		select {
 		case input := <-s.snapshots:

@@ -20,7 +20,7 @@ export class KeptProgram {
 
   constructor(workspace: ReadonlyMap<string, string>, go: Toolchain, isForRaces: boolean) {
     const short = (...texts: string[]): string => digestSources([['', texts.join('\0')]]).slice(0, 8);
-    const edits = `${isForRaces} ${workspace.has(OVERLAY)} ${glue('step-runtime.go')}`;
+    const edits = `${isForRaces} ${workspace.has(OVERLAY)} ${glue('step-runtime.go')}${glue('order-runtime.go')}`;
     this.#prefix = `go-program-${short(go.version, go.root, edits)}-`;
     // The first line of a main package's file is the same for all solutions of a lab.
     this.#path = join(
@@ -60,7 +60,7 @@ export function writeWhole(path: string, data: string | Buffer): void {
 function builderSources(): [string, string][] {
   const source = join(REPO_ROOT, 'tools', 'go', 'src');
   const own = readdirSync(join(source, 'build')).map((name) => `build/${name}`);
-  const runtime = ['../glue/race-runtime.go', '../glue/step-runtime.go'];
+  const runtime = ['order', 'race', 'step'].map((name) => `../glue/${name}-runtime.go`);
   return [...own, ...runtime, 'races/build.ts', 'run/program.ts', 'run/protocol.ts'].map((path) => [
     `_builder/${path}`,
     readFileSync(join(source, path), 'utf8'),

@@ -1,10 +1,11 @@
 import { RACE_VARIABLE } from '@lockstep/test-harness/runner';
 import { withRaceHooks } from '../races/build.ts';
-import { packModule } from '../run/program.ts';
+import { packModule, unpackProgram } from '../run/program.ts';
 import { MEMORY_MIB } from '../run/protocol.ts';
 import { Unbuildable } from '../source/workspace.ts';
 import { compile, CompilerStopped } from './compile.ts';
 import { withoutDirectives } from './directives.ts';
+import { hasNativeOrder, OTHER_ORDER } from './goroutine-order.ts';
 import { instrument } from './instrument.ts';
 import { KeptProgram } from './kept.ts';
 import { withMemoryLimit } from './memory.ts';
@@ -14,7 +15,7 @@ import type { Toolchain } from './toolchain.ts';
 /** How to build a program. */
 export interface BuildOptions {
   readonly env: readonly string[];
-  /** Called before a step that takes long. */
+  /** Called before a step that takes long, and with a warning about the compiler. */
   readonly announce?: ((sentence: string) => void) | undefined;
 }
 
@@ -48,6 +49,7 @@ export async function buildProgram(
     }
     kept.write(program);
   }
+  if (announce && !isForRaces && !hasNativeOrder(unpackProgram(program).wasm)) announce(OTHER_ORDER);
   return [program, ...env].join('\0');
 }
 

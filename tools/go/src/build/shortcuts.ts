@@ -1,6 +1,7 @@
 /* Edits of Go's runtime that only save time. A program works without any of them. */
 import { MissingCompiler } from '@lockstep/test-harness/runner';
 import { glue } from '../source/workspace.ts';
+import { GOROUTINE_ORDER } from './goroutine-order.ts';
 import { before, first, overlaid, type Patch } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -31,12 +32,12 @@ const SHORTCUTS: readonly Readonly<Record<string, readonly Patch[]>>[] = [
   { 'runtime/mem_wasm.go': [[/if bl\+n > blocMax \{/, before(GROW)]] },
 ];
 
-/** Adds the shortcuts for which this version of Go has the text. */
+/** Adds the shortcuts and the native order of goroutines, as far as this version of Go has their text. */
 export function withShortcuts(
   workspace: ReadonlyMap<string, string>,
   go: Toolchain,
 ): ReadonlyMap<string, string> {
-  return SHORTCUTS.reduce((edited, shortcut) => {
+  return [...SHORTCUTS, GOROUTINE_ORDER].reduce((edited, shortcut) => {
     try {
       return overlaid(edited, go, shortcut, 'take a shortcut');
     } catch (error) {

@@ -45,6 +45,10 @@ export interface Owner {
   wantsLook?(): boolean;
   /** Returns 32 random bits. */
   random(): number;
+  /** How often the newest ready goroutine runs next. The default is 100, as in native Go. */
+  readonly newestFirstPercent?: number | undefined;
+  /** See `calling` in guest/bridge/hooks.go. */
+  readonly callsOvertake?: boolean | undefined;
   /** Files that the program shares with others. By default, it has its own until it ends. */
   readonly files?: FileSystem;
   readonly gate?: Gate;
@@ -233,6 +237,8 @@ export class Machine {
         const { name = '', data = '' } = input;
         this.bytes.write(name + data, at, 'latin1');
       },
+      goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
+      callsOvertake: () => Number(this.#owner.callsOvertake === true),
       wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
     };
   }

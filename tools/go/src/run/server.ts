@@ -2,6 +2,7 @@ import type { Host, NodeId, RaftStatus, RpcError } from '@lockstep/api';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { fromPayload, toAscii, toPayload, type Handlers, type Service, type Signature } from './handlers.ts';
 import { Instance, type DetachedStep, type Recording } from './instance.ts';
+import type { Owner } from './machine.ts';
 import { INPUT, type Encoded, type Output, type OutputOf, type Packet } from './protocol.ts';
 import { blockedGoroutines } from './stacks.ts';
 import { stateOf, StoredState } from './state.ts';
@@ -15,10 +16,12 @@ export class Shared {
   readonly warnings = new Warnings();
   /** How the names of Raft's RPCs begin. From 2025, a student can rename that type. */
   raftPrefix = 'Raft.';
+  /** The first machine's first draw chooses this for all. */
+  newestFirstPercent: number | undefined;
 }
 
 /** What a lab adds to a {@link GoServer}. */
-export interface Listener {
+export interface Listener extends Pick<Owner, 'callsOvertake'> {
   readonly shared: Shared;
   readonly recording: Recording;
   /** Receives the lab's own outputs at once. Whatever other machines can notice must go through `hold`. */
@@ -47,6 +50,8 @@ const UNKNOWN_MS = 50;
 const LOOK_NS = 50e6;
 /** Each boot draws its `gapEvery` for guest/bridge/hooks.go. 0 means no pauses before `Lock`. */
 const GAP_EVERY = [0, 2, 2, 4];
+/** Most runs have Go's usual order, and so does seed 1. With several cores, the other orders happen too. */
+const NEWEST_FIRST_PERCENT = [100, 100, 100, 100, 100, 100, 50, 0];
 /** The length of `callers` in guest/bridge/callers.go. */
 const CALLERS = 6;
 const SNAPSHOT = '(snapshot)';
@@ -91,8 +96,12 @@ export class GoServer {
     this.#listener = listener;
     // Shrinking may set every draw to zero, and even then all boots of all machines must differ.
     const own = Number.parseInt(host.id, 36) + Math.round(host.clock.now() * 1000) * 2 ** 16;
-    this.#seed = (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(own, 0x9e3779b9)) | 1;
+    const draw = host.random.integer(0, 2 ** 32 - 1);
+    listener.shared.newestFirstPercent ??= NEWEST_FIRST_PERCENT[draw % NEWEST_FIRST_PERCENT.length];
+    this.#seed = (draw ^ Math.imul(own, 0x9e3779b9)) | 1;
     this.#go = new Instance(program, host, listener.recording, this.#seed, {
+      newestFirstPercent: listener.shared.newestFirstPercent,
+      callsOvertake: listener.callsOvertake,
       output: (output) => this.#output(output),
       wantsLook: () => this.#wantsLook(),
       crashed: (error, frames) => listener.crashed(error, frames),

@@ -20,7 +20,8 @@ interface Value {
 
 const NO_VALUE: Value = { text: '', list: '', ends: [] };
 
-function isLines(state: string): boolean {
+/** True if a state looks as if our encoder had written it. */
+export function isLines(state: string): boolean {
   return /^\w+(?: [^\n =]+)?=/.test(state) && state.endsWith('\n');
 }
 
@@ -137,25 +138,4 @@ export function stateOf(disk: ReadonlyMap<string, unknown>): string {
     return `${head.replace(/#\d+/, '')}=${value}\n`;
   });
   return lines.join('');
-}
-
-/** What one of the course's commands takes in gob, at least. Ours are longer. */
-const COMMAND_BYTES = 12;
-
-/**
- * Estimates the size that a state would have in the course's tests, whose limit is in bytes of gob. It errs on the low
- * side: gob has no field names, and omits zeros.
- */
-export function sizeInGob(state: string): number {
-  if (!isLines(state)) return state.length / 4;
-  let size = 0;
-  // The codec has left these values to gob.
-  const plain = state.replace(/^\w+ gob=(.*)/gm, (_, bytes: string) => {
-    size += bytes.replace(/\\u..../g, '.').length / 4;
-    return '';
-  });
-  const values = plain.replace(/^[^\n=]+=|"\w+":/gm, '');
-  for (const [value] of values.matchAll(/"(?:\\.|[^"\\])*"|[1-9]\d*|true/g))
-    size += value.startsWith('"') ? Math.min(value.length, COMMAND_BYTES) : 2;
-  return size;
 }

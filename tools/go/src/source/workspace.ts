@@ -136,11 +136,11 @@ function withoutTester(files: Files, folder: string, solution: Solution): [path:
 }
 
 /** Sets the guest's switches. */
-function editionFile({ usesLabgob, convertsArguments, asksToInstall }: Edition): string {
+function editionFile({ usesLabgob, convertsArguments, asksToInstall, readsAfterMake }: Edition): string {
   return `package main
     import ("lockstep/bridge"; "lockstep/service")
     func init() { bridge.UsesLabgob, bridge.ConvertsArguments = ${usesLabgob}, ${convertsArguments} }
-    func init() { service.AsksToInstall = ${asksToInstall} }`;
+    func init() { service.AsksToInstall, service.ReadsAfterMake = ${asksToInstall}, ${readsAfterMake} }`;
 }
 
 /** Returns a file of the folder `glue`, with the given packages for its imports of `course/ROLE`. */

@@ -4,7 +4,7 @@ import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { KvSettings } from '@lockstep/lab-kv/settings';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { savedOn } from '../../run/judging.ts';
-import { sizeInGob } from '../../run/state.ts';
+import { savedBytes } from '../../run/gob-size.ts';
 import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
 
@@ -72,10 +72,7 @@ export async function checkSizes({ world }: Cluster, run: StoreRun, test = ''): 
   if (maxLogBytes === undefined && !run.edition.forbidsUnwantedSnapshots) return;
   for (const node of world.servers.filter((server) => world.isUp(server))) {
     await checkLog(world, run, node, maxLogBytes !== undefined, test.endsWith(LAGGING));
-    // The keys of a map take up space, unlike the names of fields. Only the former can have many digits.
-    const bytes = Math.round(
-      sizeInGob(savedOn(run, node).snapshot.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')),
-    );
+    const bytes = savedBytes(run.servers.get(node), 'snapshot');
     if (test.endsWith('/snapshot-size') && bytes > SNAPSHOT_BYTES)
       world.fail(broken('snapshot size/large', { node, bytes, limit: SNAPSHOT_BYTES }, { kind: 'budget' }));
   }
@@ -94,7 +91,9 @@ export async function checkLog(
   const limit = run.edition.logFactor * MAX_RAFT_STATE;
   const bytes = (): number => {
     const { state } = savedOn(run, node);
-    return Math.round(Math.max(sizeInGob(state), hasLargeSnapshot ? largestValue(state) : 0));
+    return Math.round(
+      Math.max(savedBytes(run.servers.get(node), 'state'), hasLargeSnapshot ? largestValue(state) : 0),
+    );
   };
   const violation = (): Violation =>
     broken('log size/large', { node, bytes: bytes(), limit, max: MAX_RAFT_STATE }, { kind: 'budget' });

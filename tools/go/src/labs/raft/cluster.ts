@@ -6,7 +6,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import type { Ability } from '../../rules.ts';
 import { advise } from '../../run/judging.ts';
-import { sizeInGob } from '../../run/state.ts';
+import { savedBytes } from '../../run/gob-size.ts';
 import { broken } from '../../run/words.ts';
 import type { RaftRun } from './run.ts';
 
@@ -34,7 +34,7 @@ export class CourseCluster extends Cluster {
   }
 
   override stateBytes(node: NodeId): number {
-    return Math.round(sizeInGob(this.#run().servers.get(node)?.saved.state ?? ''));
+    return savedBytes(this.#run().servers.get(node), 'state');
   }
 
   /** `Snapshot` may return before it saves. A Raft that never saves one fails {@link checkBasics}. */

@@ -58,6 +58,7 @@ export class RaftPeer implements Raft {
     this.#go = new GoServer(String(context.exports['program']), host, context.servers, {
       shared: run.shared,
       recording: context,
+      callsOvertake: setup.hasSnapshots,
       output: (output) => this.#output(output),
       stepped: (isLooking) => {
         run.hasMissedStatus ||= isLooking;

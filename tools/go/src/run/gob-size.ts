@@ -1,0 +1,96 @@
+/* MIT's limits are in bytes of gob. This applies gob's rules to the text that guest/codec has written instead. */
+import type { GoServer } from './server.ts';
+import { isLines } from './state.ts';
+
+/** Our commands and values have a nonce, and are longer than MIT's. */
+const [COMMAND, VALUE] = [/#[\da-f]{16}/g, /[\da-f]{16}/];
+/** A command of MIT's Raft tests is a random `int` in an interface. */
+const BYTES = { command: 16, value: 12, longestString: 64, message: 3, struct: 20, field: 5, collection: 14 };
+/** gob names a type in an interface by its package's path. These are the folders above MIT's nested packages. */
+const PARENTS: Readonly<Record<string, string>> = {
+  rsm: 'kvraft1/',
+  rpc: 'kvsrv1/',
+  shardrpc: 'shardkv1/shardgrp/',
+};
+const TYPE_NAME = /^(?:\*?[a-z]\w*\.[A-Za-z]\w*|(?:\[\])?(?:u?int\d*|bool|float\d+|string))$/;
+
+/** Returns the size that a server's state or snapshot would have in MIT's tests. */
+export function savedBytes(server: GoServer | undefined, what: keyof GoServer['saved']): number {
+  if (server === undefined) return 0;
+  const text = server.saved[what];
+  if (server.revision > 0) return Math.round(sizeInGob(text));
+  return Math.round(
+    lowEstimate(what === 'state' ? text : text.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')),
+  );
+}
+
+/** Returns the size of the values that one encoder has written. */
+export function sizeInGob(text: string): number {
+  if (!isLines(text)) return lowEstimate(text);
+  const described = new Map<string, number>();
+  const values = sum(text.split('\n').slice(0, -1), (line) => {
+    if (/^\w+ gob=/.test(line)) return lowEstimate(`${line}\n`);
+    try {
+      return BYTES.message + sizeOf(JSON.parse(line.slice(line.indexOf('=') + 1)), described);
+    } catch {
+      // A solution's own format can look like ours.
+      return lowEstimate(line);
+    }
+  });
+  return values + sum([...described.values()], (bytes) => bytes);
+}
+
+/** @param described gets the size of each type's description, which an encoder writes only once. */
+function sizeOf(value: unknown, described: Map<string, number>): number {
+  if (typeof value === 'number') return integerSize(2 * Math.abs(value));
+  if (typeof value === 'string') return stringSize(value);
+  if (typeof value !== 'object' || value === null) return 1;
+  const inner = (part: unknown): number => sizeOf(part, described);
+  const [keys, parts] = [Object.keys(value), Object.values(value) as unknown[]];
+  const [name = ''] = keys;
+  if (keys.length === 1 && TYPE_NAME.test(name)) {
+    const folder = /^\w+(?=\.)/.exec(name)?.[0];
+    const path = folder === undefined ? '' : `6.5840/${PARENTS[folder] ?? ''}`;
+    return 1 + path.length + name.length + BYTES.message + sum(parts, inner);
+  }
+  if (keys.length > 0 && keys.every((key) => /^[A-Z]\w*$/.test(key))) {
+    described.set(keys.join(), BYTES.struct + sum(keys, (key) => BYTES.field + key.length));
+    // gob leaves out a field that is zero or empty.
+    const sent = parts.filter((part) => (Array.isArray(part) ? part.length > 0 : Boolean(part)));
+    return sent.length + sum(sent, inner) + 1;
+  }
+  described.set(Array.isArray(value) ? '[]' : 'map', BYTES.collection);
+  return integerSize(parts.length) + sum(parts, inner) + (Array.isArray(value) ? 0 : sum(keys, stringSize));
+}
+
+function stringSize(text: string): number {
+  // The codec quotes a large integer, and any key of a map.
+  if (/^"?-?\d{2,20}"?$/.test(text)) return integerSize(Math.abs(Number(text.replaceAll('"', ''))));
+  // A snapshot of the Raft lab's service has many commands.
+  const commands = text.match(COMMAND)?.length;
+  if (commands !== undefined) return commands * BYTES.command;
+  return VALUE.test(text) ? BYTES.value : 1 + Math.min(text.length, BYTES.longestString);
+}
+
+function integerSize(unsigned: number): number {
+  return unsigned < 128 ? 1 : 1 + Math.ceil(Math.round(unsigned).toString(16).length / 2);
+}
+
+function sum<T>(items: readonly T[], size: (item: T) => number): number {
+  return items.reduce((total, item) => total + size(item), 0);
+}
+
+/** For data in which we can't find our long commands. Programs up to 1.4.0 were judged by this alone. */
+function lowEstimate(state: string): number {
+  if (!isLines(state)) return state.length / 4;
+  let size = 0;
+  // The codec has left these values to gob.
+  const plain = state.replace(/^\w+ gob=(.*)/gm, (_, bytes: string) => {
+    size += bytes.replace(/\\u..../g, '.').length / 4;
+    return '';
+  });
+  const values = plain.replace(/^[^\n=]+=|"\w+":/gm, '');
+  for (const [value] of values.matchAll(/"(?:\\.|[^"\\])*"|[1-9]\d*|true/g))
+    size += value.startsWith('"') ? Math.min(value.length, BYTES.value) : 2;
+  return size;
+}
