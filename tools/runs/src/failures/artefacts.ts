@@ -31,6 +31,12 @@ const LONG_RUN_EVENTS = 50_000;
 /** A storm is recorded thinly, except for this many events at its end. */
 const LAST_EVENTS = 1000;
 
+/**
+ * MIT sets no limit on traffic, so a storm in Go may last until a test times out. Above these sizes, we record such a
+ * run thinly, or only when the user replays it.
+ */
+const GO_STORM = { thinMessages: 50_000, mostMessages: 200_000, mostBytes: 200_000_000 };
+
 /** The result of {@link recordFailures}. */
 export interface Recordings {
   readonly failures: readonly Failure[];
@@ -89,7 +95,7 @@ export async function recordFailures(
   for (const row of failing) {
     const before = row.traceHash === '' ? undefined : known(row);
     if (before !== undefined) failures.push(isOfRelease(row) ? before : { ...before, ...about(row) });
-    else if (!isRecorded) add(row, row);
+    else if (!isRecorded || detailFor(row, loaded.lab) === 'none') add(row, row);
     else if (canBeRetraced(row)) lost.push(row);
     else if (row.traceHash === '') add(row, row);
     else repeatable.push(row);
@@ -211,6 +217,15 @@ function withRecording(row: Row, { trace, phrases = [], verdict, lines }: Row): 
   };
 }
 
+/** Returns how much of a failing run is worth the time and memory of recording it. */
+function detailFor({ verdict, counters }: Row, { dialect }: Loaded['lab']): 'all' | 'thin' | 'none' {
+  if (verdict.status === 'pass') return 'all';
+  if (RUNAWAY.includes(verdict.property)) return 'thin';
+  if (dialect === undefined) return 'all';
+  if (counters.messages > GO_STORM.mostMessages || counters.bytes > GO_STORM.mostBytes) return 'none';
+  return verdict.kind === 'liveness' && counters.messages > GO_STORM.thinMessages ? 'thin' : 'all';
+}
+
 /** Repeats the runs with recording on. */
 async function record(
   engine: Engine,
@@ -220,8 +235,9 @@ async function record(
   settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'recordLines' | 'tellLoops'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
-  const requests = runs.map(({ test, seed, overrides, verdict, counters }): AskedRun => {
-    const isStorm = verdict.status === 'fail' && RUNAWAY.includes(verdict.property);
+  const requests = runs.map((row): AskedRun => {
+    const { test, seed, overrides, counters } = row;
+    const isStorm = detailFor(row, loaded.lab) === 'thin';
     return {
       test,
       seed,
