@@ -1,8 +1,10 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { OTHER_ORDER } from '../src/build/goroutine-order.ts';
 import { overlaid, withOverlay, type Patch } from '../src/build/overlay.ts';
 import { withShortcuts } from '../src/build/shortcuts.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
-import { needGo, outcomes, rowsOf } from './example.ts';
+import { go as language } from '../src/index.ts';
+import { needGo, outcomes, planted, rowsOf } from './example.ts';
 
 vi.mock('../src/build/overlay.ts', { spy: true });
 // An earlier file in this process may have loaded the builder without the spy.
@@ -20,7 +22,7 @@ const withScheduler = (workspace: Workspace, patch: Patch): Workspace =>
   overlaid(workspace, findToolchain(), { 'runtime/proc.go': [patch] }, 'run this test');
 
 /** A piece of text from each shortcut. */
-const MARKS = ['lockstepNow', 'if true { return }', 'growMemory(half)'];
+const MARKS = ['lockstepNow', 'if true { return }', 'growMemory(half)', 'lockstepRunsNext'];
 
 function marksIn(workspace: Workspace, go = findToolchain()): string[] {
   const text = [...withShortcuts(workspace, go).values()].join('\n');
@@ -41,7 +43,10 @@ test('if Go lacks the files, there are no shortcuts', () => {
 
 test("if the shortcuts don't compile, a solution runs without them", { tags: 'full' }, async () => {
   const clash: Patch = [/$/, () => 'var lockstepWaiter int'];
-  vi.mocked(withOverlay).mockImplementationOnce((workspace) => withScheduler(workspace, clash));
+  vi.mocked(withOverlay).mockImplementation((workspace) => withScheduler(workspace, clash));
+  const announce = vi.fn<(sentence: string) => void>();
+  await language.build(await planted([]), { id: 'raft' }, { announce });
+  expect(announce).toHaveBeenCalledWith(OTHER_ORDER);
   expect(outcomes(await rowsOf(['A/re-election', 'C/persist-1']))).toEqual(['pass', 'pass']);
-  expect(withOverlay).toHaveBeenCalledOnce();
+  expect(withOverlay).toHaveBeenCalledTimes(2);
 });

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { savedBytes, sizeInGob } from '../src/run/gob-size.ts';
+import type { GoServer } from '../src/run/server.ts';
+
+const COMMAND = 'round 7#0123456789abcdef';
+const saved = (value: unknown): string => `term int=2\nvalue any=${JSON.stringify(value)}\n`;
+const logOf = (command: (i: number) => unknown): string =>
+  saved(Array.from({ length: 100 }, (_, i) => ({ Term: 2, Command: command(i) })));
+const put = (Version: number): unknown => ({
+  'rsm.Op': { ID: '4000000000000000000', Request: { 'rpc.PutArgs': { Key: 'x', Value: '0', Version } } },
+});
+const clerks = Array.from({ length: 30 }, (_, i) => [1e12 + i, { Value: 'x', Version: i }]);
+
+// Go 1.26's gob gave these sizes, with a random int for each of Raft's commands.
+it.each([
+  ["Raft's log", 2065, logOf(() => COMMAND)],
+  ["a store's log", 8051, logOf(put)],
+  ['a table of clerks', 450, saved(Object.fromEntries(clerks))],
+])("the size of %s is at most 3 percent below gob's %i bytes", (_, bytes, text) => {
+  expect(sizeInGob(text)).toBeLessThanOrEqual(bytes);
+  expect(sizeInGob(text)).toBeGreaterThan(0.97 * bytes);
+});
+
+it("a snapshot inside Raft's state counts with all its commands", () => {
+  expect(sizeInGob(saved(`${COMMAND},`.repeat(150)))).toBeGreaterThan(2000);
+});
+
+it("a solution's own format gets a low estimate", () => {
+  expect([sizeInGob(''), sizeInGob('12345678'), sizeInGob('log=a bc\n')]).toEqual([0, 2, 2]);
+});
+
+it('a program of 1.4.0 keeps the size with which it was recorded', () => {
+  const server = { revision: 0, saved: { state: logOf(() => COMMAND) } } as GoServer;
+  expect(savedBytes(server, 'state')).toBe(1402);
+});
