@@ -95,10 +95,9 @@ export async function compareWithMit(
   });
   const outcomes = (await Promise.all(all)).flat(2);
   const total = (outcome: Outcome): number => outcomes.filter((one) => one === outcome).length;
+  const failedAtMit = total('both fail') + total('only MIT fails');
   print(OUTCOMES.map((outcome) => `${outcome}: ${total(outcome)}`).join(', '));
-  print(
-    `Lockstep failed ${total('both fail')} of the ${total('both fail') + total('only MIT fails')} tests that MIT failed.`,
-  );
+  print(`Lockstep failed ${total('both fail')} of the ${failedAtMit} tests that MIT failed.`);
 }
 
 async function suitesIn(folder: string, scratch: string, run: RegExp): Promise<Suite[]> {

@@ -42,7 +42,8 @@ export function sizeInGob(text: string): number {
 
 /** @param described gets the size of each type's description, which an encoder writes only once. */
 function sizeOf(value: unknown, described: Map<string, number>): number {
-  if (typeof value === 'number') return integerSize(2 * Math.abs(value));
+  // A sign would take one more bit, but versions have none.
+  if (typeof value === 'number') return integerSize(Math.abs(value));
   if (typeof value === 'string') return stringSize(value);
   if (typeof value !== 'object' || value === null) return 1;
   const inner = (part: unknown): number => sizeOf(part, described);
@@ -64,8 +65,8 @@ function sizeOf(value: unknown, described: Map<string, number>): number {
 }
 
 function stringSize(text: string): number {
-  // The codec quotes a large integer, and any key of a map.
-  if (/^"?-?\d{2,20}"?$/.test(text)) return integerSize(Math.abs(Number(text.replaceAll('"', ''))));
+  // The codec quotes a large integer, and any key of a map. Most are ids of type int64.
+  if (/^"?-?\d{2,20}"?$/.test(text)) return integerSize(2 * Math.abs(Number(text.replaceAll('"', ''))));
   // A snapshot of the Raft lab's service has many commands.
   const commands = text.match(COMMAND)?.length;
   if (commands !== undefined) return commands * BYTES.command;
@@ -73,7 +74,7 @@ function stringSize(text: string): number {
 }
 
 function integerSize(unsigned: number): number {
-  return unsigned < 128 ? 1 : 1 + Math.ceil(Math.round(unsigned).toString(16).length / 2);
+  return unsigned < 128 ? 1 : 1 + Math.min(8, Math.ceil(Math.round(unsigned).toString(16).length / 2));
 }
 
 function sum<T>(items: readonly T[], size: (item: T) => number): number {
