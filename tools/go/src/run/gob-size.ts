@@ -5,7 +5,7 @@ import { isLines } from './state.ts';
 /** Our commands and values have a nonce, and are longer than MIT's. */
 const [COMMAND, VALUE] = [/#[\da-f]{16}/g, /[\da-f]{16}/];
 /** A command of MIT's Raft tests is a random `int` in an interface. */
-const BYTES = { command: 16, value: 12, longestString: 64, message: 3, struct: 20, field: 5, collection: 14 };
+const BYTES = { command: 16, value: 12, longestString: 64, message: 3, struct: 16, field: 5, collection: 14 };
 /** gob names a type in an interface by its package's path. These are the folders above MIT's nested packages. */
 const PARENTS: Readonly<Record<string, string>> = {
   rsm: 'kvraft1/',

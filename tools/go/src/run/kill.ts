@@ -15,8 +15,8 @@ import { broken } from './words.ts';
 const QUIET_MS = 1000;
 /** A loop may finish its round after `Kill`, but no round takes this long. */
 const GRACE_MS = 3000;
-/** Timers fire together, so that code that polls costs little. */
-const STEP_MS = 25;
+/** Timers fire together, so that code that polls costs little. But a loop that counts ticks must get to its RPCs. */
+const STEP_MS = { usual: 100, forSilence: 10 };
 /** The ids of `GoServer.invoke` begin at 1. */
 const KILL_ID = 0;
 
@@ -51,7 +51,7 @@ export async function withKill<Driver>(
       restart(restarted) {
         stillSending.delete(restarted);
         for (const [node, method] of stillSending)
-          world.fail(broken('shutdown/sends', { node, method, restarted, seconds: GRACE_MS / 1000 }));
+          world.fail(broken('shutdown/sends', { node, method, seconds: GRACE_MS / 1000 }));
         world.restart(restarted);
       },
     }),
@@ -70,6 +70,7 @@ function kill(
   if (server === undefined || server.revision === 0) return undefined;
   const calls = [...server.openCalls];
   const seen = { hasReturned: false, method: '', sentMs: 0 };
+  const stepMs = awaitsSilence ? STEP_MS.forSilence : STEP_MS.usual;
   let ms = 0;
   const step = server.detach((output) => {
     if (output.kind === 'return' && output.id === KILL_ID) seen.hasReturned = true;
@@ -87,8 +88,8 @@ function kill(
     }
     // Later calls stay open unless `Kill` waits for them. So a loop that only retries a lost call falls silent.
     const lost = ms === 0 || !seen.hasReturned ? calls.splice(0) : [];
-    ms += STEP_MS;
-    crash = step(STEP_MS, lost.map(INPUT.noReply));
+    ms += stepMs;
+    crash = step(stepMs, lost.map(INPUT.noReply));
   }
   if (crash === undefined) return undefined;
   const [error, frames] = crash;

@@ -14,8 +14,7 @@ const ENGLISH = {
   'no crash/Kill': '{node} crashed after the test had called Kill(): {error}',
   'no deadlock/Kill': 'Kill() on {node} has been blocked for {seconds} s',
   'shutdown/sends':
-    "{node} still sends {method} {seconds} s after Kill(). MIT's tester reconnects it when {restarted} restarts, " +
-    'so it can disrupt the others. Check killed() in each loop.',
+    "{node} still sends {method} {seconds} s after Kill(). MIT's tester reconnects it, so check killed() in loops.",
   'bounded work/runaway': 'the servers did far more work than this test needs, so the test ended early',
   'not implemented/silent':
     'No server has sent an RPC. Make must start a goroutine that calls an election after a timeout.',

@@ -7,7 +7,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'no crash/Kill': '测试调用 Kill() 之后，{node} 崩溃：{error}',
   'no deadlock/Kill': '{node} 的 Kill() 已经阻塞了 {seconds} s',
   'shutdown/sends':
-    'Kill() 之后 {seconds} s，{node} 仍在发送 {method}。{restarted} 重启时，MIT 的测试程序会重新连接它，它就可能干扰其他服务器。请在每个循环中检查 killed()。',
+    'Kill() 之后 {seconds} s，{node} 仍在发送 {method}。MIT 的测试程序会重新连接它，所以请在循环中检查 killed()。',
   'bounded work/runaway': '服务器的工作量远远超出这个测试所需，因此测试提前结束',
   'not implemented/silent': '没有任何服务器发送过 RPC。Make 必须启动一个 goroutine，在超时后发起选举。',
   'not implemented/Start': '{node} 的 Start() 返回了索引 -1 和 true，与框架代码相同',
