@@ -50,6 +50,8 @@ export interface Edition {
   /** `ApplyMsg` is in `raftapi` and the Persister in `tester1`. Before, both were in Raft's own package. */
   readonly hasRaftApi: boolean;
   readonly hasKill: boolean;
+  /** When Raft's tester restarts a server, it also lets the killed ones send again. */
+  readonly reconnectsKilled: boolean;
   /** RPCs get labgob's checks. */
   readonly usesLabgob: boolean;
   /** The arguments of an RPC may have another type than the handler's parameter. */
@@ -68,6 +70,8 @@ export interface Edition {
   readonly hasTimeLimit: boolean;
   /** The Raft lab has a part D. */
   readonly hasSnapshots: boolean;
+  /** The tester reads applyCh only once `Make` has returned. */
+  readonly readsAfterMake: boolean;
   /** The service calls `CondInstallSnapshot`. */
   readonly asksToInstall: boolean;
   /**
@@ -102,6 +106,7 @@ const E2016: Edition = {
   goMinor: 21,
   hasRaftApi: false,
   hasKill: true,
+  reconnectsKilled: false,
   usesLabgob: false,
   convertsArguments: false,
   readsNil: true,
@@ -111,6 +116,7 @@ const E2016: Edition = {
   losesMoreMessages: false,
   hasTimeLimit: false,
   hasSnapshots: false,
+  readsAfterMake: false,
   asksToInstall: false,
   readsStoredSnapshot: false,
   hasVersions: false,
@@ -177,6 +183,7 @@ const E2023: Edition = {
   isTester: (tester) => tester.has('SnapshotValid') && !tester.has('CondInstallSnapshot'),
   fits: (own) => own.has('SnapshotValid') || (own.has('Save') && !own.has('SaveRaftState')),
   preference: 3,
+  readsAfterMake: true,
   asksToInstall: false,
 };
 
@@ -199,6 +206,7 @@ const E2025: Edition = {
   preference: 6,
   goMinor: 22,
   hasRaftApi: true,
+  reconnectsKilled: true,
   hasVersions: true,
   losesMoreMessages: true,
 };
@@ -213,6 +221,7 @@ export const LATEST: Edition = {
   fits: () => true,
   preference: 7,
   hasKill: false,
+  reconnectsKilled: false,
   convertsArguments: true,
   bytesPerClerk: 10,
   hasProcesses: true,

@@ -50,6 +50,10 @@ const (
 	OutReturn
 )
 
+// Revision tells the host which of its rules a server was built for, so that a stored program replays as recorded.
+// Programs up to version 1.4.0 report 0.
+const Revision = 1
+
 // Input is one message from the host.
 type Input struct {
 	Kind, A, B int
@@ -89,6 +93,7 @@ func Emit(kind, a, b, c int, name string, data []byte) {
 
 // Save passes the contents of the Persister to the host.
 func Save(state, snapshot []byte) {
+	hasSavedSinceCall = true
 	emitWithCallers(OutSave, 0, 0, unsafe.String(unsafe.SliceData(snapshot), len(snapshot)), state)
 }
 
@@ -139,7 +144,7 @@ func dispatch(input Input) {
 	case InInvoke:
 		OnInvoke(input)
 	case InKill:
-		go kill()
+		go kill(input)
 	case InStacks:
 		stacks := make([]byte, 1<<20)
 		Emit(OutText, 0, 0, 0, "", stacks[:runtime.Stack(stacks, true)])
@@ -169,7 +174,16 @@ var (
 //go:linkname startingStackSize runtime.startingStackSize
 var startingStackSize uint32
 
+// How often a goroutine that has just become ready runs next; see glue/order-runtime.go.
+//
+//go:linkname newestFirstPercent runtime.lockstepNewestFirstPercent
+var newestFirstPercent uint32
+
+//go:wasmimport lockstep goroutineOrder
+func goroutineOrder() uint32
+
 func init() {
+	newestFirstPercent = goroutineOrder()
 	startingStackSize = 8 << 10
 	// Go has to notice an endless recursion before the WebAssembly engine does.
 	debug.SetMaxStack(256 << 10)

@@ -1,7 +1,8 @@
 import type { Host, NodeId, RaftStatus, RpcError } from '@lockstep/api';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { fromPayload, toAscii, toPayload, type Handlers, type Service, type Signature } from './handlers.ts';
-import { Instance, type Recording } from './instance.ts';
+import { Instance, type DetachedStep, type Recording } from './instance.ts';
+import type { Owner } from './machine.ts';
 import { INPUT, type Encoded, type Output, type OutputOf, type Packet } from './protocol.ts';
 import { blockedGoroutines } from './stacks.ts';
 import { stateOf, StoredState } from './state.ts';
@@ -15,10 +16,12 @@ export class Shared {
   readonly warnings = new Warnings();
   /** How the names of Raft's RPCs begin. From 2025, a student can rename that type. */
   raftPrefix = 'Raft.';
+  /** The first machine's first draw chooses this for all. */
+  newestFirstPercent: number | undefined;
 }
 
 /** What a lab adds to a {@link GoServer}. */
-export interface Listener {
+export interface Listener extends Pick<Owner, 'callsOvertake'> {
   readonly shared: Shared;
   readonly recording: Recording;
   /** Receives the lab's own outputs at once. Whatever other machines can notice must go through `hold`. */
@@ -47,6 +50,8 @@ const UNKNOWN_MS = 50;
 const LOOK_NS = 50e6;
 /** Each boot draws its `gapEvery` for guest/bridge/hooks.go. 0 means no pauses before `Lock`. */
 const GAP_EVERY = [0, 2, 2, 4];
+/** Most runs have Go's usual order, and so does seed 1. With several cores, the other orders happen too. */
+const NEWEST_FIRST_PERCENT = [100, 100, 100, 100, 100, 100, 50, 0];
 /** The length of `callers` in guest/bridge/callers.go. */
 const CALLERS = 6;
 const SNAPSHOT = '(snapshot)';
@@ -57,6 +62,10 @@ export class GoServer {
   readonly saved = { state: '', snapshot: '' };
   /** The latest result of `GetState`. */
   status: RaftStatus = { term: 0, isLeader: false };
+  /** See `Revision` in guest/bridge. It's 0 until a server has booted, and on a client machine. */
+  revision = 0;
+  /** The ids of the calls for which the program is waiting. */
+  readonly openCalls = new Set<number>();
   #onBooted: (() => void) | undefined;
   /** Resolves once the solution's constructor has returned. */
   readonly booted = new Promise<void>((resolve) => (this.#onBooted = resolve));
@@ -87,8 +96,12 @@ export class GoServer {
     this.#listener = listener;
     // Shrinking may set every draw to zero, and even then all boots of all machines must differ.
     const own = Number.parseInt(host.id, 36) + Math.round(host.clock.now() * 1000) * 2 ** 16;
-    this.#seed = (host.random.integer(0, 2 ** 32 - 1) ^ Math.imul(own, 0x9e3779b9)) | 1;
+    const draw = host.random.integer(0, 2 ** 32 - 1);
+    listener.shared.newestFirstPercent ??= NEWEST_FIRST_PERCENT[draw % NEWEST_FIRST_PERCENT.length];
+    this.#seed = (draw ^ Math.imul(own, 0x9e3779b9)) | 1;
     this.#go = new Instance(program, host, listener.recording, this.#seed, {
+      newestFirstPercent: listener.shared.newestFirstPercent,
+      callsOvertake: listener.callsOvertake,
       output: (output) => this.#output(output),
       wantsLook: () => this.#wantsLook(),
       crashed: (error, frames) => listener.crashed(error, frames),
@@ -119,6 +132,11 @@ export class GoServer {
   send(input: Packet): void {
     this.#lookAtNs = 0;
     this.#go.send(input);
+  }
+
+  /** See {@link Instance.detach}. */
+  detach(onOutput: (output: Output) => void): DetachedStep | undefined {
+    return this.#go.detach(onOutput);
   }
 
   /** Calls a function that the program has published with `calls.Export`. Never resolves if the program ends first. */
@@ -154,6 +172,7 @@ export class GoServer {
     else this.#lookAtNs = 0;
     switch (output.kind) {
       case 'call': {
+        this.openCalls.add(output.id);
         const lines = this.#go.linesOf(output, CALLERS);
         return this.hold(() => this.#call(output, lines));
       }
@@ -177,6 +196,7 @@ export class GoServer {
         return warning && this.#host.log.warn(String(warning));
       }
       case 'booted':
+        this.revision = output.revision;
         for (const [host, service] of this.#services) host.serve(service);
         return this.#onBooted?.();
       default:
@@ -187,9 +207,12 @@ export class GoServer {
 
   #call({ id, to, method, shape, data }: OutputOf<'call'>, lines: readonly SourcePlace[]): void {
     const { handlers, handlersOn } = this.#listener.shared;
+    const answer = (input: Packet): void => {
+      this.openCalls.delete(id);
+      this.send(input);
+    };
     const node = typeof to === 'string' ? this.#listener.nodeNamed?.(to) : this.#servers[to];
-    if (node === undefined)
-      return void this.#host.clock.after(UNKNOWN_MS, () => this.send(INPUT.noReply(id)));
+    if (node === undefined) return void this.#host.clock.after(UNKNOWN_MS, () => answer(INPUT.noReply(id)));
     const unknown = (): Packet => INPUT.noHandler(id, [...handlers.keys()]);
     const call = this.#hostFor(method).peer<Service>(node)[withoutService(method)];
     if (call === undefined) return;
@@ -201,10 +224,10 @@ export class GoServer {
       (payload) => {
         // The network carries only the method's name, so a wrong name of the service shows here.
         const handler = signature();
-        if (handler === undefined) return this.send(unknown());
-        return this.send(INPUT.reply(id, handler.parameter, fromPayload(payload, handler.replyShape)));
+        if (handler === undefined) return answer(unknown());
+        return answer(INPUT.reply(id, handler.parameter, fromPayload(payload, handler.replyShape)));
       },
-      ({ code }: RpcError) => this.send(code === 'unknown-method' ? unknown() : INPUT.noReply(id)),
+      ({ code }: RpcError) => answer(code === 'unknown-method' ? unknown() : INPUT.noReply(id)),
     );
   }
 
