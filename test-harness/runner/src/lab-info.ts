@@ -16,6 +16,7 @@ const test = z
     points: count,
     servers: count,
     general: z.literal(true).exactOptional(),
+    safety: z.literal(true).exactOptional(),
     replacedBy: z.string().exactOptional(),
     course: names,
     situations: z.record(name, situation).readonly(),

@@ -38,6 +38,7 @@ function describeTest(test: Test<unknown>): TestInfo {
     points: test.points,
     servers: test.servers,
     ...(test.general === true ? { general: true as const } : {}),
+    ...(test.safety === true ? { safety: true as const } : {}),
     ...(test.replacedBy === undefined ? {} : { replacedBy: test.replacedBy }),
     course: test.course ?? [],
     situations: test.situations ?? {},

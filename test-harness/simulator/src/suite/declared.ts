@@ -18,7 +18,7 @@ export function isOwnTest(path: string): boolean {
 }
 
 /** The options of a test. */
-export interface TestOptions<Settings> extends Pick<Test<unknown>, 'timeLimitMs' | 'budget'> {
+export interface TestOptions<Settings> extends Pick<Test<unknown>, 'timeLimitMs' | 'budget' | 'safety'> {
   /** The number of servers, which are named `n1`, `n2` and so on. Default 3. */
   readonly servers?: number;
   /** The lab's settings, such as the number of clients. */

@@ -173,7 +173,7 @@ function ceilingOf(
   const graded = [points, ...Object.values(otherSuites)]
     .flatMap((one) => Object.keys(one))
     .filter((id) => !awarded.includes(id));
-  const plan = { safetyCeiling, hidden: new Set<string>() };
+  const plan = { safetyCeiling, hidden: new Set<string>(), lab };
   const unsafe = findCeiling(
     plan,
     graded.map((id) => ({ id, status: 'fail' })),

@@ -1,4 +1,4 @@
-import type { Row } from '@lockstep/test-harness/runner';
+import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { z } from 'zod';
 import type { ceilingSchema } from './schemas.ts';
 import type { ScoredFailure, TestScore } from './score.ts';
@@ -14,9 +14,18 @@ export type Ceiling = z.infer<typeof ceilingSchema>;
 /** Judges report misuse of a lab's API, such as a malformed reply, under this property. It isn't a safety property. */
 const API_MISUSE = 'contract';
 
-/** True if a failure triggers the safety ceiling. */
+/** A test has waited in vain, which is a missed deadline. */
+const NO_MESSAGE = 'world/check/no message';
+
+/** True if a failure is a wrong result, and not a matter of time, cost or the lab's API. */
 export function isUnsafe({ kind, property }: Pick<ScoredFailure, 'kind' | 'property'>): boolean {
   return kind === 'safety' && property !== API_MISUSE;
+}
+
+/** True if a run triggers the ceiling. An `expect` may check anything, so it counts only if its test says so. */
+export function triggersCeiling(verdict: Row['verdict'], test: TestInfo | undefined): boolean {
+  if (verdict.status === 'pass' || !isUnsafe(verdict) || verdict.property === 'not reached') return false;
+  return verdict.property !== 'check' || (test?.safety === true && verdict.phrase?.id !== NO_MESSAGE);
 }
 
 /**
@@ -29,14 +38,16 @@ export function findCeiling(
   {
     safetyCeiling: percent,
     hidden,
-  }: { readonly safetyCeiling?: number; readonly hidden: ReadonlySet<string> },
+    lab,
+  }: { readonly safetyCeiling?: number; readonly hidden: ReadonlySet<string>; readonly lab?: LabInfo },
   scores: readonly Pick<TestScore, 'id' | 'status'>[],
   rows: readonly Pick<Row, 'test' | 'verdict'>[],
 ): Omit<Ceiling, 'before'> | undefined {
   if (percent === undefined) return undefined;
   const counted = new Set(scores.flatMap(({ id, status }) => (status === 'suite-fault' ? [] : id)));
+  const tests = new Map(lab?.parts.flatMap((part) => part.tests).map((test) => [test.id, test]));
   const ceilings = rows.flatMap(({ test, verdict }) =>
-    verdict.status === 'fail' && isUnsafe(verdict) && counted.has(test)
+    verdict.status === 'fail' && triggersCeiling(verdict, tests.get(test)) && counted.has(test)
       ? { percent, test, property: verdict.property }
       : [],
   );

@@ -1,6 +1,6 @@
 import type { RunDefect, TestInfo } from '@lockstep/test-harness/runner';
 import type { Phrase } from '@lockstep/test-harness/trace';
-import { isUnsafe } from './ceiling.ts';
+import { triggersCeiling } from './ceiling.ts';
 import { creditFor, wilson95, type Credit, type Interval } from './credit.ts';
 import { failedAspect, type Costs } from './shares.ts';
 import {
@@ -124,9 +124,7 @@ function failureToShow({ test, runs, costs = [], hasCeiling }: Evidence): Scored
   const made = failed.filter(({ notRun }) => notRun !== true);
   const first = (aspect: string): ScoredRun | undefined =>
     test.general === true ? made.find((run) => failedAspect(run, costs) === aspect) : undefined;
-  const capping = made.find(
-    ({ verdict }) => hasCeiling === true && verdict.status === 'fail' && isUnsafe(verdict),
-  );
+  const capping = made.find(({ verdict }) => hasCeiling === true && triggersCeiling(verdict, test));
   return capping ?? first('safety') ?? first('progress') ?? made[0] ?? failed[0];
 }
 
