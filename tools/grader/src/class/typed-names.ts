@@ -10,7 +10,7 @@ const DISTINCTIVE = 5;
  * id at the start wins. If several ids fit there, the longest wins.
  */
 export function ownerOfName(name: string, roster: Roster): RosterEntry | undefined {
-  const exact = findInRoster(roster, [name]);
+  const exact = findInRoster(roster, [name]) ?? ownerInParentheses(name, roster);
   if (exact !== undefined) return exact;
   const found = idsIn(name, roster);
   // In `ann_lee_lab2`, `ann` may be the login of one student and the first name of another.
@@ -25,12 +25,20 @@ export function ownerOfName(name: string, roster: Roster): RosterEntry | undefin
   );
 }
 
+/** Reads `Doe, Jane(jd1)`. A copy's name also ends in parentheses, so the student's name must agree. */
+function ownerInParentheses(text: string, roster: Roster): RosterEntry | undefined {
+  const [, name = '', id = ''] = /^([^(].*)\(([^()]+)\)$/.exec(text.normalize('NFKC')) ?? [];
+  const entry = findInRoster(roster, [id.trim()]);
+  if (entry?.name === undefined) return name.includes(',') && !/^\d$/.test(id) ? entry : undefined;
+  return hasName(name, entry) || hasName(entry.name, { name }) ? entry : undefined;
+}
+
 /** True if a name that a student chose contains this student's id or full name. */
 export function isNamedIn(name: string, entry: RosterEntry): boolean {
   return hasName(name, entry) || idsIn(name, [entry]).some(({ at }) => at > 0);
 }
 
-function hasName(text: string, { name = '' }: RosterEntry): boolean {
+function hasName(text: string, { name = '' }: Pick<RosterEntry, 'name'>): boolean {
   const own = wordsOf(name);
   if (own.length < 2) return false;
   const words = wordsOf(text);
@@ -46,7 +54,8 @@ function idsIn(name: string, roster: Roster): { entry: RosterEntry; key: string;
       const at = text.indexOf(key);
       if (at < 0 || !isBoundary(at - 1) || !isBoundary(at + key.length)) return [];
       const isId = key !== plainKey(entry.name ?? '') || key === plainKey(entry.id);
-      return isId && (at === 0 || key.length >= DISTINCTIVE) ? [{ entry, key, at }] : [];
+      const isClear = at === 0 || key.length >= DISTINCTIVE || (/\p{L}\d/u.test(key) && hasName(name, entry));
+      return isId && isClear ? [{ entry, key, at }] : [];
     }),
   );
 }
