@@ -66,6 +66,12 @@ export interface CourseTerms {
   readonly rules: readonly string[];
   /** Absent in the terms of 1.2.0. */
   readonly scoring?: CourseScoring;
+  /** Tests that earn no points, and run only if the student chooses them, such as those of earlier weeks. */
+  readonly ungraded?: readonly string[];
+  /** The terms of the lab's released assignments. The other fields then cover all of them together. */
+  readonly assignments?: readonly CourseTerms[];
+  /** The name, in the terms of one assignment. */
+  readonly assignment?: string;
 }
 
 /** The settings that decide how runs become points. `lockstep test` and `submit` follow them, as the grader does. */

@@ -84,6 +84,6 @@ describe('lockstep grade --config', () => {
     });
     const { status, err } = await lockstep(['grade', 'ann', '--config', 'grading.yaml'], { cwd });
     expect(status).toBe(2);
-    expect(err).toMatch(/^lockstep: grading\.yaml: at "credit": Invalid option.*\n$/);
+    expect(err).toMatch(/^lockstep: grading\.yaml, line 2: at "credit": Invalid option.*\n$/);
   });
 });

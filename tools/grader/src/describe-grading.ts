@@ -12,13 +12,19 @@ export function describeGrading(grading: Grading): Omit<Results, 'submissions'> 
     version: RESULTS_VERSION,
     lockstepVersion: lockstepVersion(),
     nodeMajor: nodeMajor(),
+    ...(grading.assignment !== undefined && { assignment: grading.assignment }),
     credit: grading.credit,
     seeds: grading.seeds,
     hasSecretSeeds: grading.hasSecret,
     ...(grading.secretCheck === undefined ? {} : { secretCheck: grading.secretCheck }),
     ...(grading.untilDecided ? { untilDecided: true as const } : {}),
     ...(term && {
-      termLateDays: { days: term.days, extra: [...(term.extra ?? [])], earlier: [...(term.earlier ?? [])] },
+      termLateDays: {
+        days: term.days,
+        extra: [...(term.extra ?? [])],
+        earlier: [...(term.earlier ?? [])],
+        ...(term.unit && { unit: term.unit }),
+      },
     }),
     labs: grading.plans.map((plan) => describeLab(plan, grading)),
   };

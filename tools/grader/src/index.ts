@@ -68,6 +68,7 @@ export { makeGrading, NO_CONFIG } from './config/grading.ts';
 export type { Grading, GradingInput } from './config/grading.ts';
 export type { Override } from './config/overrides.ts';
 export type { LabPlan } from './config/plan.ts';
+export { findAssignment, forAssignment } from './config/assignments.ts';
 export { readGradingConfig } from './config/read.ts';
 export { checkTermDays, notesOnOutdatedTerm, notesOnTermDays } from './config/term-days.ts';
 export { plainKey } from './config/tables.ts';

@@ -52,11 +52,24 @@ const override = z
   })
   .describe('Present if the teacher overrode the points.');
 
+const unit = z
+  .literal('hour')
+  .exactOptional()
+  .describe("With `termLateHours`, all of the term's days are hours.");
+
 const late = z.strictObject({
   days: z.int().describe("Days after the student's deadline, rounded up."),
   charged: z.number().describe('The late days that cost points.'),
-  termDays: z.number().exactOptional().describe("How many of the term's late days this work used."),
-  termDaysLeft: z.number().exactOptional().describe("How many of the term's late days remain after that."),
+  hours: z
+    .int()
+    .exactOptional()
+    .describe('Hours after the deadline, rounded up, if the settings count hours.'),
+  chargedHours: z.int().exactOptional().describe('The late hours that cost points.'),
+  termDays: z.number().exactOptional().describe("How many of the term's late days or hours this work used."),
+  termDaysLeft: z
+    .number()
+    .exactOptional()
+    .describe("How many of the term's late days or hours remain after that."),
   factor: z.number().describe('The fraction of the points that remains, from 0 to 1.'),
   before: z.number().describe('The points before the late penalty.'),
 });
@@ -205,6 +218,7 @@ const score = z.strictObject({
         .array(z.strictObject({ due: z.string(), above: z.number(), upTo: z.number() }))
         .exactOptional()
         .describe('For each late lab, the days that save points: more than `above`, and at most `upTo`.'),
+      unit,
     })
     .exactOptional(),
   override: override.exactOptional(),
@@ -263,6 +277,7 @@ export const resultsSchema = z.strictObject({
     .optional()
     .describe('The version of Lockstep that graded the class. Absent for 1.0.0.'),
   nodeMajor: z.int().describe('The major version of Node that graded the class.'),
+  assignment: z.string().exactOptional().describe("The assignment's name in `grading.yaml`."),
   credit: z.enum(CREDIT_POLICIES).describe('The policy for partial credit.'),
   seeds: z.int().describe('The default number of seeds per test. Some tests run extra seeds.'),
   hasSecretSeeds: z.boolean().describe('True if the seeds are derived from a course secret.'),
@@ -282,6 +297,7 @@ export const resultsSchema = z.strictObject({
       days: z.number(),
       extra: z.array(person.extend({ days: z.number() })),
       earlier: z.array(z.string()).describe("The earlier assignments' folders, relative to results.json."),
+      unit,
     })
     .exactOptional()
     .describe('As set in `grading.yaml`.'),

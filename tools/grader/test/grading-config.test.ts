@@ -76,7 +76,8 @@ describe('grading.yaml', () => {
     const page = readFileSync(join(REPO_ROOT, 'docs/grading.md'), 'utf8');
     const example = /```yaml\n(.*?)```/s.exec(page)?.[1] ?? '';
     const config = gradingSchema.parse(parse(example));
-    expect(Object.keys(config).sort()).toEqual(Object.keys(gradingSchema.shape).sort());
+    // A file can't have the term's allowance in both units.
+    expect([...Object.keys(config), 'termLateHours'].sort()).toEqual(Object.keys(gradingSchema.shape).sort());
   });
 
   test('sets points by pattern, by part and for the whole lab', async () => {

@@ -1,5 +1,7 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lateness } from '../src/index.ts';
+import { needOf, spendDays } from '../src/points/term-needs.ts';
 
 const HOUR = 3_600_000;
 const POLICY = { dueMs: 0, zone: 'Z', graceMinutes: 10, freeDays: 2, penaltyPerDay: 25, lastDay: 5 };
@@ -22,4 +24,46 @@ describe('lateness', () => {
     const { lastDay: _, ...endless } = POLICY;
     expect(lateness(1000 * 24 * HOUR, 0, endless).factor).toBe(0);
   });
+});
+
+test.each([
+  [0.1, 1],
+  [0.5, 0.98],
+  [3, 0.94],
+  [100, 0.6],
+  [121, 0],
+])('work that is %d hours late keeps %d with an hourly penalty that has a maximum', (hours, factor) => {
+  const policy = { ...POLICY, freeDays: 0, penaltyPerHour: 2, maxPenalty: 40 };
+  expect(lateness(hours * HOUR, 0, policy).factor).toBe(factor);
+});
+
+test("the term's allowance saves all that it can, and isn't spent for nothing, in any mix of days and hours", () => {
+  const oneOf = fc.constantFrom;
+  const rules = fc.record(
+    {
+      freeDays: oneOf(0, 1),
+      penaltyPerDay: oneOf(0, 30),
+      penaltyPerHour: oneOf(0, 1, 3),
+      maxPenalty: oneOf(0, 50),
+    },
+    { requiredKeys: ['freeDays'] },
+  );
+  const property = fc.property(
+    rules,
+    fc.nat(260),
+    oneOf('hour', undefined),
+    fc.nat(72),
+    (own, halves, unit, n) => {
+      const [policy, left] = [{ ...POLICY, ...own }, unit ? n : n % 5];
+      const using = (free: number): ReturnType<typeof lateness> =>
+        lateness((halves * HOUR) / 2, 0, {
+          ...policy,
+          ...(unit ? { freeHours: free } : { freeDays: own.freeDays + free }),
+        });
+      const [spent = 0] = spendDays(needOf(using(0), policy, unit), left).values();
+      expect(using(spent).factor).toBe(using(left).factor);
+      expect(spent > 0).toBe(using(left).factor > using(0).factor);
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 3000 });
 });

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import { ownerOfName } from '../src/class/typed-names.ts';
 import { readRoster } from '../src/config/roster.ts';
 import { exportResults, gradeClass, matchClass, type Submission } from '../src/index.ts';
 import { makeToyGrading, ScriptedEngine, ToyClass, TOY } from './helpers.ts';
@@ -95,4 +96,19 @@ describe("a roster that doesn't fit the submissions", () => {
       /^No submission belongs to a student in .*list.csv/,
     );
   });
+});
+
+test.each([
+  ['Adler, Ann(aa1)', 'aa1'],
+  ['Adler, Ann (AA1)', 'aa1'],
+  ['Ann Marie Adler aa1 lab2', 'aa1'],
+  ['Berg, Bo(be)', 'be'],
+  ['Cruz, Cy(cc)', 'cc'],
+  ['Berg, Bo(aa1)', undefined],
+  ['Berg, Bo (2)', undefined],
+])('the folder %j belongs to %s', (name, id) => {
+  const { roster } = readRoster(
+    toy.write('list.csv', 'id,name\naa1,Ann Marie Adler\nbe,Bo Berg\ncc,\n2,Di Berg\n'),
+  );
+  expect(ownerOfName(name, roster)?.id).toBe(id);
 });

@@ -109,6 +109,11 @@ describe('an override', () => {
     },
   );
 
+  test("that an award has replaced doesn't become a bonus when the maximum shrinks", async () => {
+    await grade(AWARD, 'ann,toy/A/one,20,appeal');
+    await expect(grade({ ...AWARD, weight: 30 }, 'ann,toy/A/one,20,appeal')).rejects.toThrow('"20 of 30"');
+  });
+
   test('above the maximum is named by the export', async () => {
     const { results } = await grade({}, 'bob,total,91,bonus');
     expect(exportResults('csv', { results, env: {} }).notes.join()).toContain('more than the maximum: bob.');

@@ -222,5 +222,7 @@ test.each([
   CLEAN.replaceAll(' ', '\u00a0'),
   `\`\`\`yaml\n${CLEAN}\`\`\`\n`,
 ])('grading.yaml means the same as %j', (text) => {
-  expect(readGradingConfig(toy.write('a.yaml', text))).toEqual(readGradingConfig(toy.write('b.yaml', CLEAN)));
+  expect(readGradingConfig(toy.write('a.yaml', text)).config).toEqual(
+    readGradingConfig(toy.write('b.yaml', CLEAN)).config,
+  );
 });

@@ -99,6 +99,15 @@ export interface LabSummary {
   readonly prerequisites?: readonly string[];
   /** True for an alternative to one of the course's numbered labs. */
   readonly isOptional?: boolean;
+  readonly assignments?: readonly AssignmentSummary[] | undefined;
+}
+
+/** An assignment that a course has released. */
+export interface AssignmentSummary {
+  readonly name: string;
+  readonly parts: readonly string[];
+  readonly points: string;
+  readonly due: string;
 }
 
 /** A step of a handout, with the points of its tests. */

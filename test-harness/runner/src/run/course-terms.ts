@@ -28,8 +28,16 @@ export function withCourseTerms<Lab extends LabDescription>(
     const restored = replaced.filter((test) => isGraded(test) && test.id.startsWith(`${lab.id}/${part.id}/`));
     return { ...part, tests: [...part.tests, ...restored] };
   });
-  const parts = withPoints(whole, course.points, (id) => !known.has(id));
+  const parts = withPoints(whole, withUngraded(course.points, course), (id) => !known.has(id));
   return { ...lab, parts, replaced: replaced.filter((test) => !isGraded(test)), course };
+}
+
+/** Adds a course's ungraded tests to the points of a suite. */
+export function withUngraded(
+  points: CourseTerms['points'],
+  { ungraded = [] }: CourseTerms,
+): CourseTerms['points'] {
+  return { ...Object.fromEntries(ungraded.map((id) => [id, 0])), ...points };
 }
 
 /** Keeps the tests that `points` lists, with those points. */

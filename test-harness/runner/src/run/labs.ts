@@ -50,7 +50,11 @@ function placeOf({ place = Number.MAX_SAFE_INTEGER }: LabInfo): number {
  * @throws if a file isn't a valid suite.
  */
 export async function withSuites(lab: LabInfo, suites: readonly string[]): Promise<LabInfo> {
-  return suites.length === 0 ? lab : labIn(lab.folder, suites);
+  if (suites.length === 0) return lab;
+  const whole = await labIn(lab.folder, suites);
+  return lab.course?.assignment === undefined
+    ? whole
+    : withCourseTerms(whole, lab.course, await labIn(lab.folder));
 }
 
 /** Loads the lab whose `lab.ts` is in `folder`. The folder's name must be the lab's id. */

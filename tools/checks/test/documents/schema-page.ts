@@ -2,7 +2,7 @@ import {
   EXPECTED_VERSION,
   expectedSchema,
   GRADING_VERSION,
-  gradingSchema,
+  gradingFileSchema,
   RESULTS_VERSION,
   resultsSchema,
   TIMES_VERSION,
@@ -39,7 +39,7 @@ const FORMATS: readonly Format[] = [
     what:
       'The `grading.yaml` file that `lockstep grade --config` reads. See [grading.md](grading.md) for ' +
       'details.',
-    schema: gradingSchema,
+    schema: gradingFileSchema,
   },
   {
     version: TIMES_VERSION,

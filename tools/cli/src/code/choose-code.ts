@@ -4,6 +4,7 @@ import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, PACKAGE_LABS, type CoursePackage, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { commandName, labOfAssignment } from '../labs/assignments.ts';
 import { findLab, type TestChoice } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { findBegun, labWithPart } from './begun.ts';
@@ -45,8 +46,11 @@ export async function chooseCode<Options extends object>(
   options: Options & Named,
   { code = 'around', tests = {} }: Defaults = {},
 ): Promise<[Chosen<Options>, ...Chosen<Options>[]]> {
+  // An assignment with its lab's name has the same points, but lacks the lab's ungraded tests.
+  const find = (name: string): LabInfo =>
+    labs.find(({ id }) => id === name) ?? labOfAssignment(labs, name) ?? findLab(labs, name);
   const choose = (name: string, more: Chosen<object>['options'] = {}): Chosen<Options> => {
-    const [lab, given] = [findLab(labs, name), { ...options, ...more }];
+    const [lab, given] = [find(name), { ...options, ...more }];
     const impl = (given.impl ?? given.patch ?? given.reference) === undefined && defaultFor(lab, code);
     return { lab, options: { ...given, ...(impl && { impl }) } };
   };
@@ -57,14 +61,16 @@ export async function chooseCode<Options extends object>(
   if (name !== undefined && others.length === 0) {
     const part = name === typed[0] ? undefined : (tests.part ?? partOfTarget(typed[0]));
     if (part !== undefined) return [choose(name, { part })];
-    const within = findLab(labs, name).id === name ? undefined : PACKAGE_LABS.get(name);
+    const within = commandName(find(name)) === name ? undefined : PACKAGE_LABS.get(name);
     return [choose(name, within && { within })];
   }
   const { impl } = options;
   if (name !== undefined) {
-    const named = [...new Set([name, ...others].map((one) => findLab(labs, one)))];
+    const named = [...new Set([name, ...others].map(find))];
+    if (new Set(named.map(({ id }) => id)).size < named.length)
+      throw new UsageError('Name one assignment of a lab at a time, or only the lab to test them all.');
     return atLeastOne(
-      named.map((lab) => choose(lab.id, impl === undefined ? {} : { impl: folderOf(lab, impl) })),
+      named.map((lab) => choose(commandName(lab), impl === undefined ? {} : { impl: folderOf(lab, impl) })),
     );
   }
   const place = impl === undefined ? placeAmong(labs) : { impl };
@@ -85,7 +91,8 @@ async function labOfTarget(
   impl: string | undefined,
 ): Promise<string> {
   const part = partOfTarget(name);
-  if (part === undefined || labs.some(({ id }) => id === name)) return name;
+  if (part === undefined || labs.some(({ id }) => id === name) || labOfAssignment(labs, name)) return name;
+  if (labs.some(({ course }) => course?.assignments) && !holdsGo(withModule(impl ?? '.'))) return name;
   const folder = impl ?? placeAmong(labs)?.impl;
   const id = folder === undefined ? undefined : await labWithPart(labs, folder, part);
   if (id !== undefined) return id;

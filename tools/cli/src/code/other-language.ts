@@ -6,6 +6,7 @@ import {
   readSubmission,
   suiteKey,
   withPoints,
+  withUngraded,
   type LabInfo,
   type PartInfo,
 } from '@lockstep/test-harness/runner';
@@ -124,7 +125,7 @@ export async function loadOtherLanguage(
 /** Gives a language's own parts the teacher's tests and points. */
 function inCourse({ course }: LabInfo, parts: readonly PartInfo[]): readonly PartInfo[] {
   const points = course?.otherSuites[suiteKey(parts)];
-  return points === undefined ? parts : withPoints(parts, points);
+  return course && points ? withPoints(parts, withUngraded(points, course)) : parts;
 }
 
 /** A compiler's messages keep their line breaks. */

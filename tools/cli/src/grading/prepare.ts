@@ -1,5 +1,6 @@
 import {
   classBefore,
+  findAssignment,
   findSubmissions,
   gradedAgain,
   makeGrading,
@@ -20,21 +21,26 @@ import {
   type Results,
 } from '@lockstep/grader';
 import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { withCourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { notesOnChecks } from '../code/hidden-checks.ts';
 import { loadSuites } from '../code/load.ts';
+import { labOfAssignment } from '../labs/assignments.ts';
 import { findLab } from '../labs/choose.ts';
+import { isStudentEdition } from '../system/installation.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
+import { shortPath } from '../terminal/shell.ts';
+import { checkAssignments, chooseAssignment } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
 import { belowFor } from './own-layers.ts';
 
 /** The options of `lockstep grade`. */
 export interface GradeOptions {
   readonly config?: string;
+  readonly assignment?: string;
   readonly lab?: readonly string[];
   readonly seeds?: number;
   readonly suite?: readonly string[];
@@ -66,12 +72,13 @@ export interface Prepared {
 /** Finds the submissions and reads the settings. */
 export async function prepareGrading(
   paths: readonly string[],
-  labs: readonly LabInfo[],
+  all: readonly LabInfo[],
   folder: ResultsFolder,
   options: GradeOptions,
   expected?: Expected,
 ): Promise<Prepared> {
-  const read: ReadConfig = options.config === undefined ? NO_CONFIG : readGradingConfig(options.config);
+  const read = await settingsFor(folder, all, options);
+  const labs = all.map((lab) => asGraded(lab, read));
   const { config } = read;
   const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
   const list = await findSubmissions(
@@ -119,6 +126,45 @@ export async function prepareGrading(
   for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
     baselines.set(lab.id, await baselineOf(lab, labs, read));
   return { read, list: graded, grading: { ...grading, notes }, baselines };
+}
+
+/** In a students' edition, a lab also has ungraded tests, and the points of all its assignments together. */
+function asGraded(lab: LabInfo, { assignment }: ReadConfig): LabInfo {
+  if (lab.course === undefined) return lab;
+  return (
+    labOfAssignment([lab], assignment?.name ?? '') ?? withCourseTerms(lab, { ...lab.course, ungraded: [] })
+  );
+}
+
+function readSettings({ config }: GradeOptions): ReadConfig {
+  return config === undefined ? NO_CONFIG : readGradingConfig(config);
+}
+
+/** Sets `out` to the assignment's own folder, if the settings have assignments. */
+export function withOwnFolder(options: GradeOptions): GradeOptions {
+  const { assignment } = chooseAssignment(readSettings(options), options.assignment);
+  return assignment === undefined ? options : { ...options, out: shortPath(assignment.results) };
+}
+
+/** A folder's corrections and answers belong to one assignment, so no other may be graded into it. */
+async function settingsFor(
+  folder: ResultsFolder,
+  labs: readonly LabInfo[],
+  options: GradeOptions,
+): Promise<ReadConfig> {
+  const whole = readSettings(options);
+  const { assignments = [] } = whole;
+  const owner =
+    assignments.find(({ results }) => results === resolve(folder.path)) ??
+    findAssignment(assignments, folder.results?.assignment ?? '');
+  const read = chooseAssignment(whole, options.assignment ?? owner?.name);
+  if (owner !== undefined && owner !== read.assignment)
+    throw new UsageError(`${shortPath(folder.path)} is for the results of ${owner.name}. Leave out --out.`);
+  if (read.assignment && options.lab?.some((id) => id !== read.assignment?.lab) === true)
+    throw new UsageError('These settings have assignments, so use --assignment instead of --lab.');
+  // A students' edition lacks the tests that aren't released.
+  if (!isStudentEdition()) await checkAssignments(whole, labs);
+  return read;
 }
 
 /** A student reads the output of a workflow on their push, and of their course's edition. It mustn't name a match. */

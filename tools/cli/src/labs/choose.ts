@@ -9,7 +9,8 @@ import { inOurNames } from './course-tests.ts';
 export function findLab(labs: readonly LabInfo[], name: string): LabInfo {
   const lab = labs.find(({ id }) => id === name) ?? labs.find(({ id }) => id === PACKAGE_LABS.get(name)?.id);
   if (lab !== undefined) return lab;
-  const ids = labs.map(({ id }) => id);
+  const assignments = labs.flatMap(({ course }) => course?.assignments ?? []);
+  const ids = [...labs.map(({ id }) => id), ...assignments.flatMap(({ assignment }) => assignment ?? [])];
   throw new UsageError(`There is no lab "${name}". ${suggest(name, ids)}`);
 }
 
@@ -80,7 +81,9 @@ export function chooseTests(given: LabInfo, typed: TestChoice): TestInfo[] {
   const inParts = testsOf(
     wanted === undefined ? lab : { ...lab, parts: lab.parts.filter((one) => wanted.includes(one)) },
   );
-  const chosen = new Set(pattern?.split(',').flatMap((one) => matching(lab, inParts, one)) ?? inParts);
+  const unasked = (part === undefined && lab.course?.ungraded) || [];
+  const usual = inParts.filter(({ id }) => !unasked.includes(id));
+  const chosen = new Set(pattern?.split(',').flatMap((one) => matching(lab, inParts, one)) ?? usual);
   if (chosen.size === 0 && skipped.length > 0) throw new UsageError(describeSkipped(skipped)[0] ?? '');
   const { scenarios, searched = [] } = lab;
   return [...inParts, ...scenarios, ...searched].filter((test) => chosen.has(test));
@@ -109,7 +112,7 @@ export function generalOf({ title }: LabInfo, tests: readonly TestInfo[]): TestI
 }
 
 function partOf(lab: LabInfo, id: string): LabInfo['parts'] {
-  const { title, parts } = lab;
+  const [title, parts] = [lab.course?.assignment ?? lab.title, lab.parts];
   const wanted = id.toUpperCase();
   const part = parts.find((one) => one.id === wanted);
   if (part !== undefined) return [part];
@@ -128,7 +131,9 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   const begun = tests.filter(({ id }) => startsWith(id, pattern));
   if (begun.length > 0 || skippedOf(lab, { pattern }).length > 0) return begun;
   const ids = tests.map(({ id }) => id);
-  throw new UsageError(`${lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`);
+  throw new UsageError(
+    `${lab.course?.assignment ?? lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`,
+  );
 }
 
 function startsWith(id: string, pattern: string): boolean {

@@ -4,6 +4,7 @@ import { OWN_PART } from '@lockstep/test-harness/suite';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
 import { replayCommand } from '../failures/failure-view.ts';
+import { commandName } from '../labs/assignments.ts';
 import { FIRST_STEPS } from '../labs/choose.ts';
 import { scoringOf, suggestLooking } from '../labs/course-scoring.ts';
 import { readSteps } from '../labs/handout-order.ts';
@@ -112,8 +113,8 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOp
   const next = parts[at + 1];
   const command =
     next === undefined
-      ? `submit ${lab.id}${folder}`
-      : `test ${lab.id}${folder && ` --impl${folder}`} --part ${next.id} --watch`;
+      ? `submit ${commandName(lab)}${folder}`
+      : `test ${commandName(lab)}${folder && ` --impl${folder}`} --part ${next.id} --watch`;
   io.out(said(io, `Next: ${nextCommand(io, command)}`));
 }
 

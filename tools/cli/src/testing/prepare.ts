@@ -5,6 +5,7 @@ import { lstatSync, rmSync } from 'node:fs';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { loadOwnTests } from '../code/own-tests.ts';
 import { unlessAround } from '../code/own-work.ts';
+import { commandName } from '../labs/assignments.ts';
 import { chooseTests, labFor, testIds, withNamedTests, type TestChoice } from '../labs/choose.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
 import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
@@ -137,7 +138,7 @@ export function lookCommand(
   const choice = step === undefined ? { part, test, run } : { step };
   const words = wordsFor(lab, options, tests === undefined ? choice : { test: tests });
   // The lab's own name would add the tests of its other packages.
-  return nextCommand(io, ['test', within?.name ?? lab.id, ...words, longerThan(minutes)].join(' '));
+  return nextCommand(io, ['test', within?.name ?? commandName(lab), ...words, longerThan(minutes)].join(' '));
 }
 
 /** Returns the command that tests one step of the same code, or else all. */

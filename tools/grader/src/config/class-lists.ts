@@ -21,8 +21,16 @@ interface List {
   readonly table: Table;
 }
 
-/** Reads all lists under `roster` in `grading.yaml`, and combines them. Throws {@link BadGrading}. */
-export function readClassLists({ roster: config, encoding }: GradingConfig, folder: string): ReadRoster {
+/**
+ * Reads all lists under `roster` in `grading.yaml`, and combines them. Throws {@link BadGrading}.
+ *
+ * @param shared how many of the lists serve all assignments of a term.
+ */
+export function readClassLists(
+  { roster: config, encoding }: GradingConfig,
+  folder: string,
+  shared = 0,
+): ReadRoster {
   if (config === undefined) return { roster: [], notes: [] };
   const { columns = {} } = config;
   const names = [config.file].flat();
@@ -36,6 +44,12 @@ export function readClassLists({ roster: config, encoding }: GradingConfig, fold
   for (const [i, { file, table }] of lists.entries()) {
     const list = parseRoster(file, table, columns, i === 0);
     notes.push(...list.notes);
+    const dated = list.roster.find((entry) => (extensionOf(entry) ?? entry.handedIn) !== undefined);
+    if (i < shared && dated !== undefined)
+      throw new BadGrading(
+        `${dated.place}: this time or extension would apply to every assignment. Move it to a list under the ` +
+          `assignment's own "roster".`,
+      );
     if (i === 0) {
       roster = list.roster;
       continue;

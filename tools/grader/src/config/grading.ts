@@ -11,7 +11,8 @@ import type { Results } from '../results.ts';
 import { hardestFirst, namesSeeds } from './hardest-first.ts';
 import { asNamed, readOverrides, type Override } from './overrides.ts';
 import { patternsOf } from './patterns.ts';
-import { overrideTargets, planLab, type LabPlan } from './plan.ts';
+import { overrideTargets, planAssignment, planLab, type LabPlan } from './plan.ts';
+import { atSetting } from './places.ts';
 import { readSecret, type ReadConfig } from './read.ts';
 import { suiteFiles } from './suite-files.ts';
 import { readClassLists } from './class-lists.ts';
@@ -23,6 +24,8 @@ import { GRADING_VERSION, type GradingConfig } from './schema.ts';
 
 /** All settings for grading a class. */
 export interface Grading {
+  /** The assignment's name, if the settings are a term's. */
+  readonly assignment?: string | undefined;
   readonly plans: readonly LabPlan[];
   readonly credit: Credit;
   /** The default number of seeds per test. */
@@ -84,7 +87,7 @@ const DEFAULT_SECONDS = 3600;
 /** Reads the files that a configuration names and plans each lab. Throws `BadGrading`. */
 export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { labs, read, seeds, suites = {}, below = 'reference', env = {}, before, withSuites } = input;
-  const { config, folder } = read;
+  const { config, folder, locate, assignment } = read;
   const secret = readSecret(config.secret, folder, env);
   const credit = config.credit ?? 'all-seeds';
   const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
@@ -100,7 +103,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     const files = [...suiteFiles(own.suites ?? [], folder), ...(suites[lab.id] ?? [])];
     const whole = files.length === 0 ? lab : await withSuites(lab, files);
     const namesTests = patternsOf(own).length + overrides.length > 0;
-    const plan = planLab({
+    const planned = {
       lab,
       whole,
       suites: files,
@@ -118,11 +121,15 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       namedTests,
       otherSuites: namesTests ? ((await otherLanguage()).suitesOf?.(lab, goEdition) ?? []) : [],
       release: releaseOf(lab.id, before),
-    });
+    };
+    const plan = assignment
+      ? atSetting(locate, ['assignments', assignment.name], () => planAssignment(planned))
+      : atSetting(locate, ['labs', lab.id], () => planLab(planned));
     plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));
   }
-  const late = latePolicy(config.late);
+  const late = atSetting(locate, ['late'], () => latePolicy(config.late));
   return withTermDays(input, {
+    assignment: assignment?.name,
     plans,
     credit,
     seeds,
@@ -136,12 +143,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     roster,
     notes: [
       ...notes,
-      ...notesOnDeadlines(
-        roster,
-        plans.flatMap((plan) => plan.late ?? late ?? []),
-      ),
-      ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
-      ...[noteOnLater, noteOnRestored, noteOnDisplaced, noteOnLeftOut].flatMap((note) => plans.flatMap(note)),
+      ...notesOnPlans(plans, roster, config),
       ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
       ...(earlier !== undefined && !namesSeeds(earlier)
         ? ['The earlier results name no failing seeds, so the seeds run in their usual order.']
@@ -150,6 +152,15 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
     ...(late === undefined ? {} : { late }),
   });
+}
+
+function notesOnPlans(plans: readonly LabPlan[], roster: Roster, config: GradingConfig): string[] {
+  const policies = plans.flatMap((plan) => plan.late ?? latePolicy(config.late) ?? []);
+  return [
+    ...notesOnDeadlines(roster, policies),
+    ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
+    ...[noteOnLater, noteOnRestored, noteOnDisplaced, noteOnLeftOut].flatMap((note) => plans.flatMap(note)),
+  ];
 }
 
 function withTermDays({ read, out, submissions = [], isDryRun }: GradingInput, grading: Grading): Grading {
@@ -181,7 +192,8 @@ function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string
 function noteOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string[] {
   const [own, shared] = [config.labs?.[lab.id]?.late, latePolicy(config.late)];
   if (own === undefined || shared === undefined) return [];
-  const lost = (['graceMinutes', 'freeDays', 'penaltyPerDay', 'lastDay'] as const).filter(
+  const rate = shared.penaltyPerHour === undefined ? 'penaltyPerDay' : 'penaltyPerHour';
+  const lost = (['graceMinutes', 'freeDays', rate, 'maxPenalty', 'lastDay'] as const).filter(
     (key) => own[key] === undefined && late?.[key] !== shared[key],
   );
   if (lost.length === 0) return [];
@@ -263,10 +275,10 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
 }
 
 function readLists(
-  { config, folder }: ReadConfig,
+  { config, folder, assignment }: ReadConfig,
   labs: readonly LabInfo[],
 ): Pick<Grading, 'roster' | 'overrides' | 'notes'> {
-  const { roster, notes: ofRoster } = readClassLists(config, folder);
+  const { roster, notes: ofRoster } = readClassLists(config, folder, assignment?.sharedLists);
   if (config.overrides === undefined) return { roster, overrides: [], notes: ofRoster };
   const notes = [...ofRoster];
   const options = { roster, id: config.roster?.columns?.id, onNote: (note: string) => void notes.push(note) };

@@ -5,7 +5,7 @@ import { partsAsReleased } from '../released/dialect-rules.ts';
 import { classTests, CURRENT_RELEASE } from '../released/index.ts';
 import { fitsPattern, patternsOf } from './patterns.ts';
 import type { GradingConfig, LabConfig } from './schema.ts';
-import { planSearch, searchPart, type SearchPlan } from './search-plan.ts';
+import { isSearch, planSearch, searchPart, type SearchPlan } from './search-plan.ts';
 import { BadGrading } from './bad-grading.ts';
 
 /** Which tests of a lab are graded, and how. */
@@ -142,6 +142,22 @@ export function planLab(input: PlanInput): LabPlan {
   };
 }
 
+/** Plans an assignment. A part of hidden tests counts without being listed, and remedies must be for its own tests. */
+export function planAssignment(input: PlanInput): LabPlan {
+  const { tests = ['*'], drop = [], award = [] } = input.config;
+  const isListed = (id: string): boolean => tests.some((pattern) => fitsPattern(id, pattern));
+  const hidden = [...input.testsBySuite.values()].flatMap((ids) => [...ids]);
+  const apart = hidden.filter((id) => !input.lab.parts.some((part) => part.id === id.split('/')[1]));
+  const added = apart.some(isListed) ? [] : apart;
+  const plan = planLab({ ...input, config: { ...input.config, tests: [...tests, ...added] } });
+  const remedied = [...(plan.dropped ?? []), ...(plan.awarded ?? [])].filter(
+    (id) => isListed(id) || added.includes(id) || isSearch(id),
+  );
+  const stray = [...drop, ...award].find((pattern) => !remedied.some((id) => fitsPattern(id, pattern)));
+  if (stray !== undefined) throw new BadGrading(`"${stray}" isn't a test of this assignment.`);
+  return plan;
+}
+
 /** The valid targets of an override. */
 export function overrideTargets(plans: readonly LabPlan[]): string[] {
   const tests = plans.flatMap(({ lab, otherTests = [] }) => [...testsOf(lab), ...otherTests]);
@@ -224,6 +240,13 @@ function remediesOf(
 
 /** A misspelled name would otherwise be ignored silently. */
 function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig): void {
+  const letters = lab.parts.map(({ id }) => id);
+  const wholeParts = (config.tests ?? []).flatMap((pattern) =>
+    hasMatch(tests, pattern) ? [] : (/^[^/]+\/([^/]+)\/\*$/.exec(pattern)?.[1] ?? []),
+  );
+  const unknown = [...Object.keys(config.parts ?? {}), ...wholeParts].find((part) => !letters.includes(part));
+  if (unknown !== undefined)
+    throw new BadGrading(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
   for (const pattern of patternsOf(config)) {
     if (pattern.startsWith('!')) throw new BadGrading('To leave a test out, list its id under "drop".');
     if (hasMatch(tests, pattern)) continue;
@@ -240,10 +263,6 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
         : '`lockstep labs` lists the tests.';
     throw new BadGrading(`${lab.title} has no test "${pattern}". ${advice}`);
   }
-  const letters = lab.parts.map(({ id }) => id);
-  const unknown = Object.keys(config.parts ?? {}).find((part) => !letters.includes(part));
-  if (unknown !== undefined)
-    throw new BadGrading(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
 }
 
 /** The value of the last matching pattern. */

@@ -1,8 +1,12 @@
 import { MIN_SECRET_LENGTH } from '@lockstep/runs';
 import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
+import type { ZodType } from 'zod';
 import type { $ZodIssue } from 'zod/v4/core';
-import { gradingSchema, type GradingConfig } from './schema.ts';
+import { latePolicy } from '../points/late.ts';
+import { assignmentsOf, type Assignment } from './assignments.ts';
+import { atSetting, locator, type Locate } from './places.ts';
+import { gradingFileSchema, gradingSchema, type GradingConfig } from './schema.ts';
 import { BadGrading } from './bad-grading.ts';
 import { readBytes, readText } from './tables.ts';
 
@@ -10,24 +14,43 @@ import { readBytes, readText } from './tables.ts';
 export interface ReadConfig {
   readonly config: GradingConfig;
   readonly folder: string;
+  readonly locate?: Locate;
+  /** The term's assignments, if the file has any. */
+  readonly assignments?: readonly Assignment[];
+  /** The one that `config` is for. Without it, a term's `config` has only the shared settings. */
+  readonly assignment?: Assignment;
 }
 
 /** Reads `grading.yaml`. Throws {@link BadGrading}. */
 export function readGradingConfig(file: string): ReadConfig {
+  const text = plainYaml(readText(file));
   let data: unknown;
   try {
-    data = parse(plainYaml(readText(file)), { maxAliasCount: 100 });
+    data = parse(text, { maxAliasCount: 100 });
   } catch (error) {
-    if (error instanceof BadGrading) throw error;
     const [what = ''] = (error as Error).message.split('\n');
     throw new BadGrading(`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
   }
-  const parsed = gradingSchema.safeParse(tolerated(data));
-  if (parsed.success) return { config: parsed.data, folder: dirname(resolve(file)) };
-  const [issue] = parsed.error.issues;
+  const [folder, locate] = [dirname(resolve(file)), locator(file, text)];
+  const whole = validated(gradingFileSchema, tolerated(data), locate);
+  const { assignments, late, ...config } = whole;
+  if (config.termLateDays && config.termLateHours)
+    throw new BadGrading(locate(['termLateHours'], 'Set either "termLateDays" or "termLateHours".'));
+  if (assignments === undefined) return { config: validated(gradingSchema, whole, locate), folder, locate };
+  // A mistake in the shared policy would otherwise get the line of the first assignment.
+  atSetting(locate, ['late'], () => latePolicy({ ...late, due: '2000-01-01T00:00:00Z' }));
+  return { config, folder, locate, assignments: assignmentsOf(whole, folder, locate) };
+}
+
+function validated<T>(schema: ZodType<T>, data: unknown, locate: Locate): T {
+  const parsed = schema.safeParse(data, { reportInput: true });
+  if (parsed.success) return parsed.data;
+  const { issues } = parsed.error;
+  // A misspelled key also causes a missing one.
+  const issue = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0];
   const place = issue?.path.join('.') ?? '';
   const what = issue === undefined ? 'the format is invalid' : sentenceOn(issue);
-  throw new BadGrading(`${file}: ${place === '' ? '' : `at "${place}": `}${what}.`);
+  throw new BadGrading(locate(issue?.path ?? [], `${place === '' ? '' : `at "${place}": `}${what}.`));
 }
 
 /** Undoes what copying from a web page or a chat adds: no-break spaces, and a Markdown fence. */
@@ -37,13 +60,13 @@ function plainYaml(text: string): string {
 
 /** Rewrites the values that the schema would refuse only for their form: a quoted number, or a word in capitals. */
 function tolerated(data: unknown): unknown {
-  for (const issue of gradingSchema.safeParse(data).error?.issues ?? []) {
+  for (const issue of gradingFileSchema.safeParse(data).error?.issues ?? []) {
     const [key] = issue.path.slice(-1);
     const parent = issue.path.slice(0, -1).reduce<unknown>((all, one) => Reflect.get(Object(all), one), data);
     const value: unknown = key === undefined ? undefined : Reflect.get(Object(parent), key);
     if (key === undefined || typeof value !== 'string') continue;
     if (issue.code === 'invalid_value') Reflect.set(Object(parent), key, value.trim().toLowerCase());
-    if (issue.code === 'invalid_type' && /^\s*\d+(?:\.\d+)?\s*$/.test(value))
+    if (['invalid_type', 'invalid_union'].includes(issue.code) && /^\s*\d+(?:\.\d+)?\s*$/.test(value))
       Reflect.set(Object(parent), key, Number(value));
   }
   return data;
@@ -57,9 +80,11 @@ const KINDS: Readonly<Record<string, string>> = {
   string: 'text',
   number: 'a number, without a unit',
   int: 'a whole number',
+  boolean: '`true` or `false`',
 };
 
 function sentenceOn(issue: $ZodIssue): string {
+  if (issue.code === 'invalid_type' && issue.input === undefined) return 'this setting is missing';
   const kind = issue.code === 'invalid_type' ? KINDS[issue.expected] : undefined;
   if (kind !== undefined) return `expected ${kind}; docs/grading.md has an example`;
   if (issue.code === 'invalid_union') return 'this value has the wrong form; docs/grading.md has an example';

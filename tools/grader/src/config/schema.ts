@@ -8,6 +8,12 @@ const amount = z.number().min(0).max(1e6);
 const countOf = z.int().min(1).max(100_000);
 const pattern = 'by test id or by a pattern with `*`. The last match wins';
 
+const ceiling = z
+  .number()
+  .min(0)
+  .max(100)
+  .refine((percent) => percent === 0 || percent > 1, 'expected a percentage, such as 60, not a fraction');
+
 const late = z.strictObject({
   due: z.string().describe('Date and time with an offset, in ISO 8601: `2026-10-01T23:59:59+02:00`.'),
   zone: z
@@ -24,16 +30,14 @@ const late = z.strictObject({
     .max(100)
     .exactOptional()
     .describe('The percentage deducted for each further late day, even a partial one. Default 10.'),
+  penaltyPerHour: amount.max(100).exactOptional().describe('The same for each late hour, instead of days.'),
+  maxPenalty: ceiling
+    .exactOptional()
+    .describe('The largest penalty up to `lastDay`, in percent. Default 100.'),
   lastDay: amount
     .exactOptional()
     .describe('The last late day on which work earns any points. Default: no limit.'),
 });
-
-const ceiling = z
-  .number()
-  .min(0)
-  .max(100)
-  .refine((percent) => percent === 0 || percent > 1, 'expected a percentage, such as 60, not a fraction');
 
 const labConfig = z.strictObject({
   weight: amount
@@ -109,7 +113,7 @@ const limits = z.strictObject({
     ),
 });
 
-/** The format of `grading.yaml`. */
+/** The settings of one grading. */
 export const gradingSchema = z.strictObject({
   version: z.literal(GRADING_VERSION),
   labs: z
@@ -198,6 +202,14 @@ export const gradingSchema = z.strictObject({
         ),
     })
     .exactOptional(),
+  termLateHours: z
+    .strictObject({
+      hours: z.int().min(0),
+      extra: z.record(z.string(), z.int().min(0)).exactOptional(),
+      results: z.array(z.string()).exactOptional(),
+    })
+    .exactOptional()
+    .describe('Like `termLateDays`, but in hours.'),
   similarity: z
     .strictObject({
       with: z
@@ -218,6 +230,40 @@ export const gradingSchema = z.strictObject({
   limits: limits.exactOptional(),
 });
 
+const assignment = labConfig.extend({
+  lab: z.string().describe("The lab's id."),
+  due: late.shape.due,
+  parts: z
+    .union([z.array(z.string()), z.record(z.string(), amount)])
+    .exactOptional()
+    .describe(
+      'The parts that count, as a list or with their points. `tests` can narrow a part. Default: all.',
+    ),
+  points: z
+    .union([amount, z.record(z.string(), amount)])
+    .exactOptional()
+    .describe("The assignment's total points, like `weight`. Or the points of single tests, as for a lab."),
+  late: late.omit({ due: true }).exactOptional().describe("Changes to the term's late policy."),
+  roster: gradingSchema.shape.roster.describe("Lists that extend the term's, such as times and extensions."),
+  overrides: gradingSchema.shape.overrides,
+  released: z.boolean().exactOptional().describe('With `false`, `lockstep course` leaves it out.'),
+  results: z.string().exactOptional().describe('The folder for its results. Default: `results/NAME`.'),
+});
+
+/** The format of `grading.yaml`. Only a file with assignments has a late policy without a date. */
+export const gradingFileSchema = gradingSchema.extend({
+  late: late.partial({ due: true }).exactOptional(),
+  assignments: z
+    .record(z.string(), assignment)
+    .refine((all) => Object.keys(all).length > 0, 'expected at least one assignment')
+    .exactOptional()
+    .describe("The term's assignments by name, instead of `labs`."),
+});
+
+/** See {@link gradingFileSchema}. */
+export type GradingFile = z.infer<typeof gradingFileSchema>;
+/** One assignment's settings in `grading.yaml`. */
+export type AssignmentConfig = z.infer<typeof assignment>;
 /** See {@link gradingSchema}. */
 export type GradingConfig = z.infer<typeof gradingSchema>;
 /** One lab's settings in `grading.yaml`. */

@@ -20,6 +20,8 @@ type Days = Person & { readonly days: number };
 
 /** The late days that each student has for the whole term. */
 export interface TermDays {
+  /** Set if all these numbers are hours instead. */
+  readonly unit?: 'hour';
   readonly days: number;
   /** The students who get more. */
   readonly extra?: readonly Days[];
@@ -49,22 +51,31 @@ export function readTermDays(
   out?: string,
   context: TermContext = {},
 ): TermDays | undefined {
-  if (read.config.termLateDays === undefined) return undefined;
-  const { days, extra = {} } = read.config.termLateDays;
-  const { earlier, notes } = placeInTerm(foldersOf(read), resolve(out ?? '.'), context);
+  const { termLateDays, termLateHours } = read.config;
+  const days = termLateDays?.days ?? termLateHours?.hours;
+  if (days === undefined) return undefined;
+  const { extra = {} } = termLateDays ?? termLateHours ?? {};
+  const own = read.assignment?.results;
+  const { earlier, notes } = placeInTerm(foldersOf(read), resolve(out ?? '.'), context, own);
   const people = Object.entries(extra).map(([key, more]) => {
     const { id = key, email = key.includes('@') ? key : undefined } =
       findInRoster(context.roster ?? [], [key]) ?? {};
     return { id, ...(email !== undefined && { email }), days: more };
   });
-  let term: TermDays = { days, extra: people, used: [] };
+  let term: TermDays = { days, extra: people, used: [], ...(termLateHours && { unit: 'hour' }) };
   for (const folder of earlier) {
     const results = resultsIn(folder);
+    const { name } = read.assignments?.find((one) => one.results === folder) ?? {};
+    if (results === undefined && name !== undefined)
+      throw new BadGrading(
+        `The term's allowance for late work depends on ${name}. Grade it first, into ${shown(folder)}.`,
+      );
     if (results === undefined)
       throw new BadGrading(
         `termLateDays: can't read the results in ${folder}. Grade the assignments in the listed order, each with ` +
           'its folder as --out.',
       );
+    refuseOtherUnit(results, term, folder);
     const open = results.submissions.filter(({ status, late }) => status !== 'graded' && late !== undefined);
     if (open.length > 0)
       notes.push(
@@ -84,8 +95,19 @@ export function readTermDays(
   };
 }
 
-function foldersOf({ config, folder }: ReadConfig): string[] {
-  const paths = config.termLateDays?.results ?? [];
+/** Stored days can't be converted into hours. */
+function refuseOtherUnit(results: Results, { unit }: TermDays, folder: string): void {
+  if (results.termLateDays?.unit !== unit && results.submissions.some(({ late }) => late !== undefined))
+    throw new BadGrading(otherPolicyNote(folder));
+}
+
+function otherPolicyNote(folder: string): string {
+  return `${shown(folder)} has another due date or late penalty than the settings. Grade it again.`;
+}
+
+function foldersOf({ config, folder, assignments }: ReadConfig): string[] {
+  if (assignments !== undefined) return assignments.map(({ results }) => results);
+  const paths = (config.termLateDays ?? config.termLateHours)?.results ?? [];
   return [...new Set(paths.map((path) => resolve(folder, path.replace(/results\.json$/, ''))))];
 }
 
@@ -93,11 +115,13 @@ function placeInTerm(
   folders: readonly string[],
   out: string,
   { isOwn, isDryRun }: TermContext,
+  own: string | undefined,
 ): { earlier: readonly string[]; notes: string[] } {
   const before = (folder: string): string[] => folders.slice(0, folders.indexOf(folder));
   if (folders.includes(out) || folders.length === 0) return { earlier: before(out), notes: [] };
   const all = folders.map((folder) => ({ folder, results: resultsIn(folder) }));
   const { folder } =
+    all.find((one) => one.folder === own) ??
     all.find(({ results }) => results !== undefined && isOwn?.(results) === true) ??
     all.find(({ results }) => results === undefined && isDryRun === true) ??
     {};
@@ -185,7 +209,7 @@ function notesOnRepeats(folders: readonly string[]): string[] {
     if (results === undefined) continue;
     const tests = testIdsOf(results);
     for (const { student, row } of studentsOf(results).filter((one) => one.row.late !== undefined)) {
-      const work = JSON.stringify([tests, student.id, row.handedInAt, row.late?.days]);
+      const work = JSON.stringify([results.assignment, tests, student.id, row.handedInAt, row.late?.days]);
       const first = seen.get(work) ?? folder;
       if (first !== folder)
         return [
@@ -198,12 +222,14 @@ function notesOnRepeats(folders: readonly string[]): string[] {
   return [];
 }
 
-/** Only a lab's own policy can be compared. Teachers edit the shared one for each assignment. */
+/** Only a lab's or an assignment's own policy can be compared. Teachers edit the shared one from week to week. */
 function hasOtherPolicy(
   { id, latePolicy: stored }: Results['labs'][number],
-  { config }: ReadConfig,
+  { config, assignments }: ReadConfig,
+  folder: string,
 ): boolean {
-  const [own, zone] = [config.labs?.[id]?.late, config.late?.zone];
+  const assignment = assignments?.find(({ results }) => results === folder);
+  const [own, zone] = assignment ? [assignment.config.late] : [config.labs?.[id]?.late, config.late?.zone];
   const policy = own && latePolicy({ ...(zone !== undefined && { zone }), ...own });
   return policy !== undefined && stored !== undefined && stored !== textOfPolicy(policy);
 }
@@ -217,8 +243,7 @@ export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: Term
     if (results === undefined) break;
     const { points, left } = outdatedIn(results, term);
     if (points.length + left.length > 0) notes.push(outdatedNote(folder, [...points, ...left]));
-    if (results.labs.some((lab) => hasOtherPolicy(lab, read)))
-      notes.push(`${shown(folder)} has another due date or late penalty than the settings. Grade it again.`);
+    if (results.labs.some((lab) => hasOtherPolicy(lab, read, folder))) notes.push(otherPolicyNote(folder));
     term = withAssignment(term, results);
   }
   return notes;
@@ -234,6 +259,7 @@ export function checkTermDays(results: Results, folder: string): string[] {
     const before = resultsIn(path);
     if (before === undefined)
       return [`Can't read the results in ${shown(path)}, so the late days weren't checked.`];
+    refuseOtherUnit(before, term, folder);
     term = withAssignment(term, before);
   }
   const { points, left } = outdatedIn(results, term);

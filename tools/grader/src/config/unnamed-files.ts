@@ -60,9 +60,10 @@ const KINDS: readonly Kind[] = [
 ];
 
 /** Warns about lists next to `grading.yaml` that it doesn't name. The grader never reads them by itself. */
-export function notesOnUnnamedLists({ config, folder }: ReadConfig): string[] {
-  const { roster, overrides, encoding } = config;
-  const named = [roster?.file, roster?.groups, overrides]
+export function notesOnUnnamedLists({ config, folder, assignments }: ReadConfig): string[] {
+  const { encoding } = config;
+  const named = (assignments?.map((one) => one.config) ?? [config])
+    .flatMap(({ roster, overrides }) => [roster?.file, roster?.groups, overrides])
     .flat()
     .flatMap((name) => (name === undefined ? [] : resolve(folder, name)));
   const tableOf = (file: string): Table | undefined => {

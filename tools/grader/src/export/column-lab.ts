@@ -15,7 +15,7 @@ export interface Column {
 }
 
 /** True if the title contains the lab's id or title as whole words, as in `Lab2Raft` or `Map-Reduce`. */
-export function namesLab(column: string, { id, title }: Lab): boolean {
+export function namesLab(column: string, { id, title }: Pick<Lab, 'id' | 'title'>): boolean {
   const words = tokensOf(column);
   const phrases = words.flatMap((_, from) => words.map((__, to) => words.slice(from, to + 1).join('')));
   return [id, title].some((name) => phrases.includes(squeeze(name)));

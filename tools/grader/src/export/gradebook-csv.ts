@@ -20,6 +20,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
   const hasCeiling = results.labs.some(
     ({ safetyCeiling, raceCeiling }) => (safetyCeiling ?? raceCeiling) !== undefined,
   );
+  const hasHours = results.submissions.some(({ late }) => late?.hours !== undefined);
   const header = [
     'id',
     'name',
@@ -31,7 +32,8 @@ export function toGradebookCsv({ results }: ExportInput): string {
     'days late',
     'handed in',
     ...(hasCeiling ? ['capped for safety'] : []),
-    ...(results.termLateDays ? ['late days left'] : []),
+    ...(results.termLateDays ? [`late ${results.termLateDays.unit ?? 'day'}s left`] : []),
+    ...(hasHours ? ['hours late'] : []),
   ];
   const lines = byMember(results).submissions.flatMap((row) => {
     const people = row.students ?? [{ id: row.name }];
@@ -47,6 +49,7 @@ export function toGradebookCsv({ results }: ExportInput): string {
       row.handedInAt ?? '',
       ...(hasCeiling ? [row.labs.flatMap(({ lab, ceiling }) => (ceiling ? lab : [])).join(' ')] : []),
       ...(results.termLateDays ? [row.termLateDays?.left[person.id] ?? ''] : []),
+      ...(hasHours ? [row.late?.hours ?? ''] : []),
     ]);
   });
   return MARK + stringify([header, ...lines]);

@@ -73,6 +73,7 @@ export function summaryOf(row: SubmissionResult): string {
 /** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */
 function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
   const { labs, late, override, members } = row;
+  const { unit = 'day' } = row.termLateDays ?? {};
   return [
     ...labs.flatMap(({ lab, status, reason }) => {
       if (status === 'not-graded') return [`${lab}: ${NOT_GRADED}`];
@@ -90,7 +91,7 @@ function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
     ...(late?.termDays === undefined || members !== undefined
       ? []
       : [
-          `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
+          `This used ${late.termDays} of your late ${unit}s for the term, which leaves ${late.termDaysLeft ?? 0}.`,
         ]),
     ...describeDaysLeft(row),
     ...(members === undefined
@@ -101,9 +102,10 @@ function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
 }
 
 function describeLate(
-  { days, factor, before }: NonNullable<SubmissionResult['late']>,
+  { days, hours, factor, before }: NonNullable<SubmissionResult['late']>,
   withPoints: boolean,
 ): string {
   const whole = withPoints ? `${shortPoints(before)} points` : 'the points';
-  return `${days} late ${days === 1 ? 'day' : 'days'}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
+  const late = hours === undefined ? count(days, 'late day') : count(hours, 'late hour');
+  return `${late}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
 }

@@ -256,7 +256,13 @@ class ClassList {
           : `${this.file} has several columns "${column}". Use the full title, such as "${own}".`,
       );
     }
-    const { labs } = this.#input.results;
+    const { labs, assignment: id } = this.#input.results;
+    // A gradebook's only column may be last week's. Moodle has a worksheet for each assignment.
+    if (id !== undefined && headerFor(possible, GRADE) === undefined) {
+      const [own, ...more] = possible.filter((header) => namesLab(shortTitle(header), { id, title: id }));
+      if (own !== undefined && more.length === 0) return own;
+      throw new BadGrading(`Choose the column for ${id} with --column, among these: ${possible.join(', ')}.`);
+    }
     const isOfLabs = (header: string): boolean => labs.every((lab) => namesLab(header, lab));
     const named = this.#input.labs === undefined ? [] : possible.filter(isOfLabs);
     const [only, ...others] = named.length > 0 ? named : possible;

@@ -29,8 +29,9 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
  * due date. For results from those releases, we also look at the daily penalty. If it varies or isn't a round number,
  * there must have been a second due date.
  */
-function hasOneDueDate({ submissions }: Results): boolean {
+function hasOneDueDate({ labs: graded, submissions }: Results): boolean {
   if (submissions.some(({ labs }) => labs.some(({ late }) => late !== undefined))) return false;
+  if (graded.every(({ latePolicy }) => latePolicy !== undefined)) return true;
   const percents = submissions.flatMap(({ late }) =>
     late === undefined || late.charged === 0 || late.factor === 0
       ? []

@@ -4,7 +4,15 @@ import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
 import { readExportNames } from '../class/export-names.ts';
 import { renderDocument } from '../report/document.tsx';
-import { describeHandedIn, outOf, say, speaking, formatPoints, type PageSpeech } from '../report/language.ts';
+import {
+  describeHandedIn,
+  outOf,
+  say,
+  speaking,
+  formatPoints,
+  titlesOf,
+  type PageSpeech,
+} from '../report/language.ts';
 import { LabRemarks } from '../report/lab-remarks.tsx';
 import type { Results, SubmissionResult, Times } from '../results.ts';
 import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
@@ -84,7 +92,7 @@ function renderText(results: Results, row: SubmissionResult, times: Times | unde
       ...details.flatMap((line) => (line === '' ? [] : [`    ${line}`])),
     ];
   });
-  const title = results.labs.map((lab) => say(lab.title)).join(', ');
+  const title = titlesOf(results);
   return [
     title,
     ...summaryOf(row).split('\n').map(say),
@@ -118,7 +126,7 @@ export function renderStudentPage(
   times?: Times,
 ): string {
   return speaking(speech, () => {
-    const title = results.labs.map((lab) => say(lab.title)).join(', ');
+    const title = titlesOf(results);
     return renderDocument(title, <StudentPage results={results} row={row} title={title} times={times} />);
   });
 }

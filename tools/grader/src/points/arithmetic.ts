@@ -1,5 +1,6 @@
-import { count, sum } from '@lockstep/runs';
+import { sum } from '@lockstep/runs';
 import type { LabResult, SubmissionResult } from '../results.ts';
+import { timeLate } from './late.ts';
 
 /** One thing besides the tests that changed a score. */
 export interface Adjustment {
@@ -27,9 +28,7 @@ export function adjustmentsOfLab({ lab, points, override, ceiling, tests }: LabR
 export function adjustmentsOfTotal({ points, late, override }: SubmissionResult): Adjustment[] {
   const earned = override?.earned ?? points;
   return [
-    ...(late === undefined
-      ? []
-      : [{ points: earned - late.before, cause: `${count(late.days, 'day')} late` }]),
+    ...(late === undefined ? [] : [{ points: earned - late.before, cause: `${timeLate(late)} late` }]),
     ...(override === undefined ? [] : [{ points: points - earned, cause: 'override of the total' }]),
   ];
 }

@@ -2,6 +2,7 @@ import { byName, DATA_RACE, shortPoints } from '@lockstep/runs';
 import { headline } from '@lockstep/test-harness/trace';
 import { isSameRow } from '../output/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
+import { lateLabel } from './late.ts';
 import { formatPoints } from '../report/language.ts';
 
 /** A student whose points changed. */
@@ -100,7 +101,7 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
   if (before.status === 'graded' && after.status !== 'graded' && after.labs.some((lab) => lab.needsReview))
     causes.push('now needs review');
   const factor = ({ late }: SubmissionResult): string =>
-    late === undefined ? 'on time' : `${late.days} d late, keeps ${Math.round(late.factor * 100)} %`;
+    late === undefined ? 'on time' : `${lateLabel(late)}, keeps ${Math.round(late.factor * 100)} %`;
   if (factor(before) !== factor(after)) causes.push(`${factor(after)} (before: ${factor(before)})`);
   if (before.override?.reason !== after.override?.reason || after.override !== undefined) {
     const { override } = after;

@@ -1,3 +1,4 @@
+import { count } from '@lockstep/runs';
 import type { GradingConfig } from '../config/schema.ts';
 import { BadGrading } from '../config/bad-grading.ts';
 import type { RosterEntry } from '../config/roster.ts';
@@ -14,6 +15,11 @@ export interface LatePolicy {
   readonly freeDays: number;
   /** The percentage of the points that each late day costs. */
   readonly penaltyPerDay: number;
+  /** The same for each late hour. `penaltyPerDay` is then 0. */
+  readonly penaltyPerHour?: number;
+  readonly maxPenalty?: number;
+  /** The hours that the term's allowance covers, if that is in hours. */
+  readonly freeHours?: number;
   /** The last late day on which work still earns points. */
   readonly lastDay?: number;
 }
@@ -24,6 +30,9 @@ export interface Lateness {
   readonly days: number;
   /** The late days that cost points. */
   readonly charged: number;
+  /** The same two in hours, if the penalty or the term's allowance counts those. */
+  readonly hours?: number;
+  readonly chargedHours?: number;
   /** The late days that came out of the term's allowance, and how many remain. */
   readonly termDays?: number;
   readonly termDaysLeft?: number;
@@ -31,6 +40,7 @@ export interface Lateness {
   readonly factor: number;
 }
 
+const HOUR_MS = DAY_MS / 24;
 const OFFSET = /(Z|UTC|GMT|[+-]\d{2}:?\d{2})$/i;
 /** A zone's name after the time, with or without the brackets of RFC 9557. */
 const ZONE_NAME = /\s*\[([^\]]+)\]$|\s+([A-Za-z]+\/[\w/+-]+)$/;
@@ -80,22 +90,53 @@ export function withClockChange(policy: LatePolicy, handedIn: string): LatePolic
 
 /** Calculates the late days and their cost. A late day ends at the same local time as the deadline. */
 export function lateness(handedInMs: number, extraDays: number, policy: LatePolicy): Lateness {
-  const { zone, graceMinutes, freeDays, penaltyPerDay, lastDay = Infinity } = policy;
+  const { zone, graceMinutes, freeDays, freeHours, penaltyPerDay, penaltyPerHour } = policy;
+  const { maxPenalty = 100, lastDay = Infinity } = policy;
   const dueMs = addDays(policy.dueMs, extraDays, zone);
-  const overMs = handedInMs - dueMs;
-  let days = overMs <= graceMinutes * 60_000 ? 0 : Math.max(1, Math.floor(overMs / DAY_MS));
-  while (days > 0 && handedInMs > addDays(dueMs, days, zone)) days++;
-  const charged = Math.max(0, days - freeDays);
-  const factor = days > lastDay ? 0 : Math.max(0, (100 - penaltyPerDay * charged) / 100);
-  return { days, charged, factor };
+  if (handedInMs - dueMs <= graceMinutes * 60_000) return { days: 0, charged: 0, factor: 1 };
+  const daysUntil = (ms: number): number => {
+    let days = Math.max(0, Math.floor((ms - dueMs) / DAY_MS));
+    while (ms > addDays(dueMs, days, zone)) days++;
+    return days;
+  };
+  const chargedUntilMs = handedInMs - (freeHours ?? 0) * HOUR_MS;
+  const [days, hours] = [daysUntil(handedInMs), Math.ceil((handedInMs - dueMs) / HOUR_MS)];
+  const charged = Math.max(0, daysUntil(chargedUntilMs) - freeDays);
+  const chargedHours = Math.max(0, Math.ceil((chargedUntilMs - addDays(dueMs, freeDays, zone)) / HOUR_MS));
+  const penalty = penaltyPerHour === undefined ? penaltyPerDay * charged : penaltyPerHour * chargedHours;
+  const factor = days > lastDay ? 0 : (100 - Math.min(maxPenalty, penalty)) / 100;
+  return {
+    days,
+    charged,
+    ...((penaltyPerHour ?? freeHours) !== undefined && { hours, chargedHours }),
+    factor,
+  };
+}
+
+/** Says how late work is, as in `3 days` or `5 hours`. */
+export function timeLate({ days, hours }: Lateness): string {
+  return hours === undefined ? count(days, 'day') : count(hours, 'hour');
+}
+
+/** The same for a table's cell, as in `3 d late`. */
+export function lateLabel({ days, hours }: Lateness): string {
+  return hours === undefined ? `${days} d late` : `${hours} h late`;
 }
 
 /** Builds the policy from `grading.yaml`, filling in the defaults. */
 export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined {
   if (late === undefined) return undefined;
-  const { due, zone, graceMinutes = 0, freeDays = 0, penaltyPerDay = 10, lastDay } = late;
+  const { due, zone, graceMinutes = 0, freeDays = 0, penaltyPerHour, maxPenalty, lastDay } = late;
+  if (penaltyPerHour !== undefined && late.penaltyPerDay !== undefined)
+    throw new BadGrading('Set either "penaltyPerDay" or "penaltyPerHour".');
+  const { penaltyPerDay = penaltyPerHour === undefined ? 10 : 0 } = late;
   const rest = { graceMinutes, freeDays, penaltyPerDay, ...(lastDay === undefined ? {} : { lastDay }) };
-  return { ...parseDue(due, zone), ...rest };
+  return {
+    ...parseDue(due, zone),
+    ...rest,
+    ...(penaltyPerHour !== undefined && { penaltyPerHour }),
+    ...(maxPenalty !== undefined && { maxPenalty }),
+  };
 }
 
 /** A policy as results store it. */

@@ -6,7 +6,7 @@ import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { overrideTargets, type LabPlan } from '../config/plan.ts';
 import type { Results, SubmissionResult, TestResult } from '../results.ts';
-import { isAtStake } from './remedies.ts';
+import { isAtStake, supersededNote } from './remedies.ts';
 
 /**
  * Returns the maximum points of a test, a lab or the total. Overrides are measured against this maximum, even if it
@@ -31,14 +31,31 @@ export function inPoints(override: Override, row: SubmissionResult, plans: reado
   return { ...override, points: target.includes('/') ? exact : roundPoints(exact) };
 }
 
+/** True if the test is dropped, or its award gives this student at least as much. An award never costs points. */
+export function isSuperseded(
+  { target, points }: Override,
+  row: SubmissionResult,
+  plans: readonly LabPlan[],
+): boolean {
+  if (plans.every((plan) => isAtStake(plan, target))) return false;
+  return isDropped(plans, target) || shortPoints(points) <= shortPoints(testIn(row, target)?.points ?? 0);
+}
+
+function isDropped(plans: readonly LabPlan[], test: string): boolean {
+  return plans.some(({ dropped = [] }) => dropped.includes(test));
+}
+
 /** Throws {@link BadGrading} if the earlier results applied an override, and its target's maximum has changed since. */
 export function refuseShiftedOverrides(before: Results, { overrides, plans }: Grading): void {
-  const targets = overrideTargets(plans).filter((target) => plans.every((plan) => isAtStake(plan, target)));
+  const targets = overrideTargets(plans).filter((target) => !isDropped(plans, target));
   const shifted = overrides.flatMap((override) => {
     const { student, target, points, outOf } = override;
     if (outOf !== undefined || points === 0 || !targets.includes(target)) return [];
     const rows = rowsOfStudent(before.submissions, student).flatMap((one) => one.members ?? one);
-    const row = rows.find((one) => hasApplied(one, override));
+    // An override that an award has replaced comes back if the award ends, or is worth less.
+    const row = rows.find(
+      (one) => hasApplied(one, override) || one.notes?.includes(supersededNote(override)),
+    );
     const then = row && earlierWorth(before, row, target);
     if (row === undefined || then === undefined || Math.abs(then - worthOf(plans, target)) < 0.001) return [];
     return `${student}, ${target}: "${points} of ${shortPoints(testIn(row, target)?.possible ?? then)}"`;

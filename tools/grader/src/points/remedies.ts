@@ -16,10 +16,13 @@ export function withAward(plan: LabPlan, score: TestScore): TestScore {
   return { ...score, points, possible: points, note: AWARDED };
 }
 
-/** Says how an override and a remedy affect each other, if they do. */
+/** The note on an override that a remedy has replaced. */
+export function supersededNote({ target }: Override): string {
+  return `The override of ${target} has no effect, because that test is dropped or awarded.`;
+}
+
+/** Says if an override keeps a student from gaining by a remedy. */
 export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): string[] {
-  if (plans.some((plan) => !isAtStake(plan, target)))
-    return [`The override of ${target} has no effect, because that test is dropped or awarded.`];
   const isAbove = plans.some(
     ({ lab, dropped = [], awarded = [] }) =>
       ['total', lab.id].includes(target) && dropped.length + awarded.length > 0,

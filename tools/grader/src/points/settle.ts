@@ -21,11 +21,11 @@ import {
 } from './late.ts';
 import { divideOverrides } from './members.ts';
 import { parseMoment } from './moments.ts';
-import { spendDays, type Need } from './term-needs.ts';
+import { needOf, spendDays, type Need } from './term-needs.ts';
 import { DAY_MS } from './zones.ts';
 import { keysOfRow } from '../class/row-names.ts';
-import { inPoints, worthOf } from './override-worth.ts';
-import { isAtStake, noteOnRemedy } from './remedies.ts';
+import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
+import { noteOnRemedy, supersededNote } from './remedies.ts';
 
 /** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
@@ -51,27 +51,33 @@ export function settle(
   handin: HandedIn,
   grading: Grading,
 ): SubmissionResult {
-  const applied = overridesOf(identity, grading)
-    .filter(({ target }) => grading.plans.every((plan) => isAtStake(plan, target)))
-    .map((override) => inPoints(override, result, grading.plans));
-  const { shared, own } = divideOverrides(identity, applied);
+  const given = overridesOf(identity, grading).map((override) => inPoints(override, result, grading.plans));
+  const applies = (override: Override): boolean => !isSuperseded(override, result, grading.plans);
+  const remarks = given.flatMap((one) =>
+    applies(one) ? noteOnRemedy(grading.plans, one) : supersededNote(one),
+  );
+  const { shared, own } = divideOverrides(identity, given);
   const leftTo = (student: Person): number => (grading.termDays ? daysLeft(grading.termDays, student) : 0);
   const people = identity.students.length > 0 ? identity.students : [{ id: result.name }];
   const settleWith = (overrides: readonly Override[], students: readonly Person[]): SubmissionResult => {
     const termDays = Math.min(...students.map(leftTo));
-    const settlement = new Settlement(identity, handin, grading, { overrides, termDays });
-    const row = settlement.settle(result);
+    const settlement = new Settlement(identity, handin, grading, {
+      overrides: overrides.filter(applies),
+      termDays,
+    });
+    const row = settlement.settle(result, remarks);
     if (grading.termDays === undefined) return row;
     const { needs } = settlement;
+    const { unit } = grading.termDays;
     const left = Object.fromEntries(
       students.map((one) => [one.id, leftTo(one) - sum([...spendDays(needs, leftTo(one)).values()])]),
     );
-    return { ...row, termLateDays: { left, ...(needs.length > 0 && { needs }) } };
+    return { ...row, termLateDays: { left, ...(needs.length > 0 && { needs }), ...(unit && { unit }) } };
   };
   const least = Math.min(...people.map(leftTo));
   const group = settleWith(shared, people);
   const isApart = ([student, overrides]: readonly [Person, readonly Override[]]): boolean =>
-    overrides.length > 0 || (group.late !== undefined && leftTo(student) !== least);
+    overrides.some(applies) || (group.late !== undefined && leftTo(student) !== least);
   if (![...own].some(isApart)) return group;
   const members = [...own].map(([student, overrides]) => {
     const { notes: _, ...row } = settleWith([...overrides, ...besides(overrides, shared)], [student]);
@@ -131,7 +137,7 @@ class Settlement {
     this.#time = handedInMs(identity, handin, grading);
   }
 
-  settle({ name, labs: given }: SubmissionResult): SubmissionResult {
+  settle({ name, labs: given }: SubmissionResult, remarks: readonly string[]): SubmissionResult {
     const { students } = this.#identity;
     const known = keysOfRow({ name, students: [...students] });
     const aliases = [...this.#identity.keys].filter((key) => !known.includes(key)).sort();
@@ -147,7 +153,7 @@ class Settlement {
     const notes = [
       ...this.#notes(isGraded),
       ...this.#overrides.flatMap((override) => this.#noteOnOverride(override, labs)),
-      ...overridesOf(this.#identity, this.#grading).flatMap((one) => noteOnRemedy(this.#grading.plans, one)),
+      ...remarks,
       ...(isGraded ? [...this.#notesOnTime(), ...this.#noteOnCommit()] : []),
       ...labs.flatMap(noteOnTimeLimit),
     ];
@@ -228,17 +234,8 @@ class Settlement {
     if (this.#overrideOf('total') !== undefined) return {};
     for (const lab of labs.filter(({ points }) => points > 0)) {
       const policy = this.#policyOf(lab) ?? this.#grading.late;
-      const { days = 0, charged = 0 } = this.#latenessBy(policy) ?? {};
-      if (
-        policy === undefined ||
-        charged === 0 ||
-        policy.penaltyPerDay === 0 ||
-        days > (policy.lastDay ?? days)
-      )
-        continue;
-      // Until the penalty is below 100 %, a day saves nothing.
-      const above = Math.max(0, charged - 100 / policy.penaltyPerDay);
-      this.needs.push({ due: new Date(policy.dueMs).toISOString(), above, upTo: charged });
+      const late = this.#latenessBy(policy);
+      if (policy && late) this.needs.push(...needOf(late, policy, this.#grading.termDays?.unit));
     }
     for (const [due, days] of spendDays(this.needs, this.#termDays)) this.#covered.set(Date.parse(due), days);
     const termDays = sum([...this.#covered.values()]);
@@ -266,9 +263,11 @@ class Settlement {
     }));
     const before = sum(parts.map(({ points }) => points));
     const after = sum(parts.map(({ points, late }) => points * (late?.factor ?? 1)));
+    const most = (key: keyof Lateness): number => Math.max(0, ...parts.map(({ late }) => late?.[key] ?? 0));
     return {
-      days: Math.max(0, ...parts.map(({ late }) => late?.days ?? 0)),
-      charged: Math.max(0, ...parts.map(({ late }) => late?.charged ?? 0)),
+      days: most('days'),
+      charged: most('charged'),
+      ...(most('hours') > 0 && { hours: most('hours'), chargedHours: most('chargedHours') }),
       factor: before === 0 ? 1 : after / before,
     };
   }
@@ -284,8 +283,11 @@ class Settlement {
     // The platform has one date for the assignment, which stands for that of its last lab.
     const isLast = this.#policies.every((other) => other.dueMs <= policy.dueMs);
     const dueMs = Math.max(policy.dueMs, Date.parse(extendedTo) || 0, (isLast && Date.parse(classDue)) || 0);
-    const freeDays = policy.freeDays + (this.#covered.get(policy.dueMs) ?? 0);
-    return lateness(timeMs, 0, { ...local, freeDays, dueMs: deadlineOf(entries, { ...local, dueMs }) });
+    const covered = this.#covered.get(policy.dueMs) ?? 0;
+    const free = this.#grading.termDays?.unit
+      ? { freeHours: covered }
+      : { freeDays: policy.freeDays + covered };
+    return lateness(timeMs, 0, { ...local, ...free, dueMs: deadlineOf(entries, { ...local, dueMs }) });
   }
 
   get #policies(): LatePolicy[] {
@@ -318,14 +320,11 @@ class Settlement {
       ...(extendedTo === undefined ? [] : [extendedTo.replace(/^\D*: /, '')]),
       ...(extraDays === undefined ? [] : [`+${extraDays} d`]),
     ]);
-    if (
-      extensions.length > 0 &&
-      policies.some(
-        (policy) =>
-          (this.#latenessBy(policy)?.days ?? 0) < lateness(time, 0, policy).days &&
-          costs(policy) < 1 - lateness(time, 0, policy).factor,
-      )
-    )
+    const isReduced = (policy: LatePolicy): boolean => {
+      const [plain, unit] = [lateness(time, 0, policy), policy.penaltyPerHour ? 'hours' : 'days'] as const;
+      return (this.#latenessBy(policy)?.[unit] ?? 0) < (plain[unit] ?? 0) && costs(policy) < 1 - plain.factor;
+    };
+    if (extensions.length > 0 && policies.some(isReduced))
       notes.push(`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
     const early = entries.find((entry) => endsBeforeDue(entry, policies));
     if (early !== undefined && policies.some((policy) => costs(policy) > 0))
@@ -372,9 +371,9 @@ class Settlement {
     if (tests.length > 0 && test === undefined)
       return [`The override of ${target} has no effect, because that test doesn't apply to this submission.`];
     // This may be a bonus or a typo.
-    const most = roundPoints(test?.possible ?? worthOf(this.#grading.plans, target));
-    return points > most
-      ? [`The override of ${target} gives ${points} points, but the maximum is ${shortPoints(most)}.`]
+    const most = shortPoints(test?.possible ?? worthOf(this.#grading.plans, target));
+    return shortPoints(points) > most
+      ? [`The override of ${target} gives ${shortPoints(points)} points, but the maximum is ${most}.`]
       : [];
   }
 }

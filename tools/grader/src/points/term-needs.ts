@@ -1,7 +1,22 @@
 import type { SubmissionResult } from '../results.ts';
+import type { Lateness, LatePolicy } from './late.ts';
 
 /** The term's late days that would save points in one lab: more than `above`, and at most `upTo`. */
 export type Need = NonNullable<NonNullable<SubmissionResult['termLateDays']>['needs']>[number];
+
+/** Works out how much of the term's allowance would save points. While the penalty stays at its maximum, none does. */
+export function needOf(late: Lateness, policy: LatePolicy, unit: 'hour' | undefined): Need[] {
+  const { days, charged, chargedHours = 0, factor } = late;
+  const { penaltyPerDay, penaltyPerHour, maxPenalty = 100, lastDay = days } = policy;
+  if (factor === 1 || days > lastDay) return [];
+  let above = charged - maxPenalty / penaltyPerDay;
+  if (penaltyPerHour !== undefined) above = (chargedHours - maxPenalty / penaltyPerHour) / (unit ? 1 : 24);
+  // Hours lower a daily penalty only if they remove a day that has begun.
+  else if (unit)
+    above = chargedHours - 24 * (Math.ceil(Math.min(charged, maxPenalty / penaltyPerDay)) - 1) - 1;
+  const due = new Date(policy.dueMs).toISOString();
+  return [{ due, above: Math.max(0, above), upTo: unit ? chargedHours : charged }];
+}
 
 /** Spends days in the order of the due dates, but only where they save points. Returns the days for each date. */
 export function spendDays(needs: readonly Need[], days: number): Map<string, number> {
@@ -28,5 +43,8 @@ export function needsOf({ termLateDays, late, override }: SubmissionResult): rea
 export function describeDaysLeft({ termLateDays, late }: SubmissionResult): string[] {
   const [left, ...others] = new Set(Object.values(termLateDays?.left ?? {}));
   const isKnown = left !== undefined && others.length === 0 && late?.termDays === undefined;
-  return isKnown ? [`Late days left for the term: ${left}.`] : [];
+  if (!isKnown) return [];
+  return [
+    termLateDays?.unit ? `Late hours left for the term: ${left}.` : `Late days left for the term: ${left}.`,
+  ];
 }

@@ -3,6 +3,7 @@ import type { RunView } from '@lockstep/viewer';
 import { visibleText } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
 import type { SubmissionResult, TestResult } from '../results.ts';
+import type { Results } from '../results.ts';
 
 /** A language for pages other than English. */
 export interface PageSpeech {
@@ -68,4 +69,10 @@ export function describeHandedIn({ handedInAt }: SubmissionResult): string[] {
   return handedInAt === undefined
     ? []
     : [`Handed in at ${handedInAt.replace('T', ' ').replace(/\.000Z$/, ' UTC')}.`];
+}
+
+/** The title of a page about these results. */
+export function titlesOf({ labs, assignment }: Results): string {
+  const titles = labs.map((lab) => say(lab.title)).join(', ');
+  return assignment === undefined ? titles : `${assignment}: ${titles}`;
 }

@@ -6,6 +6,7 @@ import { adjustmentsOf, adjustmentsOfLab, formatArithmetic } from '../points/ari
 import { isSearch, SEARCH_PART } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
+import { lateLabel } from '../points/late.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { LARGE_CLASS, later } from './later.tsx';
 import { forTeacher } from './cause.ts';
@@ -171,7 +172,7 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
     ...(result?.dialect === undefined ? [] : [`Go ${result.dialect.edition}`]),
     ...((result?.raceCheck?.races.length ?? 0) === 0 ? [] : ['data race']),
     ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
-    ...(late === undefined ? [] : [`${late.days} d late`]),
+    ...(late === undefined ? [] : [lateLabel(late)]),
     ...(overrides.some((one) => one !== undefined) ? ['override'] : []),
     ...(notes.every(isRoutineNote) && result?.warnings === undefined ? [] : ['see note']),
   ];

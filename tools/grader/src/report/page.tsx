@@ -7,7 +7,7 @@ import type { Similarity } from '../similarity/similarity.ts';
 import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
-import { say, speaking, type PageSpeech } from './language.ts';
+import { say, speaking, type PageSpeech, titlesOf } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
 import { bySuite } from './by-suite.ts';
 import { Matrix } from './matrix.tsx';
@@ -37,10 +37,6 @@ export function renderReport(
       { script: SCRIPT },
     ),
   );
-}
-
-function titlesOf({ labs }: Results): string {
-  return labs.map((lab) => say(lab.title)).join(', ');
 }
 
 interface ReportProps {

@@ -7,6 +7,7 @@ import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
 import { describeDaysLeft } from '../points/term-needs.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
+import { timeLate } from '../points/late.ts';
 import { FailureText } from './failure-text.tsx';
 import { LabRemarks } from './lab-remarks.tsx';
 import {
@@ -69,12 +70,13 @@ function Scores({ submission }: { readonly submission: SubmissionResult }): VNod
 /** Explains lateness and overrides, and shows the notes for the teacher. */
 function Remarks({ submission }: { readonly submission: SubmissionResult }): VNode | null {
   const { late, override, notes = [] } = submission;
+  const { unit = 'day' } = submission.termLateDays ?? {};
   const remarks = [
     ...describeHandedIn(submission),
     ...(late === undefined ? [] : [describeLate(late)]),
     ...(late?.termDays === undefined
       ? []
-      : [`This used ${late.termDays} of the term's late days, which leaves ${late.termDaysLeft ?? 0}.`]),
+      : [`This used ${late.termDays} of the term's late ${unit}s, which leaves ${late.termDaysLeft ?? 0}.`]),
     ...describeDaysLeft(submission),
     ...(override === undefined ? [] : [describeOverride('the total', submission.points, override)]),
     ...notes,
@@ -84,13 +86,14 @@ function Remarks({ submission }: { readonly submission: SubmissionResult }): VNo
   );
 }
 
-function describeLate({ days, charged, factor, before }: NonNullable<SubmissionResult['late']>): string {
-  const late = `${days} ${days === 1 ? 'day' : 'days'} late`;
+function describeLate(lateness: NonNullable<SubmissionResult['late']>): string {
+  const { factor, before, hours: all = lateness.days, chargedHours: charged = lateness.charged } = lateness;
+  const late = `${timeLate(lateness)} late`;
   if (factor === 1) return `${late}, with no penalty.`;
   if (factor === 0)
     return `${late}, past the last accepted day: all ${formatPoints(before)} points are lost.`;
   const kept = `${formatPoints(Math.round(factor * 1000) / 10)} % of ${formatPoints(before)} points remain`;
-  return charged === days ? `${late}: ${kept}.` : `${late}, ${charged} with a penalty: ${kept}.`;
+  return charged === all ? `${late}: ${kept}.` : `${late}, ${charged} with a penalty: ${kept}.`;
 }
 
 function describeOverride(
@@ -180,7 +183,7 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
   return (
     <div class="failure">
       <h4>
-        {say(causeOf(failure))} <Kind kind={failure.kind} />
+        {say(causeOf(failure))} {failure.property !== 'check' && <Kind kind={failure.kind} />}
       </h4>
       <FailureText failure={{ verdict: failure, seed: failure.seed }} />
       <p class="soft">{say(`Seen in ${first.id}${where}${when}${seed}.`)}</p>

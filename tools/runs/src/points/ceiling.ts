@@ -24,7 +24,7 @@ export function isUnsafe({ kind, property }: Pick<ScoredFailure, 'kind' | 'prope
 
 /** True if a run triggers the ceiling. An `expect` may check anything, so it counts only if its test says so. */
 export function triggersCeiling(verdict: Row['verdict'], test: TestInfo | undefined): boolean {
-  if (verdict.status === 'pass' || !isUnsafe(verdict) || verdict.property === 'not reached') return false;
+  if (verdict.status === 'pass' || !isUnsafe(verdict)) return false;
   return verdict.property !== 'check' || (test?.safety === true && verdict.phrase?.id !== NO_MESSAGE);
 }
 

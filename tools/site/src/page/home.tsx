@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { playgroundAsset, type Guide } from '../playground/guide.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { useLoaded, useSite } from './context.ts';
+import { Assignments } from './home/assignments.tsx';
 import { FamousFailure } from './home/failure.tsx';
 import { LabCard, ProgressBar } from './home/lab-card.tsx';
 import { Method } from './home/method.tsx';
@@ -23,6 +24,7 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
         <FamousFailure />
         <Facts />
       </div>
+      <Assignments />
       <Labs />
       <Lessons />
       <Method />

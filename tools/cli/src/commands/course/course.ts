@@ -10,6 +10,7 @@ import {
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { checkAssignments } from '../../grading/assignments.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { findLab } from '../../labs/choose.ts';
 import { importedLabs } from '../../labs/imported-labs.ts';
@@ -32,6 +33,7 @@ import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
 import { reportCourse, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
 import { refusePrivateFiles, termsOf } from './terms.ts';
 import { manifestText, projectTexts } from './texts.ts';
+import { withUngradedTests } from './whole-lab.ts';
 
 /** The options of `lockstep course`. */
 export interface CourseOptions {
@@ -51,6 +53,7 @@ export function makeCourse(io: Io, folder: string, options: CourseOptions): Prom
 async function writeCourse(io: Io, target: string, options: CourseOptions): Promise<number> {
   const all = await engine.discoverLabs();
   const read = readConfig(target, options);
+  if (read !== undefined) await checkAssignments(read, all);
   const finished = finishWrites(target);
   if (finished !== undefined && finished.length > 0)
     io.out(said(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
@@ -64,6 +67,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const released = Object.entries(releasedIn(target)).filter(([id]) => labs.some((lab) => lab.id === id));
   const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
   const terms = new Map([...previous.terms, ...(read === undefined ? [] : await termsOf(read, labs))]);
+  for (const [id, one] of terms) terms.set(id, withUngradedTests(one, findLab(labs, id), previous));
   const edition = {
     own,
     below: [...new Set([...given, ...layers])].filter((lab) => !own.includes(lab)),
@@ -97,7 +101,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
-  else reportCourse(io, target, edition, labs, options.config);
+  else reportCourse(io, target, edition, labs, options.config, read?.assignments?.[0]?.name);
   return EXIT.ok;
 }
 
@@ -196,6 +200,7 @@ function handoutsOf(
 /**
  * Returns the named labs, or all labs. An update keeps the course's existing labs, because dropping one could publish
  * its reference. It adds only those of `--labs`, because the settings may have labs for later in the term.
+ * Settings with assignments say which labs are released.
  */
 function chooseLabs(
   all: readonly LabInfo[],
@@ -206,11 +211,23 @@ function chooseLabs(
   const configured = Object.keys(read?.config.labs ?? {}).map((id) => findLab(all, id));
   const isNew = update !== true && previous.labs.length === 0;
   const named = labs === undefined && isNew ? configured : wordsOf(labs ?? '').map((id) => findLab(all, id));
+  if (read?.assignments !== undefined) named.push(...releasedLabs(all, read.assignments));
   if (isNew && named.length === 0) return [...all];
   // The order stays the same, so that an update only appends to the README's table.
   const order = [...(previous.texts.get('README.md') ?? '').matchAll(/\(labs\/([\w-]+)\/README/g)];
   const listed = order.flatMap(([, id]) => previous.labs.filter((lab) => lab.id === id));
   return [...new Set([...listed, ...previous.labs, ...named])];
+}
+
+/** A lower layer that students write later comes along, because they would otherwise get our solution to it. */
+function releasedLabs(
+  all: readonly LabInfo[],
+  assignments: NonNullable<ReadConfig['assignments']>,
+): LabInfo[] {
+  const released = assignments.flatMap(({ lab, isReleased }) => (isReleased ? findLab(all, lab) : []));
+  if (released.length === 0) throw new UsageError('Every assignment has "released: false". Release one.');
+  const below = assignments.filter(({ lab }) => released.some(({ layers }) => layers.includes(lab)));
+  return [...released, ...below.map(({ lab }) => findLab(all, lab))];
 }
 
 function checkFolder(target: string, isUpdate: boolean): void {

@@ -6,6 +6,7 @@ import {
   type PartInfo,
 } from '@lockstep/test-harness/runner';
 import { basename } from 'node:path';
+import { summarize } from '../../labs/assignments.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
 import { marked } from './values.ts';
 
@@ -83,8 +84,29 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
       ? ['This course leaves out some of the tests that this handout mentions.']
       : []),
   ];
-  const list = notes.map((note) => `- ${say(note)}\n`).join('');
+  const list = notes.map((note) => `- ${say(note)}\n`).join('') + assignmentsText(terms, say);
   return list === '' ? text : text.replace(PARTS_TABLE, (table) => `${table}\n${list}`);
+}
+
+/** Returns the rules that only some assignments have, and then the table of assignments. */
+function assignmentsText(terms: CourseTerms | undefined, say: HandoutSetting['say']): string {
+  if (terms?.assignments === undefined) return '';
+  const rules = terms.assignments.flatMap(({ assignment, rules: own }) =>
+    own.flatMap((rule) => (terms.rules.includes(rule) ? [] : `- \`${assignment}\`: ${say(rule)}`)),
+  );
+  const rows = terms.assignments
+    .map(summarize)
+    .map(
+      ({ name, parts, points, due }) =>
+        `| \`${name}\` | ${parts.join(', ')} | ${marked(`worth-${name}`, points)} | ${marked(`due-${name}`, due)} |`,
+    );
+  const table = [say('| assignment | parts | points | due |'), '|---|---|---|---|', ...rows];
+  const usage = say(
+    'Test an assignment with `npx lockstep test NAME`, and pack it with `npx lockstep submit NAME`.',
+  );
+  return [...rules, '', ...table, '', '<!-- terminal -->', '', usage, '', '<!-- /terminal -->', ''].join(
+    '\n',
+  );
 }
 
 /** Sets each part's points. An ungraded part stays only if a graded one follows, which builds on it. */

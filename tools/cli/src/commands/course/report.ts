@@ -58,7 +58,11 @@ export function reportTerms(
   if (read === undefined && terms.size > 0)
     say('The graded tests, points and due dates are unchanged. To change them, use --config.');
   for (const { id } of labs) {
-    if (!terms.has(id) && (terms.size > 0 || read !== undefined))
+    const names = terms.get(id)?.assignments?.map(({ assignment }) => assignment);
+    if (names !== undefined) say(`Students see these assignments of ${id}: ${names.join(', ')}.`);
+    else if (read?.assignments !== undefined)
+      say(`${id} is in the course with the points that it had, but has no released assignment.`);
+    else if (!terms.has(id) && (terms.size > 0 || read !== undefined))
       say(`${id} has our points and no due date. To set yours, list it in grading.yaml and use --config.`);
     else if (listed !== undefined && !(id in listed))
       say(
@@ -141,6 +145,7 @@ export function reportCourse(
   { own }: Edition,
   labs: readonly LabInfo[],
   config?: string,
+  assignment?: string,
 ): void {
   const path = shortPath(target);
   const layered = labs.filter(({ layers }) => own.some(({ id }) => layers.includes(id)));
@@ -151,7 +156,8 @@ export function reportCourse(
   io.out('');
   io.out(said(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
   const settings = config === undefined ? '' : ` --config ${shellWord(config)}`;
-  io.out(`  ${ownCommand()} grade CLASS --lab ${labs[0]?.id ?? 'raft'}${settings}`);
+  const work = assignment === undefined ? `--lab ${labs[0]?.id ?? 'raft'}` : `--assignment ${assignment}`;
+  io.out(`  ${ownCommand()} grade CLASS ${work}${settings}`);
   if (layered.length > 0) {
     const [id = 'raft'] = layered[0]?.layers ?? [];
     const command = `${ownCommand()} course ${path} --update --reference ${id}`;

@@ -1,5 +1,5 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
-import { makeGrading, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
+import { forAssignment, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
 import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
 import { toLocal } from '@lockstep/grader/points/zones';
 import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
@@ -7,32 +7,25 @@ import { otherLanguage, testsOf } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { loadSuites } from '../../code/load.ts';
+import { planWithoutClass } from '../../grading/assignments.ts';
 import { UsageError } from '../../terminal/exit.ts';
-import { GRADER_SEEDS } from '../../terminal/options.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
+import { addAssignment } from './whole-lab.ts';
 
 /** Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`. */
 export async function termsOf(read: ReadConfig, labs: readonly LabInfo[]): Promise<Map<string, CourseTerms>> {
-  // The class lists and the secret may not exist yet.
-  const { secret: _, roster: __, overrides: ___, termLateDays, ...config } = read.config;
-  const grading = await makeGrading({
-    labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
-    read: {
-      config: { ...config, ...(termLateDays && { termLateDays: { days: termLateDays.days } }) },
-      folder: read.folder,
-    },
-    seeds: config.seeds ?? GRADER_SEEDS,
-    withSuites: loadSuites,
-  });
+  const released = read.assignments?.filter(({ isReleased }) => isReleased);
   const language = await otherLanguage();
-  return new Map(
-    grading.plans.map((plan) => [
-      plan.lab.id,
-      termsOfLab(plan, grading, language.suitesOf?.(plan.lab, grading.goEdition) ?? []),
-    ]),
-  );
+  const all = new Map<string, CourseTerms>();
+  for (const settings of released?.map((one) => forAssignment(read, one)) ?? [read]) {
+    const grading = await planWithoutClass(settings, labs);
+    for (const plan of grading.plans) {
+      const terms = termsOfLab(plan, grading, language.suitesOf?.(plan.lab, grading.goEdition) ?? []);
+      all.set(plan.lab.id, released ? addAssignment(all.get(plan.lab.id), terms) : terms);
+    }
+  }
+  return all;
 }
 
 function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly PartInfo[])[]): CourseTerms {
@@ -51,6 +44,7 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
   const awarded = [...new Set([...tests, ...(plan.otherTests ?? [])].map(({ id }) => id))].filter(
     (id) => !isPrivate(id) && !isAtStake(plan, id),
   );
+  const { assignment } = grading;
   const { lostRuns, lostTests } = grading.limits;
   const late = plan.late ?? grading.late;
   const due = late && `${localTime(late.dueMs, late.zone)} (${late.zone.replace(/^(?:Z|(?=[+-]))/i, 'UTC')})`;
@@ -61,14 +55,8 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
     ),
     hiddenPoints,
     ...(due === undefined ? {} : { due }),
-    summary: [
-      ...(hiddenPoints === 0
-        ? []
-        : [
-            `The lab is worth ${formatPoints(total)} points, including ${formatPoints(hiddenPoints)} for hidden tests.`,
-          ]),
-      ...(due === undefined ? [] : [`The lab is due on ${due}.`]),
-    ],
+    ...(assignment !== undefined && { assignment }),
+    summary: summaryOf(assignment, total, hiddenPoints, due),
     rules: [...lateRules(plan, grading), ...scoringRules(plan, grading), ...describeAwarded(awarded)],
     scoring: {
       layers: plan.layers,
@@ -84,6 +72,19 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
   };
 }
 
+function summaryOf(assignment: string | undefined, total: number, hidden: number, due?: string): string[] {
+  const [all, some] = [total, hidden].map(formatPoints);
+  if (assignment !== undefined)
+    return [
+      `Assignment ${assignment} is worth ${all} points, and is due on ${due}.`,
+      ...(hidden === 0 ? [] : [`That includes ${some} for hidden tests.`]),
+    ];
+  return [
+    ...(hidden === 0 ? [] : [`The lab is worth ${all} points, including ${some} for hidden tests.`]),
+    ...(due === undefined ? [] : [`The lab is due on ${due}.`]),
+  ];
+}
+
 function localTime(ms: number, zone: string): string {
   return new Date(toLocal(ms, zone))
     .toISOString()
@@ -94,13 +95,17 @@ function localTime(ms: number, zone: string): string {
 function lateRules(plan: LabPlan, grading: Grading): string[] {
   const late = plan.late ?? grading.late;
   if (late === undefined) return [];
-  const { freeDays, penaltyPerDay, lastDay } = late;
+  const { freeDays, penaltyPerDay, penaltyPerHour, maxPenalty, lastDay } = late;
+  const term =
+    grading.termDays && count(grading.termDays.days, `free late ${grading.termDays.unit ?? 'day'}`);
+  const free = count(freeDays, 'free late day');
   return [
-    `Each late day costs ${penaltyPerDay} % of your points.`,
-    ...(freeDays === 0 ? [] : [`This lab has ${count(freeDays, 'free late day')}.`]),
-    ...(grading.termDays === undefined
-      ? []
-      : [`You have ${count(grading.termDays.days, 'free late day')} for all labs of the term together.`]),
+    penaltyPerHour === undefined
+      ? `Each late day costs ${penaltyPerDay} % of your points.`
+      : `Each late hour costs ${penaltyPerHour} % of your points.`,
+    ...(maxPenalty === undefined ? [] : [`That penalty is at most ${maxPenalty} %.`]),
+    ...(freeDays === 0 ? [] : [grading.assignment ? `An assignment has ${free}.` : `This lab has ${free}.`]),
+    ...(term === undefined ? [] : [`You have ${term} for all labs of the term together.`]),
     ...(lastDay === undefined ? [] : [`Work that is more than ${count(lastDay, 'day')} late earns nothing.`]),
   ];
 }
@@ -123,19 +128,12 @@ function scoringRules({ lab, layers, safetyCeiling, raceCeiling }: LabPlan, { cr
 }
 
 /** Refuses private files inside the course's folder, because the next commit would publish them. */
-export function refusePrivateFiles(file: string, { config, folder }: ReadConfig, target: string): void {
-  const { secret, roster, overrides, labs = {} } = config;
-  const named = [
-    secret !== undefined && 'file' in secret ? secret.file : undefined,
-    roster?.file,
-    roster?.groups,
-    overrides,
-    config.termLateDays?.results,
-    config.similarity?.with,
-    ...Object.values(labs).map((lab) => lab?.suites),
-  ].flatMap((paths) => paths ?? []);
+export function refusePrivateFiles(file: string, read: ReadConfig, target: string): void {
+  const { folder, assignments } = read;
+  const named =
+    assignments?.flatMap((one) => [one.results, ...privatePaths(one.config)]) ?? privatePaths(read.config);
   const real = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
-  const inside = [resolve(file), ...named.map((path) => resolve(folder, path))].filter((path) =>
+  const inside = [resolve(file), ...[...new Set(named)].map((path) => resolve(folder, path))].filter((path) =>
     isInside(real(target), real(path)),
   );
   if (inside.length > 0)
@@ -143,4 +141,17 @@ export function refusePrivateFiles(file: string, { config, folder }: ReadConfig,
       `Students would get these private files: ${inside.map(shortPath).join(', ')}. Move them out of the course's ` +
         "folder. If you have committed them, remove them from the repository's history too.",
     );
+}
+
+function privatePaths(config: ReadConfig['config']): string[] {
+  const { secret, roster, overrides, labs = {} } = config;
+  return [
+    secret !== undefined && 'file' in secret ? secret.file : undefined,
+    roster?.file,
+    roster?.groups,
+    overrides,
+    (config.termLateDays ?? config.termLateHours)?.results,
+    config.similarity?.with,
+    ...Object.values(labs).map((lab) => lab?.suites),
+  ].flatMap((paths) => paths ?? []);
 }

@@ -20,6 +20,12 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
       '--config <file>',
       'the grading.yaml file that sets the points, late policy, secret and roster (see docs/grading.md)',
     )
+    .addOption(
+      new Option(
+        '--assignment <name>',
+        'grade this assignment of --config, by default into results/<name>',
+      ).conflicts('lab'),
+    )
     .option(
       '--lab <lab>',
       'grade this lab (default: those in --config, or all that were handed in); repeatable',
@@ -57,7 +63,7 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
     .option('--fresh', 'run everything again, even if the --out folder has stored runs');
   addResultOptions(command).action(async (paths: string[], options: GradeOptions) => {
     const { grade } = await import('./grade.ts');
-    settle(await grade(io, paths, options));
+    settle(await grade(io, paths, options, command.getOptionValueSource('out') === 'default'));
   });
 }
 

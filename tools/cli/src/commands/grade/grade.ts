@@ -23,7 +23,13 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { withOwnLayers } from '../../grading/own-layers.ts';
-import { earlierResults, prepareGrading, type GradeOptions, type Prepared } from '../../grading/prepare.ts';
+import {
+  earlierResults,
+  prepareGrading,
+  withOwnFolder,
+  type GradeOptions,
+  type Prepared,
+} from '../../grading/prepare.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { describeSandbox, withRunsWhere } from '../../grading/with-queue.ts';
@@ -42,7 +48,13 @@ import { showClass } from './class-table.ts';
 import { showPreview } from './preview-table.ts';
 
 /** Grades a class. */
-export async function grade(io: Io, paths: readonly string[], options: GradeOptions): Promise<number> {
+export async function grade(
+  io: Io,
+  paths: readonly string[],
+  given: GradeOptions,
+  hasDefaultOut = false,
+): Promise<number> {
+  const options = hasDefaultOut ? await withUsageErrors(async () => withOwnFolder(given)) : given;
   if (options.dryRun === true && (options.expect ?? options.compare) !== undefined)
     throw new UsageError("A dry run gives no points, so it can't check --expect or --compare.");
   const labs = await engine.discoverLabs();

@@ -1,4 +1,5 @@
 import { MARKED_LATE, type Preview, type SubmissionResult } from '@lockstep/grader';
+import { lateLabel } from '@lockstep/grader/points/late';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../../terminal/io.ts';
 import { count, renderTable } from '../../terminal/table.ts';
@@ -78,7 +79,7 @@ function stateOf(io: Io, row: SubmissionResult): string {
   const { colors } = io;
   const status = worst(row);
   const mark = isMarkedLate(row) ? `, ${said(io, 'marked late')}` : '';
-  const late = row.late === undefined ? mark : `, ${said(io, `${row.late.days} d late`)}`;
+  const late = row.late === undefined ? mark : `, ${said(io, lateLabel(row.late))}`;
   if (status === 'graded')
     return late === '' ? colors.green(said(io, 'ready')) : colors.yellow(`${said(io, 'ready')}${late}`);
   return colors.red(`${said(io, status)}${late}`);

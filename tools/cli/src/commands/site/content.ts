@@ -13,6 +13,7 @@ import { dependencyFolder, REPO_ROOT, type LabInfo } from '@lockstep/test-harnes
 import type { PhraseOfText } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { summarize } from '../../labs/assignments.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
 import { findHandout } from '../../labs/handout-order.ts';
 import { starterFiles } from '../../labs/starter.ts';
@@ -68,6 +69,7 @@ export function textsIn(
       entry: lab.entry,
       layers: lab.layers,
       ...(scoringOf(lab).layers === 'own' && { isGradedOnOwn: true }),
+      assignments: lab.course?.assignments?.map(summarize),
       steps: stepSummaries(contents.get(lab.id)),
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),

@@ -8,7 +8,7 @@ export function addSubmit(program: Command, io: Io, settle: (status: number) => 
   program
     .command('submit')
     .description('Check that the grader will accept your work, and create the archive to hand in.')
-    .argument('[lab]', "the lab, e.g. raft (default: the current folder's)")
+    .argument('[lab]', "the lab or assignment, e.g. raft (default: the current folder's)")
     .argument('[folder]', 'the folder with your work (default: the solution that you are in, or work/<lab>)')
     .option(
       '--with <layer=folder>',

@@ -11,6 +11,8 @@ import { knownFailures } from '../../code/known-failures.ts';
 import { layersToHandIn, loadLayers } from '../../code/layers.ts';
 import { loadOtherLanguage } from '../../code/other-language.ts';
 import { isStarter } from '../../code/own-work.ts';
+import { commandName } from '../../labs/assignments.ts';
+import { chooseTests } from '../../labs/choose.ts';
 import { suggestLooking } from '../../labs/course-scoring.ts';
 import { outdatedInstallation } from '../../system/installation.ts';
 import { BrokenWork, EXIT, UsageError } from '../../terminal/exit.ts';
@@ -53,7 +55,7 @@ export async function submit(
   const named = folder === undefined ? {} : { impl: folder };
   const [{ lab, options: own }] = await chooseCode(labs, labId, named, { code: 'own' });
   const path = resolve(own.impl ?? '.');
-  const target = resolve(options.out ?? `${lab.id}-submission.zip`);
+  const target = resolve(options.out ?? `${commandName(lab)}-submission.zip`);
   try {
     const packed =
       (await packGo(lab, path)) ??
@@ -65,7 +67,7 @@ export async function submit(
     const code = existsSync(join(path, lab.entry)) ? path : target;
     const layers = (options.with ?? []).map((choice) => ` --with ${shellWord(choice)}`);
     const command = (impl: string): string =>
-      `${ownCommand()} test ${lab.id} --impl ${shellWord(shortPath(impl))}${layers.join('')}`;
+      `${ownCommand()} test ${commandName(lab)} --impl ${shellWord(shortPath(impl))}${layers.join('')}`;
     showPacked(io, lab, packed, command(code), target);
     await showOpenFailure(io, labs, packed.adapted ?? lab, { ...options, impl: path });
     // A failure in the archive wouldn't be remembered for the folder in which the student fixes it.
@@ -83,7 +85,7 @@ export async function submit(
 }
 
 async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
-  const testsIn = (adapted: LabInfo): string[] => testsOf(adapted).map(({ id }) => id);
+  const testsIn = (adapted: LabInfo): string[] => chooseTests(adapted, {}).map(({ id }) => id);
   const other = await loadOtherLanguage(lab, lab, path, { isForGrader: true, testsIn });
   if (other === undefined) return undefined;
   const isBegun = (await otherLanguage()).hasBegun(lab, other.sources);

@@ -25,7 +25,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .description("Run a lab's tests on your code in TypeScript or Go, and explain any failures.")
     .argument(
       '[labs...]',
-      'the lab, e.g. raft; you can name several (default: all that you have begun in --impl or here)',
+      'the lab or assignment, e.g. raft; you can name several (default: all that you have begun in --impl or here)',
     )
     .option(
       '--impl <folder>',

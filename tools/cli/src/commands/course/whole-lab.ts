@@ -1,0 +1,75 @@
+/* A lab's terms over several weeks. */
+import { testsOf } from '@lockstep/runs';
+import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
+import { partOfTest } from '../../labs/assignments.ts';
+import { scoringOf } from '../../labs/course-scoring.ts';
+import type { Previous } from './previous.ts';
+
+type Points = CourseTerms['points'];
+
+/** Adds an assignment to a lab's terms. A test is worth what it earns in all assignments together. */
+export function addAssignment(terms: CourseTerms | undefined, last: CourseTerms): CourseTerms {
+  const assignments = [...(terms?.assignments ?? []), last];
+  const { assignment: _, due: __, ...shared } = last;
+  if (terms === undefined) return { ...shared, assignments };
+  const scorings = assignments.map((course) => scoringOf({ course }));
+  const isAwarded = (id: string): boolean =>
+    assignments.every((one) => one.scoring?.awarded?.includes(id) === true || !gradedIn(one).includes(id));
+  return {
+    assignments,
+    points: addUp(terms.points, last.points),
+    otherSuites: Object.fromEntries(
+      Object.keys(last.otherSuites).map((key) => [key, addUp(terms.otherSuites[key], last.otherSuites[key])]),
+    ),
+    hiddenPoints: terms.hiddenPoints + last.hiddenPoints,
+    summary: [
+      ...assignments.flatMap(({ summary }) => summary),
+      `Each assignment is graded separately. For its points, name it: npx lockstep test ${last.assignment}`,
+    ],
+    rules: terms.rules.filter((rule) => last.rules.includes(rule)),
+    scoring: {
+      ...scoringOf({ course: last }),
+      layers: scorings.some(({ layers }) => layers === 'own') ? 'own' : 'reference',
+      // A ceiling caps one assignment, and never the whole lab.
+      safetyCeiling: undefined,
+      raceCeiling: undefined,
+      awarded: scorings.flatMap(({ awarded = [] }) => awarded).filter(isAwarded),
+      hiddenByPart: addUp(...scorings.map(({ hiddenByPart }) => hiddenByPart)),
+    },
+  };
+}
+
+function addUp(...all: readonly (Points | undefined)[]): Points {
+  const total: Record<string, number> = {};
+  for (const [id, points] of all.flatMap((one) => Object.entries(one ?? {})))
+    total[id] = (total[id] ?? 0) + points;
+  return total;
+}
+
+function gradedIn({ points, otherSuites }: CourseTerms): string[] {
+  return [points, ...Object.values(otherSuites)].flatMap((one) => Object.keys(one));
+}
+
+/** Keeps the tests that students have had, and adds the parts that a graded part builds on. Neither earns points. */
+export function withUngradedTests(
+  terms: CourseTerms,
+  lab: LabInfo,
+  previous: Pick<Previous, 'labs' | 'terms'>,
+): CourseTerms {
+  const all = [
+    ...testsOf(lab).map(({ id }) => id),
+    ...Object.keys(terms.otherSuites).flatMap((key) => key.split(' ')),
+  ];
+  const [graded, before] = [gradedIn(terms), previous.terms.get(lab.id)];
+  const released = before
+    ? [...gradedIn(before), ...(before.ungraded ?? [])]
+    : previous.labs.includes(lab)
+      ? all
+      : [];
+  const parts = [...new Set([...graded, ...released].map(partOfTest))];
+  const below = all.filter(
+    (id) => !parts.includes(partOfTest(id)) && parts.some((part) => part > partOfTest(id)),
+  );
+  const ungraded = [...new Set([...released, ...below])].filter((id) => !graded.includes(id)).sort();
+  return ungraded.length === 0 ? terms : { ...terms, ungraded };
+}

@@ -1,0 +1,59 @@
+import {
+  BadGrading,
+  findAssignment,
+  forAssignment,
+  makeGrading,
+  type Grading,
+  type ReadConfig,
+} from '@lockstep/grader';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { loadSuites } from '../code/load.ts';
+import { suggest } from '../terminal/nearest.ts';
+import { GRADER_SEEDS } from '../terminal/options.ts';
+
+/** Narrows the settings to the named assignment. Throws `BadGrading` if they need a name, or lack this one. */
+export function chooseAssignment(read: ReadConfig, name: string | undefined): ReadConfig {
+  const { assignments = [] } = read;
+  const names = assignments.map((one) => one.name);
+  if (name === undefined && names.length === 0) return read;
+  if (name === undefined) throw new BadGrading(`Add --assignment with one of these: ${names.join(', ')}.`);
+  const assignment = findAssignment(assignments, name);
+  if (assignment !== undefined) return forAssignment(read, assignment);
+  throw new BadGrading(`The settings of --config have no assignment "${name}". ${suggest(name, names)}`);
+}
+
+/** Plans a grading without the class lists, the secret and earlier results, which may not exist yet. */
+export function planWithoutClass(
+  { assignments: _, ...read }: ReadConfig,
+  labs: readonly LabInfo[],
+): Promise<Grading> {
+  const { secret: _secret, roster: _roster, overrides: _overrides, ...config } = read.config;
+  if (config.termLateDays) config.termLateDays = { days: config.termLateDays.days };
+  if (config.termLateHours) config.termLateHours = { hours: config.termLateHours.hours };
+  return makeGrading({
+    labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
+    read: { ...read, config },
+    seeds: config.seeds ?? GRADER_SEEDS,
+    withSuites: loadSuites,
+  });
+}
+
+/** Checks the labs, parts and tests of all assignments, so that a mistake doesn't wait for its week. */
+export async function checkAssignments(read: ReadConfig, labs: readonly LabInfo[]): Promise<void> {
+  const ids = labs.map(({ id }) => id);
+  const { assignments = [], locate, folder } = read;
+  for (const assignment of assignments) {
+    const { name, lab, config } = assignment;
+    const mistake = (text: string): Error => new BadGrading(locate?.(['assignments', name], text) ?? text);
+    if (!ids.includes(lab)) throw mistake(`There is no lab "${lab}". ${suggest(lab, ids)}`);
+    const isWholeLab =
+      name.toLowerCase() === lab && assignments.filter((one) => one.lab === lab).length === 1;
+    if (ids.includes(name.toLowerCase()) && !isWholeLab)
+      throw mistake(`Only a lab's single assignment can have the lab's name. Rename ${name}.`);
+    // The hidden tests of a later week may not be written yet.
+    if ((config.labs?.[lab]?.suites ?? []).every((path) => existsSync(resolve(folder, path))))
+      await planWithoutClass(forAssignment(read, assignment), labs);
+  }
+}

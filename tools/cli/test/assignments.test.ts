@@ -1,0 +1,160 @@
+import { readGradingConfig, readResults, testsOf } from '@lockstep/grader';
+import { engine, inDialect, otherLanguage, sum } from '@lockstep/runs';
+import { discoverLabs, withCourseTerms, type CourseTerms, type Dialect } from '@lockstep/test-harness/runner';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { makeRow } from '../../grader/test/helpers.ts';
+import { courseHandout } from '../src/commands/course/handouts.ts';
+import { termsOf } from '../src/commands/course/terms.ts';
+import { unmarked } from '../src/commands/course/values.ts';
+import { withUngradedTests } from '../src/commands/course/whole-lab.ts';
+import { chooseAssignment, planWithoutClass } from '../src/grading/assignments.ts';
+import { chooseTests, findLab } from '../src/labs/choose.ts';
+import { idleRaft, lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
+
+const labs = await discoverLabs();
+const raft = findLab(labs, 'raft');
+const TERM = `version: lockstep-grading/1
+seeds: 1
+safetyCeiling: 60
+roster: { file: roster.csv }
+late: { zone: Europe/Berlin, penaltyPerHour: 2, maxPenalty: 50 }
+termLateHours: { hours: 10 }
+assignments:
+  lab3a:
+    lab: raft
+    parts: [A]
+    points: 10
+    due: 2026-10-01 12:00
+    roster: { file: a.csv }
+    overrides: appeals.csv
+  lab3b: { lab: raft, parts: { A: 16, B: 4 }, due: 2026-10-08 12:00, roster: { file: b.csv } }
+  lab3c: { lab: raft, parts: [C], due: 2026-10-15 12:00, released: false }
+`;
+
+let cwd: string;
+beforeEach(() => {
+  cwd = makeFolder({
+    'grading.yaml': TERM,
+    'roster.csv': 'Student,ID,Section,Lab 3A (1)\nPoints Possible,,,10\nAnn,ann,S,\nBob,bob,S,\n',
+    'a.csv': 'id,handed in,extra days\nann,2026-10-01 17:30,\nbob,2026-10-03 11:00,9\n',
+    'b.csv': 'id,handed in\nann,2026-10-08 21:00\nbob,2026-10-12 12:00\n',
+    'appeals.csv': 'student,test,points,reason\nbob,total,7,appeal\n',
+    ...Object.fromEntries(
+      ['class/ann', 'class/bob', 'work/raft'].map((one) => [`${one}/raft.ts`, idleRaft()]),
+    ),
+  });
+  // All code is unsafe in part B.
+  vi.spyOn(engine, 'runJob').mockImplementation(async ({ runs }, onRow) => {
+    const reached = testsOf(raft).flatMap(({ situations }) => Object.keys(situations));
+    const rows = runs.map((run) =>
+      makeRow(run.test, run.seed, run.test.includes('/B/') ? 'fail' : { reached }),
+    );
+    rows.forEach(onRow);
+    return { rows, defects: [] };
+  });
+});
+afterEach(() => vi.restoreAllMocks());
+
+const run = (line: string) => lockstep(line.split(' '), { cwd });
+const grade = (name: string) => run(`grade class --config grading.yaml --jobs 1 --assignment ${name}`);
+const rowsOf = (name: string) => readResults(join(cwd, 'results', name, 'results.json'))?.submissions;
+
+async function termsIn(text: string): Promise<CourseTerms> {
+  writeFiles(cwd, { 'grading.yaml': text });
+  return (await termsOf(readGradingConfig(join(cwd, 'grading.yaml')), labs)).get('raft') as CourseTerms;
+}
+
+describe('the grader', () => {
+  test("gives each assignment its own tests, lists, folder and column, and shares the term's hours", async () => {
+    expect((await grade('lab3b')).err).toContain('depends on lab3a');
+    expect((await grade('lab3a')).err).not.toContain("isn't used");
+    await grade('LAB3B');
+    expect(rowsOf('lab3a')).toMatchObject([
+      { points: 10, late: { hours: 6, termDaysLeft: 4 } },
+      { points: 7 },
+    ]);
+    expect(rowsOf('lab3b')).toMatchObject([
+      { points: 10.8 },
+      { points: 6, termLateDays: { left: { bob: 10 } } },
+    ]);
+    expect((await grade('lab3b --out results/lab3a')).err).toContain('is for the results of lab3a');
+    const canvas = 'results export canvas --roster roster.csv --from results';
+    expect((await run(`${canvas}/lab3a`)).out).toContain('Bob,bob,S,7');
+    expect((await run(`${canvas}/lab3b`)).err).toContain('Choose the column for lab3b');
+    writeFiles(cwd, { 'grading.yaml': TERM.replace('Hours: { hours', 'Days: { days') });
+    expect((await grade('lab3b')).err).toMatch(/lab3a has another .* Grade it again/);
+  });
+
+  test.each([
+    ['[A]', '[Z]', 'line 10: Raft has no part "Z"'],
+    ['[C]', '[c]', 'line 16: Raft has no part "c"'],
+    ['parts: [A]', 'tests: [raft/A/none]', 'line 10: Raft has no test'],
+    ['points: 10', 'drop: [raft/B/count]', 'line 11: "raft/B/count" isn\'t a test of this assignment'],
+    ['lab: raft', 'lab: rafd', 'line 9: There is no lab "rafd". Did you mean raft?'],
+    ['due: 2026-10-01', 'date: 2026-10-01', 'line 12: at "assignments.lab3a": Unrecognized key'],
+    ['due: 2026-10-15 12:00,', '', 'line 16: at "assignments.lab3c.due": this setting is missing'],
+    ['2026-10-01 12:00', 'Friday', 'line 12: "Friday" isn\'t a valid due date'],
+    ['Berlin', 'Bern', 'line 5: "Europe/Bern"'],
+    ['maxPenalty', 'penaltyPerDay', 'line 5: Set either'],
+    ['seeds: 1', 'termLateDays: { days: 1 }', 'line 6: Set either'],
+    ['seeds: 1', 'overrides: appeals.csv', 'line 2: Move the settings of "overrides"'],
+    ['lab3c', 'Lab3A', 'line 16: lab3a already has this name'],
+    ['lab3c', '../c', "line 16: Students type an assignment's name"],
+    ['lab3c', 'raft', "line 16: Only a lab's single assignment"],
+    ['roster.csv', 'a.csv', 'a.csv, line 2: this time or extension would apply to every assignment'],
+  ])('writes nothing if %j becomes %j', async (right, wrong, message) => {
+    writeFiles(cwd, { 'grading.yaml': TERM.replace(right, wrong) });
+    expect(await grade('lab3a')).toMatchObject({ status: 2, err: expect.stringContaining(message) });
+    expect(existsSync(join(cwd, 'results'))).toBe(false);
+  });
+});
+
+describe('a student', () => {
+  test("tests and submits an assignment by its name, and gets the grader's points", async () => {
+    vi.spyOn(engine, 'discoverLabs').mockResolvedValue([withCourseTerms(raft, await termsIn(TERM))]);
+    const options = '--impl work/raft --seeds 1 --jobs 1 --minutes 0';
+    expect((await run(`test lab3b ${options}`)).out).toContain('12 of 20 points');
+    expect(await run(`test lab3a ${options}`)).toMatchObject({
+      status: 0,
+      out: expect.stringContaining('10 of 10 points'),
+    });
+    expect((await run('submit lab3a')).out).toMatch(/lab3a-submission.zip.*test lab3a/s);
+    expect((await run('test lab3c')).err).toContain('Did you mean lab3a or lab3b?');
+  });
+
+  test('sees only the released assignments in the handout', async () => {
+    const setting = { labs, references: [], lacks: [], terms: await termsIn(TERM), say: String };
+    const text = unmarked(courseHandout(readFileSync(join(raft.folder, 'README.md'), 'utf8'), raft, setting));
+    expect(text.match(/^\| `lab3.*/gm)).toEqual([
+      '| `lab3a` | A | 10 | 2026-10-01 12:00 (Europe/Berlin) |',
+      '| `lab3b` | A, B | 20 | 2026-10-08 12:00 (Europe/Berlin) |',
+    ]);
+    expect(text).not.toContain('## Part C');
+  });
+
+  test("can still choose earlier weeks' tests, if each week has its own file", async () => {
+    const terms = new Map<string, CourseTerms>();
+    for (const tests of ['raft/B/count', 'raft/C/*', 'raft/B/backup']) {
+      const week = await termsIn(`version: lockstep-grading/1\nlabs: { raft: { tests: [${tests}] } }`);
+      terms.set('raft', withUngradedTests(week, raft, { labs: [], terms }));
+    }
+    const lab = withCourseTerms(raft, terms.get('raft') as CourseTerms);
+    expect(lab.parts.map(({ id }) => id)).toEqual(['A', 'B', 'C']);
+    expect(chooseTests(lab, { pattern: 'raft/B/count' })).toMatchObject([{ points: 0 }]);
+    expect(chooseTests(lab, {})).toMatchObject([{ id: 'raft/B/backup' }]);
+  });
+});
+
+test("the example's assignments are worth the same in both languages", async () => {
+  const read = readGradingConfig(join(ROOT, 'examples/term/grading.yaml'));
+  const [go, dialect] = [await otherLanguage(), { id: 'go', edition: '2026' } as Dialect];
+  const totals: number[][] = [];
+  for (const { name } of read.assignments ?? [])
+    for (const { lab, choose } of (await planWithoutClass(chooseAssignment(read, name), labs)).plans) {
+      const both = [lab, inDialect(lab, go, dialect, () => false, choose)];
+      totals.push(both.map((one) => Math.round(sum(testsOf(one).map(({ points }) => points)))));
+    }
+  expect(totals).toEqual([100, 100, 25, 25, 25, 25, 60, 40, 100].map((points) => [points, points]));
+});
