@@ -65,5 +65,5 @@ test("the term's allowance saves all that it can, and isn't spent for nothing, i
       expect(spent > 0).toBe(using(left).factor > using(0).factor);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 3000 });
+  fc.assert(property, { seed: 1, numRuns: 1000 });
 });

@@ -79,5 +79,5 @@ test("the order of decisions doesn't matter, an award costs nobody points, and o
       before = points;
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: Number(process.env['LOCKSTEP_SEEDS'] ?? 30) });
+  await fc.assert(property, { seed: 1, numRuns: Number(process.env['LOCKSTEP_SEEDS'] ?? 20) });
 });

@@ -2,12 +2,12 @@ import {
   EXPECTED_VERSION,
   expectedSchema,
   GRADING_VERSION,
-  gradingFileSchema,
   RESULTS_VERSION,
   resultsSchema,
   TIMES_VERSION,
   timesSchema,
 } from '@lockstep/grader';
+import { gradingFileSchema } from '@lockstep/grader/config/schema';
 import { EXPLAINED_VERSION, explainedSchema } from '@lockstep/mutants';
 import { FAILURE_VERSION, failureSchema } from '@lockstep/test-harness/trace';
 import { SHARED_RUN_VERSION, sharedRunSchema } from '../../../site/src/shared-run.ts';

@@ -62,7 +62,8 @@ export class Grading {
   async tryOut(lab: Lab): Promise<void> {
     const { model } = this.#desk;
     const { status, text } = await this.#run(lab, { out: `try-${lab}` });
-    if (!model.graded.has(lab) || !this.#canGrade(lab) || this.#shiftsOverride(lab, this.#tried.get(lab)))
+    const isRecognized = model.hasAssignments || model.graded.has(lab);
+    if (!isRecognized || !this.#canGrade(lab) || this.#shiftsOverride(lab, this.#tried.get(lab)))
       return expect(status, text).toBe(EXIT.usage);
     this.#tried.set(lab, new Map(STUDENTS.map((name) => [name, model.factsOf(lab, name)])));
     for (const name of STUDENTS)
@@ -160,7 +161,7 @@ export class Grading {
     desk.write('overrides.csv', desk.model.overridesOf(lab));
     const all = {
       ...options,
-      lab: [lab],
+      ...(desk.model.hasAssignments ? { assignment: lab } : { lab: [lab] }),
       jobs: 1,
       config: desk.in('grading.yaml'),
       out: desk.in(options.out),

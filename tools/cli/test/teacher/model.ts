@@ -35,6 +35,8 @@ const LAST_DAY = 5;
 
 export class Model {
   days = 3;
+  /** A teacher may rewrite the settings in the other form at any time. That changes no grade. */
+  hasAssignments = false;
   readonly extra = new Map<Student, number>();
   readonly labs = new Map<Lab, LabSettings>(
     LABS.map((lab) => [lab, { due: 10, points: 10, penalty: 10, ceiling: 100 }]),
@@ -85,17 +87,29 @@ export class Model {
           late,
           ...(remedy && { [remedy]: [`${id}/B/test`] }),
         },
-      ];
+      ] as const;
     });
+    const shared = { version: 'lockstep-grading/1', seeds: 1 };
+    const lists = { roster: { file: 'roster.csv' }, overrides: 'overrides.csv' };
+    const termLateDays = { days: this.days, extra: Object.fromEntries(this.extra) };
+    if (this.hasAssignments) {
+      const all = labs.map(
+        ([
+          lab,
+          {
+            late: { due, ...late },
+            ...own
+          },
+        ]) => [lab, { lab, due, late, ...own, ...lists }],
+      );
+      return JSON.stringify({ ...shared, termLateDays, assignments: Object.fromEntries(all) });
+    }
     return JSON.stringify({
-      version: 'lockstep-grading/1',
-      seeds: 1,
+      ...shared,
       labs: Object.fromEntries(labs),
-      roster: { file: 'roster.csv' },
-      overrides: 'overrides.csv',
+      ...lists,
       termLateDays: {
-        days: this.days,
-        extra: Object.fromEntries(this.extra),
+        ...termLateDays,
         results: LABS.map((lab) => `results/${lab}`),
       },
     });
@@ -109,11 +123,12 @@ export class Model {
     return `id,handed in,extra days\n${lines.join('')}`;
   }
 
-  /** The file keeps the overrides of other labs, except those of a total, which names no lab. */
+  /** Without assignments, the file keeps the overrides of other labs, except those of a total, which names no lab. */
   overridesOf(graded: Lab): string {
     const lines = [...this.overrides].flatMap(([key, override]) => {
       const [lab, student] = key.split(' ');
-      if (override === undefined || (override.of === 'total' && lab !== graded)) return [];
+      if (override === undefined || ((override.of === 'total' || this.hasAssignments) && lab !== graded))
+        return [];
       const points = [override.points, override.outOf ?? []].flat().join(' of ');
       return `${student},${override.of === 'total' ? 'total' : lab},${points},ill\n`;
     });

@@ -132,6 +132,9 @@ const GRADING = [
     name === undefined ? (model.days = days) : model.extra.set(name, days),
   ),
 ];
+const REWRITING = action(4, 'rewrite the settings', [oneOf(true, true, false)], ({ desk }, hasAssignments) =>
+  Object.assign(desk.model, { hasAssignments }),
+);
 const PUBLISHING = [
   action(8, 'update', [rarely(lab), oneOf(true, true, false), stop(16)], ({ course }, ...how) =>
     course.update(...how),
@@ -150,7 +153,7 @@ const PUBLISHING = [
 
 /** Most sequences stay with one side of the work, because a fault needs several actions of that side. */
 const sequences = fc.oneof(
-  ...[GRADING, GRADING, PUBLISHING, [...GRADING, ...PUBLISHING]].map((actions) =>
+  ...[GRADING, [...GRADING, REWRITING], PUBLISHING, [...GRADING, ...PUBLISHING]].map((actions) =>
     fc.array(fc.oneof(...SETTINGS, ...actions), { maxLength: 30, size: 'max' }),
   ),
 );

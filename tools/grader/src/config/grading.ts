@@ -143,7 +143,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     roster,
     notes: [
       ...notes,
-      ...notesOnPlans(plans, roster, config),
+      ...notesOnPlans(plans, roster, read),
       ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
       ...(earlier !== undefined && !namesSeeds(earlier)
         ? ['The earlier results name no failing seeds, so the seeds run in their usual order.']
@@ -154,12 +154,20 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   });
 }
 
-function notesOnPlans(plans: readonly LabPlan[], roster: Roster, config: GradingConfig): string[] {
+function notesOnPlans(
+  plans: readonly LabPlan[],
+  roster: Roster,
+  { config, assignment }: ReadConfig,
+): string[] {
+  const keyOf = ({ lab }: LabPlan): string =>
+    assignment ? `assignments: ${assignment.name}` : `labs: ${lab.id}`;
   const policies = plans.flatMap((plan) => plan.late ?? latePolicy(config.late) ?? []);
   return [
     ...notesOnDeadlines(roster, policies),
     ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
-    ...[noteOnLater, noteOnRestored, noteOnDisplaced, noteOnLeftOut].flatMap((note) => plans.flatMap(note)),
+    ...[noteOnLater, noteOnRestored, noteOnDisplaced, noteOnLeftOut].flatMap((note) =>
+      plans.flatMap((plan) => note(plan, keyOf(plan))),
+    ),
   ];
 }
 
@@ -203,11 +211,11 @@ function noteOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string[
   ];
 }
 
-function noteOnLater({ lab, laterTests }: LabPlan): string[] {
+function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
   if (laterTests.length === 0) return [];
   return [
     `${lab.title} has tests that were added after this class was first graded and don't count for it: ` +
-      `${laterTests.join(', ')}. To count them, list them in grading.yaml under labs: ${lab.id}: tests.`,
+      `${laterTests.join(', ')}. To count them, list them in grading.yaml under ${key}: tests.`,
   ];
 }
 
@@ -219,22 +227,22 @@ function noteOnRestored({ lab, restoredTests = [] }: LabPlan): string[] {
   ];
 }
 
-function noteOnDisplaced({ lab, displacedTests = [] }: LabPlan): string[] {
+function noteOnDisplaced({ lab, displacedTests = [] }: LabPlan, key: string): string[] {
   if (displacedTests.length === 0) return [];
   return [
     `${lab.title}: your patterns also match older tests, which are graded in place of ${displacedTests.join(', ')}. ` +
-      `To grade the newer tests too, list their ids in grading.yaml under labs: ${lab.id}: tests.`,
+      `To grade the newer tests too, list their ids in grading.yaml under ${key}: tests.`,
   ];
 }
 
 /** Warns if the `tests` list excludes a private suite's tests. The teacher probably forgot to update the list. */
-function noteOnLeftOut({ lab, hidden, dropped = [] }: LabPlan): string[] {
+function noteOnLeftOut({ lab, hidden, dropped = [] }: LabPlan, key: string): string[] {
   const graded = new Set(testsOf(lab).map(({ id }) => id));
   const left = [...hidden].filter((id) => !graded.has(id) && !dropped.includes(id));
   if (left.length === 0) return [];
   return [
     `${lab.title} has hidden tests that are not graded: ${left.join(', ')}. To grade them, list them in ` +
-      `grading.yaml under labs: ${lab.id}: tests.`,
+      `grading.yaml under ${key}: tests.`,
   ];
 }
 

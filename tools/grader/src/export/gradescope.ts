@@ -73,7 +73,6 @@ export function summaryOf(row: SubmissionResult): string {
 /** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */
 function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
   const { labs, late, override, members } = row;
-  const { unit = 'day' } = row.termLateDays ?? {};
   return [
     ...labs.flatMap(({ lab, status, reason }) => {
       if (status === 'not-graded') return [`${lab}: ${NOT_GRADED}`];
@@ -91,7 +90,9 @@ function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
     ...(late?.termDays === undefined || members !== undefined
       ? []
       : [
-          `This used ${late.termDays} of your late ${unit}s for the term, which leaves ${late.termDaysLeft ?? 0}.`,
+          row.termLateDays?.unit
+            ? `This used ${late.termDays} of your late hours for the term, which leaves ${late.termDaysLeft ?? 0}.`
+            : `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
         ]),
     ...describeDaysLeft(row),
     ...(members === undefined

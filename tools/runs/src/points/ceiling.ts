@@ -23,7 +23,10 @@ export function isUnsafe({ kind, property }: Pick<ScoredFailure, 'kind' | 'prope
 }
 
 /** True if a run triggers the ceiling. An `expect` may check anything, so it counts only if its test says so. */
-export function triggersCeiling(verdict: Row['verdict'], test: TestInfo | undefined): boolean {
+export function triggersCeiling(
+  verdict: Row['verdict'],
+  test: Pick<TestInfo, 'safety'> | undefined,
+): boolean {
   if (verdict.status === 'pass' || !isUnsafe(verdict)) return false;
   return verdict.property !== 'check' || (test?.safety === true && verdict.phrase?.id !== NO_MESSAGE);
 }

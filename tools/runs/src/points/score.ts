@@ -60,7 +60,7 @@ export interface TestScore {
 
 /** A test's runs and the settings needed to score them. */
 export interface Evidence {
-  readonly test: Pick<TestInfo, 'id' | 'points' | 'situations' | 'avoidable' | 'general'>;
+  readonly test: Pick<TestInfo, 'id' | 'points' | 'situations' | 'avoidable' | 'general' | 'safety'>;
   /** The lab's cost bounds. */
   readonly costs?: Costs | undefined;
   /** A safety violation caps the lab, so it's the failure to show. */
