@@ -103,7 +103,7 @@ function lateRules(plan: LabPlan, grading: Grading): string[] {
     penaltyPerHour === undefined
       ? `Each late day costs ${penaltyPerDay} % of your points.`
       : `Each late hour costs ${penaltyPerHour} % of your points.`,
-    ...(maxPenalty === undefined ? [] : [`That penalty is at most ${maxPenalty} %.`]),
+    ...(maxPenalty === undefined ? [] : [`The late penalty is at most ${maxPenalty} %.`]),
     ...(freeDays === 0 ? [] : [grading.assignment ? `An assignment has ${free}.` : `This lab has ${free}.`]),
     ...(term === undefined ? [] : [`You have ${term} for all labs of the term together.`]),
     ...(lastDay === undefined ? [] : [`Work that is more than ${count(lastDay, 'day')} late earns nothing.`]),
