@@ -57,7 +57,7 @@ const decision = fc.oneof(
   }),
 );
 
-test("the order of decisions doesn't matter, an award costs nobody points, and only a bonus gets a warning", async () => {
+test("order doesn't matter, an award costs nobody points, and only a bonus gets a warning", async () => {
   const property = fc.asyncProperty(fc.array(decision, { minLength: 2, maxLength: 8 }), async (steps) => {
     const [toy, decisions] = [new ToyClass(...STUDENTS), new Decisions()];
     let before = [0, 0, 0];

@@ -25,16 +25,13 @@ export function chooseAssignment(read: ReadConfig, name: string | undefined): Re
 }
 
 /** Plans a grading without the class lists, the secret and earlier results, which may not exist yet. */
-export function planWithoutClass(
-  { assignments: _, ...read }: ReadConfig,
-  labs: readonly LabInfo[],
-): Promise<Grading> {
+export function planWithoutClass(read: ReadConfig, labs: readonly LabInfo[]): Promise<Grading> {
   const { secret: _secret, roster: _roster, overrides: _overrides, ...config } = read.config;
   if (config.termLateDays) config.termLateDays = { days: config.termLateDays.days };
   if (config.termLateHours) config.termLateHours = { hours: config.termLateHours.hours };
   return makeGrading({
     labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
-    read: { ...read, config },
+    read: { ...read, config, assignments: [] },
     seeds: config.seeds ?? GRADER_SEEDS,
     withSuites: loadSuites,
   });

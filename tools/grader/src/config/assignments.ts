@@ -45,7 +45,8 @@ export function assignmentsOf(file: GradingFile, folder: string, locate: Locate)
   return all.sort((a, b) => a.dueMs - b.dueMs);
 }
 
-function configOf({ assignments: _, ...shared }: GradingFile, own: AssignmentConfig): GradingConfig {
+function configOf(term: GradingFile, own: AssignmentConfig): GradingConfig {
+  const { assignments: _, ...shared } = term;
   const { lab, due, late, roster, overrides, released: __, results: ___, parts = [], points, ...rest } = own;
   if (typeof points === 'number' && own.weight !== undefined)
     throw new BadGrading('"points" and "weight" mean the same here. Keep one.');

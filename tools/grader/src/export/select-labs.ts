@@ -31,7 +31,8 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
  */
 function hasOneDueDate({ labs: graded, submissions }: Results): boolean {
   if (submissions.some(({ labs }) => labs.some(({ late }) => late !== undefined))) return false;
-  if (graded.every(({ latePolicy }) => latePolicy !== undefined && latePolicy === graded[0]?.latePolicy)) return true;
+  if (graded.every(({ latePolicy }) => latePolicy !== undefined && latePolicy === graded[0]?.latePolicy))
+    return true;
   const percents = submissions.flatMap(({ late }) =>
     late === undefined || late.charged === 0 || late.factor === 0
       ? []
