@@ -90,7 +90,9 @@ function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
     ...(late?.termDays === undefined || members !== undefined
       ? []
       : [
-          `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
+          row.termLateDays?.unit
+            ? `This used ${late.termDays} of your late hours for the term, which leaves ${late.termDaysLeft ?? 0}.`
+            : `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
         ]),
     ...describeDaysLeft(row),
     ...(members === undefined
@@ -101,9 +103,10 @@ function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
 }
 
 function describeLate(
-  { days, factor, before }: NonNullable<SubmissionResult['late']>,
+  { days, hours, factor, before }: NonNullable<SubmissionResult['late']>,
   withPoints: boolean,
 ): string {
   const whole = withPoints ? `${shortPoints(before)} points` : 'the points';
-  return `${days} late ${days === 1 ? 'day' : 'days'}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
+  const late = hours === undefined ? count(days, 'late day') : count(hours, 'late hour');
+  return `${late}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
 }
