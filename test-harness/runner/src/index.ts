@@ -46,4 +46,4 @@ export {
   type CoursePackage,
 } from './language-files.ts';
 export { MissingCompiler, RACE_VARIABLE } from './language.ts';
-export type { CourseTest, Dialect, Language } from './language.ts';
+export type { CourseTest, Dialect, ExtraPart, Language } from './language.ts';

@@ -35,7 +35,7 @@ export interface CoursePackage {
 const KVSRV: CoursePackage = { id: 'kv', name: 'kvsrv', part: 'A' };
 const KVRAFT: CoursePackage = { id: 'kv', name: 'kvraft', part: 'B,C' };
 const LOCK: CoursePackage = { id: 'kv', name: 'lock', isNested: true };
-const RSM: CoursePackage = { ...KVRAFT, name: 'rsm', isNested: true };
+const RSM: CoursePackage = { id: 'kv', name: 'rsm', part: 'R', isNested: true };
 const CONTROLLER: CoursePackage = { id: 'shardkv', name: 'shardctrler', part: 'A' };
 
 /** MIT's packages, by the names of their folders and of their targets in the Makefile. */

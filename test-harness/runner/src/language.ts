@@ -25,6 +25,13 @@ export interface CourseTest {
   readonly note?: string | undefined;
 }
 
+/** A part that a lab has only in another language. It has no points unless a teacher's settings name it. */
+export interface ExtraPart {
+  readonly part: PartInfo;
+  /** The id of the lab's part that builds on it. */
+  readonly before: string;
+}
+
 /** What the commands need from a language other than TypeScript. */
 export interface Language {
   /** Returns the name of the edition that a teacher means by a year or a name, if there is one. */
@@ -52,6 +59,8 @@ export interface Language {
   partsOf?(lab: Pick<LabInfo, 'id'>, dialect: Dialect): readonly PartInfo[] | undefined;
   /** Returns each result that {@link partsOf} can have, the latest edition's first, or only that of one edition. */
   suitesOf?(lab: Pick<LabInfo, 'id'>, edition?: string): readonly (readonly PartInfo[])[];
+  /** Returns the part that an edition, by default the latest, has besides the lab's own. */
+  extraPartOf?(lab: Pick<LabInfo, 'id'>, edition?: string): ExtraPart | undefined;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Describes a test that has another script in this language. */

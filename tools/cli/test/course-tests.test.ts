@@ -1,6 +1,6 @@
 import { inDialect, otherLanguage } from '@lockstep/runs';
 import { discoverLabs, PACKAGE_LABS, type LabInfo } from '@lockstep/test-harness/runner';
-import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { needGo, planted } from '../../go/test/example.ts';
@@ -85,7 +85,8 @@ describe("MIT's names choose our tests", () => {
     ['raft', '2025', { pattern: 'TestFigure83C,stale-replies' }, 'A/stale-replies C/figure-8'],
     ['kvraft', '2024', { run: 'Basic' }, 'B/basic'],
     ['kvsrv', '2024', { run: 'Basic' }, 'A/basic'],
-    ['rsm', '2025', { run: '4C' }, 'C/lagging-server'],
+    ['rsm', '2025', { run: '4C' }, 'R/snapshot'],
+    ['rsm', '2026', { run: 'Shutdown' }, 'R/shutdown'],
     ['lock', '2025', {}, 'A/lock-basic A/lock-contention A/lock-unreliable'],
     ['shardkv', '2024', { part: '5A' }, 'B/static B/rejection'],
     ['mr', '2026', { run: 'Wc' }, 'A/word-count'],
@@ -102,7 +103,6 @@ describe("MIT's names choose our tests", () => {
     ['raft', { run: '2A' }, 'No test of MIT\'s in raft matches "2A"'],
     ['raft', { run: '(' }, "isn't a regular expression"],
     ['raft', { pattern: 'TestBakup3B' }, 'Did you mean TestBackup3B'],
-    ['rsm', { run: 'Shutdown' }, 'There is no counterpart of TestShutdown4A here'],
   ])('and nothing is no pass: in %s, %j', (name, choice, message) => {
     expect(() => chosen(name, '2025', choice)).toThrow(message);
   });
@@ -128,6 +128,17 @@ describe("in a Go student's package", { tags: 'ci' }, () => {
     const root = makeFolder({ ...files, 'src/raft1/raft.go': edit(files['src/raft1/raft.go'] ?? '') });
     return join(root, 'src/raft1');
   }
+
+  test("an old Raft doesn't get the results of the new one beside it", async (context) => {
+    needGo(context);
+    const newer = await repository((raft) => raft);
+    const cwd = newer.slice(0, -1);
+    cpSync(newer, cwd, { recursive: true });
+    expect(await lockstep(['test'], { cwd })).toMatchObject({
+      status: 2,
+      err: expect.stringContaining('This would test raft1'),
+    });
+  });
 
   test("a test without a counterpart isn't counted as passed", async (context) => {
     needGo(context);

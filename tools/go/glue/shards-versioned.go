@@ -37,7 +37,13 @@ func init() {
 func makeClerk(_ shards.Request, links *shards.Links) service.Clerk {
 	own := controller.MakeShardCtrler(tester.LockstepNamedClient(links.End))
 	clerk := kv.MakeClerk(tester.LockstepNamedClient(links.End), own)
-	return service.Versioned(clerk.Get, clerk.Put)
+	operate := service.Versioned(clerk.Get, clerk.Put)
+	return func(op service.Operation) service.Result {
+		if op.Method == "GetClerk" {
+			return shards.CachedLeader(clerk, tester.Tgid(1))
+		}
+		return operate(op)
+	}
 }
 
 func makeController(_ shards.Request, links *shards.Links) func(shards.Request) *shards.Config {

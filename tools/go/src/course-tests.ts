@@ -15,7 +15,6 @@ interface Package {
   readonly hasSuffix: (year: number, stem: string) => boolean;
   /** Each row is `Name,Name[@first[-last]] counterpart,counterpart`. */
   readonly rows: string;
-  readonly note?: string;
 }
 
 const kvraftPart = (year: number, ours: string): string => {
@@ -70,12 +69,11 @@ const PACKAGES: readonly Package[] = [
   {
     lab: 'kv',
     name: 'rsm',
-    partOf: (_, ours) => (ours === 'B' ? '4A' : '4C'),
+    partOf: (_year, _ours, stem) => (stem === 'Snapshot' ? '4C' : '4A'),
     hasSuffix: () => true,
-    note: 'Lockstep tests rsm through your store, so these tests need kvraft too.',
-    rows: `Basic@2025 B/basic; Concurrent@2025 B/worlds; LeaderFailure@2025 B/leader-failure;
-      LeaderPartition@2025 B/minority,B/leadership-lost; RestartReplay,RestartSubmit@2025 B/power-failure;
-      Shutdown@2025 B/none; Snapshot@2025 C/lagging-server`,
+    rows: `Basic@2025 R/basic; Concurrent@2025 R/concurrent; LeaderFailure@2025 R/leader-failure;
+      LeaderPartition@2025 R/leader-partition; RestartReplay@2025 R/restart; Shutdown@2025 R/shutdown;
+      RestartSubmit@2025 R/restart-submit; Snapshot@2025 R/snapshot`,
   },
   {
     lab: 'kv',
@@ -83,7 +81,8 @@ const PACKAGES: readonly Package[] = [
     clauses: ['kvraft', 'raftkv'],
     partOf: kvraftPart,
     hasSuffix: (year) => year >= 2018,
-    rows: `Basic B/basic; Speed@2021 B/speed; Concurrent B/worlds; Unreliable B/unreliable;
+    rows: `Basic B/basic; Speed@2021 B/speed; Concurrent@2016-2024 B/worlds; Concurrent@2025 B/worlds,B/basic;
+      Unreliable B/unreliable;
       UnreliableOneKey@2016-2024 B/unreliable; OnePartition B/minority; ManyPartitionsOneClient B/partitions-one-client;
       ManyPartitionsManyClients B/partitions; PersistOneClient,PersistConcurrent B/power-failure;
       PersistConcurrentUnreliable B/power-failure-unreliable;
@@ -130,12 +129,10 @@ const PACKAGES: readonly Package[] = [
   },
 ];
 
-/** The only test of MIT's that has no counterpart. */
-const NEEDS_KILL = 'It tests what happens after Kill, but a server here just stops.';
 const UNKNOWN = 'Lockstep doesn\'t know this test, so run it with "go test".';
 
 /** Lists a package's tests in one year. */
-function testsOf({ lab, name, partOf, hasSuffix, rows, note }: Package, year: number): CourseTest[] {
+function testsOf({ lab, name, partOf, hasSuffix, rows }: Package, year: number): CourseTest[] {
   return rows.split(';').flatMap((row) => {
     const [, stems = '', first = '0', last = '9999', ids = ''] =
       /^\s*([\w,]+)(?:@(\d+)(?:-(\d+))?)? (.*)$/.exec(row) ?? [];
@@ -146,15 +143,8 @@ function testsOf({ lab, name, partOf, hasSuffix, rows, note }: Package, year: nu
       const suffix = hasSuffix(year, stem)
         ? `${lab === 'shardkv' && /\d$/.test(stem) ? '_' : ''}${part}`
         : '';
-      const isMissing = ids.endsWith('/none');
-      const tests = isMissing ? [] : ids.split(',').map((id) => `${lab}/${id}`);
-      return {
-        name: `Test${stem}${suffix}`,
-        package: name,
-        part,
-        tests,
-        note: isMissing ? NEEDS_KILL : note,
-      };
+      const tests = ids.split(',').map((id) => `${lab}/${id}`);
+      return { name: `Test${stem}${suffix}`, package: name, part, tests };
     });
   });
 }
@@ -181,8 +171,7 @@ export function courseTests(lab: string, { name, years }: Edition, files: Files)
         package: one.name,
         part: /\d[A-D]$/.exec(test)?.[0] ?? '',
         tests: [],
-        note: UNKNOWN,
-        ...found,
+        ...(found ?? { note: UNKNOWN }),
         name: test,
       };
     });

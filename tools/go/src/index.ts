@@ -11,7 +11,7 @@ import { buildBundle } from './build/bundle.ts';
 import { withCachedModules } from './build/modules.ts';
 import { findToolchain } from './build/toolchain.ts';
 import { courseTests } from './course-tests.ts';
-import { editionNamed, EDITIONS, findEdition, type Edition } from './editions.ts';
+import { editionNamed, EDITIONS, findEdition, LATEST, type Edition } from './editions.ts';
 import { LABS, solutionFor } from './labs/index.ts';
 import { UNLISTED, type Rule } from './rules.ts';
 import { describeChanges, ownFiles } from './source/course-files.ts';
@@ -36,6 +36,13 @@ export const go: Language = {
     const parts = LABS.get(id)?.parts;
     const edition = findEdition(name);
     return parts === undefined ? [] : (edition === undefined ? EDITIONS.toReversed() : [edition]).map(parts);
+  },
+  extraPartOf({ id }, name) {
+    const extra = LABS.get(id)?.extra;
+    const edition = findEdition(name) ?? LATEST;
+    return extra?.part.tests.some((test) => ruleOf(test.id, edition.name).use !== 'skipped')
+      ? extra
+      : undefined;
   },
   whySkipped(test, { edition }) {
     const rule = ruleOf(test, edition);

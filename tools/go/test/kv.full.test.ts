@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { AS_IN_2024, OLD_STORE, RSM } from './earlier-years.ts';
+import { AS_IN_2024, AS_IN_2026, OLD_STORE, RSM } from './earlier-years.ts';
 import { needGo, outcomes, rowsIn, type Edit } from './example.ts';
 
 beforeEach(needGo);
@@ -58,6 +58,19 @@ describe('a kvraft of 2025', () => {
     },
   );
 
+  it.each([
+    ['2025', 'pass'],
+    ['2026', 'speed'],
+  ])('with one slow Put gets, by the rules of %s: %s', async (edition, outcome) => {
+    const slow: Edit = [
+      'args := rpc',
+      'if version == 9 { time.Sleep(600 * time.Millisecond) }\nargs := rpc',
+      CLERK,
+    ];
+    const edits = [slow, ...(edition === '2026' ? AS_IN_2026 : [])];
+    expect(outcomes(await rowsIn('kv', ['B/speed'], edits, edition))).toEqual([outcome]);
+  });
+
   it.each<Bug>([
     ['never returns ErrMaybe', 'B/unreliable', 'linearizability', ['rpc.ErrMaybe', 'reply.Err', CLERK]],
     [
@@ -78,13 +91,25 @@ describe('a kvraft of 2025', () => {
       'linearizability',
       ['disk.SnapshotSize() > 0', 'false', RSM],
     ],
+    [
+      'returns ErrMaybe after any retry',
+      'B/basic',
+      'contract',
+      ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry', CLERK],
+    ],
+    [
+      'returns ErrNoKey for an old version',
+      'B/basic',
+      'contract',
+      ['rpc.ErrVersion', 'rpc.ErrNoKey', SERVER],
+    ],
     ['never takes a snapshot', 'C/snapshot-size', 'log size', ['maxRaftState > 0', 'false', RSM]],
     ['takes -1 for a size', 'B/basic', 'snapshot size', ['maxRaftState > 0', 'true', RSM]],
     [
       'notices a lost leadership only after ten seconds',
       'B/minority',
       'progress',
-      ['500 * time.Millisecond', '10 * time.Second', RSM],
+      ['100 * time.Millisecond', '10 * time.Second', RSM],
     ],
     [
       "is too slow for MIT's 120 s",

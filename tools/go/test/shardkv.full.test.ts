@@ -104,7 +104,7 @@ describe('a sharded store of 2025', () => {
       [
         '{ s.submit(*args, reply) }\nfunc (s *KVServer) Freeze',
         `{
-          if _, leads := s.rsm.Raft().GetState(); leads && !s.shards[shardcfg.ShardOf(args.Key)].IsServed {
+          if _, leads := s.rsm.Raft().GetState(); leads && !s.shards[shardcfg.Key2Shard(args.Key)].IsServed {
             reply.Err = rpc.ErrWrongGroup
           } else { s.submit(*args, reply) }
         }
@@ -116,6 +116,16 @@ describe('a sharded store of 2025', () => {
       'makes no map for a shard that arrives empty',
       { 'A/join': 'pass', 'C/move-worlds': 'no crash' },
       ['if shard.Entries == nil {', 'if shard.Entries == nil && shard.Num == 0 {', GROUP],
+    ],
+    [
+      'retries a move only every 2 s',
+      { 'B/group-down': 'progress' },
+      ['50 * time.Millisecond', '2 * time.Second', CONTROLLER],
+    ],
+    [
+      "panics in Kill, which only the counterparts of MIT's tests call",
+      { 'A/one-group': 'no crash', 'A/lost-reply': 'pass' },
+      ['{}\nfunc (s *KVServer) Get', '{ panic("killed") }\nfunc (s *KVServer) Get', GROUP],
     ],
     [
       'takes ErrMaybe for a win',
@@ -139,6 +149,19 @@ describe('a sharded store of 2025', () => {
       expect(outcomes(rows).map((one) => one === 'pass')).toEqual([true, passes]);
     },
   );
+
+  it.each([
+    [true, 'pass'],
+    [false, 'contract'],
+  ])('whose GetClerk returns %s gets, by the rules of 2026: %s', async (isFound, outcome) => {
+    const methods = `func (c *Clerk) GetClerk(tester.Tgid) (*Clerk, bool) { return c, ${isFound} }
+      func (c *Clerk) Leader() int { return 2 }`;
+    const edits: Edit[] = [
+      ['func MakeClerk', `${methods}\nfunc MakeClerk`, CLERK],
+      ['s.rsm.Raft()}', 's.rsm.Raft().(tester.IService)}', GROUP],
+    ];
+    expect(outcomes(await rowsIn('shardkv', ['A/one-group'], edits, '2026'))).toEqual([outcome]);
+  });
 
   it("that turns a clerk away is reported with a stuck goroutine, but no group's idle loop", async () => {
     const edits: Edit[] = [

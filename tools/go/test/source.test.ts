@@ -113,6 +113,27 @@ describe('a Go submission', () => {
     });
   });
 
+  describe('with several Rafts', () => {
+    const importing = (text: string, path: string) => text.replace('\n', `\nimport "course/${path}"\n`);
+    const rafts = ['raft', 'raft1', 'fast'].map((folder) => [`${folder}/raft.go`, MAKE] as const);
+
+    it.each(['raft', 'raft1', 'fast'])('runs a store on %s if its rsm imports that', (raft) => {
+      const files = new Map<string, string>(rafts)
+        .set('kvraft1/server.go', importing(STORE, 'kvraft1/rsm'))
+        .set('kvraft1/rsm/rsm.go', importing('package rsm\n', raft));
+      expect(solutionFor('kv', files)).toMatchObject({ packages: [raft, 'kvraft1'] });
+    });
+
+    it('prefers raft1 to raft, unless it is still the skeleton', () => {
+      expect(solutionFor('raft', new Map(rafts))).toMatchObject({ folder: 'raft1' });
+      const unbegun = new Map<string, string>(rafts).set(
+        'raft1/raft.go',
+        `${MAKE}\ntype RequestVoteArgs struct {}\n`,
+      );
+      expect(solutionFor('raft', unbegun)).toContain('more than one Raft');
+    });
+  });
+
   it('names the cause if Go is missing', () => {
     expect(() => askGo({ PATH: '' })).toThrow('There is no "go" on the PATH');
   });

@@ -327,6 +327,7 @@ class SubmissionGrader {
     const result = await this.#score({ ...applied, lab }, built.bundle, {}, sources);
     const hasOwnTests =
       language.partsOf?.(lab, dialect) !== undefined ||
+      (plan.otherTests ?? []).length > 0 ||
       testsOf(lab).some(({ id }) => language.textOf?.(id, dialect) !== undefined);
     const own = hasOwnTests && { ownTests: describeTests({ ...plan, lab }, this.#task.grading.seeds) };
     return { ...result, ...facts, ...own, ...(skippedTests.length === 0 ? {} : { skippedTests }) };

@@ -16,6 +16,9 @@ async function labNamed(name: string): Promise<LabInfo> {
   return { ...lab, layers: [] };
 }
 
+const total = (some: LabInfo['parts']): number =>
+  Math.round(some.flatMap(({ tests }) => tests).reduce((sum, one) => sum + one.points, 0));
+
 /** Grades Ann's Go and Bo's TypeScript. Every run passes. */
 async function gradeBoth(name: string, config: LabConfig, overrides: string[] = [], more: How['more'] = {}) {
   const [lab, toy] = [await labNamed(name), new ToyClass()];
@@ -50,12 +53,30 @@ test.each<[LabConfig, Record<string, number>]>([
     assert(plan !== undefined);
     const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
     const { parts } = inDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
-    const total = (some: LabInfo['parts']): number =>
-      Math.round(some.flatMap(({ tests }) => tests).reduce((sum, one) => sum + one.points, 0));
     expect(Object.fromEntries(parts.map((part) => [part.id, total([part])]))).toEqual(expected);
     expect(total(plan.lab.parts)).toBe(total(parts));
   },
 );
+
+test.each<[LabConfig, Record<string, number>]>([
+  [
+    { tests: ['kv/*/basic'], parts: { A: 1, B: 2 } },
+    { A: 1, B: 2 },
+  ],
+  [{ tests: ['kv/R/*'], drop: ['kv/R/snapshot'] }, { R: 7 }],
+  [
+    { tests: ['kv/R/*', 'kv/B/*'], parts: { R: 10, B: 30 }, weight: 20 },
+    { R: 5, B: 15 },
+  ],
+  [{ parts: { A: 1, R: 2, B: 3, C: 4, D: 0 } }, { A: 1, R: 2, B: 3, C: 4 }],
+])('rsm is graded only if the settings name it: %j gives %j', async (config, expected) => {
+  const [plan] = (await makeToyGrading([await labNamed('kv')], { labs: { kv: config } })).plans;
+  assert(plan !== undefined);
+  const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
+  const { parts } = inDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
+  expect(parts.map((part) => [part.id, total([part])])).toEqual(Object.entries(expected));
+  expect(total(plan.lab.parts)).toBe(total(parts));
+});
 
 test.each([
   ['2025', { 'C/takeovers': 5, 'C/reconnected': 5 }, ['C/move-worlds']],

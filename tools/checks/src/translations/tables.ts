@@ -18,6 +18,7 @@ const FILES = {
   go: 'tools/go/src/run/words.ts',
   'go-races': 'tools/go/src/races/words.ts',
   'go-shards': 'tools/go/src/labs/shardkv/words.ts',
+  'go-rsm': 'tools/go/src/labs/kv/rsm/words.ts',
   kvsrv: 'tools/go/src/labs/kv/single/words.ts',
   'go-mapreduce': 'tools/go/src/labs/mapreduce/words.ts',
   picture: 'test-harness/simulator/src/picture/words.ts',

@@ -11,7 +11,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, relative, resolve, sep } from 'node:path';
 import { testIds } from '../labs/choose.ts';
 import { scoringOf, withHidden, withoutHidden } from '../labs/course-scoring.ts';
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
@@ -92,6 +92,10 @@ export async function loadOtherLanguage(
       throw new BrokenWork(
         `The code is for MIT's edition of ${dialect.edition}, but your course grades that of ${goEdition}.`,
       );
+    refuseOldPackage(
+      relative(path, path === resolve(impl) ? '.' : impl),
+      language.ownFiles(lab, read.sources),
+    );
     const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources, lab)];
     for (const sentence of found) announce?.(visibleText(sentence));
     const own = new Set(testIds(lab));
@@ -119,6 +123,17 @@ export async function loadOtherLanguage(
   } catch (error) {
     throw error instanceof MissingCompiler ? new UsageError(error.message) : error;
   }
+}
+
+/** Tests of `raft1` say nothing about the `raft` that a user has named or is in. */
+function refuseOldPackage(folder: string, tested: ReadonlyMap<string, string>): void {
+  const isTested = (one: string): boolean =>
+    [...tested.keys()].some((path) => path.startsWith(`${one.replaceAll(sep, '/')}/`));
+  const newer = `${folder}1`;
+  if (isTested(newer) && !isTested(folder))
+    throw new UsageError(
+      `This would test ${newer}. To test ${folder} instead, move the newer packages out of the repository.`,
+    );
 }
 
 /** Gives a language's own parts the teacher's tests and points. */

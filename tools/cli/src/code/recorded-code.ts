@@ -54,7 +54,9 @@ export async function loadRecorded(
   }
   const bundle = readCode(file, failure.implementation.hash);
   const [whole, { dialect }] = [await loadSuites(lab, suites), failure];
-  const parts = dialect && (await otherLanguage()).partsOf?.(lab, dialect);
+  const language = dialect && (await otherLanguage());
+  const extra = language?.extraPartOf?.(lab, dialect?.edition);
+  const parts = extra ? [...whole.parts, extra.part] : dialect && language?.partsOf?.(lab, dialect);
   return {
     lab: { ...whole, ...(dialect && { dialect }), ...(parts && { parts }) },
     source: failure.source,

@@ -24,7 +24,8 @@ func MakeClerk(client *tester.Clnt, controller *shardctrler.ShardCtrler) kvtest.
 
 func (c *Clerk) call(method, key string, args any) shardgrp.Reply {
 	for isRetry := false; ; isRetry = true {
-		reply, hasRetried := shardgrp.Call(c.client, c.config.Owners(shardcfg.ShardOf(key)), method, args)
+		owner := c.config.Shards[shardcfg.Key2Shard(key)]
+		reply, hasRetried := shardgrp.Call(c.client, c.config.Groups[owner], method, args)
 		// An earlier attempt may have changed the version, even in another group.
 		if reply.Err == rpc.ErrVersion && (isRetry || hasRetried) {
 			reply.Err = rpc.ErrMaybe

@@ -18,13 +18,17 @@ type Boot struct {
 	State, Snapshot []byte
 }
 
+// Booted has the arguments of this boot.
+var Booted Boot
+
 // readBoot reads the input that GoServer.boot sends.
 func readBoot(input bridge.Input) Boot {
 	size, gaps, _ := strings.Cut(input.Name, " ")
 	stateSize, _ := strconv.Atoi(size)
 	gapEvery, _ := strconv.Atoi(gaps)
 	bridge.UseGaps(gapEvery)
-	return Boot{labrpc.Ends(input.B), input.A, input.Data[:stateSize:stateSize], input.Data[stateSize:]}
+	Booted = Boot{labrpc.Ends(input.B), input.A, input.Data[:stateSize:stateSize], input.Data[stateSize:]}
+	return Booted
 }
 
 // OnBoot is for a lab that gets all its other inputs through package calls.

@@ -2,6 +2,7 @@
 package shards
 
 import (
+	"reflect"
 	"sync"
 
 	"lockstep/calls"
@@ -31,6 +32,7 @@ type Request struct {
 	Gids                    []int
 	Groups                  map[int][]string
 	Config                  Config
+	IsTimed                 bool
 }
 
 var boot service.Boot
@@ -70,9 +72,23 @@ func Client[Result any](name string, construct func(Request, *Links) func(Reques
 		if !isKnown {
 			c.perform = construct(request, &c.links)
 		}
-		c.links.reset()
+		c.links.reset(request.IsTimed)
 		return c.perform(request)
 	})
+}
+
+// CachedLeader returns clerk.GetClerk(gid).Leader() as a Version. A skeleton before 2026 has neither those methods nor
+// their types, so this uses reflection.
+func CachedLeader(clerk, gid any) service.Result {
+	get := reflect.ValueOf(clerk).MethodByName("GetClerk")
+	if !get.IsValid() {
+		return service.Result{}
+	}
+	found := get.Call([]reflect.Value{reflect.ValueOf(gid)})
+	if !found[1].Bool() {
+		return service.Result{Err: "no clerk"}
+	}
+	return service.Result{Version: found[0].Interface().(interface{ Leader() int }).Leader()}
 }
 
 // Clerk publishes the store's clerk.

@@ -32,8 +32,12 @@ export async function buildBundle(
   let [refusal, absence]: (Refusal | undefined)[] = [];
   let canRun = false;
   for (const { name, serves, solution, isAbsent, partOf } of programsOf(whole, options.edition)) {
-    if (partOf !== undefined && partOf in exports) continue;
     const isWanted = options.tests?.some(serves) ?? true;
+    if (partOf !== undefined && partOf in exports) {
+      exports[name] = '';
+      canRun ||= isWanted;
+      continue;
+    }
     try {
       if (typeof solution === 'string') throw new Incomplete(solution);
       const { program, workspace } = await buildOne(sources, solution, options);

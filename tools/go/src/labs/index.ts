@@ -2,11 +2,12 @@
  * Each lab that accepts Go is a folder here. Its `solution.ts` finds the code and joins it to our guest packages, its
  * `rules.ts` says which tests count, and the run child loads its `adapt.ts`.
  */
-import type { PartInfo } from '@lockstep/test-harness/runner';
+import type { ExtraPart, PartInfo } from '@lockstep/test-harness/runner';
 import type { Edition } from '../editions.ts';
 import type { Rules } from '../rules.ts';
 import { assignmentOf } from '../source/assignments.ts';
 import type { Files, Solution } from '../source/solution.ts';
+import { RSM_PART } from './kv/rsm/tests.ts';
 import { rules as kvRules } from './kv/rules.ts';
 import { findStores } from './kv/solution.ts';
 import { PARTS } from './mapreduce/parts.ts';
@@ -23,6 +24,8 @@ export interface GoLab {
   /** A lab has either rules for the TypeScript lab's tests, or its own parts. */
   readonly rules?: Rules;
   readonly parts?: (edition: Edition) => readonly PartInfo[];
+  /** The rules say which editions have it. */
+  readonly extra?: ExtraPart;
   /** MIT's lab uses none of the files that we replace, such as labrpc and the Persister. */
   readonly isSelfContained?: boolean;
 }
@@ -31,7 +34,7 @@ export interface GoLab {
 export const LABS: ReadonlyMap<string, GoLab> = new Map([
   ['mapreduce', { find: findMapReduce, parts: () => PARTS, isSelfContained: true }],
   ['raft', { find: findRaft, rules: raftRules }],
-  ['kv', { find: findStores, rules: kvRules }],
+  ['kv', { find: findStores, rules: kvRules, extra: { part: RSM_PART, before: 'B' } }],
   ['shardkv', { find: findShards, parts: describeParts }],
 ]);
 

@@ -15,6 +15,8 @@ import { broken } from './words.ts';
 const QUIET_MS = 1000;
 /** A loop may finish its round after `Kill`, but no round takes this long. */
 const GRACE_MS = 3000;
+/** MIT's tests of `rsm` wait this long for their calls of `Submit`. */
+const SUBMIT_MS = 11_000;
 /** Timers fire together, so that code that polls costs little. But a loop that counts ticks must get to its RPCs. */
 const STEP_MS = { usual: 100, forSilence: 10 };
 /** The ids of `GoServer.invoke` begin at 1. */
@@ -69,25 +71,32 @@ function kill(
 ): string | undefined {
   if (server === undefined || server.revision === 0) return undefined;
   const calls = [...server.openCalls];
+  // No other call from a test into a server can block.
+  const submits = new Set(server.invoked);
   const seen = { hasReturned: false, method: '', sentMs: 0 };
-  const stepMs = awaitsSilence ? STEP_MS.forSilence : STEP_MS.usual;
+  const stepMs = awaitsSilence || submits.size > 0 ? STEP_MS.forSilence : STEP_MS.usual;
   let ms = 0;
   const step = server.detach((output) => {
     if (output.kind === 'return' && output.id === KILL_ID) seen.hasReturned = true;
+    if (output.kind === 'return') submits.delete(output.id);
     if (output.kind !== 'call') return;
     calls.push(output.id);
     if (awaitsSilence) Object.assign(seen, { method: output.method, sentMs: ms });
   });
   if (step === undefined) return undefined;
   let crash = step(0, [INPUT.kill(KILL_ID, !run.edition.hasRaftApi)]);
-  while (crash === undefined && (!seen.hasReturned || ms < seen.sentMs + QUIET_MS)) {
+  while (crash === undefined && (!seen.hasReturned || submits.size > 0 || ms < seen.sentMs + QUIET_MS)) {
     if (seen.hasReturned && seen.sentMs > GRACE_MS) return seen.method;
+    if (seen.hasReturned && submits.size > 0 && ms >= SUBMIT_MS) {
+      const values = { node, calls: submits.size, seconds: SUBMIT_MS / 1000 };
+      world.fail(withStack(broken('shutdown/Submit', values, { kind: 'budget' }), server.blocked()));
+    }
     if (ms >= DEADLOCK_MS) {
       const violation = broken('no deadlock/Kill', { node, seconds: ms / 1000 }, { kind: 'liveness' });
       world.fail(withStack(violation, server.blocked()));
     }
     // Later calls stay open unless `Kill` waits for them. So a loop that only retries a lost call falls silent.
-    const lost = ms === 0 || !seen.hasReturned ? calls.splice(0) : [];
+    const lost = ms === 0 || !seen.hasReturned || submits.size > 0 ? calls.splice(0) : [];
     ms += stepMs;
     crash = step(stepMs, lost.map(INPUT.noReply));
   }

@@ -147,6 +147,11 @@ export class GoServer {
     });
   }
 
+  /** The ids of the calls of {@link invoke} that haven't returned. */
+  get invoked(): number[] {
+    return [...this.#returns.keys()];
+  }
+
   /** Performs an action as soon as everything that the program has saved so far is durable. */
   hold(act: () => void): void {
     if (this.#held.length === 0 && this.#saves === this.#durable) act();

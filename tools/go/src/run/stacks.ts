@@ -9,7 +9,8 @@ export function ownFrames(trace: string): string[] {
 }
 
 /**
- * Lists the goroutines that are blocked on a lock or on a send, or are in a busy loop. Equal ones are listed once.
+ * Lists the goroutines that are blocked on a lock or on a send, are in a busy loop, or are in a test's call of
+ * `Submit`. Equal ones are listed once.
  *
  * @param hasStuckHandler whether to list the oldest handler of an RPC too.
  */
@@ -23,8 +24,8 @@ export function blockedGoroutines(server: string, dump: string, hasStuckHandler 
     const reason = /^goroutine \d+ \[([^\],]+)/.exec(trace)?.[1] ?? '';
     const state = trace.includes('(*Loop).spin') ? 'busy loop' : reason;
     const frames = ownFrames(trace);
-    if (frames.length === 0 || !(trace === stuck || /Lock|chan send|WaitGroup|busy loop/.test(state)))
-      continue;
+    const isAwaited = trace === stuck || trace.includes('\nlockstep/counter.call(');
+    if (frames.length === 0 || !(isAwaited || /Lock|chan send|WaitGroup|busy loop/.test(state))) continue;
     const text = [`[${state}]`, ...frames].join('\n  ');
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }

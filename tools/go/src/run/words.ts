@@ -13,6 +13,10 @@ const ENGLISH = {
   'no crash/exit': '{node} crashed: {error}',
   'no crash/Kill': '{node} crashed after the test had called Kill(): {error}',
   'no deadlock/Kill': 'Kill() on {node} has been blocked for {seconds} s',
+  'shutdown/Submit': [
+    "{calls} calls of Submit on {node} were still waiting {seconds} s after Raft's Kill(). Make Raft close applyCh, ",
+    'and make Submit return when it does.',
+  ],
   'shutdown/sends':
     "{node} still sends {method} {seconds} s after Kill(). MIT's tester reconnects it, so check killed() in loops.",
   'bounded work/runaway': 'the servers did far more work than this test needs, so the test ended early',
@@ -46,6 +50,10 @@ const ENGLISH = {
   'contract/ErrMaybe': '{operation} on {node} returned ErrMaybe, but the next Get found version {found}',
   'contract/not OK':
     "A Put of the current version didn't return OK, although there were no faults and no other clerks",
+  'contract/needless ErrMaybe':
+    '{operation} returned ErrMaybe, although there were no faults and no other clerks. If a retry gets OK, return OK.',
+  'contract/ErrNoKey':
+    "A Put returned ErrNoKey for a key that exists. If the versions don't match, return ErrVersion.",
   'asks GetState':
     'The test learns who leads only from GetState(). If the server did step down, check what GetState() returns.',
   'retry got ErrVersion': '{operation} returned ErrVersion, although its clerk had sent it more than once.',
@@ -65,6 +73,7 @@ const ENGLISH = {
   'snapshot arrived': "{node} received {from}'s snapshot.",
   restarted: '{node} restarted.',
   'speed/slow': 'A Put took {ms} ms on average, and the limit is {limit} ms.',
+  'speed/slowest': "One Put took {ms} ms, and MIT's test panics if any takes {limit} ms.",
   'log size/large':
     "{node}'s Raft state takes at least {bytes} bytes in gob, and the limit is {limit}, with maxraftstate = {max}.",
   'snapshot size/large':

@@ -31,11 +31,11 @@ const USES_GROUPS = '^shardkv/(?!A/init-query)';
 /** Patterns for a blank, as `package.Type.Method`, and for the tests that can't pass without it. Lower layers first. */
 const NEEDED: readonly (readonly [blank: RegExp, tests: string])[] = [
   [/^raft\.Raft\.GetState$/, '^raft/'],
-  [/^raft\.Raft\.(?:RequestVote|Start)$/, `^kv/[BC]|${USES_GROUPS}`],
+  [/^raft\.Raft\.(?:RequestVote|Start)$/, `^kv/[BCR]|${USES_GROUPS}`],
   [/^raft\.Raft\.RequestVote$/, '^raft/'],
   [/^raft\.Raft\.(?:persist|readPersist)$/, `^raft/(?:C/(?!.*unreliable)|D/.*(?:crash|init))|${RESTARTS}`],
   [/^kvsrv\.(?:Clerk|KVServer)\.(?:Get|Put|Append)$/, '^kv/A|^shardkv/'],
-  [/^rsm\.RSM\.Submit$/, `^kv/[BC]|${USES_GROUPS}`],
+  [/^rsm\.RSM\.Submit$/, `^kv/[BCR]|${USES_GROUPS}`],
   [/^(?:kvraft|raftkv)\.(?:Clerk|KVServer|RaftKV)\.(?:DoOp|Get|Put|Append|PutAppend)$/, '^kv/[BC]'],
   [/^kvraft\.KVServer\.(?:Snapshot|Restore)$/, '^kv/C/(?!speed|snapshot-size)'],
   [/^shard(?:master|ctrler)\.Shard\w+\.(?:InitConfig|Query|Join|Leave)$/, '^shardkv/'],

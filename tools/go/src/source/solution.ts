@@ -38,7 +38,7 @@ export interface LabProgram {
   readonly solution: Solution | string;
   /** The student has no such package, so its tests are "not implemented". */
   readonly isAbsent?: boolean;
-  /** The name of an earlier program that includes this one. If that compiles, this one isn't needed. */
+  /** The name of an earlier program that includes this one. If that compiles, this one's export is empty. */
   readonly partOf?: string;
 }
 

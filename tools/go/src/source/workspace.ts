@@ -156,6 +156,18 @@ export function placeOf(path: string): string {
   return posix.join('solution', plain, folder === path ? '' : posix.basename(path));
 }
 
+/** Returns these folders, and all that the student's code in them imports, directly or not. */
+export function importedFolders(files: Files, roots: readonly string[]): Set<string> {
+  const folders = new Set(roots);
+  // The loop also visits the folders that it adds.
+  for (const folder of folders)
+    for (const { text } of ownTexts(files, folder).flatMap((one) => importsOf(tokensOf(one)))) {
+      const path = text.slice(1, -1);
+      if (!REPLACED.includes(posix.basename(path))) folders.add(findPackage(files, path, folder) ?? folder);
+    }
+  return folders;
+}
+
 /**
  * Finds an imported package by the end of its path. That works for modules, for GOPATH and for relative imports, all of
  * which the course has used.

@@ -100,6 +100,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     const files = [...suiteFiles(own.suites ?? [], folder), ...(suites[lab.id] ?? [])];
     const whole = files.length === 0 ? lab : await withSuites(lab, files);
     const namesTests = patternsOf(own).length + overrides.length > 0;
+    const language = namesTests || own.parts !== undefined ? await otherLanguage() : undefined;
     const plan = planLab({
       lab,
       whole,
@@ -116,7 +117,8 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       secret,
       unfairSeeds: config.unfairSeeds,
       namedTests,
-      otherSuites: namesTests ? ((await otherLanguage()).suitesOf?.(lab, goEdition) ?? []) : [],
+      otherSuites: (namesTests && language?.suitesOf?.(lab, goEdition)) || [],
+      extraPart: language?.extraPartOf?.(lab, goEdition)?.part,
       release: releaseOf(lab.id, before),
     });
     plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));

@@ -72,6 +72,8 @@ export interface PlanInput {
   readonly namedTests?: readonly string[];
   /** The suites that another language has instead of the lab's. The settings may name their tests too. */
   readonly otherSuites?: readonly (readonly PartInfo[])[];
+  /** The part that another language has besides the lab's. It's graded only if the settings name it. */
+  readonly extraPart?: PartInfo | undefined;
   /** The default number of seeds per test. */
   readonly seeds: number;
   readonly secret?: string | undefined;
@@ -83,14 +85,16 @@ const FIRST_RELEASE_WITH_SEED_CHECK = 9;
 
 /** Plans the grading of a lab. Throws {@link BadGrading} if the configuration names an unknown test or part. */
 export function planLab(input: PlanInput): LabPlan {
-  const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE, otherSuites = [] } = input;
+  const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE, extraPart } = input;
   const patterns = config.tests ?? ['*'];
   const own = classTests(input.lab, config, release, input.namedTests ?? []);
   const [lab, whole] = [own.apply(input.lab), own.apply(input.whole)];
   const all = testsOf(whole);
   const ours = [...all, ...(whole.replaced ?? [])];
+  const extra = namedExtra(extraPart, whole, config);
+  const otherSuites = extraPart === undefined ? (input.otherSuites ?? []) : [extra];
   const anyTests = [...ours, ...otherSuites.flatMap(testsIn)];
-  checkNames(whole, anyTests, config);
+  checkNames({ ...whole, parts: [...whole.parts, ...extra] }, anyTests, config);
   const planned = planSearch(lab, config);
   const { dropped, awarded } = remediesOf(lab, [...anyTests, ...(planned ? [planned.test] : [])], config);
   const isListed = (id: string): boolean =>
@@ -104,13 +108,18 @@ export function planLab(input: PlanInput): LabPlan {
     planParts(partsAsReleased(others, release, patterns), ({ id }) => isListed(id), config);
   const inTypeScript = planParts(whole.parts, isGraded, config);
   const named = suiteNamedBy(config, ours, otherSuites);
-  const graded = named === undefined ? inTypeScript : alignedWith(inTypeScript, planOther(named));
+  const inOther = extra.length > 0 ? [...inTypeScript, ...planOther(extra)] : named && planOther(named);
+  const graded = inOther === undefined ? inTypeScript : alignedWith(inTypeScript, inOther);
   if (graded.length === 0) throw new BadGrading(`${lab.title} has no tests left to grade.`);
   const search = planned && dropped.includes(planned.test.id) ? undefined : planned;
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
   const weighted = testsIn(parts).find(({ id }) => id === search?.test.id);
-  const choose = (others: readonly PartInfo[]): PartInfo[] => scaled(planOther(others), totalOf(parts));
+  const choose = (others: readonly PartInfo[]): PartInfo[] =>
+    // Only an extra part comes without points.
+    others !== extra && totalOf(others) > 0
+      ? scaled(planOther(others), totalOf(parts))
+      : scaled(planOther(extra), (totalOf(planOther(extra)) * totalOf(parts)) / totalOf(unweighted));
   return {
     lab: { ...whole, parts },
     suites,
@@ -159,6 +168,14 @@ function suiteNamedBy(
   return otherSuites.find((parts) =>
     [foreign, tests].every((patterns) => patterns.some((pattern) => hasMatch(testsIn(parts), pattern))),
   );
+}
+
+/** Returns the extra part with a point for each test, if the settings name it. A pattern such as `kv/*` doesn't. */
+function namedExtra(part: PartInfo | undefined, lab: LabInfo, config: LabConfig): PartInfo[] {
+  if (part === undefined || lab.parts.some(({ id }) => id === part.id)) return [];
+  const isNamed =
+    part.id in (config.parts ?? {}) || suiteNamedBy(config, testsOf(lab), [[part]]) !== undefined;
+  return isNamed ? [{ ...part, tests: part.tests.map((test) => ({ ...test, points: 1 })) }] : [];
 }
 
 /** Gives TypeScript's parts the total of another language's. If it has none, those take their place. */

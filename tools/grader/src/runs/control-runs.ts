@@ -69,7 +69,9 @@ async function counterpartOf(
   lab: LabInfo & { dialect: Dialect },
   test: string,
 ): Promise<string> {
-  if ((await otherLanguage()).partsOf?.(lab, lab.dialect) === undefined) return test;
+  const language = await otherLanguage();
+  const isExtra = language.extraPartOf?.(lab)?.part.tests.some(({ id }) => id === test) === true;
+  if (!isExtra && language.partsOf?.(lab, lab.dialect) === undefined) return test;
   return (await engine.discoverLabs()).find(({ id }) => id === lab.id)?.parts[0]?.tests[0]?.id ?? test;
 }
 

@@ -4,6 +4,7 @@ import {
   isOtherSource,
   LANGUAGE_FILES,
   type Dialect,
+  type ExtraPart,
   type LabInfo,
   type Language,
   type PartInfo,
@@ -96,7 +97,24 @@ export function inDialect(
     const reason = isAdded(id) ? undefined : language.whySkipped(id, dialect);
     return reason === undefined ? [] : [{ id, reason }];
   });
-  return { ...lab, ...searched, dialect, skipped, parts, scenarios: kept(lab.scenarios), replaced: [] };
+  const extra = language.extraPartOf?.(lab, dialect.edition);
+  const all = extra === undefined ? parts : withExtra(parts, choose([extra.part])[0], extra);
+  return { ...lab, ...searched, dialect, skipped, parts: all, scenarios: kept(lab.scenarios), replaced: [] };
+}
+
+/** The lab's total already includes the points of the extra part, so the other parts give them back. */
+function withExtra(parts: PartInfo[], chosen: PartInfo | undefined, { before }: ExtraPart): PartInfo[] {
+  const all = parts.flatMap(({ tests }) => tests);
+  if (chosen === undefined || all.some(({ id }) => id === chosen.tests[0]?.id)) return parts;
+  const [at, points] = [parts.findIndex(({ id }) => id === before), pointsOf(chosen.tests)];
+  if (points === 0) return at < 0 ? parts : parts.toSpliced(at, 0, chosen);
+  const factor = 1 - points / pointsOf(all);
+  return parts
+    .map((part): PartInfo => ({
+      ...part,
+      tests: part.tests.map((test) => ({ ...test, points: test.points * factor })),
+    }))
+    .toSpliced(at < 0 ? parts.length : at, 0, chosen);
 }
 
 /** Added tests are scripts for the TypeScript lab, so they can't run beside other parts. */

@@ -28,10 +28,12 @@ export async function termsOf(read: ReadConfig, labs: readonly LabInfo[]): Promi
   });
   const language = await otherLanguage();
   return new Map(
-    grading.plans.map((plan) => [
-      plan.lab.id,
-      termsOfLab(plan, grading, language.suitesOf?.(plan.lab, grading.goEdition) ?? []),
-    ]),
+    grading.plans.map((plan) => {
+      const extra = language.extraPartOf?.(plan.lab, grading.goEdition)?.part;
+      const isGraded = extra !== undefined && plan.choose?.([extra]).length === 1;
+      const others = isGraded ? [[extra]] : language.suitesOf?.(plan.lab, grading.goEdition);
+      return [plan.lab.id, termsOfLab(plan, grading, others ?? [])];
+    }),
   );
 }
 

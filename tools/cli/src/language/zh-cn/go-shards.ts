@@ -3,6 +3,9 @@ import type { Translation } from '@lockstep/sentences';
 
 /** The sentences for failures of the sharded stores in Go. */
 export const GO_SHARDS: Translation<typeof ENGLISH> = {
+  'contract/GetClerk':
+    '执行 Get 和 Put 之后，GetClerk(1) 返回了 false。MIT 的测试程序要用到它，请把各组的 clerk 存入 rcks。',
+  'contract/Leader': '某个组的 clerk 的 Leader() 返回了 {leader}，这不是服务器的下标',
   'not implemented/handlers': '{servers、} 上的处理函数没有填写回复，与框架代码相同',
   'not implemented/groups': '各组的处理函数没有填写回复，与框架代码相同',
   'not implemented/package': '有控制器，但没有能通过编译的 shardkv 包',

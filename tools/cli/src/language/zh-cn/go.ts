@@ -27,6 +27,12 @@ export const GO: Translation<typeof ENGLISH> = {
   'labgob/old value': '这也可能无害：{field} 在解码时保留了旧值，因为 gob 不发送值为零的字段。',
   'contract/error': '{node} 上的 {operation} 返回了错误 {error}，clerk 不能把这种错误交给调用者',
   'contract/not OK': '既没有故障，也没有别的 clerk，带着当前版本的 Put 却没有返回 OK',
+  'contract/needless ErrMaybe':
+    '没有故障，也没有其他 clerk，{operation} 却返回了 ErrMaybe。如果重试得到 OK，就应返回 OK。',
+  'contract/ErrNoKey': '键已存在，Put 却返回了 ErrNoKey。版本不符时应返回 ErrVersion。',
+  'shutdown/Submit':
+    '调用 Raft 的 Kill() 之后 {seconds} s，{node} 上仍有 {calls} 个 Submit 调用在等待。请让 Raft 关闭 applyCh，并让 Submit 随之返回。',
+  'speed/slowest': '有一次 Put 用了 {ms} ms。只要有一次达到 {limit} ms，MIT 的测试就会 panic。',
   'asks GetState':
     '测试只通过 GetState() 得知谁是领导者。如果这台服务器确实已经退位，请检查 GetState() 的返回值。',
   'no such key': '{operation} 返回了 ErrNoKey，这算作写入被拒绝。',

@@ -23,6 +23,7 @@ import { FOLLOW } from './follow.ts';
 import { GO } from './go.ts';
 import { GO_MAPREDUCE } from './go-mapreduce.ts';
 import { GO_RACES } from './go-races.ts';
+import { GO_RSM } from './go-rsm.ts';
 import { GO_SHARDS } from './go-shards.ts';
 import grading from './grading.json';
 import help from './help.json';
@@ -76,6 +77,7 @@ const TABLES = {
   go: GO,
   'go-races': GO_RACES,
   'go-shards': GO_SHARDS,
+  'go-rsm': GO_RSM,
   kvsrv: KVSRV,
   'go-mapreduce': GO_MAPREDUCE,
   history: HISTORY,

@@ -20,10 +20,7 @@ type ShardConfig struct {
 
 func MakeShardConfig() *ShardConfig { return &ShardConfig{Groups: map[tester.Tgid][]string{}} }
 
-// Owners returns the servers of a shard's group.
-func (c *ShardConfig) Owners(shard int) []string { return c.Groups[c.Shards[shard]] }
-
-func ShardOf(key string) int {
+func Key2Shard(key string) int {
 	hash := fnv.New32a()
 	io.WriteString(hash, key)
 	return int(hash.Sum32() % NShards)

@@ -70,7 +70,7 @@ func (c *ShardCtrler) finish(next *shardcfg.ShardConfig) {
 func (c *ShardCtrler) move(shard int, from, to *shardcfg.ShardConfig) bool {
 	args := shardgrp.Move{Shard: shard, Num: to.Num}
 	step := func(method string, config *shardcfg.ShardConfig) bool {
-		reply, _ := shardgrp.Call(c.client, config.Owners(shard), method, &args)
+		reply, _ := shardgrp.Call(c.client, config.Groups[config.Shards[shard]], method, &args)
 		args.Entries = reply.Entries
 		return reply.Err == rpc.OK
 	}

@@ -81,9 +81,9 @@ func (s *KVServer) submit(request any, reply *Reply) {
 func (s *KVServer) DoOp(request any) any {
 	switch args := request.(type) {
 	case rpc.GetArgs:
-		return s.shards[shardcfg.ShardOf(args.Key)].get(args.Key)
+		return s.shards[shardcfg.Key2Shard(args.Key)].get(args.Key)
 	case rpc.PutArgs:
-		return Reply{Err: s.shards[shardcfg.ShardOf(args.Key)].put(args)}
+		return Reply{Err: s.shards[shardcfg.Key2Shard(args.Key)].put(args)}
 	case Freeze:
 		if shard := &s.shards[args.Shard]; args.Num >= shard.Num {
 			shard.Num, shard.IsServed = args.Num, false

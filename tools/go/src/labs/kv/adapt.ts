@@ -4,6 +4,7 @@ import type original from '@lockstep/lab-kv';
 import type { Driver } from '@lockstep/lab-kv/boot';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { FailedRun } from '@lockstep/test-harness/explain';
+import { labrpc } from '@lockstep/test-harness/faults';
 import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { withRaceJudge } from '../../races/check.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
@@ -12,7 +13,7 @@ import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
 import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
 import { loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
-import { checkBasics } from './basics.ts';
+import { checkBasics, checkFirstPuts } from './basics.ts';
 import { Clerks } from './clerks.ts';
 import { CourseCluster, MinorityCluster, withoutCopies } from './cluster.ts';
 import { rejectedRetry, savedEntries, twoLeaders } from './explain.ts';
@@ -26,15 +27,25 @@ import {
   SNAPSHOT_SIZE_MS,
 } from './limits.ts';
 import { startServer } from './machines.ts';
+import { checkRejections } from './remarks.ts';
+import { Group } from './rsm/group.ts';
+import { lastCalls, Replica, Tally } from './rsm/replica.ts';
+import { RSM_PART, RSM_TESTS, type RsmTest } from './rsm/tests.ts';
+import { RSM } from './rsm/words.ts';
 import { rules } from './rules.ts';
-import { freshRun } from './run.ts';
+import { freshRun, isStoredProgram } from './run.ts';
 import { singleLab, singleTest } from './single/adapt.ts';
 import { broken } from './single/words.ts';
 
 type KvLab = typeof original;
 
+/** The counterparts of MIT's `GenericTest`. */
+const STORMS = /^kv\/[BC]\/(?:basic|unreliable|partitions|power-failure|recover|everything)/;
+
 /** The state of the current run. A child executes one run at a time. */
 let run = freshRun();
+/** Set in a test of `rsm`. */
+let tally: Tally | undefined;
 
 /** Adapts the lab. */
 export function adapt(lab: KvLab): KvLab {
@@ -53,6 +64,7 @@ export function adapt(lab: KvLab): KvLab {
     ],
     judges(world) {
       isAlone = world.settings['isAlone'] === true;
+      tally = world.settings['hasCounter'] === true ? new Tally() : undefined;
       absence = undefined;
       return [
         { property: 'not implemented', observe: () => absence },
@@ -60,9 +72,11 @@ export function adapt(lab: KvLab): KvLab {
       ];
     },
     boot(context) {
-      if ((isAlone ? 'single' : 'program') in context.exports)
+      if ((isAlone ? 'single' : tally ? 'rsm' : 'program') in context.exports)
         return (isAlone ? single : replicated).boot(context);
-      absence = broken('not implemented/package', { name: isAlone ? 'kvsrv' : 'kvraft' }, NOT_IMPLEMENTED);
+      absence = tally
+        ? RSM.broken('not implemented/package', {}, NOT_IMPLEMENTED)
+        : broken('not implemented/package', { name: isAlone ? 'kvsrv' : 'kvraft' }, NOT_IMPLEMENTED);
       context.observe({ kind: 'misused', what: absence.message });
       return new Promise(() => undefined);
     },
@@ -77,21 +91,27 @@ function replicatedLab(lab: KvLab): KvLab {
     traceHints: {
       ...lab.traceHints,
       vocabulary,
-      unbegun: () => ({ find: (ended) => withoutSnapshots(run, ended, 'C/snapshot-size') }),
+      unbegun: () => ({
+        find: (ended) => withoutSnapshots(run, ended, tally ? 'R/snapshot' : 'C/snapshot-size'),
+      }),
     },
     explainers: [
       (failed: FailedRun) => twoLeaders(failed),
       () => run.shared.warnings.explain(),
       (failed: FailedRun) => rejectedRetry(failed, run),
       savedEntries,
+      lastCalls,
       stuckHandler,
       ...(lab.explainers ?? []),
     ],
     serverName: (index) => `s${index}`,
-    parts: lab.parts.map((part) => ({
-      ...part,
-      tests: part.tests.map((test) => singleTest(test) ?? adaptTest(test)),
-    })),
+    parts: [
+      ...lab.parts.map((part) => ({
+        ...part,
+        tests: part.tests.map((test) => singleTest(test) ?? adaptTest(test)),
+      })),
+      { ...RSM_PART, tests: RSM_TESTS.map(rsmTest) },
+    ],
     searched: (lab.searched ?? []).map(adaptTest),
     judges(world) {
       run = freshRun();
@@ -103,7 +123,9 @@ function replicatedLab(lab: KvLab): KvLab {
       // Our observations differ from the lab's in their outputs.
       const own = context as BootContext;
       const exports = { default: implementationOn(own) };
-      const layer = (): Record<string, unknown> => ({ default: () => startServer(own, run) });
+      const layer = (): Record<string, unknown> => ({
+        default: () => startServer(own, run, tally && new Replica(own, run, tally).go),
+      });
       if (context.role !== 'client') return lab.boot({ ...context, exports, layer });
       // The judges see the calls of the Go clerks, instead of the operations that the lab asks for.
       const { show: _, ...unseen } = context;
@@ -141,11 +163,31 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
       const isMinority = test.id === 'kv/B/minority';
       if (isMinority) await loseMessagesAsInEdition(world, run, false);
       const cluster = new (isMinority ? MinorityCluster : CourseCluster)(world, run, test.general === true);
-      await (isTimed ? checkSpeed(cluster) : test.run(cluster, plan));
+      await (isTimed ? checkSpeed(cluster, run) : test.run(cluster, plan));
       if (test.id.endsWith(LAGGING)) await sendLargeSnapshot(cluster);
       await checkSizes(cluster, run, test.id);
+      if (!run.edition.hasVersions || isStoredProgram(run)) return;
+      if (test.id === 'kv/B/basic') await checkFirstPuts(cluster, run);
+      if (STORMS.test(test.id)) checkRejections(world, run);
     },
   });
+}
+
+function rsmTest({ script, maxLogBytes, ...described }: RsmTest): Test<Cluster> {
+  const settings = { hasCounter: true, clients: 0, ...(maxLogBytes && { maxLogBytes }) };
+  return underRule<Driver, Cluster>(
+    { ...described, points: 0, servers: 3, settings, network: () => labrpc(), run: unsupported },
+    {
+      rules,
+      current: () => run,
+      checkBasics: unsupported,
+      play(world) {
+        const group = new Group(world, run, tally ?? unsupported());
+        // The scripts check results themselves, so shrinking must not leave out any of their steps.
+        return world.uncut(() => group.start().then(() => script(group)));
+      },
+    },
+  );
 }
 
 /** `isDrawn` would add a judge that forbids leases, and MIT's servers never forget a clerk. */

@@ -3,11 +3,27 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import type { Ability } from '../../rules.ts';
 import { savedOn } from '../../run/judging.ts';
 import { broken } from '../../run/words.ts';
+import { describeCall, MAYBE } from './clerks.ts';
 import { checkSizes, TRIM_MS } from './limits.ts';
 import type { StoreRun } from './run.ts';
 
 /** Enough for Raft's state to exceed every edition's limit. */
 const PUTS = 200;
+
+/**
+ * From 2025, a clerk of MIT's begins with a Put, for which it must find the leader. Without faults, each Put that takes
+ * effect must return OK. A second Put of that version gives `checkRejections` something to check.
+ */
+export async function checkFirstPuts(cluster: Cluster, run: StoreRun): Promise<void> {
+  const terms = (): string => cluster.servers.map((node) => cluster.below(node)?.status.term).join();
+  const before = terms();
+  await cluster.run(cluster.client(0), 'puts without faults', async (machine) => {
+    for (const _ of [1, 2]) await machine.makeClerk().putIf('first', cluster.token(), 0);
+  });
+  const put = run.puts.find(({ key }) => key === 'first');
+  if (put?.error === MAYBE && terms() === before)
+    cluster.world.fail(broken('contract/needless ErrMaybe', { operation: describeCall(put) }));
+}
 
 /** Fails unless the store has this ability on a reliable network. The judges check the answers. */
 export async function checkBasics(cluster: Cluster, run: StoreRun, needs: Ability): Promise<void> {

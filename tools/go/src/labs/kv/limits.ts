@@ -6,7 +6,7 @@ import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { savedOn } from '../../run/judging.ts';
 import { savedBytes } from '../../run/gob-size.ts';
 import { broken } from '../../run/words.ts';
-import type { StoreRun } from './run.ts';
+import { isStoredProgram, type StoreRun } from './run.ts';
 
 /** The only `maxraftstate` that the tests use, besides -1. */
 export const MAX_RAFT_STATE = 1000;
@@ -18,22 +18,27 @@ const SNAPSHOT_BYTES = 500;
 export const SNAPSHOT_SIZE_MS = 55_000;
 /** A third of a heartbeat interval. */
 const PUT_MS = 100 / 3;
+/** In 2026, the test's histogram ends here. */
+const SLOWEST_PUT_MS = 500;
 const PUTS = 300;
 const VALUE_BYTES = 500;
 /** The time that a server gets to catch up and take a snapshot. */
 export const TRIM_MS = 5000;
 
 /** Times sequential puts. Unlike the lab's own test, it starts the clock once the clerk has found the leader. */
-export async function checkSpeed(cluster: Cluster): Promise<void> {
+export async function checkSpeed(cluster: Cluster, run: StoreRun): Promise<void> {
   let [ms, version]: [number, number | undefined] = [0, 0];
-  let endMs = 0;
+  let [endMs, slowestMs] = [0, 0];
   await cluster.waitForLeader();
   await cluster.run(cluster.client(0), 'three hundred puts', async (machine) => {
     const clerk = machine.makeClerk();
     await clerk.get('k0');
     const from = machine.now;
-    for (let i = 0; i < PUTS && version !== undefined; i++)
+    for (let i = 0; i < PUTS && version !== undefined; i++) {
+      const sinceMs = machine.now;
       version = await clerk.putIf('k0', cluster.token(), version);
+      slowestMs = Math.max(slowestMs, machine.now - sinceMs);
+    }
     ms = (machine.now - from) / PUTS;
     endMs = cluster.world.now;
     await clerk.get('k0');
@@ -46,6 +51,10 @@ export async function checkSpeed(cluster: Cluster): Promise<void> {
         kind: 'budget',
         lead: { kind: 'slow', measured: ms, limit: PUT_MS, endMs },
       }),
+    );
+  if (run.edition.hasProcesses && slowestMs >= SLOWEST_PUT_MS && !isStoredProgram(run))
+    cluster.world.fail(
+      broken('speed/slowest', { ms: Math.round(slowestMs), limit: SLOWEST_PUT_MS }, { kind: 'budget' }),
     );
 }
 

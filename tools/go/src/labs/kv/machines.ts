@@ -49,14 +49,23 @@ export function numberBoot(run: StoreRun): number {
   return run.edition.hasProcesses ? 0 : run.boots++;
 }
 
-/** Boots a server. Resolves once `StartKVServer` has returned, with all that the lab can see of its Raft. */
-export async function startServer(context: BootContext, run: StoreRun): Promise<Pick<Raft, 'status'>> {
+/**
+ * Boots a server. Resolves once its constructor has returned, with all that the lab can see of its Raft.
+ *
+ * @param rsm a program whose `rsm` starts instead of the store.
+ */
+export async function startServer(
+  context: BootContext,
+  run: StoreRun,
+  rsm?: GoServer,
+): Promise<Pick<Raft, 'status'>> {
   const { maxLogBytes = -1 }: KvSettings = context.settings;
-  const go = programOn(context, run);
+  const go = rsm ?? programOn(context, run);
   await go.load();
   // In a test that measures time, pauses before `Lock` would count against the solution.
   go.boot(context.settings['isTimed'] !== true);
-  go.send(INPUT.store(maxLogBytes, numberBoot(run)));
+  if (rsm === undefined) go.send(INPUT.store(maxLogBytes, numberBoot(run)));
+  else void rsm.invoke('start', [maxLogBytes, numberBoot(run)]);
   await go.booted;
   // Some Rafts count their terms from -1, and MIT's tests of a store never look at them.
   return { status: () => ({ ...go.status, term: Math.max(0, go.status.term) }) };

@@ -1,9 +1,11 @@
 import type { StoreInput } from '@lockstep/linearizability';
+import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import { broken } from '../../run/words.ts';
 import type { Result } from './clerks.ts';
 import type { StoreRun } from './run.ts';
 
 /**
- * From 2025, the skeleton's comments say which error a clerk returns when. MIT tests that only in kvsrv, so in the
+ * From 2025, the skeleton's comments say which error a clerk returns when. MIT tests most only in kvsrv, so in the
  * other stores a wrong error gets a remark. Call this as an operation begins, and its result when it returns.
  *
  * @param calls counts the RPCs of the clerk's machine.
@@ -21,4 +23,9 @@ export function watchErrors(run: StoreRun, input: StoreInput, calls: () => numbe
     if (isPut && existed && Err === 'ErrNoKey') run.remarks.add('Put of another version');
     if (Err === 'ErrMaybe' && calls() === callsBefore + 1) run.remarks.add('ErrMaybe without a retry');
   };
+}
+
+/** Where MIT's clerks compete for a key, its test fails if the loser gets ErrNoKey. */
+export function checkRejections(world: ScriptWorld, { remarks }: StoreRun): void {
+  if (remarks.has('Put of another version')) world.fail(broken('contract/ErrNoKey', {}));
 }

@@ -1,4 +1,5 @@
 import { rulesFrom, type Rules } from '../../rules.ts';
+import { isOfRsm } from './rsm/tests.ts';
 import { isSingle, rules as singleRules } from './single/rules.ts';
 
 const listed = rulesFrom('kv', [
@@ -56,6 +57,10 @@ const listed = rulesFrom('kv', [
 /** How the key/value lab's tests apply to each edition. */
 export const rules: Rules = (test, edition) => {
   if (isSingle(test)) return singleRules(test, edition);
+  if (isOfRsm(test))
+    return edition.hasVersions
+      ? { use: 'counts', needs: 'commit' }
+      : { use: 'skipped', why: "MIT's course has an rsm only from 2025." };
   if (/^kv\/(?:D\/|search\/(?:index|lease)-)/.test(test))
     return {
       use: 'skipped',

@@ -1,25 +1,35 @@
 import { posix } from 'node:path';
 import { with2024 } from '../../editions.ts';
 import { packagesWith, type Files, type Solution } from '../../source/solution.ts';
+import { importedFolders } from '../../source/workspace.ts';
 import { addPersister, findRaft } from '../raft/solution.ts';
+import { findRsm, withCounter } from './rsm/solution.ts';
+import { isOfRsm } from './rsm/tests.ts';
 import { isSingle } from './single/rules.ts';
 import { findSingle } from './single/solution.ts';
 import { addTester, useOwnTypes } from './tester.ts';
 
 const NO_SINGLE = 'There is no package kvsrv with a function StartKVServer.';
+const NO_RSM = 'There is no package rsm with MakeRSM, RSM, StateMachine and Op.';
 
-/** Finds `kvsrv` for part A, and `kvraft` for the other parts. Returns a sentence if neither is usable. */
+/** Finds `kvsrv` for part A, `rsm` for part R, and `kvraft` for the others. Returns a sentence if none is usable. */
 export function findStores(files: Files): Solution | string {
-  const store = findStore(files);
+  const raft = findRaft(files, 'kv');
+  const store = typeof raft === 'string' ? raft : findStore(files, raft);
+  const imported = importedFolders(files, typeof store === 'string' ? [] : [store.folder]);
+  const rsm = typeof raft === 'string' ? undefined : findRsm(files, raft, imported);
+  // One program for both saves a compilation.
+  const both =
+    typeof store === 'object' && rsm && imported.has(rsm.folder) ? withCounter(store, rsm) : undefined;
   const kinds = typeof store === 'string' ? [true, false] : [store.buildable.some((one) => one.hasVersions)];
   const [single] = kinds.flatMap((hasVersions) => findSingle(files, hasVersions) ?? []);
-  const main = typeof store === 'string' ? (single ?? store) : store;
+  const main = typeof store === 'string' ? (single ?? rsm ?? store) : store;
   if (typeof main === 'string') return main;
   const [possible, likely] = [with2024(main.editions), typeof single === 'object' ? single.editions : []];
   const replicated = {
     name: 'program',
-    serves: (test: string) => !isSingle(test),
-    solution: store,
+    serves: (test: string) => !isSingle(test) && !isOfRsm(test),
+    solution: both ?? store,
     isAbsent: storeFolders(files).length === 0,
   };
   const alone = {
@@ -28,10 +38,18 @@ export function findStores(files: Files): Solution | string {
     solution: single ?? NO_SINGLE,
     isAbsent: single === undefined,
   };
+  const counted = {
+    name: 'rsm',
+    serves: isOfRsm,
+    solution: rsm ?? NO_RSM,
+    isAbsent: rsm === undefined,
+    ...(both && { partOf: replicated.name }),
+  };
   return {
     ...main,
     editions: [...new Set([...likely.filter((edition) => possible.includes(edition)), ...possible])],
-    programs: ({ bytesPerClerk }) => (bytesPerClerk === undefined ? [replicated] : [alone, replicated]),
+    programs: ({ bytesPerClerk, hasVersions }) =>
+      bytesPerClerk === undefined ? [replicated] : [alone, replicated, ...(hasVersions ? [counted] : [])],
   };
 }
 
@@ -39,10 +57,8 @@ function storeFolders(files: Files): string[] {
   return packagesWith(files, /^package (?:kvraft|raftkv)\b/m, /^func StartKVServer\(/m);
 }
 
-/** Finds the `kvraft` and its Raft. Returns a sentence if there is none, or more than one. */
-function findStore(files: Files): Solution | string {
-  const raft = findRaft(files);
-  if (typeof raft === 'string') return raft;
+/** Finds the `kvraft`. Returns a sentence if there is none, or more than one. */
+function findStore(files: Files, raft: Solution): Solution | string {
   const folders = storeFolders(files);
   const usual = posix.join(posix.dirname(raft.folder), `kv${posix.basename(raft.folder)}`);
   const [folder, ...others] = folders.includes(usual) ? [usual] : folders;

@@ -1,16 +1,21 @@
 import { posix } from 'node:path';
 import { EDITIONS, type Edition } from '../../editions.ts';
 import { addedMethods } from '../../source/persister.ts';
+import { hasBegun } from '../../source/skeleton.ts';
 import { filesIn, isTesters, ownTexts, packagesWith, usualFolders, wordsOf } from '../../source/solution.ts';
 import type { Files, Solution, Workbench } from '../../source/solution.ts';
 import { declarationsOf, tokensOf } from '../../source/tokens.ts';
+import { importedFolders } from '../../source/workspace.ts';
 
 const PERSISTER = 'tester1/persister.go';
+/** The packages of each lab that import a Raft. */
+const STORES = { raft: [], kv: ['kvraft', 'raftkv', 'rsm'], shardkv: ['shard(?:kv|grp|ctrler|master)'] };
+/** Matches the paths in the folders that MIT has had since 2025. */
+const IN_NEW_FOLDER = /(?:^|\/)(?:raft|kvraft|kvsrv|shardkv)1\//;
 
 /** Finds the Raft. Returns a sentence if there is none, more than one, or one with an unknown interface. */
-export function findRaft(files: Files): Solution | string {
-  const folders = packagesWith(files, /^package raft\b/m, /^func Make\(/m);
-  const [folder, ...others] = usualFolders(folders, /^(?:raft1?|\.)$/);
+export function findRaft(files: Files, lab: keyof typeof STORES = 'raft'): Solution | string {
+  const [folder, ...others] = raftsFor(files, lab);
   if (folder === undefined) return 'There are Go files, but no package raft with a function Make.';
   if (others.length > 0)
     return `There is more than one Raft in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
@@ -30,6 +35,17 @@ export function findRaft(files: Files): Solution | string {
       bench.files.set('main.go', bench.glue('raft.go', imports));
     },
   };
+}
+
+/** Follows the imports of a lab's stores. A student who has begun the lab on `raft1` has left the `raft` beside it. */
+function raftsFor(files: Files, lab: keyof typeof STORES): readonly string[] {
+  const all = packagesWith(files, /^package raft\b/m, /^func Make\(/m);
+  if (all.length < 2) return all;
+  const stores = STORES[lab].flatMap((name) => packagesWith(files, new RegExp(`^package ${name}\\b`, 'm')));
+  const imported = [...importedFolders(files, stores)].filter((folder) => all.includes(folder));
+  const usual = usualFolders(imported.length > 0 ? imported : all, /^(?:raft1?|\.)$/);
+  const hasMovedOn = hasBegun(lab, new Map([...files].filter(([path]) => IN_NEW_FOLDER.test(path))));
+  return usual.filter((folder) => !(hasMovedOn && usual.includes(`${folder}1`)));
 }
 
 /** The tester decides if it's there, because unfinished code can look like an earlier edition. */

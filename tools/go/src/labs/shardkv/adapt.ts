@@ -4,9 +4,11 @@ import type { FailedRun } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
 import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
+import { courseTests } from '../../course-tests.ts';
 import { editionNamed } from '../../editions.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { identityOf, noCrash, NOT_IMPLEMENTED, overriding, recordRemarks } from '../../run/judging.ts';
+import { withKill } from '../../run/kill.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
 import { namingBlanks } from '../../run/unbegun.ts';
 import { BUDGET, diagnosed } from '../../run/under-rule.ts';
@@ -59,7 +61,7 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
     boot(context) {
       const { edition, controller, program = controller } = context.exports;
       run.edition = editionNamed(edition);
-      run.lacksGroups = controller !== undefined;
+      run.lacksGroups = !('program' in context.exports);
       const own = { ...context, exports: { program } };
       return context.role === 'client' ? new Client(own, run) : new Server(own, run);
     },
@@ -83,10 +85,16 @@ function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
         await world.sleep(1);
         if (run.lacksGroups === true && gids !== undefined)
           world.fail(broken('not implemented/package', {}, NOT_IMPLEMENTED));
-        await script(cluster).catch((error: unknown) => {
-          // A kvsrv never sends an RPC, so it must not be taken for a silent Raft.
-          throw diagnosed(error, overriding(world, { servers: world.nodes }), run);
-        });
+        const isCounterpart = courseTests('shardkv', run.edition, new Map()).some(({ tests }) =>
+          tests.includes(test.id),
+        );
+        const options = { isCourseTest: () => isCounterpart };
+        await withKill(world, run, (own) => script(new Cluster(own, run)), options).catch(
+          (error: unknown) => {
+            // A kvsrv never sends an RPC, so it must not be taken for a silent Raft.
+            throw diagnosed(error, overriding(world, { servers: world.nodes }), run);
+          },
+        );
         recordRemarks(world, run);
       }),
   };

@@ -19,7 +19,7 @@ export type Request =
   | { readonly Method: 'Leave'; readonly Gids: readonly number[] }
   | { readonly Method: 'Move'; readonly Shard: number; readonly Gid: number }
   | { readonly Method: 'Query'; readonly Num?: number }
-  | { readonly Method: 'InitConfig' | 'ChangeConfigTo'; readonly Config: Config }
+  | { readonly Method: 'InitConfig' | 'ChangeConfigTo'; readonly Config: Config; readonly IsTimed?: true }
   | { readonly Method: 'InitController' };
 
 /** One of the solution's clerks or controllers. */
@@ -62,6 +62,12 @@ export class Client {
       remark(result);
       return checkResult(this.#context, this.#run, input, result, this.#calls > 0);
     });
+  }
+
+  /** Asks a clerk of 2026 which server leads group 1. Resolves to null if it has no clerk for that group. */
+  async cachedLeader(caller: Caller): Promise<number | null> {
+    const { Err, Version } = await this.#invoke<Result>('clerk', caller, { Method: 'GetClerk' });
+    return Err === '' ? Version : null;
   }
 
   /** Calls a controller. Only `Query` has a result. */

@@ -25,7 +25,7 @@ const RAFT_OF_SERVER = 'package shardkv\nfunc LockstepRaft(server *ShardKV) inte
 
 /** Finds the sharded store and what it builds on. Returns a sentence if a package is missing or ambiguous. */
 export function findShards(files: Files): Solution | string {
-  const raft = findRaft(files);
+  const raft = findRaft(files, 'shardkv');
   if (typeof raft === 'string') return raft;
   const hasVersions = raft.buildable.some((edition) => edition.hasVersions);
   const folders: Record<string, string> = {};

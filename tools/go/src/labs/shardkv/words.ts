@@ -18,6 +18,9 @@ const PROPERTIES = {
 } as const;
 
 const ENGLISH = {
+  'contract/GetClerk':
+    "GetClerk(1) returned false after a Get and a Put. MIT's tester needs it, so keep each group's clerk in rcks.",
+  'contract/Leader': "Leader() of a group's clerk returned {leader}, which isn't the index of a server",
   'not implemented/handlers': 'The handlers on {servers, } leave their replies empty, as the skeleton does',
   'not implemented/groups': "The groups' handlers leave their replies empty, as the skeleton does",
   'not implemented/package': 'There is a controller, but no package shardkv that compiles',

@@ -8,6 +8,7 @@ import { Lcg } from '@lockstep/test-harness/services';
 import { formatMs, type BootContext, type Test, type Violation } from '@lockstep/test-harness/suite';
 import { editionNamed } from '../../../editions.ts';
 import { noCrash, unsupported, withStack } from '../../../run/judging.ts';
+import { withKill } from '../../../run/kill.ts';
 import { stuckHandler } from '../../../run/stuck-handler.ts';
 import { eventually } from '../../../run/under-rule.ts';
 import { rejectedRetry } from '../explain.ts';
@@ -56,7 +57,11 @@ export function singleTest(test: Test<Cluster>): Test<Cluster> | undefined {
       network: () => aimedLoss(() => run),
       timeLimitMs: 3_600_000,
       plan: (draw) => draw.integer(0, 2 ** 31 - 1),
-      run: (cluster, seed) => play(cluster, script, seed as number),
+      run: (cluster, seed) =>
+        withKill(cluster.world, run, () => play(cluster, script, seed as number), {
+          // The tester of 2024 doesn't kill its kvsrv.
+          isCourseTest: () => run.edition.hasVersions,
+        }),
     }
   );
 }

@@ -1,4 +1,5 @@
 /* The tests of the lock. A judge checks that it never has two holders. */
+import { isStoredProgram } from '../run.ts';
 import { Locks, type Lock } from './locks.ts';
 import type { Loss, Script, Stage } from './run.ts';
 
@@ -21,12 +22,16 @@ export const lockBasic: Script = async ({ clients }) => {
   }
 };
 
-/** Ten clerks compete for one lock. */
+/** Ten clerks compete for one lock. From 2026, each first holds it together with another. */
 export const lockContention: Script = async ({ clients, random }) => {
   const locks = new Locks(clients);
   const compete = async (clerk: number): Promise<void> => {
     await clients.sleep(clerk / 100);
     const lock = await locks.make(NAME, clerk);
+    if (clients.run.edition.hasNamedLocks && !isStoredProgram(clients.run)) {
+      const both = [lock, await locks.make('m', clerk)];
+      for (const method of ['acquire', 'release'] as const) for (const one of both) await one[method]();
+    }
     for (let turn = 0; turn < 3; turn++) {
       await lock.acquire();
       await clients.sleep(HOLD_MS);

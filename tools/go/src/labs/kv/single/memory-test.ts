@@ -1,4 +1,5 @@
 /* MIT's tests of memory, with fewer clerks and smaller values. */
+import { isStoredProgram } from '../run.ts';
 import type { Script, Stage } from './run.ts';
 import { broken, say } from './words.ts';
 
@@ -41,6 +42,12 @@ export const memory: Script = async (stage) => {
   }
   await checkClerks(stage, 'Put', bytesPerClerk, put);
   await get(first);
+  if (hasVersions && !isStoredProgram(clients.run))
+    await clients.expect(
+      { clerk: first, op: 'put-if', key: 'absent', value: '', version: 1 },
+      [{ Err: 'ErrNoKey' }],
+      say('no key', {}),
+    );
 };
 
 async function checkClerks(

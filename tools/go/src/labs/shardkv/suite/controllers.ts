@@ -1,4 +1,5 @@
 /* From 2025, parts B and C: controllers that fail, return and compete. */
+import { isStoredProgram } from '../../kv/run.ts';
 import type { Cluster, Pending } from '../cluster.ts';
 import { showConfig, toggled } from '../config.ts';
 import { Controller, MOST_CALLS } from '../controller.ts';
@@ -9,8 +10,10 @@ import { withStore } from './moves.ts';
 import type { ShardTest, Stage } from './test.ts';
 
 const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
-/** MIT gives a change 2 s once its group is back. We slow down fast retries, so we add a second. */
-const RESUME_MS = 3000;
+/** MIT gives a change 2 s once its group is back. A stored program has slower retries, and gets 3 s. */
+const [RESUME_MS, STORED_RESUME_MS] = [2000, 3000];
+/** An election that takes longer was unlucky, so the rest of it doesn't count. */
+const ELECTION_MS = 700;
 
 /** Kills all controllers on a machine. */
 export async function reboot({ world }: Cluster, node: string): Promise<void> {
@@ -18,6 +21,13 @@ export async function reboot({ world }: Cluster, node: string): Promise<void> {
   world.restart(node);
   world.network.connect(node);
   await world.sleep(1);
+}
+
+/** Waits until both groups have a leader, and returns how much of that time counts. */
+async function awaitElections(cluster: Cluster): Promise<number> {
+  const sinceMs = cluster.world.now;
+  for (const gid of [1, 2]) await cluster.leaderOf(gid);
+  return Math.min(cluster.world.now - sinceMs, ELECTION_MS);
 }
 
 /** Disconnects a controller that waits for a stopped group to let group 2 join or leave. Another must finish that. */
@@ -85,7 +95,7 @@ export const recovery: ShardTest[] = [
     id: 'group-down',
     title: 'A change waits for a group',
     about:
-      'A change needs a group that is down. ChangeConfigTo must keep trying, and finish within 3 s once ' +
+      'A change needs a group that is down. ChangeConfigTo must keep trying, and finish within 2 s once ' +
       'the group is back.',
     points: 4,
     isTimed: true,
@@ -98,12 +108,17 @@ export const recovery: ShardTest[] = [
       ] as const) {
         const next = await admin.toggled(gid);
         cluster.stop(down);
-        const change = await admin.propose(next);
+        const isStored = isStoredProgram(cluster.run);
+        const change = await admin.begin({
+          Method: 'ChangeConfigTo',
+          Config: next,
+          ...(!isStored && { IsTimed: true }),
+        });
         await cluster.world.sleep(ms);
         if ('result' in change)
           cluster.world.fail(broken('configurations/too early', { config: showConfig(next), gid: down }));
         await cluster.start(down);
-        await cluster.end(change, RESUME_MS);
+        await cluster.end(change, isStored ? STORED_RESUME_MS : RESUME_MS - (await awaitElections(cluster)));
         await admin.expect('ChangeConfigTo', next);
       }
       cluster.destroy(1);

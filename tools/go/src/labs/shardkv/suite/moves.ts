@@ -1,4 +1,6 @@
 /* From 2025, part A: one controller, which never fails. */
+import { checkRejections } from '../../kv/remarks.ts';
+import { isStoredProgram } from '../../kv/run.ts';
 import { movedShards } from '../config.ts';
 import { Controller } from '../controller.ts';
 import { upTo } from '../names.ts';
@@ -21,7 +23,7 @@ export function withStore(script: Script<Controller>): ShardTest['run'] {
   };
 }
 
-async function comeAndGo({ admin, load }: Stage<Controller>): Promise<void> {
+async function comeAndGo({ cluster, admin, load }: Stage<Controller>): Promise<void> {
   await load.during(
     async () => {
       for (const gid of [2, 3]) await admin.join(gid);
@@ -29,6 +31,20 @@ async function comeAndGo({ admin, load }: Stage<Controller>): Promise<void> {
     },
     load.keys.slice(5, 9),
   );
+  if (!isStoredProgram(cluster.run)) checkRejections(cluster.world, cluster.run);
+}
+
+/** In 2026, MIT's tester asks the clerk which server to shut down. */
+async function checkGetClerk({ cluster, world, load }: Stage<Controller>): Promise<void> {
+  if (!cluster.run.edition.hasProcesses || isStoredProgram(cluster.run)) return;
+  const [key = ''] = load.keys;
+  const clerk = await load.reader(key);
+  await load.put(clerk, key);
+  const leader = await cluster.end(
+    await cluster.begin(clerk.node, 'GetClerk(1)', (client) => client.cachedLeader(clerk)),
+  );
+  if (leader === null) return world.fail(broken('contract/GetClerk', {}));
+  if (!(leader in cluster.servers(1))) world.fail(broken('contract/Leader', { leader }));
 }
 
 /** The tests of moving shards. */
@@ -51,8 +67,10 @@ export const moves: ShardTest[] = [
     about: 'Group 1 starts with all shards. Its keys must stay available after its leader crashes.',
     points: 5,
     gids: [1],
-    run: withStore(async ({ cluster, load }) => {
+    run: withStore(async (stage) => {
+      const { cluster, load } = stage;
       await load.update();
+      await checkGetClerk(stage);
       cluster.world.crash(await cluster.leaderOf(1));
       await load.read();
     }),

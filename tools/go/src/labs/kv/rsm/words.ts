@@ -1,0 +1,37 @@
+import { violations } from '@lockstep/test-harness/suite';
+
+const ENGLISH = {
+  'not implemented/package': 'There is no package rsm with MakeRSM, RSM, StateMachine and Op',
+  'contract/request': '{node} called DoOp with a value of type {type}. Pass it the request that Submit got.',
+  'contract/result':
+    'Submit(Inc) on {node} returned OK and a value of type {type}. Return the result of DoOp.',
+  'contract/snapshot': "{node} called Restore with {bytes} bytes that Snapshot() didn't return",
+  'progress/gave up': [
+    'All calls of Submit on {node} gave up within {ms} ms, while it was still cut off. ',
+    "MIT's test expects them to wait until the server sees a new term.",
+  ],
+  'commitment needs a majority/DoOp':
+    '{node} executed a Dec, which was submitted only to a leader without a majority',
+  'commitment needs a majority/Submit': [
+    'Submit(Dec) on {node} returned OK, although that request never reached a majority. ',
+    'Return OK only if the applied entry is the one that this call has started.',
+  ],
+  'exactly once/counter': "{node}'s counter reached {counter}, but the number of submitted Incs is {incs}",
+  'wrong result/repeated': 'Submit(Inc) on {node} returned {counter}, which is the result of another Inc',
+  'progress/Submit': "Submit(Inc) on {node} hasn't returned for {seconds} s",
+  'progress/MakeRSM': "MakeRSM on {node} hasn't returned for {seconds} s",
+  'progress/rejected': 'No server has returned OK from Submit(Inc) for {seconds} s',
+  'progress/healed': [
+    '{calls} calls of Submit on {node} were still waiting {seconds} s after the partition had healed. ',
+    'They must all return once the server sees a new term, even if no entry is applied at their index.',
+  ],
+  'progress/counter': "{node}'s counter is still {counter} instead of {expected} after {seconds} s",
+  submitted: '{node}: Submit({request}) returned {result}',
+  executed: '{node}: DoOp({request}) left the counter at {counter}',
+  restored: '{node}: Restore set the counter to {counter}',
+} as const;
+
+/** The sentences for failures of `rsm`. */
+export const RSM = violations('go-rsm', ENGLISH, {}, { 'wrong result': { headline: 'wrong result' } });
+
+export const { broken, say } = RSM;
