@@ -8,6 +8,7 @@ import { broken } from './words.ts';
 const [RETRY_MS, GIVE_UP_MS] = [50, 10_000];
 /** MIT waits this long for the counters. For a call of `Submit`, it has only the limit of the whole test. */
 const STALL_MS = 30_000;
+const LOOK_MS = 10;
 const LIVENESS = { kind: 'liveness' } as const;
 
 /** A call of `Submit`. It has a result once it has returned. */
@@ -22,6 +23,8 @@ export class Group {
   /** The latest server that has returned OK. */
   leader: NodeId;
   readonly #tally: Tally;
+  /** The latest term whose leader has got a request. */
+  #term = 0;
 
   constructor(world: ScriptWorld, run: StoreRun, tally: Tally) {
     this.world = world;
@@ -65,6 +68,7 @@ export class Group {
     for (const untilMs = world.now + GIVE_UP_MS; world.now < untilMs; await world.sleep(RETRY_MS))
       for (const node of servers.toSorted((a, b) => Number(b === this.leader) - Number(a === this.leader))) {
         const lead = { kind: 'stall', sinceMs: world.now, waiting: [node] };
+        this.#term = this.run.servers.get(node)?.status.term ?? 0;
         const calls = await this.begin(node, 'Inc', count);
         await world.until(() => calls.every((call) => 'isOK' in call), {
           withinMs: STALL_MS,
@@ -80,17 +84,19 @@ export class Group {
   /** Waits until these servers have executed every Inc that has succeeded. */
   async converge(servers = this.world.servers): Promise<void> {
     const expected = Math.max(...this.#tally.results);
-    for (const node of servers) {
-      const counter = (): number => this.#tally.replicas.get(node)?.counter ?? 0;
-      await this.world.until(() => counter() >= expected, {
-        withinMs: STALL_MS,
-        violation: () =>
-          broken(
-            'progress/counter',
-            { node, counter: counter(), expected, seconds: STALL_MS / 1000 },
-            LIVENESS,
-          ),
-      });
+    const { world, run } = this;
+    const counterOf = (node: NodeId): number => this.#tally.replicas.get(node)?.counter ?? 0;
+    for (const untilMs = world.now + STALL_MS; ; await world.sleep(LOOK_MS)) {
+      const node = servers.find((one) => counterOf(one) < expected);
+      if (node === undefined) return;
+      const values = { node, counter: counterOf(node), expected, seconds: STALL_MS / 1000 };
+      if (world.now > untilMs) world.fail(broken('progress/counter', values, LIVENESS));
+      // After an unlucky election, even a correct leader commits an old entry only together with a new one.
+      for (const [server, { status }] of run.servers)
+        if (status.isLeader && status.term > this.#term) {
+          this.#term = status.term;
+          await this.begin(server, 'Null', 1);
+        }
     }
   }
 
