@@ -127,7 +127,7 @@ describe('a store', () => {
     ],
     [
       'ignores its snapshot at boot',
-      { 'C/recover': 'linearizability' },
+      { 'C/recover 2': 'linearizability' },
       ['disk.SnapshotSize() > 0', 'false', RSM],
     ],
     [

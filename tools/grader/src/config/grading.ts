@@ -98,12 +98,11 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   for (const lab of labs) {
     const own = config.labs?.[lab.id] ?? {};
     const files = [...suiteFiles(own.suites ?? [], folder), ...(suites[lab.id] ?? [])];
-    const whole = files.length === 0 ? lab : await withSuites(lab, files);
     const namesTests = patternsOf(own).length + overrides.length > 0;
     const language = namesTests || own.parts !== undefined ? await otherLanguage() : undefined;
     const plan = planLab({
       lab,
-      whole,
+      whole: files.length === 0 ? lab : await withSuites(lab, files),
       suites: files,
       testsBySuite: await testsBySuite(lab, files, withSuites),
       config: {

@@ -122,7 +122,8 @@ export const RSM_TESTS: readonly RsmTest[] = [
     id: 'kv/R/shutdown',
     title: 'A shutdown before the first election',
     about:
-      'All servers shut down during their first calls of Submit, and restart. In 2025, Kill and those calls must return.',
+      'All servers shut down during their first calls of Submit, and restart. ' +
+      'In 2025, Kill and those calls must return.',
     script: shutDownDuringBurst,
   },
   {
