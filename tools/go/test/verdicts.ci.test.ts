@@ -144,8 +144,13 @@ describe('a store', () => {
   ])('that %s gets %j', check('kv'));
 });
 
+it('a sharded store fails if the loser of two Puts gets ErrNoKey, as at MIT', async () => {
+  const edit: Edit = ['return rpc.ErrVersion', 'return rpc.ErrNoKey', 'shardkv1/shardgrp/server.go'];
+  expect(outcomes(await rowsIn('shardkv', ['A/clerks'], [edit]))).toEqual(['contract']);
+});
+
 describe("a demand of the skeleton's comments that MIT doesn't test", () => {
-  const [SERVER, GROUP] = ['kvraft1/server.go', 'shardkv1/shardgrp/server.go'];
+  const SERVER = 'kvraft1/server.go';
 
   it.each<[lab: string, test: string, advice: string[], ...edits: Edit[]]>([
     ['kv', 'C/snapshot-values', []],
@@ -155,12 +160,6 @@ describe("a demand of the skeleton's comments that MIT doesn't test", () => {
       ['Get returned OK', 'Put returned ErrVersion'],
       ['GetReply{Err: rpc.ErrNoKey}', 'GetReply{Err: rpc.OK}', SERVER],
       ['return rpc.ErrNoKey', 'return rpc.ErrVersion', SERVER],
-    ],
-    [
-      'shardkv',
-      'A/clerks',
-      ['Put returned ErrNoKey'],
-      ['return rpc.ErrVersion', 'return rpc.ErrNoKey', GROUP],
     ],
   ])('passes %s/%s with the advice %j', async (lab, test, advice, ...edits) => {
     const rows = await rowsIn(lab, [test], edits);
