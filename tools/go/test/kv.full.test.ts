@@ -87,7 +87,7 @@ describe('a kvraft of 2025', () => {
     ],
     [
       'ignores its snapshot at boot',
-      'C/recover 2',
+      'C/recover',
       'linearizability',
       ['disk.SnapshotSize() > 0', 'false', RSM],
     ],

@@ -127,7 +127,7 @@ describe('a store', () => {
     ],
     [
       'ignores its snapshot at boot',
-      { 'C/recover 2': 'linearizability' },
+      { 'C/recover': 'linearizability' },
       ['disk.SnapshotSize() > 0', 'false', RSM],
     ],
     [

@@ -27,7 +27,7 @@ import {
   SNAPSHOT_SIZE_MS,
 } from './limits.ts';
 import { startServer } from './machines.ts';
-import { checkRejections } from './remarks.ts';
+import { rejections } from './remarks.ts';
 import { Group } from './rsm/group.ts';
 import { lastCalls, Replica, Tally } from './rsm/replica.ts';
 import { RSM_PART, RSM_TESTS, type RsmTest } from './rsm/tests.ts';
@@ -116,7 +116,7 @@ function replicatedLab(lab: KvLab): KvLab {
     judges(world) {
       run = freshRun();
       const labs = lab.judges(world).filter(({ property }) => property !== 'linearizability');
-      return [noCrash(run), ...labs, ...linearizability(run)];
+      return [noCrash(run), ...labs, ...linearizability(run), rejections(run)];
     },
     boot(context) {
       run.edition = editionNamed(context.exports['edition']);
@@ -168,7 +168,7 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
       await checkSizes(cluster, run, test.id);
       if (!run.edition.hasVersions || isStoredProgram(run)) return;
       if (test.id === 'kv/B/basic') await checkFirstPuts(cluster, run);
-      if (STORMS.test(test.id)) checkRejections(world, run);
+      run.checksRejections = STORMS.test(test.id);
     },
   });
 }

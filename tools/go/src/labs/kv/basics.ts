@@ -12,7 +12,7 @@ const PUTS = 200;
 
 /**
  * From 2025, a clerk of MIT's begins with a Put, for which it must find the leader. Without faults, each Put that takes
- * effect must return OK. A second Put of that version gives `checkRejections` something to check.
+ * effect must return OK. A second Put of that version gives the judge `rejections` something to check.
  */
 export async function checkFirstPuts(cluster: Cluster, run: StoreRun): Promise<void> {
   const terms = (): string => cluster.servers.map((node) => cluster.below(node)?.status.term).join();

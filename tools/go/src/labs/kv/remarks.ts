@@ -1,5 +1,5 @@
 import type { StoreInput } from '@lockstep/linearizability';
-import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import type { Judge } from '@lockstep/test-harness/suite';
 import { broken } from '../../run/words.ts';
 import type { Result } from './clerks.ts';
 import type { StoreRun } from './run.ts';
@@ -25,7 +25,12 @@ export function watchErrors(run: StoreRun, input: StoreInput, calls: () => numbe
   };
 }
 
-/** Where MIT's clerks compete for a key, its test fails if the loser gets ErrNoKey. */
-export function checkRejections(world: ScriptWorld, { remarks }: StoreRun): void {
-  if (remarks.has('Put of another version')) world.fail(broken('contract/ErrNoKey', {}));
+/** Returns the judge for `StoreRun.checksRejections`. Put it after linearizability, which explains a lost key. */
+export function rejections(run: StoreRun): Judge {
+  const isWrong = (): boolean => run.checksRejections === true && run.remarks.has('Put of another version');
+  return {
+    property: 'contract',
+    observe: () => undefined,
+    finish: () => (isWrong() ? broken('contract/ErrNoKey', {}) : undefined),
+  };
 }

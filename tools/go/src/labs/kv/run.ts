@@ -20,6 +20,8 @@ export interface StoreRun extends GoRun {
   /** How many calls of a clerk have returned. */
   answers: number;
   boots: number;
+  /** MIT's test fails if a Put of an old version returns ErrNoKey. */
+  checksRejections?: boolean;
 }
 
 /** True for a program that a version up to 1.4.0 has built. It must replay as recorded, so it gets no newer checks. */

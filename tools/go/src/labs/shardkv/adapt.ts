@@ -15,6 +15,7 @@ import { BUDGET, diagnosed } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { rejectedRetry, twoLeaders } from '../kv/explain.ts';
 import { linearizability } from '../kv/history.ts';
+import { rejections } from '../kv/remarks.ts';
 import { Client } from './client.ts';
 import { Cluster, type Driver } from './cluster.ts';
 import { explainShards, findUnbegun } from './explain.ts';
@@ -56,7 +57,7 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
     judges(world) {
       run = freshShardRun(world.nodes);
       const appends = world.settings['overwrites'] === true ? [] : [exactlyOnce(appendEventOf)];
-      return [noCrash(run), ...appends, ...linearizability(run)] as Judge[];
+      return [noCrash(run), ...appends, ...linearizability(run), rejections(run)] as Judge[];
     },
     boot(context) {
       const { edition, controller, program = controller } = context.exports;

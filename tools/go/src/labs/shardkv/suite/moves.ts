@@ -1,5 +1,4 @@
 /* From 2025, part A: one controller, which never fails. */
-import { checkRejections } from '../../kv/remarks.ts';
 import { isStoredProgram } from '../../kv/run.ts';
 import { movedShards } from '../config.ts';
 import { Controller } from '../controller.ts';
@@ -31,7 +30,7 @@ async function comeAndGo({ cluster, admin, load }: Stage<Controller>): Promise<v
     },
     load.keys.slice(5, 9),
   );
-  if (!isStoredProgram(cluster.run)) checkRejections(cluster.world, cluster.run);
+  cluster.run.checksRejections = !isStoredProgram(cluster.run);
 }
 
 /** In 2026, MIT's tester asks the clerk which server to shut down. */
