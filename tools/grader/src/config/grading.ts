@@ -101,11 +101,11 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   for (const lab of labs) {
     const own = config.labs?.[lab.id] ?? {};
     const files = [...suiteFiles(own.suites ?? [], folder), ...(suites[lab.id] ?? [])];
-    const whole = files.length === 0 ? lab : await withSuites(lab, files);
     const namesTests = patternsOf(own).length + overrides.length > 0;
+    const language = namesTests || own.parts !== undefined ? await otherLanguage() : undefined;
     const planned = {
       lab,
-      whole,
+      whole: files.length === 0 ? lab : await withSuites(lab, files),
       suites: files,
       testsBySuite: await testsBySuite(lab, files, withSuites),
       config: {
@@ -119,7 +119,8 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       secret,
       unfairSeeds: config.unfairSeeds,
       namedTests,
-      otherSuites: namesTests ? ((await otherLanguage()).suitesOf?.(lab, goEdition) ?? []) : [],
+      otherSuites: (namesTests && language?.suitesOf?.(lab, goEdition)) || [],
+      extraPart: language?.extraPartOf?.(lab, goEdition)?.part,
       release: releaseOf(lab.id, before),
     };
     const plan = assignment

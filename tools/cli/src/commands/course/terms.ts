@@ -21,7 +21,10 @@ export async function termsOf(read: ReadConfig, labs: readonly LabInfo[]): Promi
   for (const settings of released?.map((one) => forAssignment(read, one)) ?? [read]) {
     const grading = await planWithoutClass(settings, labs);
     for (const plan of grading.plans) {
-      const terms = termsOfLab(plan, grading, language.suitesOf?.(plan.lab, grading.goEdition) ?? []);
+      const extra = language.extraPartOf?.(plan.lab, grading.goEdition)?.part;
+      const isGraded = extra !== undefined && plan.choose?.([extra]).length === 1;
+      const others = isGraded ? [[extra]] : language.suitesOf?.(plan.lab, grading.goEdition);
+      const terms = termsOfLab(plan, grading, others ?? []);
       all.set(plan.lab.id, released ? addAssignment(all.get(plan.lab.id), terms) : terms);
     }
   }
