@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { chooseCode } from '../src/code/choose-code.ts';
-import { lookCommand, type TestOptions } from '../src/testing/prepare.ts';
+import { lookCommand, type TestRequest } from '../src/testing/prepare.ts';
 import { lockstep, makeFolder, quietIo, ROOT, type Outcome } from './run-cli.ts';
 
 /** Returns a function that tests a Zab with steps 1 to 3. Its part A also has tests of step 6. */
@@ -48,7 +48,7 @@ test.each([
 });
 
 test('the command that tries new seeds keeps to the chosen package', async () => {
-  const options: TestOptions = { impl: join(ROOT, 'tools/go/example'), seeds: 1, firstSeed: 1 };
+  const options = { impl: join(ROOT, 'tools/go/example'), seeds: 1, firstSeed: 1 } as TestRequest;
   const [chosen] = await chooseCode(await discoverLabs(), ['kvsrv1'], options);
   expect(lookCommand(quietIo().io, chosen)).toContain(' test kvsrv --impl ');
 });

@@ -41,7 +41,7 @@ function searchAfter(suite: SuiteRun): Pick<SuiteRun, 'lab' | 'options'> | undef
   const isChosen = (test: string): boolean => tests.some(({ id }) => id === test);
   // --watch searches by itself, and the check of a fix has printed a command of its own.
   const isInDoubt = knownFailures(loaded).some(({ test, isSettled }) => !isSettled && isChosen(test));
-  if (options.seed !== undefined || options.watch === true || isInDoubt) return undefined;
+  if (options.seed !== undefined || options.watch || isInDoubt) return undefined;
   const { step, part, test: _, ...wholeLab } = options;
   if (step !== undefined) {
     const steps = readSteps(lab).filter((one) => one.tests.length > 0);

@@ -11,7 +11,6 @@ import { replayCommand } from '../failures/failure-view.ts';
 import { writeFailures } from '../failures/write-failures.ts';
 import { findLab } from '../labs/choose.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { defaultJobs } from '../terminal/options.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
@@ -45,11 +44,7 @@ export async function blameLayer(
     const layer: Loaded = { lab, bundle, source: { kind: 'folder', path }, layers: {}, suites: [] };
     const known = (): KnownFailure | undefined => failuresOfCode(layer).find((one) => mayHarm(one.verdict));
     if (known() === undefined)
-      await whileSaying(
-        io,
-        'testing the lower layer',
-        testLayer(io, layer, options.jobs ?? defaultJobs(), signal),
-      );
+      await whileSaying(io, 'testing the lower layer', testLayer(io, layer, options.jobs, signal));
     const own = known();
     if (own !== undefined)
       show(

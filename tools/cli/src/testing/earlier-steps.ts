@@ -6,7 +6,6 @@ import { readSteps } from '../labs/handout-order.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { faultOf } from '../terminal/internal-error.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { defaultJobs } from '../terminal/options.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { earlyReport } from './last-failures.ts';
 import { isNotImplemented } from './pick-failure.ts';
@@ -36,7 +35,7 @@ export async function firstUnfinished(
     .slice(0, known === undefined ? undefined : tests.indexOf(known))
     .flatMap((test) => (rows.some((row) => row.test === test) ? [] : { test, seed: '1' }));
   if (requests.length === 0 || signal.aborted) return known;
-  const settings = { parallel: options.jobs ?? defaultJobs(), bail: true, signal };
+  const settings = { parallel: options.jobs, bail: true, signal };
   return failingIn((await runMany(engine, jobBase(loaded), requests, settings)).rows) ?? known;
 }
 
@@ -51,7 +50,7 @@ export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSign
     earlier.flatMap((step) => step.tests.map((test) => ({ test, seed }))),
   );
   if (requests.length === 0) return EXIT.ok;
-  const settings = { parallel: options.jobs ?? defaultJobs(), bail: true, signal };
+  const settings = { parallel: options.jobs, bail: true, signal };
   const running = runMany(engine, jobBase(loaded), requests, settings);
   const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
   if (signal.aborted) return EXIT.interrupted;

@@ -13,7 +13,7 @@ import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
 import { suggestSearch } from './advice.ts';
 import { showNextStep } from './next-step.ts';
-import { replayOfRun, stepCommand, type SuiteRun, type TestOptions } from './prepare.ts';
+import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './prepare.ts';
 import { showRaceChecks } from './races.ts';
 import type { Tested } from './results.ts';
 import { sameSeedsAgain, type SeedRange } from './seeds.ts';
@@ -96,7 +96,7 @@ function showStepAfter(io: Io, suite: SuiteRun): void {
 }
 
 /** If a whole part passed, suggests the next part, or `submit` after the last one. */
-function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestOptions): void {
+function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestRequest): void {
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
   const at = parts.findIndex(({ id }) => id === tests[0]?.part);
   const isWhole =

@@ -8,7 +8,6 @@ import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { defaultJobs } from '../terminal/options.ts';
 import { Progress } from '../terminal/progress.ts';
 import { RANDOM } from '../terminal/seed-option.ts';
 import { count } from '../terminal/table.ts';
@@ -43,9 +42,9 @@ export async function keepLooking(
     said(io, `${lab.id}: trying new seeds on ${count(tests.length, 'test')} for ${Math.ceil(ms / 1000)} s`),
   );
   // With --watch, the usual run has just repeated the known failures.
-  const known = options.watch === true ? undefined : await repeatKnown(io, suite, [], signal);
+  const known = options.watch ? undefined : await repeatKnown(io, suite, [], signal);
   const again = await checkFixes(io, suite, known?.passing ?? [], ms / 2, signal, true);
-  const leftMs = options.bail === true && again.length > 0 ? 0 : startMs + ms - performance.now();
+  const leftMs = options.bail && again.length > 0 ? 0 : startMs + ms - performance.now();
   const { found, guidedRuns } = await withDeadline(leftMs, signal, (limited, stop) =>
     look(io, suite, probes, known?.failing ?? [], { ms: leftMs, signal: limited, stop }),
   );
@@ -102,7 +101,7 @@ async function look(
   known: readonly Row[],
   { ms, signal, stop }: { readonly ms: number; readonly signal: AbortSignal; readonly stop: () => void },
 ): Promise<{ readonly found: Map<Row, WrittenFailure[]>; readonly guidedRuns: number }> {
-  const { bail, firstSeed, namesSeeds, watch, jobs = defaultJobs() } = suite.options;
+  const { bail, firstSeed, namesSeeds, watch, jobs } = suite.options;
   const progress = new Progress(io, said(io, 'trying new seeds'));
   const seen = new Set<string>();
   const saved: Promise<[Row, WrittenFailure[]]>[] = [];
@@ -113,7 +112,7 @@ async function look(
     if (probe !== undefined) probe.weight = Math.min(probe.weight, weightOf(probe.test, verdict));
     // A seed alone doesn't repeat a run of the guided search.
     const replay = probe && replayOfRun(io, suite, row);
-    if (bail === true) stop();
+    if (bail) stop();
     else if (!seen.has(verdict.property))
       for (const line of earlyReport(io, row, replay)) progress.above(line);
     seen.add(verdict.property).add(`${row.test} ${verdict.property}`);
@@ -122,7 +121,7 @@ async function look(
   };
   const { first } = chooseSeeds({
     seeds: 1,
-    firstSeed: namesSeeds === true && watch !== true ? firstSeed : RANDOM,
+    firstSeed: namesSeeds && !watch ? firstSeed : RANDOM,
   });
   for (const row of known) onRow(row);
   const search = (limited: AbortSignal): Promise<number> =>

@@ -1,4 +1,4 @@
-import { jobBase, type Loaded, type RunRequest } from '@lockstep/runs';
+import { homeSeed, jobBase, type Loaded, type RunRequest } from '@lockstep/runs';
 import type { CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { lstatSync, rmSync } from 'node:fs';
@@ -14,10 +14,10 @@ import type { Io } from '../terminal/io.ts';
 import { longerThan } from '../terminal/seed-option.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
 import type { LabRuns } from './run-together.ts';
-import { seedsOf, type SeedOptions, type SeedRange } from './seeds.ts';
+import type { SeedOptions, SeedRange } from './seeds.ts';
 
-/** The options of `lockstep test`. */
-export interface TestOptions extends ImplementationOptions, SeedOptions {
+/** What `lockstep test` is asked to do. Its flags are checked, and have their defaults. */
+export interface TestRequest extends ImplementationOptions, SeedOptions {
   readonly part?: string;
   readonly test?: string;
   readonly run?: string;
@@ -29,14 +29,17 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
   readonly logs?: true;
   readonly seed?: string;
   /** True if the user chose the seeds or their number. */
-  readonly namesSeeds?: boolean;
+  readonly namesSeeds: boolean;
+  /** The seeds are drawn once, so that --watch tests every change with the same runs. */
+  readonly range: SeedRange;
+  readonly announce: (sentence: string) => void;
   /** How long to try new seeds. With 0, no fix is checked either. */
   readonly minutes?: number;
-  readonly jobs?: number;
+  readonly jobs: number;
   readonly json?: string;
   readonly junit?: string;
-  readonly bail?: true;
-  readonly watch?: true;
+  readonly bail: boolean;
+  readonly watch: boolean;
   /** Whether to check all runs of code in Go for data races, or none. Default: a sample. */
   readonly race?: boolean;
   readonly failOnRace?: true;
@@ -45,7 +48,7 @@ export interface TestOptions extends ImplementationOptions, SeedOptions {
 /** One run of a lab's suite, ready to start. */
 export interface SuiteRun extends LabRuns {
   readonly lab: LabInfo;
-  readonly options: TestOptions;
+  readonly options: TestRequest;
   readonly loaded: Loaded;
   readonly tests: readonly TestInfo[];
   readonly range: SeedRange;
@@ -54,8 +57,13 @@ export interface SuiteRun extends LabRuns {
   readonly own: { readonly loaded: Loaded; readonly requests: readonly RunRequest[] };
 }
 
+/** Lists the seeds of a range. */
+export function seedsOf({ count, first }: SeedRange): string[] {
+  return Array.from({ length: count }, (_, i) => homeSeed(first - 1 + i));
+}
+
 /** Returns the tests that the options select. */
-export function choiceOf({ part, test: pattern, run, within }: TestOptions): TestChoice {
+export function choiceOf({ part, test: pattern, run, within }: TestRequest): TestChoice {
   return {
     ...(part === undefined ? {} : { part }),
     ...(pattern === undefined ? {} : { pattern }),
@@ -65,7 +73,7 @@ export function choiceOf({ part, test: pattern, run, within }: TestOptions): Tes
 }
 
 /** True if the user has picked tests by name, and so wants to see each. */
-export function namesTests({ test, run }: TestOptions): boolean {
+export function namesTests({ test, run }: TestRequest): boolean {
   return (test ?? run) !== undefined;
 }
 
@@ -77,8 +85,7 @@ export function namesTests({ test, run }: TestOptions): boolean {
 export async function prepareSuite(
   labs: readonly LabInfo[],
   lab: LabInfo,
-  options: TestOptions,
-  range: SeedRange,
+  options: TestRequest,
   together?: readonly LabInfo[],
 ): Promise<SuiteRun> {
   // If the code doesn't build, an earlier report must not stand in for this one.
@@ -104,9 +111,10 @@ export async function prepareSuite(
   const added = loaded.suites.length === 0 ? undefined : testIds(implementation.lab);
   if (added?.every((id) => testIds(lab).includes(id)) === true && loaded.lab.dialect === undefined)
     throw new UsageError(`There is no test in ${options.suite?.join(', ')}.`);
+  const { range } = options;
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
   // Stopping at a later step's test would hide the step that the student is working on.
-  const ordered = options.bail === true ? inHandoutOrder(tests, readHandout(lab)) : tests;
+  const ordered = options.bail ? inHandoutOrder(tests, readHandout(lab)) : tests;
   const all = seeds.flatMap((seed) => ordered.map(({ id }) => ({ test: id, seed })));
   const isOwn = ({ test: id }: RunRequest): boolean => own?.part.tests.some((one) => one.id === id) === true;
   const ownRuns = { loaded: { ...loaded, suites: own?.files ?? [] }, requests: all.filter(isOwn) };
@@ -149,7 +157,7 @@ export function stepCommand(io: Io, { lab, options }: SuiteRun, step?: string): 
 /** Formats `first` for the shell, and adds the options that choose the code. */
 function wordsFor(
   lab: LabInfo,
-  options: TestOptions,
+  options: TestRequest,
   first: Readonly<Record<string, string | undefined>>,
 ): string[] {
   const { impl, patch, with: layers, suite, env, reference } = options;

@@ -14,9 +14,8 @@ import assert from 'node:assert/strict';
 import { loadOtherLanguage, withRaceVariable } from '../code/other-language.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
 import { said, saidVerdict, type Io } from '../terminal/io.ts';
-import { defaultJobs } from '../terminal/options.ts';
 import { Progress } from '../terminal/progress.ts';
-import { replayOfRun, type SuiteRun, type TestOptions } from './prepare.ts';
+import { replayOfRun, type SuiteRun, type TestRequest } from './prepare.ts';
 import type { Tested } from './results.ts';
 
 const TITLE = 'Data races ("go test -race" fails on these):';
@@ -30,7 +29,7 @@ export interface HeadStart {
 
 /** Makes the second build while the tests run, if it's quick and may get a core of its own. */
 export async function buildAhead(suite: SuiteRun): Promise<Bundle | undefined> {
-  const { race, env = [], jobs = defaultJobs() } = suite.options;
+  const { race, env = [], jobs } = suite.options;
   const isNeeded = suite.loaded.lab.dialect !== undefined && race !== false && !env.includes(RACE_VARIABLE);
   if (!isNeeded || jobs === 1) return undefined;
   // A build that announces a slow step ends there. The check then builds again, and reports any error.
@@ -39,7 +38,7 @@ export async function buildAhead(suite: SuiteRun): Promise<Bundle | undefined> {
 
 async function buildForRaces(
   { lab, loaded, options: { impl = '.', env = [] }, tests }: SuiteRun,
-  announceBuild: TestOptions['announce'],
+  announceBuild: TestRequest['announce'],
 ): Promise<Bundle> {
   const built = await loadOtherLanguage(lab, lab, impl, {
     env: withRaceVariable(env),
@@ -71,7 +70,7 @@ export async function findRaces(
   const progress = new Progress(io, said(io, 'checking for data races'));
   progress.planned(runs.length);
   try {
-    const settings = { parallel: options.jobs ?? defaultJobs(), keepers, signal };
+    const settings = { parallel: options.jobs, keepers, signal };
     return await checkRaces(engine, loaded, build, runs, { ...settings, onRow: () => progress.tick() });
   } finally {
     progress.end();
@@ -102,7 +101,7 @@ export function showRaceChecks(io: Io, labs: readonly Tested[]): void {
 
 function nextStep(
   { runs, races, problem }: RaceCheck,
-  { race, failOnRace, env = [] }: TestOptions,
+  { race, failOnRace, env = [] }: TestRequest,
 ): string[] {
   if (problem !== undefined) return ['Run "go test -race" too.'];
   // With -race, go test would have failed.

@@ -10,7 +10,6 @@ import { testIds } from '../labs/choose.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { faultOf } from '../terminal/internal-error.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { defaultJobs } from '../terminal/options.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { showCauses } from './causes.ts';
 import { explainFirst, saveFailures } from './failures.ts';
@@ -32,7 +31,7 @@ export interface Repeated {
 export async function withKnownFailures(io: Io, tested: Tested, signal: AbortSignal): Promise<Tested> {
   const { suite, rows, status } = tested;
   const { options } = suite;
-  if (signal.aborted || (options.bail === true && status === EXIT.failed)) return tested;
+  if (signal.aborted || (options.bail && status === EXIT.failed)) return tested;
   const { failing, passing } = await repeatKnown(io, suite, rows, signal);
   const failures = await saveFailures(io, suite, failing, { isRecorded: false, signal });
   if (failures.length > 0)
@@ -71,8 +70,10 @@ export async function repeatKnown(
   const { loaded, options, tests } = suite;
   // The scenarios of `explore` belong to no part.
   const chosen =
-    Object.keys(choiceOf(options)).length === 0 ? testIds(loaded.lab) : tests.map(({ id }) => id);
-  const all = options.namesSeeds === true ? [] : knownFailures(loaded);
+    Object.keys(choiceOf(options)).length === 0
+      ? testIds(loaded.lab).filter((id) => loaded.lab.course?.ungraded?.includes(id) !== true)
+      : tests.map(({ id }) => id);
+  const all = options.namesSeeds ? [] : knownFailures(loaded);
   for (const one of all) if (!one.isSettled) keepLonger(one);
   const shows = (rows: readonly Row[], test: string, property: string): boolean =>
     rows.some(
@@ -111,7 +112,7 @@ async function runKnown(
       .filter((one) => usualRow(one) === undefined && codeOfTest(suite, one.test) === code)
       .map(({ test, seed, overrides, plan }) => ({ test, seed, overrides, plan }));
     if (runs.length === 0) continue;
-    const parallel = suite.options.jobs ?? defaultJobs();
+    const parallel = suite.options.jobs;
     const outcome = await runMany(engine, jobBase(code), runs, { parallel, signal });
     if (outcome.internalError !== undefined && !signal.aborted)
       throw faultOf(outcome.internalError, outcome.defects);
@@ -140,7 +141,7 @@ export async function checkFixes(
     const key = JSON.stringify([implementation, layers, verdict, codeOfTest(suite, test).suites]);
     causes.set(key, [one, ...(causes.get(key) ?? [])]);
   }
-  const [endMs, { jobs = defaultJobs() }] = [performance.now() + ms, suite.options];
+  const [endMs, { jobs }] = [performance.now() + ms, suite.options];
   const found: WrittenFailure[] = [];
   for (const known of causes.values()) {
     const [{ test, seed, checked }] = known;

@@ -20,7 +20,7 @@ import { saveFailures } from './failures.ts';
 import { toJUnit } from './junit.ts';
 import { showAllLogs } from './logs.ts';
 import { scriptedFirst, shortestFailures } from './pick-failure.ts';
-import { choiceOf, namesTests, type SuiteRun, type TestOptions } from './prepare.ts';
+import { choiceOf, namesTests, type SuiteRun, type TestRequest } from './prepare.ts';
 import { findRaces, showRaces, type HeadStart } from './races.ts';
 import { runSuite, type AwaitRuns } from './run-suite.ts';
 import { makeReport, type SuiteReport, type TestReport } from './suite-report.ts';
@@ -81,7 +81,7 @@ export async function testOnce(
   const isFolded = !namesTests(options) && new Set(report.tests.map(({ part }) => part)).size > 1;
   if (options.logs === true) await showAllLogs(io, suite, rows, failing, signal);
   const isPartial =
-    (options.bail === true || signal.aborted) && report.tests.some(({ runs }) => runs.length < seeds.length);
+    (options.bail || signal.aborted) && report.tests.some(({ runs }) => runs.length < seeds.length);
   const listed = isPartial ? report.tests.map(withoutPoints) : report.tests;
   showSuite(io, loaded.lab, listed.filter(isShown), failing, {
     isFolded,
@@ -123,7 +123,7 @@ export async function withRaces(
 }
 
 /** Machine-readable reports always cover every test, and so does an explicit choice of tests. */
-function showsEveryPart({ json, junit, part, test: pattern, run }: TestOptions): boolean {
+function showsEveryPart({ json, junit, part, test: pattern, run }: TestRequest): boolean {
   return [json, junit, part, pattern, run].some((given) => given !== undefined);
 }
 
@@ -162,7 +162,7 @@ function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]):
 }
 
 /** Writes the files of `--json` and `--junit`. */
-export function writeReports(report: SuiteReport, { json, junit }: TestOptions): void {
+export function writeReports(report: SuiteReport, { json, junit }: TestRequest): void {
   const write = (path: string, contents: string): void => {
     try {
       writeWhole(resolve(path), contents);
@@ -174,7 +174,7 @@ export function writeReports(report: SuiteReport, { json, junit }: TestOptions):
   if (junit !== undefined) write(junit, toJUnit(report));
 }
 
-function showTypeErrors(io: Io, { impl }: TestOptions, errors: readonly string[]): void {
+function showTypeErrors(io: Io, { impl }: TestRequest, errors: readonly string[]): void {
   if (impl === undefined) return;
   const folder = shortPath(resolve(impl));
   const missing = errors.filter(namesWhatIsMissing);

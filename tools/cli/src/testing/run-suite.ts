@@ -1,14 +1,12 @@
 import { engine, isVoid, jobBase, keyOf, runMany, seedsLeft, type RunRequest } from '@lockstep/runs';
 import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { said, type Io } from '../terminal/io.ts';
-import { defaultJobs } from '../terminal/options.ts';
 import { Progress } from '../terminal/progress.ts';
 import { count } from '../terminal/table.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { earlyReport } from './last-failures.ts';
-import { replayOfRun, type SuiteRun } from './prepare.ts';
+import { replayOfRun, seedsOf, type SuiteRun } from './prepare.ts';
 import type { LabOutcome, RunListeners } from './run-together.ts';
-import { seedsOf } from './seeds.ts';
 import { seedsText } from './suite-table.ts';
 
 /** Resolves when a suite's runs are done. */
@@ -20,7 +18,7 @@ export function runsOf(
   keepers: readonly ChildKeeper[],
   signal: AbortSignal,
 ): AwaitRuns {
-  const settings = { parallel: options.jobs ?? defaultJobs(), bail: options.bail === true, keepers, signal };
+  const settings = { parallel: options.jobs, bail: options.bail, keepers, signal };
   return (listeners) =>
     runMany(engine, base, requests, { ...settings, costs: readCosts(lab.id), ...listeners });
 }
@@ -38,8 +36,8 @@ export async function runSuite(
   progress.line(said(io, `${label}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   const runs = tests.length * seeds.length;
   progress.planned(runs);
-  const isUrgent = options.watch === true || (loaded.lab.dialect !== undefined && tests.length > 1);
-  let isFailureDue = runs > 1 && options.bail !== true;
+  const isUrgent = options.watch || (loaded.lab.dialect !== undefined && tests.length > 1);
+  let isFailureDue = runs > 1 && !options.bail;
   let report: string[] = [];
   const running = new Map<string, RunRequest>();
   // With several children, the user is waiting for the oldest run.
@@ -87,7 +85,7 @@ function replacingVoidRuns(
       return seeds.map((seed) => ({ test: test.id, seed }));
     });
   return async (listeners) => {
-    const settings = { parallel: options.jobs ?? defaultJobs(), bail: options.bail === true, signal };
+    const settings = { parallel: options.jobs, bail: options.bail, signal };
     let outcome = await awaitRuns(listeners);
     for (;;) {
       const wanted = wantedAfter(outcome.rows);
@@ -112,10 +110,10 @@ function thenOwnTests(
 ): AwaitRuns {
   return async (listeners) => {
     const first = await awaitRuns(listeners);
-    const bail = options.bail === true;
+    const bail = options.bail;
     if (own.requests.length === 0 || hasStopped(first, bail, signal)) return first;
     const job = { ...jobBase(own.loaded), tellPlaces: base.tellPlaces === true };
-    const parallel = options.jobs ?? defaultJobs();
+    const parallel = options.jobs;
     const second = await runMany(engine, job, own.requests, { parallel, bail, signal, ...listeners });
     return { ...second, rows: [...first.rows, ...second.rows] };
   };

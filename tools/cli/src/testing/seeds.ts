@@ -1,4 +1,3 @@
-import { homeSeed } from '@lockstep/runs';
 import { randomInt } from 'node:crypto';
 import { UsageError } from '../terminal/exit.ts';
 import { DEFAULT_SEEDS, RANDOM } from '../terminal/seed-option.ts';
@@ -29,11 +28,6 @@ export function chooseSeeds({ seeds, firstSeed }: SeedOptions): SeedRange {
   const isDrawn = seeds === RANDOM || firstSeed === RANDOM;
   const count = seeds === RANDOM ? DEFAULT_SEEDS : seeds;
   return { count, first: isDrawn ? randomInt(LEAST_DRAWN, MOST_DRAWN) : Number(firstSeed), isDrawn };
-}
-
-/** Lists the seeds of a range. */
-export function seedsOf({ count, first }: SeedRange): string[] {
-  return Array.from({ length: count }, (_, i) => homeSeed(first - 1 + i));
 }
 
 /** Returns a line with the options that repeat these seeds. */

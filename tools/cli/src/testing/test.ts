@@ -6,19 +6,18 @@ import { showIfOurs } from '../code/whose.ts';
 import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { CODE_CHANGED, interruptible } from '../terminal/interrupt.ts';
-import { said, type Io } from '../terminal/io.ts';
+import type { Io } from '../terminal/io.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
 import { showCauses } from './causes.ts';
 import { tryEarlierSteps } from './earlier-steps.ts';
 import { showEnd, showStart, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { LastFailures } from './last-failures.ts';
-import { prepareSuite, type SuiteRun, type TestOptions } from './prepare.ts';
+import { prepareSuite, type SuiteRun, type TestRequest } from './prepare.ts';
 import { buildAhead } from './races.ts';
 import { withKnownFailures } from './repeat-known.ts';
 import { testOnce, withRaces } from './results.ts';
 import { runsOf, type AwaitRuns } from './run-suite.ts';
-import { chooseSeeds } from './seeds.ts';
 
 /**
  * Runs a lab's suite on one implementation.
@@ -28,28 +27,23 @@ import { chooseSeeds } from './seeds.ts';
 export async function test(
   io: Io,
   labs: readonly LabInfo[],
-  { lab, options }: Chosen<TestOptions>,
+  { lab, options }: Chosen<TestRequest>,
   early: Promise<readonly ChildKeeper[]>,
 ): Promise<number> {
-  // Draw the seeds once, so that --watch tests every change with the same runs.
-  const range = chooseSeeds(options);
+  const { range, announce } = options;
   const keepers = await early;
-  const announce = (sentence: string): void => io.err(said(io, sentence));
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
   const once = async (signal: AbortSignal): Promise<number> => {
     passed = undefined;
-    const suite = await prepareSuite(labs, lab, { ...options, announce, io }, range).catch(
-      (error: unknown) => {
-        // Ctrl-C reaches the compiler too, and its failure says nothing about the code.
-        if (!signal.aborted || signal.reason === CODE_CHANGED) throw error;
-      },
-    );
+    const suite = await prepareSuite(labs, lab, options).catch((error: unknown) => {
+      // Ctrl-C reaches the compiler too, and its failure says nothing about the code.
+      if (!signal.aborted || signal.reason === CODE_CHANGED) throw error;
+    });
     if (suite === undefined) return EXIT.interrupted;
-    const requests =
-      options.watch === true
-        ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
-        : suite.requests;
+    const requests = options.watch
+      ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
+      : suite.requests;
     const run = runsOf({ ...suite, requests }, keepers, signal);
     const awaitRuns: AwaitRuns = (listeners) =>
       run({ ...listeners, onRow: (row) => (last.note(row), listeners.onRow(row)) });
@@ -71,7 +65,7 @@ export async function test(
     showIfOurs(io, [lab], options);
     return signal.aborted ? EXIT.interrupted : whole.status;
   };
-  if (options.watch !== true) return interruptible(once);
+  if (!options.watch) return interruptible(once);
   if (options.impl === undefined) throw new UsageError('--watch needs --impl, the folder to watch.');
   const watched = [withModule(options.impl), ...layerFolders(labs, lab, options), ...(options.suite ?? [])];
   const reports = [options.json, options.junit].flatMap((file) => file ?? []);

@@ -4,19 +4,18 @@ import { UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import {
   collect,
-  defaultJobs,
   envOption,
   join,
   parseCount,
   parseMinutesOrNone,
   referenceOption,
 } from '../../terminal/options.ts';
-import { DEFAULT_SEEDS, parseCountOrRandom, RANDOM } from '../../terminal/seed-option.ts';
-import type { TestOptions } from '../../testing/prepare.ts';
+import { DEFAULT_SEEDS, parseCountOrRandom } from '../../terminal/seed-option.ts';
+import type { TestRequest } from '../../testing/prepare.ts';
+import { looksOnly, requestOf, type TestFlags } from '../../testing/request.ts';
 
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch', 'step'] as const;
-const FOR_FIXED_SEEDS = ['seed', 'seeds', 'json', 'junit', 'logs', 'reached'];
 
 /** Adds `lockstep test`. */
 export function addTest(program: Command, io: Io, settle: (status: number) => void): void {
@@ -73,8 +72,14 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
       'after',
       `\n${said(io, 'The flags of go test work too: -run, -race, -count, -failfast and -v.')}`,
     )
-    .action(async (given: readonly string[], options: TestOptions) =>
-      settle(await run(io, given, withSeedsChecked(options, command))),
+    .action(async (given: readonly string[], flags: TestFlags) =>
+      settle(
+        await run(
+          io,
+          given,
+          requestOf(io, flags, (name) => command.getOptionValueSource(name) === 'cli'),
+        ),
+      ),
     );
 }
 
@@ -114,24 +119,7 @@ function withRaceOptions(command: Command): Command {
     .addOption(failOnRace.implies({ race: true }));
 }
 
-function looksOnly({ minutes = 0, watch }: TestOptions): boolean {
-  return minutes > 0 && watch !== true;
-}
-
-function withSeedsChecked(options: TestOptions, command: Command): TestOptions {
-  const isTyped = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
-  const other = FOR_FIXED_SEEDS.find(isTyped);
-  if (looksOnly(options) && other !== undefined)
-    throw new UsageError(
-      `--minutes picks its own seeds and gives no points, so you can't combine it with --${other}.`,
-    );
-  const isRandom = options.seeds === RANDOM || options.firstSeed === RANDOM;
-  return { ...options, namesSeeds: !isRandom && ['seed', 'seeds', 'firstSeed'].some(isTyped) };
-}
-
-async function run(io: Io, given: readonly string[], options: TestOptions): Promise<number> {
-  if (options.failOnRace === true && options.race === false)
-    throw new UsageError("You can't combine --fail-on-race with --no-race.");
+async function run(io: Io, given: readonly string[], options: TestRequest): Promise<number> {
   const { startEarly } = await import('@lockstep/test-harness/early');
   const { PACKAGE_LABS } = await import('../../../../../test-harness/runner/src/language-files.ts');
   const forOne = FOR_ONE.find((name) => options[name] !== undefined);
@@ -140,9 +128,9 @@ async function run(io: Io, given: readonly string[], options: TestOptions): Prom
       throw new UsageError(`--${forOne} works with only one lab at a time.`);
     if (looksOnly(options)) return Promise.resolve([]);
     // Reusing children between changes or labs keeps their code optimized.
-    const isKept = options.watch === true || areSeveral;
+    const isKept = options.watch || areSeveral;
     // A single test may be a single run, which needs only one child process.
-    const children = options.test !== undefined && !isKept ? 1 : (options.jobs ?? defaultJobs());
+    const children = options.test !== undefined && !isKept ? 1 : options.jobs;
     const impl = (options.reference ?? options.patch) === undefined ? (options.impl ?? '.') : undefined;
     return startEarly(ids, options.suite ?? [], children, isKept ? undefined : 1, impl);
   };
@@ -169,7 +157,7 @@ async function run(io: Io, given: readonly string[], options: TestOptions): Prom
 }
 
 /** Loads only the lab under test, to save time. With --with or --patch, any lab may be needed. */
-async function labsFor(ids: readonly string[], options: TestOptions): Promise<readonly LabInfo[]> {
+async function labsFor(ids: readonly string[], options: TestRequest): Promise<readonly LabInfo[]> {
   const { engine } = await import('@lockstep/runs');
   const isPlain = ids.length === 1 && options.with === undefined && options.patch === undefined;
   const labs = isPlain ? await engine.discoverLabs(ids[0]) : [];

@@ -14,12 +14,12 @@ import { showCauses } from '../../testing/causes.ts';
 import { showEnd, showStart, showTotals } from '../../testing/ending.ts';
 import { explainFirst } from '../../testing/failures.ts';
 import { keepLooking } from '../../testing/keep-looking.ts';
-import { prepareSuite, type SuiteRun, type TestOptions } from '../../testing/prepare.ts';
+import { prepareSuite, type SuiteRun, type TestRequest } from '../../testing/prepare.ts';
 import { withKnownFailures } from '../../testing/repeat-known.ts';
 import { testOnce, withRaces, type Tested } from '../../testing/results.ts';
 import { runsOf, type AwaitRuns } from '../../testing/run-suite.ts';
 import { LabQueue, runTogether } from '../../testing/run-together.ts';
-import { chooseSeeds, type SeedRange } from '../../testing/seeds.ts';
+import type { SeedRange } from '../../testing/seeds.ts';
 
 /** A lab that is ready to run, or whose code doesn't build. */
 type Step = { readonly suite: SuiteRun; readonly awaitRuns: AwaitRuns } | { readonly error: BrokenWork };
@@ -32,28 +32,20 @@ type Step = { readonly suite: SuiteRun; readonly awaitRuns: AwaitRuns } | { read
 export async function testSeveral(
   io: Io,
   labs: readonly LabInfo[],
-  chosen: readonly Chosen<TestOptions>[],
-  options: TestOptions,
+  chosen: readonly Chosen<TestRequest>[],
+  options: TestRequest,
   early: Promise<readonly ChildKeeper[]>,
 ): Promise<number> {
   const together = chosen.map(({ lab }) => lab);
   const own = new Map(chosen.map((one) => [one.lab, optionsFor(one.lab, together, one.options)]));
   // Go takes long to compile and shares no child between labs. So it goes lab by lab, for early results.
   const isLabByLab = [...own].some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
-  const range = chooseSeeds(options);
   const keepers = await early;
   return interruptible(async (signal) => {
     const queues: LabQueue[] = [];
-    const announce = (sentence: string): void => io.err(said(io, sentence));
     const prepare = async (lab: LabInfo, start: (suite: SuiteRun) => AwaitRuns): Promise<Step> => {
       try {
-        const suite = await prepareSuite(
-          labs,
-          lab,
-          { ...options, ...own.get(lab), announce, io },
-          range,
-          together,
-        );
+        const suite = await prepareSuite(labs, lab, { ...options, ...own.get(lab) }, together);
         return { suite, awaitRuns: start(suite) };
       } catch (error) {
         // If one lab's code doesn't build, still test the others.
@@ -62,7 +54,7 @@ export async function testSeveral(
       }
     };
     const enqueue = (suite: SuiteRun): AwaitRuns => {
-      const queue = new LabQueue(engine, suite, signal, options.bail === true);
+      const queue = new LabQueue(engine, suite, signal, options.bail);
       queues.push(queue);
       return (listeners) => queue.outcome(listeners);
     };
@@ -78,13 +70,13 @@ export async function testSeveral(
         const tested = await showStep(io, lab, step, results, signal);
         if (tested !== undefined) results.push(tested);
         worst = worseOf(worst, tested?.status ?? EXIT.usage);
-        if (signal.aborted || (options.bail === true && worst !== EXIT.ok)) break;
+        if (signal.aborted || (options.bail && worst !== EXIT.ok)) break;
       }
     } finally {
       for (const queue of queues) queue.stop();
       await running;
     }
-    await showLast(io, own, results, range, signal);
+    await showLast(io, own, results, options.range, signal);
     return signal.aborted ? EXIT.interrupted : worst;
   });
 }
@@ -93,11 +85,10 @@ export async function testSeveral(
 export async function lookAtEach(
   io: Io,
   labs: readonly LabInfo[],
-  chosen: readonly Chosen<TestOptions>[],
+  chosen: readonly Chosen<TestRequest>[],
   minutes: number,
 ): Promise<number> {
   const together = chosen.map(({ lab }) => lab);
-  const announce = (sentence: string): void => io.err(said(io, sentence));
   return interruptible(async (signal) => {
     let worst: number = EXIT.ok;
     for (const { lab, options } of chosen) {
@@ -105,9 +96,9 @@ export async function lookAtEach(
       const races = race === true &&
         impl !== undefined &&
         isInGo(lab, impl) && { env: withRaceVariable(env) };
-      const own = { ...optionsFor(lab, together, options), ...races, announce, io };
+      const own = { ...optionsFor(lab, together, options), ...races };
       try {
-        const suite = await prepareSuite(labs, lab, own, chooseSeeds(own));
+        const suite = await prepareSuite(labs, lab, own);
         worst = worseOf(worst, await keepLooking(io, suite, (minutes * 60_000) / chosen.length, signal));
         showIfOurs(io, [lab], own);
       } catch (error) {
@@ -115,7 +106,7 @@ export async function lookAtEach(
         await showStep(io, lab, { error }, [], signal);
         worst = EXIT.usage;
       }
-      if (signal.aborted || (bail === true && worst !== EXIT.ok)) break;
+      if (signal.aborted || (bail && worst !== EXIT.ok)) break;
     }
     return signal.aborted ? EXIT.interrupted : worst;
   });
@@ -124,7 +115,7 @@ export async function lookAtEach(
 /** Explains the first failure, checks for races, and sums up all labs. */
 async function showLast(
   io: Io,
-  labs: ReadonlyMap<LabInfo, TestOptions>,
+  labs: ReadonlyMap<LabInfo, TestRequest>,
   ran: readonly Tested[],
   range: SeedRange,
   signal: AbortSignal,
@@ -168,7 +159,7 @@ async function showStep(
 }
 
 /** Returns the options that apply to one of the labs. */
-function optionsFor(lab: LabInfo, together: readonly LabInfo[], options: TestOptions): TestOptions {
+function optionsFor(lab: LabInfo, together: readonly LabInfo[], options: TestRequest): TestRequest {
   const { json, junit, with: layers } = options;
   // Pass a layer only to the labs that use it. If none does, the first lab reports the error.
   const isBelow = ({ layers: ids }: LabInfo, choice: string): boolean =>

@@ -2,14 +2,14 @@ import type { Chosen } from '../../code/choose-code.ts';
 import { chooseStep } from '../../labs/choose-step.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
-import type { TestOptions } from '../../testing/prepare.ts';
+import type { TestRequest } from '../../testing/prepare.ts';
 
 /** Turns `test --step` into `--test` with the step's tests. */
 export function withTestsOfStep(
   io: Io,
-  { lab, options }: Chosen<TestOptions>,
+  { lab, options }: Chosen<TestRequest>,
   typed: string,
-): Chosen<TestOptions> {
+): Chosen<TestRequest> {
   const { id, tests } = chooseStep(io, lab, typed).step;
   if (tests.length === 0) throw new UsageError(`Step ${id} has no tests of its own.`);
   const refusal = new UsageError("The handout's steps are for TypeScript. In Go, use --part or -run.");

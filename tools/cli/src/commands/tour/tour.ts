@@ -5,6 +5,7 @@ import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { DEFAULT_SEEDS } from '../../terminal/seed-option.ts';
 import { ownCommand } from '../../terminal/shell.ts';
+import { requestOf } from '../../testing/request.ts';
 import { test } from '../../testing/test.ts';
 
 /** Shows a newcomer a passing run and a failing one. The expected failure counts as success. */
@@ -13,7 +14,12 @@ export async function tour(io: Io): Promise<number> {
   heading(said(io, '1. Testing leader election in our Raft'));
   const labs = await engine.discoverLabs('raft');
   const options = { part: 'A', seeds: DEFAULT_SEEDS, firstSeed: 1, reference: true } as const;
-  const tested = await test(io, labs, { lab: findLab(labs, 'raft'), options }, Promise.resolve([]));
+  const tested = await test(
+    io,
+    labs,
+    { lab: findLab(labs, 'raft'), options: requestOf(io, options) },
+    Promise.resolve([]),
+  );
   if (tested !== EXIT.ok) return tested;
   heading(said(io, '2. With one small bug, it fails'));
   const shown = await demo(io, 'two-leaders');
