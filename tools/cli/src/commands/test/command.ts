@@ -122,7 +122,7 @@ function withRaceOptions(command: Command): Command {
 async function run(io: Io, given: readonly string[], options: TestRequest): Promise<number> {
   const { startEarly } = await import('@lockstep/test-harness/early');
   const { PACKAGE_LABS } = await import('../../../../../test-harness/runner/src/language-files.ts');
-  const forOne = FOR_ONE.find((name) => options[name] !== undefined);
+  const forOne = FOR_ONE.find((name) => options[name] !== undefined && options[name] !== false);
   const start = (ids: readonly string[], areSeveral: boolean): Promise<ChildKeeper[]> => {
     if (areSeveral && forOne !== undefined)
       throw new UsageError(`--${forOne} works with only one lab at a time.`);
