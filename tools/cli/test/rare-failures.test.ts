@@ -124,6 +124,19 @@ describe('the check of a fix', () => {
     expect((await run(cwd)).out).toContain('still fails if its timers');
   });
 
+  test('leaves a changed constant to new seeds, even beside a new log line', { tags: 'ci' }, async () => {
+    const limited = (limit: number) =>
+      `const size = host.random.integer(1, 40);
+      host.clock.after(0.1, () => { if (size === ${limit}) { ${WRITE} } })`;
+    const { out } = await afterEdit(
+      limited(20),
+      `host.log.debug('full?'); ${limited(41)}`,
+      '--minutes',
+      '60',
+    );
+    expect(out).toContain('That looks fixed');
+  });
+
   test('goes on from the last check of the same code', { tags: 'ci' }, async () => {
     const { cwd, file } = await withRareFailure();
     writeFiles(cwd, raft(0));
@@ -153,6 +166,8 @@ test(
       cwd,
     });
     expect(again.out).toMatch(/ 0 runs with new seeds.*Found failures/s);
+    writeFiles(cwd, raft(2));
+    expect((await lockstep(['submit', 'raft', 'impl'], { cwd })).out).toContain(`! ${id} failed with seed`);
   },
 );
 

@@ -7,7 +7,7 @@ type Action = Parameters<typeof timersOf>[0][number];
 function at(us: number, ...actions: string[]): Action[] {
   return ['event', ...actions].map((action) => {
     const [kind, value = 0] = action.split(' ');
-    return [kind as Action[0], us, 'n1:0', Number(value)];
+    return [kind as Action[0], us, kind === 'timer' ? 'n1:0' : 1, Number(value)];
   });
 }
 
@@ -27,8 +27,25 @@ describe('two versions diverge', () => {
     expect(findDivergence(OLD, [...START, ...at(2, 'receive', 'disk 8'), ...at(3, 'reply 6')])).toBe(3);
   });
 
-  test('at the data that leads to other work', () => {
-    expect(findDivergence(OLD, [...at(1, 'draw', 'timer 9', 'call 2'), ...at(2, 'receive', 'call')])).toBe(1);
+  test('at the data that leads to another output', () => {
+    const run = (data: number, next: string) => [
+      ...at(1, `reply ${data}`),
+      ...at(2, 'receive', `output ${data}`),
+      ...at(3, next),
+    ];
+    expect(findDivergence(run(1, 'disk'), run(2, 'call'))).toBe(1);
+  });
+});
+
+describe('with a new field in its messages, a version that', () => {
+  const old = [...at(1, 'call 1'), ...at(2, 'receive', 'timer 3'), ...at(3, 'reply 6')];
+
+  test.each([
+    ['waits longer shows nothing', at(2, 'receive', 'timer 900'), undefined],
+    ['no longer waits shows nothing', at(2, 'receive', 'reply 7'), undefined],
+    ['has a new output diverges there', at(2, 'receive', 'output 7'), 2],
+  ])('%s', (_, rest, atUs) => {
+    expect(findDivergence(old, [...at(1, 'call 2'), ...rest])).toBe(atUs);
   });
 });
 

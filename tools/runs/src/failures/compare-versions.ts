@@ -39,14 +39,20 @@ export async function compareVersions(
       const [row] = (await engine.runJob(job, () => undefined, { keeper, signal })).rows;
       return row === undefined || signal.aborted ? undefined : { ...row, overrides };
     };
-  const isTuned = withoutConstants(old) === withoutConstants(now);
+  const isTuned = changesConstant(linesOf(old), linesOf(now));
   return compareRuns(runOn(old), runOn(now), isTuned).finally(() => keeper.close());
 }
 
+function linesOf({ bundle, layers }: Loaded): Set<string> {
+  const bundles = [bundle, ...Object.values(layers).map((layer) => layer.bundle)];
+  return new Set(bundles.flatMap(({ js }) => js.split(/\n\s*/)));
+}
+
 /** A new timeout or capacity avoids one run's failure, and may only move it. Changing 0 to 1 is seldom of that kind. */
-function withoutConstants({ bundle, layers }: Loaded): string {
-  const code = [bundle.js, ...Object.values(layers).map((layer) => layer.bundle.js)].join();
-  return code.replace(/\b(?:\d[\d.e_]+|[2-9])\b/g, '');
+function changesConstant(old: ReadonlySet<string>, now: ReadonlySet<string>): boolean {
+  const shapeOf = (line: string): string => line.replace(/\b(?:\d[\d.e_]+|[2-9])\b/g, '');
+  const removed = new Set([...old].filter((line) => !now.has(line)).map(shapeOf));
+  return [...now].some((line) => !old.has(line) && removed.has(shapeOf(line)));
 }
 
 async function compareRuns(old: Run, now: Run, isTuned: boolean): Promise<VersionComparison> {

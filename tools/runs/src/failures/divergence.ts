@@ -24,9 +24,23 @@ export function findDivergence(old: Actions, now: Actions): number | undefined {
   const mismatch = firstMismatch(old, now);
   if (mismatch < 0) return old.at(-1)?.[1];
   const start = old.findLastIndex(([kind], i) => kind === 'event' && i < mismatch);
-  if (!mayBeDelay(old.slice(start + 1), now.slice(start + 1))) return old[start]?.[1];
+  const [before, after] = [old.slice(start + 1), now.slice(start + 1)];
+  const changed = old.filter(([, , , value], i) => i < start && value !== now[i]?.[3]);
+  // With a new field in a message, the same action at another time has other data too.
+  const isDelay =
+    mayBeDelay(before, after) || (changed.length > 0 && mayBeDelay(withoutData(before), withoutData(after)));
+  if (!isDelay) return old[start]?.[1];
   // The code may have decided differently before that, which shows only in its data.
-  return old.find(([, , , value], i) => i < start && value !== now[i]?.[3])?.[1];
+  return changed.some(isVisible) ? changed[0]?.[1] : undefined;
+}
+
+/** True if the test or a device gets the data. Other data may differ only in its format. */
+function isVisible([kind, , place]: Action): boolean {
+  return kind === 'output' || (kind === 'call' && typeof place === 'string');
+}
+
+function withoutData(actions: Actions): Actions {
+  return actions.map(([kind, atUs, place, value]) => [kind, atUs, place, kind === 'output' ? value : 0]);
 }
 
 /** Both lists begin inside the event in which the runs diverge. */

@@ -185,9 +185,9 @@ async function showFailures(
     io.out(io.colors.yellow(`! ${wrap(visibleText(text), io.columns - 2).join('\n  ')}`));
   const failed = [...new Set(failuresOfCode(solution).map(({ test }) => test))].sort();
   if (failed.length > 0) warn(said(io, `This version of your code has failed: ${failed.join(', ')}`));
+  const graded = [...testsOf(lab), ...(lab.searched ?? [])];
   const open = knownFailures(solution).find(
-    ({ test, isSettled }) =>
-      !isSettled && !failed.includes(test) && testsOf(lab).some(({ id }) => id === test),
+    ({ test, isSettled }) => !isSettled && !failed.includes(test) && graded.some(({ id }) => id === test),
   );
   if (open !== undefined)
     warn(said(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`));
