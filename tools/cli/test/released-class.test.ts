@@ -30,6 +30,7 @@ const NOT_PART_OF_A_GRADE = new Set([
   'termLateDays',
   'aliases',
   'privateRun',
+  'traceHash',
 ]);
 
 function grades(folder: string, out = 'out'): unknown {

@@ -80,6 +80,11 @@ test("a teacher's answer repeats the graded run, or says first what differs", as
   const newer = await replay('--impl', join(EXAMPLES, 'kv/lanes'));
   expect(newer).toMatchObject({ status: 4, out: expect.stringMatching(/^! .*\n {2}Your code differs/) });
   expect((await replay('--graded', '1234')).status).toBe(2);
+  const [, code] = /--graded \w+-(\w+)/.exec(out) ?? [];
+  const untraced = ['replay', 'kv/B/basic', '--impl', 'work/kv', '--graded', `00000000-${code}`];
+  expect((await lockstep(untraced, { cwd })).status).toBe(4);
+  const feedback = await lockstep(['results', 'export', 'gradescope'], { cwd });
+  expect(feedback.out).toContain(commandsIn(out).flat().join(' '));
 });
 
 test('a failure from explore keeps its plan, even in a note of version 1.4.0', async () => {
@@ -102,6 +107,10 @@ test('a failure from explore keeps its plan, even in a note of version 1.4.0', a
     cwd,
   });
   expect(plain.out).toMatch(/passes\.\n$/);
+  cpSync(join(ROOT, 'libs/raft/src'), join(cwd, 'impl'), { recursive: true });
+  rmSync(join(cwd, '.lockstep/failures/code'), { recursive: true });
+  const edited = await lockstep(['replay', '.lockstep/failures/raft-scenario-agreement-1.json'], { cwd });
+  expect(edited.out).toContain('Only "lockstep explore" injects these faults');
 });
 
 test("a folder keeps its failures under a new name, and another solution doesn't inherit them", async () => {

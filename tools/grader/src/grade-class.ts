@@ -463,6 +463,7 @@ class SubmissionGrader {
     await options.onFailure?.(artefact, recorded);
     const { explanation } = recorded.verdict;
     const run = { ...(explanation && { explanation }), artefact };
-    return { ...whole, failure: isPublic ? { ...failure, ...run } : { ...hidden, privateRun: run } };
+    const shown = { ...failure, traceHash: recorded.traceHash, ...run };
+    return { ...whole, failure: isPublic ? shown : { ...hidden, privateRun: run } };
   }
 }

@@ -85,7 +85,7 @@ export { matchClass, meantPerhaps } from './class/match.ts';
 export { fullName, fullNameIn, rowsOfStudent } from './class/row-names.ts';
 export { causeOf, forTeacher } from './report/cause.ts';
 export { findFailingRun } from './failing-run.ts';
-export { homeOptions } from './export/home-commands.ts';
+export { gradedReplay, homeOptions } from './export/home-commands.ts';
 export { studentsOnly } from './class/select-students.ts';
 export { compareWithExpected, EXPECTED_VERSION, expectedSchema } from './points/expected.ts';
 export type { Difference, Expected } from './points/expected.ts';

@@ -22,6 +22,7 @@ const failure = z
       .string()
       .exactOptional()
       .describe('The failing seed. Absent if seeds are hidden or no single run shows the failure.'),
+    traceHash: z.string().exactOptional().describe("The hash of that seed's trace, if the run has a file."),
     node: z.string().exactOptional(),
     atMs: z.number().exactOptional().describe('Virtual time of the failure in ms.'),
     stack: z.string().exactOptional().describe("The submission's own stack frames, if its code threw."),

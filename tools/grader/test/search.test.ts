@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import { renderStudentPage } from '../src/export/student-pages.tsx';
 import { BadGrading, renderReport } from '../src/index.ts';
 import type { FolderGrade, GradingConfig, TestResult } from '../src/index.ts';
 import { makeLab, makeTest, makeToyGrading, rowOf, ScriptedEngine, ToyClass } from './helpers.ts';
@@ -39,6 +40,9 @@ describe('a search in a grading', () => {
       seed: found?.failure?.seed,
     });
     expect(renderReport(graded.results)).toContain('>found</a>');
+    expect(renderStudentPage(graded.results, rowOf(graded, 'bob'))).toContain(
+      'lockstep test toy --impl work/toy --minutes 10 --bail',
+    );
   });
 
   test('is scaled by the weight of the lab, so that all students have the same total', async () => {

@@ -127,6 +127,9 @@ async function gather(
   if (exact.kind === 'fails') return [exact, { tests: [], same: exact.row }];
   // A timer can be the real fix, as with a lease. Only new seeds show that, so a longer check goes on.
   if (exact.kind === 'hidden' && options.ms <= CHECK_MS) return [exact, { tests: [] }];
+  // A scenario's faults are in its plan, so no seed would fail. After an edit, the old plan may miss the bug too.
+  if (known.every(({ test }) => loaded.lab.scenarios.some(({ id }) => id === test)))
+    return [exact, { tests: [] }];
   return [exact, await countSeeds(loaded, known, options, exact.kind === 'fixed')];
 }
 
@@ -242,9 +245,15 @@ function showAnswer(
   }
   if (exact.kind === 'hidden') show('yellow', '!', describeHidden(io));
   if (looksFixed(tests)) return show('green', '✓', said(io, 'That looks fixed.'), counts);
+  if (exact.kind === 'unknown' && tests.length === 0)
+    return show(
+      'yellow',
+      '?',
+      said(io, 'That pass may be luck. Only "lockstep explore" injects these faults, so run it again.'),
+    );
   const doubt = signal.aborted
     ? said(io, 'The check was skipped, so that pass may be luck.')
     : said(io, 'Time ran out, so that pass may be luck.');
-  if (tests.length > 0) show('yellow', '?', doubt, counts);
+  if (tests.length > 0) show('yellow', '?', doubt, ...(sum('newRuns') === 0 ? [] : [counts]));
   io.out(`  ${said(io, `To look longer: ${longer}`)}`);
 }

@@ -1,30 +1,14 @@
-/* A teacher's answer is one command, so a short id stands in for the hashes in the failure's file. */
-import type { Loaded } from '@lockstep/runs';
-import type { Failure } from '@lockstep/test-harness/trace';
+import { NO_TRACE, runId, type Loaded, type RunHashes } from '@lockstep/runs';
+import type { Row } from '@lockstep/test-harness/runner';
 import { said, type Io } from '../terminal/io.ts';
 
-/** The part of a failure's file that a test and a seed leave open. */
-interface Hashes extends Pick<Failure, 'traceHash'> {
-  readonly implementation: Pick<Failure['implementation'], 'hash'>;
-  readonly layers: Readonly<Record<string, Omit<Failure['layers'][string], 'name'>>>;
-}
-
-const DIGITS = 8;
-const NO_TRACE = '0'.repeat(DIGITS);
-
-/** Matches a {@link runId}. */
-export const RUN_ID: RegExp = /^[\da-f]{8}(?:-[\da-f]{8})+$/;
-
-/** Joins the hashes of a run's trace, its code, and the layers that aren't the usual references. */
-export function runId({ traceHash, implementation, layers }: Hashes): string {
-  const own = Object.values(layers).flatMap(({ hash, path, lab }) =>
-    (path ?? lab) === undefined ? [] : hash,
-  );
-  return [traceHash || NO_TRACE, implementation.hash, ...own].map((hash) => hash.slice(0, DIGITS)).join('-');
-}
-
 /** Prints whether a run is the graded one, or else what differs and how to get that one. Returns true if it is. */
-export function compareWithGraded(io: Io, graded: string, now: Hashes, { lab, layers }: Loaded): boolean {
+export function compareWithGraded(
+  io: Io,
+  graded: string,
+  now: RunHashes & Pick<Row, 'verdict'>,
+  { lab, layers }: Loaded,
+): boolean {
   const [trace, code, ...below] = graded.split('-');
   const [traceNow, codeNow, ...belowNow] = runId(now).split('-');
   const reasons: string[] = [];
@@ -46,12 +30,12 @@ export function compareWithGraded(io: Io, graded: string, now: Hashes, { lab, la
       reasons.push(
         said(
           io,
-          `The grader used our ${id}, which your course doesn't include. Your teacher's page shows the graded run.`,
+          `The grader used our ${id}, which your course doesn't include. Your teacher has a page of the graded run.`,
         ),
       );
   }
   // A run that killed its process has no trace hash, and neither has one that an old version graded.
-  if (trace === NO_TRACE && reasons.length === 0) return true;
+  if (trace === NO_TRACE && reasons.length === 0 && now.verdict.status === 'fail') return true;
   if (trace !== NO_TRACE && trace === traceNow) {
     io.out(said(io, 'This is the graded run.'));
     return true;

@@ -1,4 +1,4 @@
-import { engine, failureContext, type Loaded } from '@lockstep/runs';
+import { engine, failureContext, RUN_ID, type Loaded } from '@lockstep/runs';
 import { hadFormerReferences, withFormerReferences } from '@lockstep/runs/released';
 import { hasReference, type AskedRun, type LabInfo } from '@lockstep/test-harness/runner';
 import {
@@ -21,7 +21,6 @@ import { COURSE_NAME } from '../labs/course-tests.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { isInside } from '../terminal/shell.ts';
-import { RUN_ID } from './graded-run.ts';
 import { askedRun, contextOf } from './run-again.ts';
 
 /** The options that choose a run and its code. */

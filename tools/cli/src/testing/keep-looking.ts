@@ -145,10 +145,12 @@ function showCoverage(io: Io, { lab, loaded }: SuiteRun, probes: readonly Probe[
   const clean = probes.filter(({ test, weight, counted }) => weight >= weightOf(test) && counted > 0);
   const counts = clean.map(({ counted }) => counted);
   const sentences = [said(io, `${lab.id}: ${runs} with new seeds in ${seconds} s.`)];
-  if (counts.length > 1)
+  if (new Set(counts).size > 1)
     sentences.push(
       said(io, `${counts.length} tests passed ${Math.min(...counts)} to ${Math.max(...counts)} seeds each.`),
     );
+  else if (counts.length > 1)
+    sentences.push(said(io, `${counts.length} tests each passed ${count(Math.min(...counts), 'seed')}.`));
   const { seeds = 0 } = scoringOf(lab);
   const thin = clean.flatMap(({ test, counted }) => (counted < seeds ? test.id : []));
   if (loaded.lab.dialect !== undefined && loaded.source.env?.includes(RACE_VARIABLE) !== true)

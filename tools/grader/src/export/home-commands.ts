@@ -1,4 +1,5 @@
 /* The commands that show a graded failure on the student's own machine. */
+import { runId } from '@lockstep/runs';
 import { isSearch } from '../config/search-plan.ts';
 import type { LabResult, SubmissionResult } from '../results.ts';
 import type { ReportedTest } from './one-row.ts';
@@ -16,6 +17,14 @@ export function homeOptions({ lab, dialect, below = {} }: LabResult): string {
   return [`--impl work/${lab}`, ...Object.keys(below).map((id) => `--with ${id}=work/${id}`)].join(' ');
 }
 
+/** Returns the command that repeats a graded run, or else says what differs from it. */
+export function gradedReplay(lab: LabResult, test: string, seed: string, traceHash = ''): string {
+  const { hash = '', below = {} } = lab;
+  const layers = Object.entries(below).map(([id, own]) => [id, { hash: own, path: id }]);
+  const id = runId({ traceHash, implementation: { hash }, layers: Object.fromEntries(layers) });
+  return `npx lockstep replay ${test} --seed ${seed} ${homeOptions(lab)} --graded ${id}`;
+}
+
 /** Returns a command that repeats a test's failure or is likely to find it, if the student has that test. */
 export function homeCommand(
   row: SubmissionResult,
@@ -23,14 +32,13 @@ export function homeCommand(
 ): { readonly purpose: string; readonly command: string } | undefined {
   const own = row.labs.find((one) => one.lab === lab);
   if (own === undefined || result?.failure === undefined || result.runs === 0 || isHidden) return undefined;
-  const { seed } = result.failure;
-  const purpose = 'To look for this failure at home';
-  if (isSearch(id))
-    return {
-      purpose,
-      command: `npx lockstep explore ${lab} ${homeOptions({ ...own, below: {} })} ${TIME_LIMIT}`,
-    };
-  const test = `npx lockstep test ${lab} ${homeOptions(own)} --test ${id}`;
-  if (seed !== undefined) return { purpose: 'To repeat this run', command: `${test} --seed ${seed}` };
-  return { purpose, command: `${test} ${TIME_LIMIT} --bail` };
+  const { seed, traceHash } = result.failure;
+  if (seed !== undefined && !isSearch(id))
+    return { purpose: 'To repeat this run', command: gradedReplay(own, id, seed, traceHash) };
+  // Only a whole lab gets the guided search.
+  const choice = isSearch(id) ? '' : ` --test ${id}`;
+  return {
+    purpose: 'To look for this failure at home',
+    command: `npx lockstep test ${lab} ${homeOptions(own)}${choice} ${TIME_LIMIT} --bail`,
+  };
 }

@@ -1,3 +1,4 @@
+import { runId } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { headline, makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { readFailure, whatChanged } from '../../code/failure-source.ts';
@@ -6,7 +7,7 @@ import { hasKeptCode } from '../../code/recorded-code.ts';
 import { showWhose } from '../../code/whose.ts';
 import { showEvents, showLogs } from '../../failures/events.ts';
 import { replayCommand, showFailure } from '../../failures/failure-view.ts';
-import { compareWithGraded, runId } from '../../failures/graded-run.ts';
+import { compareWithGraded } from '../../failures/graded-run.ts';
 import { runAgain, runDebugged, runRecorded, type DebuggerStop } from '../../failures/run-again.ts';
 import { showPass } from '../../failures/show-pass.ts';
 import { isTestId, runOfFile, runOfTest, type WantedRun } from '../../failures/wanted-run.ts';
@@ -70,8 +71,7 @@ async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Pr
   if (row === undefined) return EXIT.interrupted;
   const failure = makeFailure(row, context);
   const { graded } = request.choice;
-  const isOther =
-    graded !== undefined && !compareWithGraded(io, graded, { ...context, traceHash: row.traceHash }, loaded);
+  const isOther = graded !== undefined && !compareWithGraded(io, graded, { ...row, ...context }, loaded);
   if (failure === undefined && isOther) {
     showRows(io, row, request.listing);
     io.out(

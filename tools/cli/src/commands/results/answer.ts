@@ -3,6 +3,7 @@ import {
   findFailingRun,
   forTeacher,
   fullName,
+  gradedReplay,
   homeOptions,
   type LabResult,
   type SubmissionResult,
@@ -22,7 +23,6 @@ import {
 import { failureFileName, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { basename, join } from 'node:path';
-import { runId } from '../../failures/graded-run.ts';
 import { prepareGrading } from '../../grading/prepare.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
@@ -65,7 +65,7 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const needsFile = isSearch(test.id);
   const command = needsFile
     ? `npx lockstep replay ${basename(file)} ${homeOptions({ ...lab, below: {} })}`
-    : `npx lockstep replay ${test.id} --seed ${seed} ${homeOptions(lab)} --graded ${gradedId(lab, failure)}`;
+    : gradedReplay(lab, test.id, seed, failure?.traceHash);
   const say = (text: string): void => io.out(visibleText(said(io, text)));
   io.out(visibleText(`${fullName(row)}, ${test.id}: ${said(io, causeOf(chosen.failure))}`));
   if (failure === undefined)
@@ -95,12 +95,6 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const others = all.filter((one) => one !== chosen).map((one) => one.test.id);
   if (others.length > 0) say(`For another failure, add --test with one of: ${others.join(', ')}`);
   return EXIT.ok;
-}
-
-/** The results have the hashes of the code, even if the run has no file. */
-function gradedId({ hash = '', below = {} }: LabResult, failure: Failure | undefined): string {
-  const layers = Object.entries(below).map(([id, own]) => [id, { hash: own, path: id }]);
-  return runId(failure ?? { traceHash: '', implementation: { hash }, layers: Object.fromEntries(layers) });
 }
 
 /** Describes the data race that caps a lab. It costs points without failing a test. */
