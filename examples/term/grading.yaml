@@ -4,7 +4,7 @@ version: lockstep-grading/1
 seeds: 20
 credit: share
 safetyCeiling: 60
-goEdition: 2026
+# goEdition: 2026 # Set the year of your Go skeleton. Our example in Go is for 2025.
 secret: { file: secret } # openssl rand -hex 16 > secret
 roster: { file: roster.csv }
 late: { zone: America/New_York, penaltyPerHour: 1, maxPenalty: 50 }
@@ -18,6 +18,8 @@ assignments:
   # The last week of Raft counts the earlier parts again.
   lab3d: { lab: raft, parts: { A: 2, B: 2, C: 2, D: 19 }, due: 2027-04-02 23:59 }
   # To release these, delete "released: false" and update the course.
+  # Only Go has part R, so add lab4a only if the whole class writes Go.
+  # lab4a: { lab: kv, parts: [R], drop: [kv/R/snapshot], points: 20, due: 2027-04-06 23:59 }
   lab4b: { lab: kv, parts: [B], points: 60, layers: own, due: 2027-04-09 23:59, released: false }
   lab4c: { lab: kv, parts: [C], points: 40, layers: own, due: 2027-04-16 23:59, released: false }
   lab5: { lab: shardkv, parts: [A, B, C], points: 100, layers: own, due: 2027-05-07 23:59, released: false }

@@ -98,17 +98,24 @@ export function inDialect(
     return reason === undefined ? [] : [{ id, reason }];
   });
   const extra = language.extraPartOf?.(lab, dialect.edition);
-  const all = extra === undefined ? parts : withExtra(parts, choose([extra.part])[0], extra);
+  const all = extra === undefined ? parts : withExtra(parts, choose([extra.part])[0], extra, lab);
   return { ...lab, ...searched, dialect, skipped, parts: all, scenarios: kept(lab.scenarios), replaced: [] };
 }
 
 /** The lab's total already includes the points of the extra part, so the other parts give them back. */
-function withExtra(parts: PartInfo[], chosen: PartInfo | undefined, { before }: ExtraPart): PartInfo[] {
+function withExtra(
+  parts: PartInfo[],
+  chosen: PartInfo | undefined,
+  { before }: ExtraPart,
+  { course }: LabInfo,
+): PartInfo[] {
   const all = parts.flatMap(({ tests }) => tests);
   if (chosen === undefined || all.some(({ id }) => id === chosen.tests[0]?.id)) return parts;
   const [at, points] = [parts.findIndex(({ id }) => id === before), pointsOf(chosen.tests)];
   if (points === 0) return at < 0 ? parts : parts.toSpliced(at, 0, chosen);
-  const factor = 1 - points / pointsOf(all);
+  // An assignment for the extra part alone adds its points to the lab's.
+  const added = chosen.tests.reduce((sum, { id }) => sum + (course?.points[id] ?? 0), 0);
+  const factor = 1 - (points - added) / pointsOf(all);
   return parts
     .map((part): PartInfo => ({
       ...part,

@@ -19,7 +19,10 @@ export function addAssignment(terms: CourseTerms | undefined, last: CourseTerms)
     assignments,
     points: addUp(terms.points, last.points),
     otherSuites: Object.fromEntries(
-      Object.keys(last.otherSuites).map((key) => [key, addUp(terms.otherSuites[key], last.otherSuites[key])]),
+      Object.keys({ ...terms.otherSuites, ...last.otherSuites }).map((key) => [
+        key,
+        addUp(terms.otherSuites[key], last.otherSuites[key]),
+      ]),
     ),
     hiddenPoints: terms.hiddenPoints + last.hiddenPoints,
     summary: [
@@ -67,8 +70,10 @@ export function withUngradedTests(
       ? all
       : [];
   const parts = [...new Set([...graded, ...released].map(partOfTest))];
+  // A part that only another language has, such as Go's R, is outside the order of the letters.
+  const ordered = parts.filter((part) => lab.parts.some(({ id }) => id === part));
   const below = all.filter(
-    (id) => !parts.includes(partOfTest(id)) && parts.some((part) => part > partOfTest(id)),
+    (id) => !parts.includes(partOfTest(id)) && ordered.some((part) => part > partOfTest(id)),
   );
   const ungraded = [...new Set([...released, ...below])].filter((id) => !graded.includes(id)).sort();
   return ungraded.length === 0 ? terms : { ...terms, ungraded };
