@@ -6,16 +6,20 @@ import tempfile
 from pathlib import Path
 
 LAB = "raft"
+ASSIGNMENT = ""  # one of this lab's in the grading.yaml next to this file, such as "lab3a"
 SEEDS = "20"
+
+here = Path(__file__).resolve().parent
+tests = ["--config", str(here / "grading.yaml"), "--assignment", ASSIGNMENT] if ASSIGNMENT else ["--lab", LAB]
 
 # Install Lockstep outside the student's checkout, so that nothing there can affect the grading.
 with tempfile.TemporaryDirectory() as folder:
-    (package,) = Path(__file__).resolve().parent.glob("lockstep-*.tgz")
+    (package,) = here.glob("lockstep-*.tgz")
     subprocess.run(["npm", "install", "--no-audit", "--no-fund", str(package)], cwd=folder, check=True)
     lockstep = f"{folder}/node_modules/.bin/lockstep"
     work = f"work/{LAB}" if Path(f"work/{LAB}").is_dir() else "."
     results = f"{folder}/results"
-    graded = subprocess.run([lockstep, "grade", work, "--lab", LAB, "--seeds", SEEDS, "--out", results])
+    graded = subprocess.run([lockstep, "grade", work, *tests, "--seeds", SEEDS, "--out", results])
     # A status of 2 or more means that grading produced no results, or failed through no fault of the student.
     if graded.returncode >= 2:
         sys.exit(graded.returncode)

@@ -10,6 +10,7 @@ concurrency:
   cancel-in-progress: true
 env:
   LAB: raft
+  ASSIGNMENT: '' # in a course with assignments, one of this lab's, such as lab3a
   SEEDS: 20
 jobs:
   grade:
@@ -25,7 +26,9 @@ jobs:
       - name: Grade
         # Naming bash turns on pipefail, so the step fails if any command in a pipeline does.
         shell: bash
-        run: npx lockstep grade "work/$LAB" --lab "$LAB" --seeds "$SEEDS" --out results | tee table.txt
+        run: |
+          if [ -n "$ASSIGNMENT" ]; then tests=(--assignment "$ASSIGNMENT"); else tests=(--lab "$LAB"); fi
+          npx lockstep grade "work/$LAB" "${tests[@]}" --seeds "$SEEDS" --out results | tee table.txt
       - name: Show the result
         if: always()
         run: |

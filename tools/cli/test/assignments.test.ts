@@ -1,6 +1,13 @@
 import { readGradingConfig, readResults, testsOf } from '@lockstep/grader';
 import { engine, inDialect, otherLanguage, sum } from '@lockstep/runs';
-import { discoverLabs, withCourseTerms, type CourseTerms, type Dialect } from '@lockstep/test-harness/runner';
+import {
+  discoverLabs,
+  suiteKey,
+  withCourseTerms,
+  withPoints,
+  type CourseTerms,
+  type Dialect,
+} from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -9,7 +16,8 @@ import { courseHandout } from '../src/commands/course/handouts.ts';
 import { termsOf } from '../src/commands/course/terms.ts';
 import { unmarked } from '../src/commands/course/values.ts';
 import { withUngradedTests } from '../src/commands/course/whole-lab.ts';
-import { chooseAssignment, planWithoutClass } from '../src/grading/assignments.ts';
+import { chooseAssignment, planWithoutClass, settingsOfCourse } from '../src/grading/assignments.ts';
+import { labOfAssignment } from '../src/labs/assignments.ts';
 import { chooseTests, findLab } from '../src/labs/choose.ts';
 import { idleRaft, lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
@@ -61,9 +69,9 @@ const run = (line: string) => lockstep(line.split(' '), { cwd });
 const grade = (name: string) => run(`grade class --config grading.yaml --jobs 1 --assignment ${name}`);
 const rowsOf = (name: string) => readResults(join(cwd, 'results', name, 'results.json'))?.submissions;
 
-async function termsIn(text: string): Promise<CourseTerms> {
+async function termsIn(text: string, lab = 'raft'): Promise<CourseTerms> {
   writeFiles(cwd, { 'grading.yaml': text });
-  return (await termsOf(readGradingConfig(join(cwd, 'grading.yaml')), labs)).get('raft') as CourseTerms;
+  return (await termsOf(readGradingConfig(join(cwd, 'grading.yaml')), labs)).get(lab) as CourseTerms;
 }
 
 describe('the grader', () => {
@@ -85,6 +93,29 @@ describe('the grader', () => {
     expect((await run(`${canvas}/lab3b`)).err).toContain('Choose the column for lab3b');
     writeFiles(cwd, { 'grading.yaml': TERM.replace('Hours: { hours', 'Days: { days') });
     expect((await grade('lab3b')).err).toMatch(/lab3a has another .* Grade it again/);
+  });
+
+  test("warns if a regrade gets another week's code", async () => {
+    await grade('lab3a');
+    expect((await grade('lab3a')).err).not.toContain('has changed');
+    writeFiles(cwd, { 'class/ann/raft.ts': `${idleRaft()}\nexport const week = 2;` });
+    expect((await grade('lab3a')).err).toContain('1 submission has changed since you last graded lab3a');
+  });
+
+  test('says which results to export, and whose hours an appeal has changed', async () => {
+    await grade('lab3a');
+    await grade('lab3b');
+    expect((await run('results export csv --from results')).err).toMatch(/--from: .*lab3a, .*lab3b/);
+    writeFiles(cwd, { 'appeals.csv': 'student,test,points,reason\nann,total,10,ill\n' });
+    expect((await grade('lab3a')).err).toMatch(/late hours in .*lab3b are out of date for Ann \(ann\)/);
+  });
+
+  test("doesn't read an extension's hours as days", async () => {
+    writeFiles(cwd, {
+      'grading.yaml': TERM.replace('a.csv', 'a.csv, columns: { extraDays: extra hours }'),
+      'a.csv': 'id,extra hours\nann,24\n',
+    });
+    expect((await grade('lab3a')).err).toContain("line 2: an extension can't be in hours");
   });
 
   test.each([
@@ -122,6 +153,32 @@ describe('a student', () => {
     });
     expect((await run('submit lab3a')).out).toMatch(/lab3a-submission.zip.*test lab3a/s);
     expect((await run('test lab3c')).err).toContain('Did you mean lab3a or lab3b?');
+  });
+
+  test("grades an assignment in a workflow, without the teacher's file", async () => {
+    vi.spyOn(engine, 'discoverLabs').mockResolvedValue([withCourseTerms(raft, await termsIn(TERM))]);
+    expect((await run('grade work/raft --seeds 1 --jobs 1 --assignment lab3a')).out).toContain('10 of 10');
+    expect((await run('grade work/raft --assignment lab3c')).err).toContain('no assignment "lab3c"');
+    expect((await run('new lab3a')).err).toContain('Name its lab here: raft');
+  });
+
+  test("gets the points of Go's rsm on top of the other assignments', and no unreleased part", async () => {
+    const example = readFileSync(join(ROOT, 'examples/term/grading.yaml'), 'utf8');
+    const terms = await termsIn(example.replace('# lab4a', 'lab4a').replace(', released: false', ''), 'kv');
+    const kv = findLab(labs, 'kv');
+    const { parts } = inDialect(
+      withCourseTerms(kv, withUngradedTests(terms, kv, { labs: [], terms: new Map() })),
+      await otherLanguage(),
+      { id: 'go', edition: '2025' } as Dialect,
+      () => false,
+      (own) => withPoints(own, terms.otherSuites[suiteKey(own)] ?? {}),
+    );
+    const totals = parts.map(({ id, tests }) => [id, Math.round(sum(tests.map(({ points }) => points)))]);
+    expect(Object.fromEntries(totals)).toEqual({ A: 100, R: 20, B: 60 });
+    const { plans } = await planWithoutClass(settingsOfCourse([withCourseTerms(kv, terms)], 'lab4a'), [
+      labOfAssignment([withCourseTerms(kv, terms)], 'lab4a') ?? kv,
+    ]);
+    expect(sum(plans.flatMap(({ lab }) => testsOf(lab)).map(({ points }) => points))).toBeCloseTo(20);
   });
 
   test('sees only the released assignments in the handout', async () => {

@@ -3,6 +3,7 @@ import {
   findAssignment,
   forAssignment,
   makeGrading,
+  NO_CONFIG,
   type Grading,
   type ReadConfig,
 } from '@lockstep/grader';
@@ -10,6 +11,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { loadSuites } from '../code/load.ts';
+import { labOfAssignment } from '../labs/assignments.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
 
@@ -22,6 +24,17 @@ export function chooseAssignment(read: ReadConfig, name: string | undefined): Re
   const assignment = findAssignment(assignments, name);
   if (assignment !== undefined) return forAssignment(read, assignment);
   throw new BadGrading(`The settings of --config have no assignment "${name}". ${suggest(name, names)}`);
+}
+
+/** Students have no `grading.yaml`, but their edition knows the released assignments. Throws `BadGrading`. */
+export function settingsOfCourse(labs: readonly LabInfo[], name: string): ReadConfig {
+  const lab = labOfAssignment(labs, name);
+  if (lab === undefined)
+    throw new BadGrading(`There is no assignment "${name}". Check its name, or add --config.`);
+  // A part that only Go has counts only if the settings name its tests.
+  const { points = {} } = lab.course ?? {};
+  const own = lab.parts.length === 0 ? { tests: Object.keys(points), points } : {};
+  return { ...NO_CONFIG, config: { ...NO_CONFIG.config, labs: { [lab.id]: own } } };
 }
 
 /** Plans a grading without the class lists, the secret and earlier results, which may not exist yet. */

@@ -33,7 +33,7 @@ import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
 import { shortPath } from '../terminal/shell.ts';
-import { checkAssignments, chooseAssignment } from './assignments.ts';
+import { checkAssignments, chooseAssignment, settingsOfCourse } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
 import { belowFor } from './own-layers.ts';
 
@@ -78,7 +78,8 @@ export async function prepareGrading(
   expected?: Expected,
 ): Promise<Prepared> {
   const read = await settingsFor(folder, all, options);
-  const labs = all.map((lab) => asGraded(lab, read));
+  const assignment = read.assignment?.name ?? options.assignment;
+  const labs = all.map((lab) => asGraded(lab, assignment));
   const { config } = read;
   const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
   const list = await findSubmissions(
@@ -129,11 +130,9 @@ export async function prepareGrading(
 }
 
 /** In a students' edition, a lab also has ungraded tests, and the points of all its assignments together. */
-function asGraded(lab: LabInfo, { assignment }: ReadConfig): LabInfo {
+function asGraded(lab: LabInfo, assignment = ''): LabInfo {
   if (lab.course === undefined) return lab;
-  return (
-    labOfAssignment([lab], assignment?.name ?? '') ?? withCourseTerms(lab, { ...lab.course, ungraded: [] })
-  );
+  return labOfAssignment([lab], assignment) ?? withCourseTerms(lab, { ...lab.course, ungraded: [] });
 }
 
 function readSettings({ config }: GradeOptions): ReadConfig {
@@ -142,6 +141,7 @@ function readSettings({ config }: GradeOptions): ReadConfig {
 
 /** Sets `out` to the assignment's own folder, if the settings have assignments. */
 export function withOwnFolder(options: GradeOptions): GradeOptions {
+  if (options.config === undefined) return options;
   const { assignment } = chooseAssignment(readSettings(options), options.assignment);
   return assignment === undefined ? options : { ...options, out: shortPath(assignment.results) };
 }
@@ -152,6 +152,8 @@ async function settingsFor(
   labs: readonly LabInfo[],
   options: GradeOptions,
 ): Promise<ReadConfig> {
+  if (options.config === undefined && options.assignment !== undefined)
+    return settingsOfCourse(labs, options.assignment);
   const whole = readSettings(options);
   const { assignments = [] } = whole;
   const owner =

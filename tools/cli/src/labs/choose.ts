@@ -3,12 +3,15 @@ import { replacedTestsMatching, restoreTests } from '@lockstep/runs/released';
 import { PACKAGE_LABS, type CoursePackage, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
+import { labOfAssignment } from './assignments.ts';
 import { inOurNames } from './course-tests.ts';
 
 /** Finds a lab by its id or MIT's name. Throws a {@link UsageError} with suggestions if there is none. */
 export function findLab(labs: readonly LabInfo[], name: string): LabInfo {
   const lab = labs.find(({ id }) => id === name) ?? labs.find(({ id }) => id === PACKAGE_LABS.get(name)?.id);
   if (lab !== undefined) return lab;
+  const owner = labOfAssignment(labs, name);
+  if (owner !== undefined) throw new UsageError(`${name} is an assignment. Name its lab here: ${owner.id}.`);
   const assignments = labs.flatMap(({ course }) => course?.assignments ?? []);
   const ids = [...labs.map(({ id }) => id), ...assignments.flatMap(({ assignment }) => assignment ?? [])];
   throw new UsageError(`There is no lab "${name}". ${suggest(name, ids)}`);

@@ -288,6 +288,10 @@ function timesOf(
   const extraDays = NO_TIME.test(extra) || isDate ? 0 : parseAmount(extra.replace(/ days?$/i, ''));
   if (extraDays === undefined || extraDays < 0)
     throw new BadGrading(`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
+  if (extraDays > 0 && /hours|\bhrs\b|\(h\)/i.test(at.extraDays ?? ''))
+    throw new BadGrading(
+      `${where}: an extension can't be in hours. Name the column "extra days", and give days or the new date and time.`,
+    );
   const dueDate = cell(row, at.dueDate);
   // In Moodle, an extension replaces the due date. Extra days count from the class's due date.
   const ownDue = NO_TIME.test(dueDate) || extraDays > 0 ? undefined : dueDate;

@@ -191,14 +191,18 @@ function outdatedIn(results: Results, term: TermDays): { points: string[]; left:
   for (const { student, row } of studentsOf(results)) {
     const used = usedBy(term, student, row);
     const stated = row.termLateDays?.left[student.id];
-    if (used !== (row.late?.termDays ?? 0)) points.add(student.id);
-    else if (stated !== undefined && stated !== daysLeft(term, student) - used) left.add(student.id);
+    const who = student.name === undefined ? student.id : `${student.name} (${student.id})`;
+    if (used !== (row.late?.termDays ?? 0)) points.add(who);
+    else if (stated !== undefined && stated !== daysLeft(term, student) - used) left.add(who);
   }
   return { points: [...points], left: [...left] };
 }
 
-function outdatedNote(folder: string, ids: readonly string[]): string {
-  return `The late days in ${shown(folder)} are out of date for ${ids.join(', ')}. Grade that assignment again.`;
+function outdatedNote(folder: string, { termLateDays }: Results, students: readonly string[]): string {
+  const who = students.join(', ');
+  return termLateDays?.unit
+    ? `The late hours in ${shown(folder)} are out of date for ${who}. Grade that assignment again.`
+    : `The late days in ${shown(folder)} are out of date for ${who}. Grade that assignment again.`;
 }
 
 /** Notices an assignment that was also graded into another assignment's folder. */
@@ -242,7 +246,7 @@ export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: Term
     const results = resultsIn(folder);
     if (results === undefined) break;
     const { points, left } = outdatedIn(results, term);
-    if (points.length + left.length > 0) notes.push(outdatedNote(folder, [...points, ...left]));
+    if (points.length + left.length > 0) notes.push(outdatedNote(folder, results, [...points, ...left]));
     if (results.labs.some((lab) => hasOtherPolicy(lab, read, folder))) notes.push(otherPolicyNote(folder));
     term = withAssignment(term, results);
   }
@@ -263,10 +267,10 @@ export function checkTermDays(results: Results, folder: string): string[] {
     term = withAssignment(term, before);
   }
   const { points, left } = outdatedIn(results, term);
-  if (points.length > 0) throw new BadGrading(outdatedNote(folder, points));
+  if (points.length > 0) throw new BadGrading(outdatedNote(folder, results, points));
   return [
     ...notesOnRepeats([...paths, resolve(folder)]),
-    ...(left.length > 0 ? [outdatedNote(folder, left)] : []),
+    ...(left.length > 0 ? [outdatedNote(folder, results, left)] : []),
   ];
 }
 

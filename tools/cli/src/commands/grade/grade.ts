@@ -62,7 +62,8 @@ export async function grade(
   // Read this first, because this grading may overwrite the same file.
   const compared = options.compare === undefined ? undefined : earlierResults(options.compare);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
-  const before = compared ?? (hasEarlierRules(folder.results) ? folder.results : undefined);
+  const stored = folder.results;
+  const before = compared ?? (hasEarlierRules(stored) ? stored : undefined);
   const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options, expected));
   const { list, grading } = prepared;
   if (options.sources !== undefined) {
@@ -98,10 +99,24 @@ export async function grade(
     io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
   const warnings = [
     ...(options.lab === undefined && list.submissions.length > 1 ? notesOnAbsentLabs(graded.results) : []),
+    ...(stored?.assignment === undefined ? [] : notesOnChangedCode(stored, graded.results)),
     ...(grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : []),
   ];
   for (const note of warnings) io.err(io.errColors.yellow(visibleText(said(io, note))));
   return settle(io, graded, expected, isInterrupted);
+}
+
+/** A later week's submissions also pass an earlier week's tests, so nothing else would reveal the wrong folder. */
+function notesOnChangedCode(before: Results, now: Results): string[] {
+  const hashesIn = ({ submissions }: Results): Map<string, string | undefined> =>
+    new Map(submissions.map(({ name, students, labs }) => [students?.[0]?.id ?? name, labs[0]?.hash]));
+  const earlier = hashesIn(before);
+  const changed = [...hashesIn(now)].filter(([id, hash]) => (earlier.get(id) ?? hash) !== hash);
+  if (changed.length === 0) return [];
+  return [
+    `The code of ${count(changed.length, 'submission')} has changed since you last graded ${before.assignment}. ` +
+      "If this is another week's work, grade the right folder again.",
+  ];
 }
 
 /** Without --lab, a term's settings grade the labs of its other assignments too. */

@@ -1,4 +1,6 @@
 import { meantPerhaps, ResultsFolder, rowsOfStudent, type Results } from '@lockstep/grader';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { UsageError } from '../../terminal/exit.ts';
 
 /** The results that a command works on. */
@@ -13,6 +15,9 @@ export interface Rows {
 export function readRows(from: string, students: readonly string[] | undefined): Rows {
   const folder = new ResultsFolder(from);
   if (folder.results === undefined) {
+    const inner = folder.isUnreadable ? [] : resultsInside(from);
+    if (inner.length > 0)
+      throw new UsageError(`Name one assignment's results with --from: ${inner.join(', ')}.`);
     throw folder.isUnreadable
       ? new UsageError(`Can't read results.json in ${from}. Run \`lockstep grade\` to write it again.`)
       : new UsageError(
@@ -21,6 +26,13 @@ export function readRows(from: string, students: readonly string[] | undefined):
   }
   const results = students === undefined ? folder.results : only(folder.results, students);
   return { folder, results, isExcerpt: results.submissions.length < folder.results.submissions.length };
+}
+
+function resultsInside(folder: string): string[] {
+  const names = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [];
+  return names
+    .filter((name) => name !== 'unfinished' && existsSync(join(folder, name, 'results.json')))
+    .map((name) => join(folder, name));
 }
 
 /** Keeps only the rows of these students. */
