@@ -18,7 +18,7 @@ export interface FollowOptions {
   /** Stops following. A cluster that starts in the folder then takes over. */
   readonly signal: AbortSignal;
   /** Called once the folder contains every write that was acknowledged before the last poll. */
-  readonly followed?: (header: BackupHeader) => void;
+  readonly followed?: (header: BackupHeader, polledAt: Date) => void;
   /** Called when a poll fails. Polling continues. */
   readonly lost?: (reason: string) => void;
 }
@@ -45,8 +45,9 @@ export async function followCluster(options: FollowOptions): Promise<void> {
     while (!signal.aborted) {
       try {
         source ??= await BackupSource.connect(at, signal);
+        const polledAt = new Date();
         parts = await takePart(source, data, parts);
-        if (parts.last !== undefined) followed?.(parts.last);
+        if (parts.last !== undefined) followed?.(parts.last, polledAt);
       } catch (error) {
         if (error instanceof ClusterRefused) throw error;
         if (!signal.aborted) lost?.((error as Error).message);

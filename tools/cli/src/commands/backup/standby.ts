@@ -8,6 +8,9 @@ import { said, type Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import type { BackupOptions, RestoreOptions } from './backup.ts';
 
+/** A poll can hang for a minute before it fails, so we warn after this long without a new copy. */
+const WARN_AFTER_MS = 5_000;
+
 /** Keeps a folder in sync with a running cluster until Ctrl-C. */
 export async function standby(io: Io, options: BackupOptions & Required<RestoreOptions>): Promise<number> {
   demandUnix();
@@ -17,10 +20,16 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   ignoreInGit(data);
   const folder = shortPath(data);
   let system: string | undefined;
+  let lag = '';
+  let warning: NodeJS.Timeout | undefined;
   let answersSince: boolean | undefined;
   const report = (answers: boolean, text: string): void => {
     if (answers !== answersSince) io.out(text);
     answersSince = answers;
+  };
+  const warn = (): void => {
+    io.out(lag);
+    if (answersSince === true) answersSince = undefined;
   };
   try {
     await interruptible((signal) =>
@@ -28,7 +37,10 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
         at: { host, port, ...readPassword(options) },
         data,
         signal,
-        followed: ({ kind }) => {
+        followed: ({ kind }, polledAt) => {
+          lag = said(io, `${folder} may lack the writes since ${polledAt.toISOString()}`);
+          clearTimeout(warning);
+          warning = setTimeout(warn, WARN_AFTER_MS);
           system = kind.system;
           report(true, `${folder} follows ${where}  ${dim('Ctrl-C stops')}`);
         },
@@ -38,7 +50,10 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   } catch (error) {
     if (error instanceof ClusterRefused) throw new UsageError(error.message);
     throw error;
+  } finally {
+    clearTimeout(warning);
   }
+  if (lag !== '') io.out(lag);
   if (system === undefined) io.out(said(io, 'stopped; no data was received'));
   else io.out(said(io, `stopped; to take over, run ${bold(`lockstep run ${system} --data ${folder}`)}`));
   return system === undefined ? EXIT.unknown : EXIT.ok;
