@@ -23,6 +23,7 @@ import type { SessionParts } from './redis/session.ts';
 import { identityOf, introduceDisk } from './disk-identity.ts';
 import { openStore, STORE } from './open-store.ts';
 import { watchPeers } from './size/grace.ts';
+import { MoveGrace } from './size/move-grace.ts';
 import { minLogBytes, UsageMeter } from './size/usage.ts';
 import { describeCluster, serveStatus } from './status.ts';
 
@@ -94,7 +95,8 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   let raft: Raft | undefined;
   let hasStarted = false;
   const status = (): RaftStatus => raft?.status() ?? { term: 0, isLeader: false };
-  const timers = { graceMs: watchPeers(host, peers, () => ({ ...status(), usage: meter.usage })) };
+  const move = new MoveGrace(host.clock);
+  const timers = { graceMs: watchPeers(host, peers, () => ({ ...status(), usage: meter.usage }), move) };
   const startRaft: StartRaft = async (apply, options) => {
     const startBelow: StartRaft = async (deliver, given) =>
       createRaft(host.scope('raft'), peers, deliver, { ...given, ...timers });
@@ -103,7 +105,7 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   };
   const { reads } = settings;
   await start(
-    host.scope(STORE),
+    move.extend(host.scope(STORE)),
     peers,
     { raft: startRaft },
     {
@@ -116,7 +118,7 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
     },
   );
   hasStarted = true;
-  serveStatus(host, status, meter);
+  serveStatus(host, status, meter, move.announce);
   reportChanges(parent, () => {
     const { term, isLeader, leaderHint } = status();
     const appliedTerm = recorder.position.term;

@@ -3,6 +3,7 @@ import type { RunningHost } from '@lockstep/host';
 import { loadKv, loadLog, loadShardKv } from './code.ts';
 import { GroupChanges } from './groups/changes.ts';
 import { NO_VERSION, Shards } from './groups/shards.ts';
+import { cutOff } from './intercept-calls.ts';
 import type { FrontEndSettings, News, Sharding } from './messages.ts';
 import { Clerks, REQUEST_TIMEOUT_MS } from './redis/clerks.ts';
 import { KvStrings } from './redis/kv-strings.ts';
@@ -95,8 +96,8 @@ async function openSharded(
 }
 
 function clerksOf<Clerk>(running: RunningHost, open: (host: Host) => Clerk): Clerks<Clerk> {
-  return new Clerks(() => {
+  return new Clerks((unreachable) => {
     const { host, end } = running.openPart();
-    return { clerk: open(host.scope(STORE)), end };
+    return { clerk: open((unreachable ? cutOff(host, unreachable) : host).scope(STORE)), end };
   }, REQUEST_TIMEOUT_MS);
 }

@@ -13,9 +13,12 @@ export interface ServerStatus {
   readonly isMeasuring?: boolean;
 }
 
-interface StatusRequest {
+/** What a caller can ask for along with a status. */
+export interface StatusRequest {
   /** Makes a leader measure its state at the next opportunity. */
-  readonly measure: boolean;
+  readonly measure?: boolean;
+  /** Announces that shards of up to this total size are moving. */
+  readonly movingBytes?: number;
 }
 
 interface StatusRpc {
@@ -29,11 +32,17 @@ const CLUSTER = 'cluster';
 const ANSWER_WITHIN_MS = 200;
 
 /** Lets other processes of the cluster ask for this server's status. */
-export function serveStatus(host: Host, status: () => ServerStatus, meter: UsageMeter): void {
+export function serveStatus(
+  host: Host,
+  status: () => ServerStatus,
+  meter: UsageMeter,
+  announce: (movingBytes: number) => void,
+): void {
   const service: StatusRpc = {
     status: (request) => {
       const { term, isLeader } = status();
       if (isLeader && request?.measure === true) meter.request();
+      if (request?.movingBytes !== undefined) announce(request.movingBytes);
       return { term, isLeader, usage: meter.usage, isMeasuring: meter.isWanted };
     },
   };

@@ -121,7 +121,7 @@ test("a new group makes room, and can't leave while its shards don't fit elsewhe
   await expect(redis.mset('a', '1', 'b', '2')).rejects.toThrow('LOCKSTEP ADDGROUP');
   await redis.call('lockstep', 'addgroup');
   await expect.poll(() => redis.mset('a', LARGE_VALUE, 'b', '2'), { timeout: 60_000 }).toBe('OK');
-  await expect(redis.call('lockstep', 'removegroup', '2')).rejects.toThrow('have no room');
+  await expect(redis.call('lockstep', 'removegroup', '2')).rejects.toThrow(/have no room.*--max-size/);
   expect(await redis.del(keys)).toBe(keys.length);
   await stop();
 });

@@ -18,8 +18,14 @@ test.each([
   const peer = { status: async (): Promise<unknown> => LEADER };
   const scope = { peer: () => peer, disk: { usedBytes: 0 } };
   const host = { clock: { now: Date.now, sleep }, scope: () => scope } as unknown as Host;
-  const graceMs = watchPeers(host, ['n1'], () => ({ term: 1, isLeader: false, leaderHint: 'n1' }));
+  const graceMs = watchPeers(host, ['n1'], () => ({ term: 1, isLeader: false, leaderHint: 'n1' }), { ms: 0 });
   peer.status = later;
   await vi.advanceTimersByTimeAsync(1_000);
   expect(graceMs()).toBe(expected);
+});
+
+test('an empty group waits for its leader while large shards arrive', () => {
+  const host = { scope: () => ({ disk: { usedBytes: 0 } }) } as unknown as Host;
+  const graceMs = watchPeers(host, [], () => ({ term: 1, isLeader: false, leaderHint: 'n1' }), { ms: 8_000 });
+  expect(graceMs()).toBe(8_000);
 });

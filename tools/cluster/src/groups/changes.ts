@@ -1,7 +1,7 @@
 import { SHARDS, type Host } from '@lockstep/api';
 import type { FrontEndSettings, News, ReplicaGroup, Sharding } from '../messages.ts';
 import { RedisError, Status, type Reply } from '../redis/reply.ts';
-import { askLeader } from '../status.ts';
+import { askLeader, usedBy, type ServerStatus, type StatusRequest } from '../status.ts';
 import { configure } from './configure.ts';
 import { readMembership, runningGroups, writeMembership, type Membership } from './membership.ts';
 import type { Shards } from './shards.ts';
@@ -80,7 +80,10 @@ export class GroupChanges {
       const changing = Number(word);
       const [moving = 0, ...staying] = await Promise.all([changing, ...members].map((n) => shards.sizeOf(n)));
       if (Math.max(...staying) + moving / members.length >= settings.maxBytes)
-        throw new RedisError(`OOM the other groups have no room for the ${moving} bytes of group ${word}`);
+        throw new RedisError(
+          `OOM the other groups have no room for the ${moving} bytes of group ${word}: ` +
+            'delete keys, or restart with a higher --max-size',
+        );
       return { ...before, members, changing };
     });
   }
@@ -108,10 +111,13 @@ export class GroupChanges {
     const { shards, send } = this.#parts;
     const { changing = 0, ...after } = this.#membership;
     const isJoining = after.members.includes(changing);
-    // A shard is unavailable while it moves, so don't send it to a group that is still starting.
-    await this.#untilLed(0);
+    void this.#announceMoves();
+    // A shard is unavailable while it moves, so don't send it to a group that is still starting. The second look
+    // gives the announcement time to arrive.
+    await this.#untilLed(LOOK_EVERY_MS);
     await this.#configure();
-    await shards.followMoves((move) => send({ kind: 'shard', ...move }));
+    const leaving = isJoining ? [] : this.#select([changing]).flatMap(({ servers }) => servers);
+    await shards.followMoves(leaving, (move) => send({ kind: 'shard', ...move }));
     if (!isJoining) await this.#untilLed(LINGER_MS);
     await this.#store(after);
     return `group ${changing} has ${isJoining ? 'joined' : 'left'}`;
@@ -121,9 +127,28 @@ export class GroupChanges {
   async #untilLed(ms: number): Promise<void> {
     const { host } = this.#parts;
     for (let ledMs = 0; ledMs <= ms; await host.clock.sleep(LOOK_EVERY_MS)) {
-      const leaders = await Promise.all(this.groups.map(({ servers }) => askLeader(host, servers)));
-      ledMs = leaders.includes(undefined) ? 0 : ledMs + LOOK_EVERY_MS;
+      ledMs = (await this.#askLeaders()).includes(undefined) ? 0 : ledMs + LOOK_EVERY_MS;
     }
+  }
+
+  /** Keeps sending the store's size to all servers until the change ends, because any of them may restart. */
+  async #announceMoves(): Promise<void> {
+    const change = this.#membership;
+    for (
+      let movingBytes = 0;
+      this.#membership === change;
+      await this.#parts.host.clock.sleep(LOOK_EVERY_MS)
+    ) {
+      const leaders = await this.#askLeaders({ movingBytes });
+      movingBytes = Math.max(
+        movingBytes,
+        leaders.reduce((sum, leader) => sum + usedBy(leader), 0),
+      );
+    }
+  }
+
+  #askLeaders(request?: StatusRequest): Promise<(ServerStatus | undefined)[]> {
+    return Promise.all(this.groups.map(({ servers }) => askLeader(this.#parts.host, servers, request)));
   }
 
   #configure(): Promise<unknown> {

@@ -1,5 +1,5 @@
 import { shardOf, SHARDS } from '@lockstep/api';
-import type { Host, ShardAdministrator, ShardClerk, ShardConfiguration } from '@lockstep/api';
+import type { Host, NodeId, ShardAdministrator, ShardClerk, ShardConfiguration } from '@lockstep/api';
 import type { ShardMove } from '../messages.ts';
 import type { Clerks } from '../redis/clerks.ts';
 import type { Admit } from '../redis/store.ts';
@@ -80,22 +80,23 @@ export class Shards {
     });
   }
 
-  /** Reports the moves of the latest change. Resolves once every shard is served by its owner. */
-  async followMoves(report: (move: ShardMove) => void): Promise<void> {
+  /** Reports the moves of the latest change. Resolves once every shard is served by its owner, without `leaving`. */
+  async followMoves(leaving: readonly NodeId[], report: (move: ShardMove) => void): Promise<void> {
     const { number, shards } = await this.refresh();
     const before = await this.controller.query(number - 1);
-    // An older clerk could still be served by the previous owner.
-    const { clerk, end } = this.#clerks.open();
     const follow = async (key: string, shard: number): Promise<void> => {
       const move = { shard, from: before.shards[shard] ?? 0, to: shards[shard] ?? 0 };
       if (move.from !== move.to) {
         this.#moving.set(shard, move.from);
         report({ ...move, hasArrived: false });
       }
-      await clerk.get(key);
+      // Even a new clerk may start with an old configuration, and a reply from the previous owner proves nothing.
+      const previous = move.from === move.to ? [] : (before.groups[move.from] ?? []);
+      const { clerk, end } = this.#clerks.open([...leaving, ...previous]);
+      await clerk.get(key).finally(end);
       if (this.#moving.delete(shard)) report({ ...move, hasArrived: true });
     };
-    await Promise.all(KEYS.map(follow)).finally(end);
+    await Promise.all(KEYS.map(follow));
     this.#quotas.clear();
   }
 

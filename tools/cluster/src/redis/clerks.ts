@@ -22,13 +22,13 @@ interface UsedClerk<Clerk> extends OpenedClerk<Clerk> {
  * timeout, we send new requests to a new clerk. We stop the old clerk once its other requests have finished.
  */
 export class Clerks<Clerk> {
-  /** Opens a new clerk, which has no timeout. */
-  readonly open: () => OpenedClerk<Clerk>;
+  /** Opens a new clerk, which has no timeout. Its calls to the `unreachable` servers fail. */
+  readonly open: (unreachable?: readonly string[]) => OpenedClerk<Clerk>;
   readonly #patienceMs: number;
   #current: UsedClerk<Clerk> | undefined;
 
   /** @param patienceMs the timeout for each request. */
-  constructor(open: () => OpenedClerk<Clerk>, patienceMs: number) {
+  constructor(open: Clerks<Clerk>['open'], patienceMs: number) {
     this.open = open;
     this.#patienceMs = patienceMs;
   }

@@ -9,16 +9,23 @@ const MAX_GRACE_MS = 20_000;
 /** How often a server asks the others for their status, and how long it waits for a reply. */
 const ASK_EVERY_MS = 200;
 
+/** Returns how long a server may be busy with this much data. */
+export function graceFor(bytes: number): number {
+  return Math.min(MAX_GRACE_MS, (bytes / MIB) * GRACE_MS_PER_MIB);
+}
+
 /**
  * Returns the option `graceMs` for our logs. A server is silent while it handles a large snapshot, so the others wait
  * longer as the store grows. They don't wait for a leader whose process has exited.
  *
  * @param own this server's status. The others' sizes count too, because it may be about to receive their snapshot.
+ * @param move the grace for moving shards.
  */
 export function watchPeers(
   host: Host,
   peers: readonly NodeId[],
   own: () => RaftStatus & ServerStatus,
+  move: { readonly ms: number },
 ): () => number {
   const sizes = new Map<NodeId, number>();
   let leaderlessTerm: number | undefined;
@@ -40,6 +47,6 @@ export function watchPeers(
     if (status.leaderHint === undefined || status.term === leaderlessTerm) return 0;
     // After a restart, the log is on the disk but hasn't been applied yet.
     const bytes = Math.max(usedBy(status), host.scope('raft').disk.usedBytes, ...sizes.values());
-    return Math.min(MAX_GRACE_MS, (bytes / MIB) * GRACE_MS_PER_MIB);
+    return Math.max(graceFor(bytes), move.ms);
   };
 }
