@@ -12,7 +12,7 @@ export interface AgreementOptions {
   /** How many of MIT's tests run at once, and how often each runs at least. */
   readonly jobs: number;
   readonly count: number;
-  readonly seeds: string | undefined;
+  readonly seeds: number;
   readonly race: boolean;
 }
 
@@ -52,6 +52,8 @@ const OUTCOMES = ['both pass', 'both fail', 'only MIT fails', 'only Lockstep fai
 type Outcome = (typeof OUTCOMES)[number];
 /** MIT fails a test that takes 120 s, but only once it has ended. */
 const SECONDS = { test: 150, script: 900, lockstep: 3600 };
+/** A busy loop would starve the other tests until they miss their limits. */
+const CPU_SECONDS = 60;
 
 /** Compiling and simulating would starve MIT's tests, and all runs of the script use the same socket. */
 const [computing, scripts, sleeping] = [
@@ -91,13 +93,15 @@ export async function compareWithMit(
   const all = folders.map(async ([folder, run]) => {
     const suites = await suitesIn(folder, mkdtempSync(join(scratch, 'copy-')), new RegExp(run));
     if (suites.length === 0) print(`${folder}: no test matches ${run}`);
-    return Promise.all(suites.map((suite) => compareSuite(folder, suite, options)));
+    const outcomes = (await Promise.all(suites.map((suite) => compareSuite(folder, suite, options)))).flat();
+    print(`${folder}: ${totals(outcomes)}`);
+    return outcomes;
   });
-  const outcomes = (await Promise.all(all)).flat(2);
-  const total = (outcome: Outcome): number => outcomes.filter((one) => one === outcome).length;
-  const failedAtMit = total('both fail') + total('only MIT fails');
-  print(OUTCOMES.map((outcome) => `${outcome}: ${total(outcome)}`).join(', '));
-  print(`Lockstep failed ${total('both fail')} of the ${failedAtMit} tests that MIT failed.`);
+  print(`In all: ${totals((await Promise.all(all)).flat())}`);
+}
+
+function totals(outcomes: readonly Outcome[]): string {
+  return OUTCOMES.map((kind) => `${kind}: ${outcomes.filter((one) => one === kind).length}`).join(', ');
 }
 
 async function suitesIn(folder: string, scratch: string, run: RegExp): Promise<Suite[]> {
@@ -121,17 +125,24 @@ async function compareSuite(folder: string, suite: Suite, options: AgreementOpti
   const flags = options.race ? '-race' : '';
   const prepared = computing.add(async () => {
     await buildTests(suite.src, suite.lab, suite.path, flags);
-    return ourFailures(suite, options);
+    // Failing runs cost the most, and one of them decides.
+    const first = await ourFailures(suite, options, ['--seed', '1']);
+    const tests = suite.tests.filter((test) => test.tests.every((id) => first.get(id) === undefined));
+    if (tests.length === 0 || options.seeds === 1) return first;
+    const others = ['--first-seed', '2', '--seeds', `${options.seeds - 1}`];
+    return new Map([...first, ...(await ourFailures({ ...suite, tests }, options, others))]);
   });
+  const ours = await prepared.catch((error: Error) => print(`${folder}: not compared. ${error.message}`));
+  if (!ours) return suite.tests.map(() => 'not compared');
   const runTheirs = hasScript(suite.src, suite.lab) ? scriptRunner(suite, flags) : testRunner(suite);
   const results = suite.tests.map(async ({ package: name, name: test, tests }) => {
-    const { outcome, details } = await prepared
-      .then((ours) => {
-        if (!tests.some((id) => ours.has(id))) throw new Error('Lockstep ran no counterpart.');
-        const failure = tests.map((id) => ours.get(id)).find(Boolean);
-        return compare(failure, (attempt) => runTheirs(test, attempt), options.count);
-      })
-      .catch((error: Error) => ({ outcome: 'not compared', details: error.message }) as const);
+    const failure = tests.map((id) => ours.get(id)).find(Boolean);
+    const compared = tests.some((id) => ours.has(id))
+      ? compare(failure, (attempt) => runTheirs(test, attempt), options.count)
+      : Promise.reject(new Error('Lockstep ran no counterpart.'));
+    const { outcome, details } = await compared.catch(
+      (error: Error) => ({ outcome: 'not compared', details: error.message }) as const,
+    );
     if (details !== undefined) print(`${folder} ${name}/${test}: ${outcome}. ${details}`);
     return outcome;
   });
@@ -141,12 +152,13 @@ async function compareSuite(folder: string, suite: Suite, options: AgreementOpti
 /** Runs `lockstep test` as a student would, and returns the result of each of our tests. */
 async function ourFailures(
   { path, tests }: Suite,
-  { seeds, race }: AgreementOptions,
+  { race }: AgreementOptions,
+  seeds: readonly string[],
 ): Promise<Map<string, Failure>> {
-  const file = join(path, 'results.json');
+  const file = join(mkdtempSync(join(path, 'results-')), 'results.json');
   const command = [process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'), 'test', '--json', file];
   command.push('--run', `^(${tests.map(({ name }) => name).join('|')})$`, '--jobs', '1');
-  command.push(race ? '--race' : '--no-race', ...(seeds === undefined ? [] : ['--seeds', seeds]));
+  command.push(race ? '--race' : '--no-race', ...seeds);
   const { output } = await runToEnd(inside(path, quoted(...command)), SECONDS.lockstep);
   if (!existsSync(file)) throw new Error(output);
   const results = JSON.parse(readFileSync(file, 'utf8')) as {
@@ -171,13 +183,17 @@ function testRunner({ path }: Suite): Runner {
   if (filesIn(path).every((name) => !name.endsWith('_test.go')))
     return () => Promise.reject(new Error("The folder lacks MIT's tests."));
   return async (test) => {
-    const command = inside(path, `./tests -test.run ${quoted(`^${test}$`)}`);
+    const limited = `ulimit -t ${CPU_SECONDS} && ./tests -test.run ${quoted(`^${test}$`)}`;
+    const command = inside(path, `${limited} || { echo "exit status $?"; false; }`);
     const { isOk, output } = await sleeping.add(() => runToEnd(command, SECONDS.test));
     if (output.includes('no tests to run')) throw new Error("MIT's package lacks this test.");
     const reason = /(?:panic:|[Ff]atal|apply error|DATA RACE|(?<=^ +)\w+\.go:\d+: ).{0,100}/m.exec(
       output,
     )?.[0];
-    return isOk ? undefined : (reason ?? `an exit, or no end within ${SECONDS.test} s`);
+    const exit = /exit status \d+(?=\n$)/.exec(output)?.[0];
+    if (reason === undefined && exit === 'exit status 137')
+      throw new Error(`MIT's test used over ${CPU_SECONDS} s of CPU time.`);
+    return isOk ? undefined : (reason ?? exit ?? `no end within ${SECONDS.test} s`);
   };
 }
 

@@ -93,7 +93,7 @@ const { values, positionals } = parseArgs({
     agreement: { type: 'boolean' },
     jobs: { type: 'string', default: '8' },
     count: { type: 'string', default: '1' },
-    seeds: { type: 'string' },
+    seeds: { type: 'string', default: '5' },
     race: { type: 'boolean', default: false },
   },
   allowPositionals: true,
@@ -103,13 +103,13 @@ const [given, lab = 'raft'] = positionals;
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
 try {
   if (values.agreement === true) {
-    const [jobs, count] = [Number(values.jobs), Number(values.count)];
-    if (given === undefined || !(jobs >= 1 && count >= 1))
-      throw new Error('Name at least one folder. --jobs and --count must be at least 1.');
+    const [jobs, count, seeds] = [Number(values.jobs), Number(values.count), Number(values.seeds)];
+    if (given === undefined || !(jobs >= 1 && count >= 1 && seeds >= 1))
+      throw new Error('Name at least one folder. --jobs, --count and --seeds must be at least 1.');
     const folders = positionals
       .map((one) => one.split(/=(.*)/))
       .map(([path = '', run]) => [typed(path), run ?? values.run ?? '.'] as const);
-    await compareWithMit(folders, folder, { jobs, count, seeds: values.seeds, race: values.race });
+    await compareWithMit(folders, folder, { jobs, count, seeds, race: values.race });
   } else if (given === undefined) {
     cpSync(join(REPO_ROOT, 'tools/go/example'), join(folder, 'own'), { recursive: true });
     await unfinished(folder);
