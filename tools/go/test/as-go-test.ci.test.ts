@@ -31,6 +31,14 @@ describe('Kill', () => {
   });
 });
 
+it('a follower that deadlocks fails even a short test', { tags: 'full' }, async () => {
+  const stuck = inMake(
+    'time.AfterFunc(1500*time.Millisecond, func() { if _, leads := r.GetState(); !leads { r.mu.Lock() } })',
+  );
+  const [row] = await rowsOf(['A/initial-election'], stuck);
+  expect(row?.verdict).toMatchObject({ phrase: { id: 'go/no deadlock/GetState' } });
+});
+
 describe('goroutines', () => {
   it('run newest first in most seeds and in seed 1, but starve no other', async () => {
     const pingPong = inMake(`ball, stop := make(chan bool), make(chan bool)

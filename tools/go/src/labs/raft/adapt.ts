@@ -173,13 +173,15 @@ function adaptWorld(world: World): World {
 async function play(test: Test<Cluster>, world: World, plan: unknown): Promise<void> {
   const Script = test.id === 'raft/A/re-election' ? ClusterWithAnyTerms : CourseCluster;
   if (RESTARTS_ALL.includes(test.id)) await loseMessagesAsInEdition(world, run, true);
+  const cluster = new Script(world, current);
   try {
-    await test.run(new Script(world, current), plan);
+    await test.run(cluster, plan);
   } catch (error) {
     const isNeedlessElection = ViolationError.violationOf(error)?.property === 'leader stability';
     if (test.id !== 'raft/A/initial-election' || !isNeedlessElection) throw error;
     advise(world, error);
   }
+  if (run.isLenient?.() !== true) await cluster.waitForGetState();
 }
 
 function adaptTest(test: Test<Cluster>): Test<Cluster> {

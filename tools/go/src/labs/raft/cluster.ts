@@ -7,6 +7,7 @@ import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import type { Ability } from '../../rules.ts';
 import { advise } from '../../run/judging.ts';
 import { savedBytes } from '../../run/gob-size.ts';
+import { DEADLOCK_MS } from '../../run/watchdog.ts';
 import { broken } from '../../run/words.ts';
 import type { RaftRun } from './run.ts';
 
@@ -14,6 +15,7 @@ import type { RaftRun } from './run.ts';
 const PATIENT = { retry: true, withinMs: 20_000 };
 /** Together, these are more entries than fit into MIT's limit on Raft's state. */
 const [BATCHES, BATCH] = [20, 10];
+const LOOK_MS = 10;
 
 /** Runs the lab's scripts as the tester of the solution's edition would. */
 export class CourseCluster extends Cluster {
@@ -46,6 +48,16 @@ export class CourseCluster extends Cluster {
     const term = await super.checkTerms();
     const { edition, termOffset } = this.#run();
     return edition.checksFirstTerm ? term - termOffset : term;
+  }
+
+  /** Our scripts use a server's latest status, where MIT's tester would hang. So the watchdog must get its time. */
+  async waitForGetState(): Promise<void> {
+    const { blocked, servers } = this.#run();
+    const untilMs = this.world.now + DEADLOCK_MS;
+    for (const node of this.connected.filter(
+      (one) => this.world.isUp(one) && servers.get(one)?.revision !== 0,
+    ))
+      while (blocked.has(node) && this.world.now <= untilMs) await this.world.sleep(LOOK_MS);
   }
 
   /** Fails unless the Raft has this ability on a reliable network. */
