@@ -34,6 +34,23 @@ describe('an rsm', { tags: 'full' }, () => {
   });
 
   it.each([
+    ['waits forever', '(pollInterval):', '', 'Submit missed its result'],
+    ['times out', '(pollInterval):', 'started--', 'Submit missed its result'],
+    ['gives up at once', 'r.raft.Start(op)', 'return rpc.ErrWrongLeader, nil', 'so may its retry'],
+  ])('that misses its result and %s is told why it fails', async (_, place, line, text) => {
+    const edits: Edit[] = [
+      ['r.waiting.Store(op.ID, done)', '', RSM],
+      [place, `${place}\n${line}`, RSM],
+    ];
+    const [row] = await rowsIn('kv', ['R/basic'], edits, undefined, {
+      record: true,
+      recordLines: true,
+      inspect: true,
+    });
+    expect(JSON.stringify(row?.verdict)).toContain(text);
+  });
+
+  it.each([
     ['passes its own wrapper to DoOp', 'basic', 'type rsm.Op', 'DoOp(op.Request)', 'DoOp(op)'],
     ['returns its own wrapper', 'basic', 'Return the result', 'rpc.OK, result', 'rpc.OK, Op{0, result}'],
     [
@@ -44,6 +61,13 @@ describe('an rsm', { tags: 'full' }, () => {
       'machine.DoOp(op.Request)\nresult := m',
     ],
     ['has the same id for all requests', 'restart', 'another Inc', 'rand.Int63()', 'rand.Int63n(1)'],
+    [
+      'waits through a new term',
+      'basic',
+      'has seen a new term',
+      'r.raft.Start(op)',
+      'r.raft.Start(op); <-done',
+    ],
     ['never succeeds', 'shutdown', 'No server has returned OK', 'r.raft.Start(op)', '0, 0, false'],
     [
       'gives up in a partition',

@@ -30,6 +30,15 @@ function allPass(year: number): Record<string, string> {
 describe('a sharded store of 2025', () => {
   it('passes if it is correct', () => expectOutcomes(allPass(2025), []));
 
+  it('is told if it erases its snapshot', async () => {
+    const erases: Edit = [
+      'r.disk.Save(',
+      'if len(r.log) > 2 { r.disk.Save(state.Bytes(), nil); return }\nr.disk.Save(',
+    ];
+    const [row] = await rowsIn('shardkv', ['A/delete'], [erases]);
+    expect(row?.verdict).toMatchObject({ message: expect.stringContaining('erased it') });
+  });
+
   it.each<Bug>([
     [
       'has no ChangeConfigTo yet',

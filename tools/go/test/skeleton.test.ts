@@ -28,6 +28,7 @@ test.each([
 
 const CALL = 'func (c *Clerk) ask() { c.Call("KVServer.Get") }';
 const APPLY = 'func (s *KVServer) apply() { s.DoOp(1) }';
+const RSM = 'package rsm\nfunc (r *RSM) Submit(op any) (rpc.Err, any) { return rpc.ErrWrongLeader, nil }';
 const CONTROLLER = 'package shardctrler\nfunc (c *ShardCtrler) InitController() {\n// Later.\n}';
 
 test.each([
@@ -37,6 +38,8 @@ test.each([
   ['no short method that is written', BLANK.replace('nil', 's.last') + APPLY, 'kv/B/basic', []],
   ["a clerk's method", BLANK.replace('c.ask(key)', '""'), 'kv/B/basic', ['Clerk.Get a.go:9']],
   ['what the tester calls', CONTROLLER, 'shardkv/B/recovery', ['ShardCtrler.InitController a.go:2']],
+  ['Submit, before any store calls it', RSM, 'kv/R/basic', ['RSM.Submit a.go:2']],
+  ['no Submit that a store leaves unused', RSM, 'kv/B/basic', []],
   ["nothing of a later part's work", CONTROLLER, 'shardkv/A/join', []],
 ])('the blanks of a test include %s', (_, text, id, expected) => {
   const needed = blanksIn(new Map([['a.go', text]])).filter(({ tests }) => new RegExp(tests).test(id));

@@ -29,13 +29,14 @@ const RESTARTS = 'power-failure|/(?:unreliable-)?recover$|everything|restart';
 const USES_GROUPS = '^shardkv/(?!A/init-query)';
 
 /** Patterns for a blank, as `package.Type.Method`, and for the tests that can't pass without it. Lower layers first. */
-const NEEDED: readonly (readonly [blank: RegExp, tests: string])[] = [
+const NEEDED: readonly (readonly [blank: RegExp, tests: string, isCalledByTests?: true])[] = [
   [/^raft\.Raft\.GetState$/, '^raft/'],
   [/^raft\.Raft\.(?:RequestVote|Start)$/, `^kv/[BCR]|${USES_GROUPS}`],
   [/^raft\.Raft\.RequestVote$/, '^raft/'],
   [/^raft\.Raft\.(?:persist|readPersist)$/, `^raft/(?:C/(?!.*unreliable)|D/.*(?:crash|init))|${RESTARTS}`],
   [/^kvsrv\.(?:Clerk|KVServer)\.(?:Get|Put|Append)$/, '^kv/A|^shardkv/'],
-  [/^rsm\.RSM\.Submit$/, `^kv/[BCR]|${USES_GROUPS}`],
+  [/^rsm\.RSM\.Submit$/, `^kv/[BC]|${USES_GROUPS}`],
+  [/^rsm\.RSM\.Submit$/, '^kv/R', true],
   [/^(?:kvraft|raftkv)\.(?:Clerk|KVServer|RaftKV)\.(?:DoOp|Get|Put|Append|PutAppend)$/, '^kv/[BC]'],
   [/^kvraft\.KVServer\.(?:Snapshot|Restore)$/, '^kv/C/(?!speed|snapshot-size)'],
   [/^shard(?:master|ctrler)\.Shard\w+\.(?:InitConfig|Query|Join|Leave)$/, '^shardkv/'],
@@ -83,8 +84,10 @@ export function blanksIn(files: Files): Blank[] {
     );
   };
   const empty = bodies.filter(({ words }) => words?.every((word) => FILLER.test(word)));
-  return NEEDED.flatMap(([blank, tests]) => {
-    const found = empty.find((one) => blank.test(`${one.clause}.${one.name}`) && isUsed(one));
+  return NEEDED.flatMap(([blank, tests, isCalledByTests]) => {
+    const found = empty.find(
+      (one) => blank.test(`${one.clause}.${one.name}`) && (isCalledByTests ?? isUsed(one)),
+    );
     if (found === undefined) return [];
     const line = files.get(found.path)?.slice(0, found.at).split('\n').length;
     return { name: found.name, place: `${found.path}:${line}`, tests };

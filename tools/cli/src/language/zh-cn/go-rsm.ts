@@ -20,6 +20,11 @@ export const GO_RSM: Translation<typeof ENGLISH> = {
   'progress/healed':
     '分区恢复 {seconds} s 后，{node} 上仍有 {calls} 个 Submit 调用在等待。服务器发现新任期后，这些调用都必须返回，即使它们的索引上没有应用任何条目。',
   'progress/counter': '过了 {seconds} s，{node} 的计数器仍是 {counter}，应当是 {expected}',
+  'progress/new term':
+    '{node} 已发现新任期，但它的 Submit(Inc) 已有 {seconds} s 没有返回。此时即使不再应用任何条目，它也必须返回。',
+  'progress/missed':
+    '{node} 已执行这个 Inc，但 Submit 错过了它的结果。Start 一返回，Raft 就可能应用该条目。请检查 Submit 届时是否已准备好接收结果。',
+  retried: '{node} 当时仍是领导者，所以这个 Inc 可能生效，它的重试也可能生效',
   submitted: '{node}：Submit({request}) 返回 {result}',
   executed: '{node}：执行 DoOp({request}) 后计数器为 {counter}',
   restored: '{node}：Restore 把计数器设为 {counter}',

@@ -17,6 +17,7 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   'only the owner serves/misled':
     '组 {gid} 处理了 {operation}，但这个分片属于组 {owner}。应当回复 ErrWrongGroup。',
   'snapshot kept/never': '在 {writes} 次写入期间，{node} 保存的不同快照不到两个，maxraftstate 是 {max}',
+  'snapshot kept/erased': '{node} 保存了快照，随后又把它清除了。每次调用 Save 都要传入当前的快照。',
   'snapshot size/moved shards': '组 {gid} 的一半数据已经迁出，但它的快照大小仍是原来的 {percent}%',
   'Put gives up/ErrMaybe':
     '{node} 上的 {operation} 返回了 ErrMaybe，但这个键的版本仍是 {found}。请向分片的新负责组重试，否则 MIT 的检查器可能判错。',

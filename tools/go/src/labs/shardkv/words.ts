@@ -33,6 +33,8 @@ const ENGLISH = {
     'Group {gid} answered {operation}, but that shard belongs to group {owner}. The answer must be ErrWrongGroup.',
   'snapshot kept/never':
     '{node} saved fewer than two different snapshots during {writes} writes, with maxraftstate = {max}',
+  'snapshot kept/erased':
+    '{node} saved a snapshot, and then erased it. Pass the current snapshot to every Save.',
   'snapshot size/moved shards':
     'Half of the data has moved away from group {gid}, but its snapshot still has {percent}% of its earlier size',
   'Put gives up/ErrMaybe': [

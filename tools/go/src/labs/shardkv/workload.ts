@@ -185,6 +185,8 @@ export class Workload {
       if (++writes > SNAPSHOT_WRITES / 2) await world.sleep(30);
     }
     const { length } = savedOn(run, node).snapshot;
+    if (length === 0 && snapshots.size > 1)
+      world.fail(broken('snapshot kept/erased', { node }, { kind: 'budget' }));
     if (length === 0)
       world.fail(broken('snapshot kept/never', { node, writes, max: MAX_RAFT_STATE }, { kind: 'budget' }));
     return length;

@@ -73,12 +73,19 @@ export class Group {
         await world.until(() => calls.every((call) => 'isOK' in call), {
           withinMs: STALL_MS,
           violation: () =>
-            broken('progress/Submit', { node, seconds: STALL_MS / 1000 }, { ...LIVENESS, lead }),
+            broken(this.#stallOn(node), { node, seconds: STALL_MS / 1000 }, { ...LIVENESS, lead }),
         });
         count = calls.filter(({ isOK }) => isOK === false).length;
         if (count === 0) return void (this.leader = node);
       }
     world.fail(broken('progress/rejected', { seconds: GIVE_UP_MS / 1000 }, LIVENESS));
+  }
+
+  /** Chooses the sentence for a call of `Submit` that doesn't return. */
+  #stallOn(node: NodeId): `progress/${'missed' | 'new term' | 'Submit'}` {
+    const replica = this.#tally.replicas.get(node);
+    if (replica?.hasExecutedAll === true) return 'progress/missed';
+    return (replica?.go.status.term ?? 0) > this.#term ? 'progress/new term' : 'progress/Submit';
   }
 
   /** Waits until these servers have executed every Inc that has succeeded. */

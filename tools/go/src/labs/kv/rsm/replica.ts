@@ -22,7 +22,7 @@ export class Tally {
   incs = 0;
 }
 
-const KINDS = ['Restore', 'DoOp', 'Submit'] as const;
+const KINDS = ['Restore', 'DoOp', 'Submit', 'cause'] as const;
 /** How many steps of each kind a report lists. */
 const LISTED = 2;
 
@@ -46,6 +46,11 @@ export class Replica {
     tally.replicas.set(context.host.id, this);
   }
 
+  /** True if no submitted Inc is still on its way to this counter. */
+  get hasExecutedAll(): boolean {
+    return this.counter === this.#tally.incs;
+  }
+
   /** Calls `Submit`, and resolves to true if it returns OK. */
   async submit(request: Request): Promise<boolean> {
     const node = this.#context.host.id;
@@ -59,6 +64,8 @@ export class Replica {
       // The entry of a deposed leader may commit, and so may its retry.
       const hasNewTerm = [...this.#run.servers.values()].some(({ status }) => status.term > before.term);
       if (before.isLeader && hasNewTerm) this.#tally.incs++;
+      else if (before.isLeader)
+        this.#note('cause', say(this.hasExecutedAll ? 'progress/missed' : 'retried', { node }));
       return false;
     }
     if (typeof result === 'string') return this.#fail(broken('contract/result', { node, type: result }));

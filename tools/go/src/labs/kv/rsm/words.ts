@@ -26,6 +26,15 @@ const ENGLISH = {
     'They must all return once the server sees a new term, even if no entry is applied at their index.',
   ],
   'progress/counter': "{node}'s counter is still {counter} instead of {expected} after {seconds} s",
+  'progress/new term': [
+    "Submit(Inc) on {node} hasn't returned for {seconds} s, although that server has seen a new term. ",
+    'It must then return, even if no further entry is applied.',
+  ],
+  'progress/missed': [
+    '{node} executed the Inc, but Submit missed its result. Raft can apply an entry as soon as Start returns. ',
+    'Check that Submit is ready for the result by then.',
+  ],
+  retried: '{node} was still the leader, so that Inc may take effect, and so may its retry',
   submitted: '{node}: Submit({request}) returned {result}',
   executed: '{node}: DoOp({request}) left the counter at {counter}',
   restored: '{node}: Restore set the counter to {counter}',
