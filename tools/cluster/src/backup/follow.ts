@@ -18,7 +18,7 @@ export interface FollowOptions {
   /** Stops following. A cluster that starts in the folder then takes over. */
   readonly signal: AbortSignal;
   /** Called once the folder contains every write that was acknowledged before the last poll. */
-  readonly followed?: (header: BackupHeader, polledAt: Date) => void;
+  readonly followed?: (header: BackupHeader, polledAt?: Date) => void;
   /** Called when a poll fails. Polling continues. */
   readonly lost?: (reason: string) => void;
 }

@@ -37,7 +37,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
         at: { host, port, ...readPassword(options) },
         data,
         signal,
-        followed: ({ kind }, polledAt) => {
+        followed: ({ kind }, polledAt = new Date()) => {
           lag = said(io, `${folder} may lack the writes since ${polledAt.toISOString()}`);
           clearTimeout(warning);
           warning = setTimeout(warn, WARN_AFTER_MS);
