@@ -6,7 +6,7 @@ import { addTester, useOwnTypes } from '../tester.ts';
 /** What MIT's tester and ours use of the package. */
 const NAMES = ['MakeRSM', 'RSM', 'StateMachine', 'Op'];
 
-/** Finds the `rsm`. Among several, it prefers the one that the store imports. */
+/** Finds the `rsm`. Among several, it follows the store's import. */
 export function findRsm(files: Files, raft: Solution, imported: ReadonlySet<string>): Solution | undefined {
   const all = packagesWith(files, /^package rsm\b/m).filter((one) =>
     NAMES.every((name) => declaredNames(ownTexts(files, one)).has(name)),
