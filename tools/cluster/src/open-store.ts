@@ -11,6 +11,7 @@ import { LogLists } from './redis/log-lists.ts';
 import type { Reply } from './redis/reply.ts';
 import { ShardStrings } from './redis/shard-strings.ts';
 import type { Store } from './redis/store.ts';
+import { watchSizes } from './size/grace.ts';
 import { Quota, type QuotaParts } from './size/quota.ts';
 
 /** The RPC scope of the store's servers and clerks. */
@@ -41,18 +42,26 @@ export async function openStore(
 ): Promise<OpenStore> {
   const { code, sharding, servers, maxBytes } = settings;
   if (sharding !== undefined) return openSharded(running, settings, sharding, send);
+  const graceMs = watchSizes(running.host, () => servers);
   const quotaOf = (advice: string, settle: OpenStore['settle'], pad: QuotaParts['pad']): Quota =>
-    new Quota({ host: running.host, maxBytes, advice, settle: () => settle().then(() => servers), pad });
+    new Quota({
+      host: running.host,
+      maxBytes,
+      graceMs,
+      advice,
+      settle: () => settle().then(() => servers),
+      pad,
+    });
   if (code['kv'] === undefined) {
     const { LogClerk } = loadLog(code['log'] ?? '');
-    const log = clerksOf(running, (host) => new LogClerk(host, servers));
+    const log = clerksOf(running, graceMs, (host) => new LogClerk(host, servers));
     const settle = (): Promise<unknown> => log.ask((clerk) => clerk.read({ key: '', first: 1, last: 0 }));
     const advice = "A log can't shrink, so continue in a new one with another --data.";
     const quota = quotaOf(advice, settle, () => log.ask((clerk) => clerk.append('', [])));
     return { store: new LogLists(log, quota.admit), settle, measure: () => quota.size() };
   }
   const { clerk: openClerk } = loadKv(code['kv']);
-  const clerks = clerksOf(running, (host) => openClerk(host, servers));
+  const clerks = clerksOf(running, graceMs, (host) => openClerk(host, servers));
   const settle = (): Promise<unknown> => clerks.ask((clerk) => clerk.get(''));
   const quota = quotaOf(DELETE, settle, (padding) =>
     clerks.ask((clerk) => clerk.putIf('', padding, NO_VERSION)),
@@ -69,14 +78,15 @@ async function openSharded(
   const { host } = running;
   const { code, maxBytes, isSpread } = settings;
   const { administrator, clerk } = loadShardKv(code['shardkv'] ?? '');
-  const clerks = clerksOf(running, (own) => clerk(own, sharding.controllers));
+  const graceMs: () => number = watchSizes(host, () => changes.groups.flatMap(({ servers }) => servers));
+  const clerks = clerksOf(running, graceMs, (own) => clerk(own, sharding.controllers));
   const advice = isSpread === true ? DELETE : `LOCKSTEP ADDGROUP spreads the shards. ${DELETE}`;
   const controller = administrator(host.scope(STORE), sharding.controllers);
   const shards = new Shards(
     host.scope(STORE),
     controller,
     clerks,
-    (group) => new Quota({ ...group, host, maxBytes, advice }),
+    (group) => new Quota({ ...group, host, maxBytes, graceMs, advice }),
   );
   const changes = new GroupChanges({ host, settings, sharding, shards, send });
   await changes.start();
@@ -95,9 +105,14 @@ async function openSharded(
   };
 }
 
-function clerksOf<Clerk>(running: RunningHost, open: (host: Host) => Clerk): Clerks<Clerk> {
-  return new Clerks((unreachable) => {
+function clerksOf<Clerk>(
+  running: RunningHost,
+  graceMs: () => number,
+  open: (host: Host) => Clerk,
+): Clerks<Clerk> {
+  const openPart: Clerks<Clerk>['open'] = (unreachable) => {
     const { host, end } = running.openPart();
     return { clerk: open((unreachable ? cutOff(host, unreachable) : host).scope(STORE)), end };
-  }, REQUEST_TIMEOUT_MS);
+  };
+  return new Clerks(openPart, REQUEST_TIMEOUT_MS, graceMs);
 }

@@ -1,6 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { watchPeers } from '../src/size/grace.ts';
+import { Clerks } from '../src/redis/clerks.ts';
+import { watchPeers, watchSizes } from '../src/size/grace.ts';
 import { MIB } from '../src/size/usage.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -29,3 +30,22 @@ test('an empty group waits for its leader while large shards arrive', () => {
   const graceMs = watchPeers(host, [], () => ({ term: 1, isLeader: false, leaderHint: 'n1' }), { ms: 8_000 });
   expect(graceMs()).toBe(8_000);
 });
+
+test.each([
+  [100, 17_000, 'answered'],
+  [100, 19_000, 'Unanswered'],
+  [0, 11_000, 'Unanswered'],
+])(
+  'if all servers of a store with %i MiB pause for %i ms, a request is %s',
+  async (mib, pauseMs, expected) => {
+    const peer = { status: async (): Promise<unknown> => ({ usage: { measured: mib * MIB } }) };
+    const host = { clock: { sleep }, scope: () => ({ peer: () => peer }) } as unknown as Host;
+    const graceMs = watchSizes(host, () => ['n1']);
+    const clerks = new Clerks(() => ({ clerk: {}, end: () => undefined }), 10_000, graceMs);
+    await vi.advanceTimersByTimeAsync(1_500);
+    peer.status = failAfter(1_000);
+    const outcome = clerks.ask(() => sleep(pauseMs).then(() => 'answered')).catch((error) => error.name);
+    await vi.advanceTimersByTimeAsync(pauseMs);
+    expect(await outcome).toBe(expected);
+  },
+);

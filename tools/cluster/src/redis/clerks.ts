@@ -25,12 +25,17 @@ export class Clerks<Clerk> {
   /** Opens a new clerk, which has no timeout. Its calls to the `unreachable` servers fail. */
   readonly open: (unreachable?: readonly string[]) => OpenedClerk<Clerk>;
   readonly #patienceMs: number;
+  readonly #graceMs: () => number;
   #current: UsedClerk<Clerk> | undefined;
 
-  /** @param patienceMs the timeout for each request. */
-  constructor(open: Clerks<Clerk>['open'], patienceMs: number) {
+  /**
+   * @param patienceMs the timeout for each request.
+   * @param graceMs returns how much longer an overdue request waits, because the servers may be busy with a snapshot.
+   */
+  constructor(open: Clerks<Clerk>['open'], patienceMs: number, graceMs: () => number = () => 0) {
     this.open = open;
     this.#patienceMs = patienceMs;
+    this.#graceMs = graceMs;
   }
 
   /** Rejects with {@link Unanswered} on a timeout. */
@@ -38,10 +43,11 @@ export class Clerks<Clerk> {
     const used = (this.#current ??= { ...this.open(), waiting: 0 });
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => {
+      const giveUp = (): void => {
         if (this.#current === used) this.#current = undefined;
         reject(new Unanswered('the servers are not responding'));
-      }, this.#patienceMs);
+      };
+      timer = setTimeout(() => (timer = setTimeout(giveUp, this.#graceMs())), this.#patienceMs);
     });
     used.waiting++;
     try {

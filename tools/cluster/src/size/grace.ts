@@ -9,6 +9,9 @@ const MAX_GRACE_MS = 20_000;
 /** How often a server asks the others for their status, and how long it waits for a reply. */
 const ASK_EVERY_MS = 200;
 
+/** How often a front end asks the servers for their sizes. */
+const SIZES_EVERY_MS = 1_000;
+
 /** Returns how long a server may be busy with this much data. */
 export function graceFor(bytes: number): number {
   return Math.min(MAX_GRACE_MS, (bytes / MIB) * GRACE_MS_PER_MIB);
@@ -49,4 +52,24 @@ export function watchPeers(
     const bytes = Math.max(usedBy(status), host.scope('raft').disk.usedBytes, ...sizes.values());
     return Math.max(graceFor(bytes), move.ms);
   };
+}
+
+/**
+ * Returns the grace of a front end's requests. It asks for the sizes in advance, because all servers of a group pause
+ * at the same entry.
+ */
+export function watchSizes(host: Host, servers: () => readonly NodeId[]): () => number {
+  const sizes = new Map<NodeId, number>();
+  const ask = async (id: NodeId): Promise<void> => {
+    const status = await askStatus(host, id, SIZES_EVERY_MS);
+    if (status !== undefined) sizes.set(id, usedBy(status));
+  };
+  const watch = async (): Promise<void> => {
+    for (;;) {
+      await host.clock.sleep(SIZES_EVERY_MS);
+      await Promise.all(servers().map(ask));
+    }
+  };
+  void watch();
+  return () => graceFor(Math.max(...servers().map((id) => sizes.get(id) ?? 0)));
 }

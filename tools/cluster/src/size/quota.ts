@@ -22,6 +22,8 @@ const RETRY_MS = 20;
 export interface QuotaParts {
   readonly host: Host;
   readonly maxBytes: number;
+  /** Returns how long the servers may be busy with a snapshot. */
+  graceMs(): number;
   /** What makes room in this system, apart from a higher limit. */
   readonly advice: string;
   /** Resolves with the group's servers, once its leader has applied every acknowledged write. */
@@ -49,7 +51,8 @@ export class Quota {
       return send().finally(() => (this.#measureAfterMs = -Infinity));
     const giveUpAt = performance.now() + REQUEST_TIMEOUT_MS;
     while (this.#credit <= 0) {
-      if (performance.now() > giveUpAt) throw new Unanswered('the servers are not responding');
+      if (performance.now() > giveUpAt + this.#parts.graceMs())
+        throw new Unanswered('the servers are not responding');
       await (this.#renewing ??= this.#renew().finally(() => (this.#renewing = undefined)));
     }
     const bytes = writes.reduce(
