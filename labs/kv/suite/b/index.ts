@@ -5,6 +5,7 @@ import { scaleWorlds } from '../scale/tests.ts';
 import { clockWorlds } from '../worlds/clocks.ts';
 import { minorityWorlds } from '../worlds/minority.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
+import { roundWorlds } from '../worlds/rounds.ts';
 import { backlogWorlds, storeWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
 import { leaderChanges } from './leader-changes.ts';
@@ -29,6 +30,7 @@ export const partB = definePart<Cluster>({
     ...repeatedRequests,
     ...released.faults,
     storeWorlds,
+    roundWorlds,
     pairWorlds,
     scaleWorlds.B,
     backlogWorlds,

@@ -96,7 +96,8 @@ function repair(cluster: Cluster): void {
   cluster.restart(...cluster.servers);
 }
 
-async function beginLoads(
+/** Starts the load of every client, or of `only` one. */
+export async function beginLoads(
   cluster: Cluster,
   clients: DrawnClients,
   seeds: readonly number[],
@@ -109,7 +110,8 @@ async function beginLoads(
   return begun;
 }
 
-async function end(cluster: Cluster, begun: readonly Begun[]): Promise<void> {
+/** Ends all faults, and waits for the clients' last operations. */
+export async function endLoads(cluster: Cluster, begun: readonly Begun[]): Promise<void> {
   repair(cluster);
   await cluster.stop();
   await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
@@ -139,7 +141,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
     cluster.crash(...cluster.servers);
     await cluster.sleep(world.outageMs);
   }
-  await end(cluster, begun);
+  await endLoads(cluster, begun);
   const replicas = { servers: cluster.servers, leader: () => cluster.leader() };
   begun = [];
   for (const round of rounds) {
@@ -147,9 +149,9 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
     begun = [...begun, ...(await beginLoads(cluster, clients, seeds))];
     const { isOverlap } = await bareMajority(cluster.world, replicas, round);
     if (isOverlap) cluster.reached(OVERLAP);
-    if (round.heals) await end(cluster, begun);
+    if (round.heals) await endLoads(cluster, begun);
   }
-  await end(cluster, begun);
+  await endLoads(cluster, begun);
   await checkRepaired(cluster, clients);
 }
 

@@ -62,7 +62,7 @@ const LEADERS: Length = { turns: 4, rounds: 1 };
 /** Tests the store under random faults. */
 export const storeWorlds = worldsTest('kv/B/worlds', 'Random faults', {
   ...LENGTH,
-  points: 6,
+  points: 5,
   course: [
     'TestConcurrent4B',
     'TestConcurrent3A',

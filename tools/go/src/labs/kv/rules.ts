@@ -42,7 +42,7 @@ const listed = rulesFrom('kv', [
   {
     use: 'skipped',
     why: "MIT's network never duplicates a request, and solutions may rely on that.",
-    tests: 'B/copied-requests C/late-copies',
+    tests: 'B/copied-requests B/round-worlds C/late-copies',
   },
   {
     use: 'skipped',
