@@ -85,6 +85,10 @@ describe('the check against Figure 2', () => {
     ['but its log goes no further than index 2', replicated().vote('bc', 2, [3, 1])],
     ['although its log had already reached index 2 (term 1)', replicated().vote('bc', 2, [1, 1])],
     ['stale request accepted', elected().vote('cb', 2).append('ab', 1, [0, 0], [])],
+    [
+      'came in a request with a stale term',
+      elected().vote('cb', 2).append('ab', 1, [0, 0], [1], no).vote('bc', 3, [1, 1]),
+    ],
     ['consistency check skipped', replicated().append('ac', 1, [2, 1], [])],
     [
       'b acknowledged index 2, then accepted a request that ended at index 1',

@@ -18,6 +18,11 @@ export function campaigns(model: Model, server: Server, { term, last }: Request,
   const values = { node: server.id, last: model.show(last) };
   const wrong = { title: 'wrong last entry', blame: true, at, rule: say('rule/last entry', {}) } as const;
   if (!model.mayHave(server, last)) {
+    const stale = server.staleOffers.find(({ end }) => end.index === last.index && end.term === last.term);
+    if (stale !== undefined) {
+      const [summary, rule] = [say('wrong/stale entries', values), say('rule/stale entries', {})];
+      return model.report({ title: 'stale request accepted', at: stale.at, summary, rule, steps: [at] });
+    }
     const own = server.atMost.map((log) => model.showInstead(log, last));
     const steps = [server.acknowledged, server.crashSince(server.acknowledged)];
     model.report({ ...wrong, summary: say('wrong/claims too much', { ...values, own }), steps });

@@ -100,11 +100,12 @@ class Check {
     const handling = server.handling.get(at.received);
     server.handling.delete(at.received);
     if (handling === undefined || at.error !== undefined) return true;
-    const { kind, term } = handling.request;
+    const { kind, term, prev, last } = handling.request;
     const reply = readReply(handling.request, at.value);
     if (reply === undefined) return false;
     if (!reply.isYes && (kind === 'vote' || term < handling.term)) server.timer?.rejected.push(at);
     if (term < handling.term) {
+      if (prev && last && last.index > prev.index) server.staleOffers.push({ at, end: last });
       // A reply to InstallSnapshot doesn't show whether the server took the snapshot.
       if (!reply.isYes || kind === 'snapshot') return true;
       const { method, node: from } = at.call;

@@ -90,6 +90,8 @@ export class Server {
   staleYes: (Server['latestYes'] & { readonly term: number }) | undefined;
   /** The latest request that it has accepted from a leader. */
   accepted: Received | undefined;
+  /** Its replies to stale requests with entries, and where those ended. It may have taken them all the same. */
+  readonly staleOffers: { readonly at: Step; readonly end: EntryId }[] = [];
   crash: Step | undefined;
   /** Since when it has run with no pause, slow disk or wrong clock. Rules about time apply only then. */
   steadySinceMs = Infinity;

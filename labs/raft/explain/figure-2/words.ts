@@ -29,6 +29,10 @@ export const FIGURE_2 = sentences('figure-2', {
   'wrong/stale term':
     "{node} accepted {from}'s {method} of term {term}, although it was already in term {own}.",
   'rule/stale term': 'Reply false if term < currentTerm (Figure 2, rule 1 of both RPCs).',
+  'wrong/stale entries':
+    '{node} asked for votes with {last} as its last entry, which came in a request with a stale term.',
+  'rule/stale entries':
+    'If term < currentTerm, reply before you change the log (Figure 2, AppendEntries rule 1).',
   'wrong/kept term': '{node} got a message of term {term} from {from}, but stayed in term {own}.',
   'rule/kept term':
     'If a request or a reply has a later term, adopt it and become a follower (Figure 2, all servers).',

@@ -27,6 +27,8 @@ export const FIGURE_2: Translation<typeof ENGLISH> = {
   late: '，该请求是 {age} 之前发出的',
   'wrong/stale term': '{node} 已处于任期 {own}，却接受了 {from} 在任期 {term} 的 {method}。',
   'rule/stale term': '如果 term < currentTerm，返回 false（图 2，两种 RPC 的规则 1）。',
+  'wrong/stale entries': '{node} 请求投票时声称最后一个条目是{last}，而该条目来自一个任期已过时的请求。',
+  'rule/stale entries': '如果 term < currentTerm，直接回复，不要修改日志（图 2，AppendEntries 规则 1）。',
   'wrong/kept term': '{node} 收到了 {from} 发来的任期为 {term} 的消息，却仍停留在任期 {own}。',
   'rule/kept term': '请求或回复中的任期更新时，采用该任期并转为跟随者（图 2，所有服务器）。',
   'wrong/claims too much': '{node} 请求投票时自称最后一个条目是{last}，但它的日志{own，或}。',
