@@ -29,18 +29,23 @@ export function campaignOf(run: LogRun, node: NodeId, atMs: number): Sent[] {
   );
 }
 
-/** Describes a request that a server sent to its peers, with the last reply that it had from each by `untilMs`. */
-export function describeRound(calls: readonly [Sent, ...Sent[]], untilMs: number): Evidence {
+/** Describes the last reply that a server had from each peer by `untilMs`, beside the request that it answers. */
+export function describeRound(calls: readonly [Sent, ...Sent[]], untilMs: number): Evidence[] {
   const [first] = calls;
-  const answered = calls.filter(({ returned }) => returned?.isInTime === true && returned.atMs <= untilMs);
-  const latest = [...new Map(answered.map(({ to, reply }) => [to, quote(reply?.value)]))];
-  const replies = groupBy(latest, ([, reply]) => reply).map((same) =>
-    say('replied', { nodes: listNodes(same.map(([node]) => node)), reply: same[0][1] }),
-  );
   const values = { node: first.node, method: methodOf(first), request: quote(first.value) };
-  if (replies.length > 0) return { at: first, sentence: say('asked', { ...values, replies }) };
-  const late = calls.find(({ returned }) => returned?.isInTime === false);
-  return { at: first, sentence: late === undefined ? say('asked in vain', values) : describeCall(late) };
+  const answered = calls.filter(({ returned }) => returned?.isInTime === true && returned.atMs <= untilMs);
+  if (answered.length === 0) {
+    const late = calls.find(({ returned }) => returned?.isInTime === false);
+    return [{ at: first, sentence: late === undefined ? say('asked in vain', values) : describeCall(late) }];
+  }
+  const latest = [...new Map(answered.map((call) => [call.to, call])).values()];
+  return groupBy(latest, ({ value }) => quote(value)).map((round) => {
+    const replies = groupBy(round, ({ reply }) => quote(reply?.value)).map((same) =>
+      say('replied', { nodes: listNodes(same.map(({ to }) => to)), reply: quote(same[0].reply?.value) }),
+    );
+    const [at] = round;
+    return { at, sentence: say('asked', { ...values, request: quote(at.value), replies }) };
+  });
 }
 
 /** True if a reply has flags, and none of them is set. */

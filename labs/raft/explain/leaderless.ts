@@ -137,7 +137,7 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
     {
       summary: say('leaderless', { ...values, why: why || '' }),
       evidence: [
-        ...rounds.map((round) => describeRound(round, run.endMs)),
+        ...rounds.flatMap((round) => describeRound(round, run.endMs)),
         silent.length > 0 && silent.length < nodes.length && say('never ran', { nodes: silent }),
         say(values.first === values.last ? 'term stayed' : 'term rose', values),
       ],

@@ -57,7 +57,7 @@ export function lostEntry(run: LogRun): Finding[] {
     const evidence = [
       ...groupBy(campaign, methodOf)
         .slice(0, MAX_PHASES)
-        .map((calls) => describeRound(calls, wonMs)),
+        .flatMap((calls) => describeRound(calls, wonMs)),
       { at: { node: leader, atMs: wonMs }, sentence: say('elected', values) },
     ];
     const isOnMajority = 2 * nodes.length > run.servers.length;
@@ -83,7 +83,7 @@ function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: st
     during?.kind === 'returned' ? groupBy(campaignOf(run, node, atMs), methodOf).slice(-MAX_PHASES, -1) : [];
   const evidence = [
     { at: write, sentence: say('stored', { node, value, term }) },
-    ...phases.map((calls) => describeRound(calls, atMs)),
+    ...phases.flatMap((calls) => describeRound(calls, atMs)),
     during && handling(run, node, during.atMs),
     { at: drop.write, sentence: describeMove(drop, value) },
     ...(during === undefined && !seemsIntact(run, node, atMs)

@@ -12,7 +12,7 @@ export function rivals(run: LogRun): Finding[] {
     const replies = phases
       .flat()
       .flatMap(({ returned }) => (returned !== undefined && returned.atMs <= atMs ? returned.reply : []));
-    return { replies, rounds: phases.map((calls) => describeRound(calls, atMs)) };
+    return { replies, rounds: phases.flatMap((calls) => describeRound(calls, atMs)) };
   });
   const [early = [], late = []] = campaigns.map(({ replies }) => replies);
   const both = early.flatMap((one) =>

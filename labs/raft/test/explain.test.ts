@@ -104,6 +104,16 @@ describe('a cluster without a leader', () => {
     expect(said).not.toContain('index 1');
   });
 
+  it('shows each reply beside the request that it answers', () => {
+    const calls = [
+      ask('n2', 'n1', 5_000, { after: 1 }, 'one'),
+      ask('n2', 'n3', 5_000, { after: 3 }, 'three'),
+    ];
+    const said = explain(STALL, status('n2', 5_000, 9), ...calls);
+    expect(said).toContain('n2 sent ask {after: 1}: n1 replied "one".');
+    expect(said).toContain('n2 sent ask {after: 3}: n3 replied "three".');
+  });
+
   it.each([
     ['there is one', [LEADER]],
     ['no majority is up', [crash('n1', 10), crash('n3', 10)]],
