@@ -50,6 +50,12 @@ describe('a usage error is one sentence that suggests similar names', () => {
   });
 });
 
+test("a handout's bug file is found from another folder", async () => {
+  const bug = ['--patch', 'labs/raft/bugs/vote-before-fsync.json', '--test', 'E/vote-reply', '--seed', '1'];
+  const { out } = await lockstep(['test', 'raft', ...bug], { cwd: makeFolder({}) });
+  expect(out).toContain('conflicting leaders');
+});
+
 describe('a bad submission is refused in one sentence', () => {
   const refuse = async (files: Readonly<Record<string, string>>): Promise<Outcome> =>
     lockstep(['test', 'raft', '--impl', '.', ...ONE_RUN], { cwd: makeFolder(files) });

@@ -64,7 +64,14 @@ export async function loadImplementation(
   const layers = await loadLayers(labs, lab, options);
   const common = { lab: whole, source: sourceOf(options), suites };
   if (options.patch !== undefined) {
-    return { ...common, ...(await buildWithBug(labs, whole, resolve(options.patch), layers, options)) };
+    // The handouts name bug files from Lockstep's root, which may be in node_modules.
+    const shipped = resolve(lab.folder, '../..', options.patch);
+    const patch = !existsSync(options.patch) && existsSync(shipped) ? shipped : resolve(options.patch);
+    return {
+      ...common,
+      source: sourceOf({ patch }),
+      ...(await buildWithBug(labs, whole, patch, layers, options)),
+    };
   }
   const built = await buildMain(whole, options);
   if (!built.ok) throw new BrokenWork(built.message);
