@@ -34,16 +34,16 @@ export class Audit {
   readonly #unserved: (readonly [Problem, () => boolean])[] = [];
   readonly #confirmed: string | undefined;
   readonly #suspected: (readonly [Problem, () => boolean])[] = [];
-  readonly #intended: readonly string[];
+  readonly intended: readonly string[];
 
   constructor(intended: readonly string[], isRecorded: boolean, confirmed: string | undefined) {
     this.#confirmed = confirmed;
-    this.#intended = intended;
+    this.intended = intended;
     this.isRecorded = isRecorded;
   }
 
   isIntended(name: string): boolean {
-    return this.#intended.includes(name);
+    return this.intended.includes(name);
   }
 
   /** Captures the current stack. That's slow, and only a report needs it. */
@@ -65,7 +65,7 @@ export class Audit {
 
   /** Fails the run, unless the problem is intended. */
   report(problem: Problem): void {
-    if (!this.isIntended(problem.name)) this.end(violationOf(problem), problem.origin);
+    if (!this.isIntended(problem.name)) this.end(violationOf(problem, this.intended), problem.origin);
   }
 
   /** Fails the run if a method threw because of a programming error. */
@@ -111,11 +111,16 @@ export class Audit {
 }
 
 /** Words a problem, with the way to accept it. */
-export function violationOf({ name, message, node }: Problem): Violation {
+export function violationOf({ name, message, node }: Problem, intended: readonly string[] = []): Violation {
+  const advice =
+    intended.length === 0
+      ? `To accept this, add the option intended: [${brief(name)}].`
+      : `To accept this, the option intended needs the exact name ${brief(name)}, ` +
+        `but it has only ${intended.map(brief).join(', ')}.`;
   return {
     kind: 'safety',
     property: name,
-    message: `${message.trim().replace(/(?<![.?])$/, '.')} To accept this, add the option intended: [${brief(name)}].`,
+    message: `${message.trim().replace(/(?<![.?])$/, '.')} ${advice}`,
     declared: { headline: 'failed check' },
     ...(node !== undefined && { node }),
   };

@@ -8,6 +8,7 @@ import {
   type RpcError,
   type CallOptions,
   type Client,
+  type Disk,
   type Host,
   type Logger,
   type NodeId,
@@ -34,6 +35,7 @@ export function auditedHost(host: Host, watch: HostWatch, prefix = ''): Host {
   const peers = new Map<NodeId, object>();
   const audited: Host = {
     ...host,
+    disk: auditedDisk(host, watch.audit),
     log: watch.audit.isRecorded ? copyingLogger(host.log) : host.log,
     serve: (service) =>
       host.serve(
@@ -48,6 +50,23 @@ export function auditedHost(host: Host, watch: HostWatch, prefix = ''): Host {
     scope: (name) => auditedHost(host.scope(name), watch, `${prefix}${name}.`),
   };
   return Object.freeze(audited);
+}
+
+function auditedDisk({ disk, id }: Host, audit: Audit): Disk {
+  const write: Disk['write'] = (batch) => {
+    try {
+      return disk.write(batch);
+    } catch (error) {
+      audit.threw(error, 'disk.write', id);
+      throw error;
+    }
+  };
+  // A spread would fix `usedBytes` at its first value.
+  const descriptors = Object.getOwnPropertyDescriptors(disk);
+  return Object.defineProperties(
+    {},
+    { ...descriptors, write: { ...descriptors.write, value: write } },
+  ) as Disk;
 }
 
 function auditedService<Service extends object>(

@@ -55,6 +55,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   /** True once a `repeat` has begun that lasts until then. */
   hasWorkload = false;
   hasCrashed = false;
+  scriptEndMs: number | undefined;
   /** Listens to the nodes' calls to each other. */
   onCall: ((node: NodeId, method: string) => void) | undefined;
   /** The script's last call. */
@@ -249,7 +250,12 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
         declared: { headline: 'no progress' },
       };
     };
+    // The simulator can't see this missing `await` if random faults keep the run going after the script.
+    const unawaited = notAwaited(name, problem.origin);
+    const fromMs = this.now;
+    this.#audit.suspect(unawaited, () => this.#hasRandomFaults && fromMs === this.scriptEndMs);
     await this.world.until(isMet, { withinMs, violation });
+    this.#audit.cleared.add(unawaited.name);
   }
 
   /** Returns `vacuous` if the condition holds for an empty list of nodes. */
@@ -350,7 +356,10 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
       withinMs: WAIT_MS,
       violation: () => {
         const problem = this.#endlessStart(ids);
-        return this.#audit.at(problem.origin, { ...violationOf(problem), kind: 'liveness' });
+        return this.#audit.at(problem.origin, {
+          ...violationOf(problem, this.#audit.intended),
+          kind: 'liveness',
+        });
       },
     });
   }
@@ -401,6 +410,11 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   protected override get peers(): readonly NodeId[] {
     return this.servers;
   }
+}
+
+function notAwaited(name: string, origin: unknown): Problem {
+  const message = `The script didn't wait for "${name}", which never happened. Is an \`await\` missing?`;
+  return { name: `no await for ${name}`, message, origin };
 }
 
 function withoutNodes(name: string, origin: unknown): Problem {

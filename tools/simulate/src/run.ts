@@ -14,6 +14,7 @@ import { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { SimulatedCluster } from './cluster.ts';
 import { usersFrames } from './errors.ts';
+import { forwardingRejections } from './forward-rejections.ts';
 import { guarded, isSimulating } from './guard.ts';
 import { OpenRejections } from './open-rejections.ts';
 import { REAL_WORK, realWork, takeRealWork, watchingRealWork } from './real-work.ts';
@@ -161,7 +162,7 @@ function watchers(
   return {
     guard(slice) {
       rejections.listen();
-      guarded(() => watchingRealWork(slice), refused);
+      forwardingRejections(() => guarded(() => watchingRealWork(slice), refused));
     },
     onNodeEvent: (node) => (audit.node = node),
     afterEvent() {

@@ -63,6 +63,7 @@ export function testOf(subject: Subject, audit: Audit): Test<SimulatedCluster> {
       });
       const fromMs = cluster.now;
       await subject.script(cluster);
+      cluster.scriptEndMs = cluster.now;
       await recovered;
       if (cluster.now === fromMs && cluster.callee === undefined)
         throw new Error('The script neither called a node nor let time pass. Is an `await` missing?');

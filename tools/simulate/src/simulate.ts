@@ -22,7 +22,8 @@ export async function simulate<Server, Client = never, Input = never, Output = n
   const simulation = options as unknown as SimulationOptions;
   checkOptions(simulation);
   let escape: SimulationFailure | undefined;
-  const onEscape = (seed: string, problem: Problem): void => void (escape ??= unrepeatable(seed, problem));
+  const onEscape = (seed: string, problem: Problem): void =>
+    void (escape ??= unrepeatable(seed, problem, simulation));
   try {
     const summary = await withTraps(() => runSeeds({ ...simulation, onEscape }));
     if (escape === undefined) return summary;
@@ -67,8 +68,8 @@ async function passingRun(subject: Subject, seed: string, cleared?: ReadonlySet<
 }
 
 /** The run depends on real time, so it has no recording and no page. */
-function unrepeatable(seed: string, problem: Problem): SimulationFailure {
-  const text = `Seed ${seed} failed: ${violationOf(problem).message}\n${usersFrames(problem.origin)}`;
+function unrepeatable(seed: string, problem: Problem, { intended }: SimulationOptions): SimulationFailure {
+  const text = `Seed ${seed} failed: ${violationOf(problem, intended).message}\n${usersFrames(problem.origin)}`;
   return new SimulationFailure(text.trim(), { seed, property: problem.name, page: undefined });
 }
 

@@ -2,10 +2,11 @@ import { encode, sizeOf, type Host } from '@lockstep/api';
 import { kv } from '@lockstep/linearizability';
 import assert from 'node:assert';
 import { generateKeyPairSync, pbkdf2, pbkdf2Sync, sign } from 'node:crypto';
+import { EventEmitter } from 'node:events';
 import { promisify } from 'node:util';
 import { runInNewContext } from 'node:vm';
 import { gzip, gzipSync } from 'node:zlib';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { simulate, type Cluster, type Simulation } from '../src/index.ts';
 import { failureOf, isolateTests } from './failure-of.ts';
 
@@ -283,6 +284,51 @@ describe('a check needs something to look at', () => {
 
   test('a condition may count the nodes', () =>
     simulate(allDown((cluster) => cluster.until('all down', ({ servers }) => servers.length === 0))));
+});
+
+test('a mistyped name in intended is shown beside the right one', async () => {
+  const simulation = { ...calling(() => Object(1).a.b), intended: ['TypeError in veto'] };
+  const { message } = await failureOf(simulate(simulation));
+  expect(message).toContain("the exact name 'TypeError in vote', but it has only 'TypeError in veto'.");
+});
+
+test("a value that can't be stored fails the run, even if the node catches the error", async () => {
+  const simulation = calling(ignore, async (host) => host.disk.write({ votes: new Set() }));
+  await expectProblem(simulation, 'NotPlainData in disk.write', 'n1');
+});
+
+test('a node sees its disk usage grow', () =>
+  simulate({
+    ...QUICK,
+    async server({ disk }) {
+      await disk.write({ vote: 'n1' });
+      expect(disk.usedBytes).toBeGreaterThan(0);
+    },
+  }));
+
+test('with random faults, a last until without an await fails unless its condition comes true', async () => {
+  const waiting = (holds: boolean): Simulation => ({
+    ...calling(ignore),
+    faults: true,
+    script: async (cluster) => void cluster.until('a leader', () => holds),
+  });
+  await expectProblem(waiting(false), 'no await for a leader', 'never happened');
+  await simulate(waiting(true));
+});
+
+test('the advice on the real clock is not mixed with faults and errors', async () => {
+  const { message } = await failureOf(simulate(calling(() => Date.now())));
+  expect(message).toMatch(/^Seed 1 failed: On n2, Date.now\(\) isn't simulated. Use [^:]*\n/);
+});
+
+test('an unhandled rejection fails the run if process is a copy, as in Jest', async () => {
+  const real = process;
+  const listeners = real.listeners('unhandledRejection');
+  vi.stubGlobal('process', Object.create(real, Object.getOwnPropertyDescriptors(new EventEmitter())));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { message } = await failureOf(simulate(calling(() => void Promise.reject(new Error('lost')))));
+  expect(message).toContain('n2 crashed (unhandled promise rejection): Error: lost');
+  expect(real.listeners('unhandledRejection')).toEqual(listeners);
 });
 
 test('plain data from another realm is plain data, and its classes are not', async () => {
