@@ -77,7 +77,7 @@ async function termsIn(text: string, lab = 'raft'): Promise<CourseTerms> {
 describe('the grader', () => {
   test("gives each assignment its own tests, lists, folder and column, and shares the term's hours", async () => {
     expect((await grade('lab3b')).err).toContain('depends on lab3a');
-    expect((await grade('lab3a')).err).not.toContain("isn't used");
+    expect((await grade('lab3a')).err).not.toContain('seems to list');
     await grade('LAB3B');
     expect(rowsOf('lab3a')).toMatchObject([
       { points: 10, late: { hours: 6, termDaysLeft: 4 } },
