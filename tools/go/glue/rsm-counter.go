@@ -21,13 +21,15 @@ type (
 )
 
 func init() {
-	counter.Serve(func(boot service.Boot, maxRaftState int, machine *counter.Machine) (any, counter.Submit) {
+	counter.Serve(func(boot service.Boot, maxRaftState int, machine *counter.Machine) (any, any, counter.Submit) {
 		tester.MaxRaftState = maxRaftState
 		labgob.Register(*new(rsm.Op))
 		persister := tester.LockstepDisk(boot.State, boot.Snapshot)
 		construct := any(rsm.MakeRSM).(makeRSM)
 		made := any(construct(boot.Ends, boot.Me, persister, maxRaftState, any(machine).(rsm.StateMachine))).(skeletonRSM)
-		return made.Raft(), func(request any) (bool, any) {
+		// The page shows these fields. The wrapper hides the methods, so that only Raft's Kill is called.
+		shown := &struct{ rsm *rsm.RSM }{any(made).(*rsm.RSM)}
+		return shown, made.Raft(), func(request any) (bool, any) {
 			err, result := made.Submit(request)
 			return err == rpc.OK, result
 		}

@@ -8,8 +8,11 @@ beforeEach(needGo);
 const TESTS = RSM_TESTS.map(({ id }) => id.slice('kv/'.length));
 const IGNORES_KILL: Edit = ['defer close(r.killed)', '', RSM];
 
-it("the example's rsm passes without a store", async () => {
-  const rows = await rowsIn('kv', TESTS, [['func StartKVServer', 'func unused', 'kvraft1/server.go']]);
+it("the example's rsm passes without a store, and only its Raft is killed", async () => {
+  const rows = await rowsIn('kv', TESTS, [
+    ['func StartKVServer', 'func unused', 'kvraft1/server.go'],
+    ['func MakeRSM', 'func (r *RSM) Kill() { panic(1) }\nfunc MakeRSM', RSM],
+  ]);
   expect(outcomes(rows)).toEqual(TESTS.map(() => 'pass'));
 });
 
@@ -23,6 +26,23 @@ it('the report on a Submit that waits too long shows where it waits', async () =
   expect(rows.map(({ verdict }) => verdict)).toMatchObject([
     { property: 'progress', stack },
     { property: 'shutdown', stack },
+  ]);
+});
+
+it('a follower that skips DoOp is told so, and the page has the fields of its rsm', async () => {
+  const edits: Edit[] = [
+    ['waiting sync.Map', 'waiting sync.Map\nskipped int', RSM],
+    ['result := m', 'if _, ok := r.waiting.Load(op.ID); !ok { r.skipped++; continue }\nresult := m', RSM],
+  ];
+  const [row] = await rowsIn('kv', ['R/basic'], edits, undefined, {
+    record: true,
+    recordLines: true,
+    inspect: true,
+  });
+  expect(row?.verdict).toMatchObject({ message: expect.stringContaining('Every server must call DoOp') });
+  expect(row?.states?.map((change) => change.slice(3, 5))).toContainEqual([
+    'fields/service.rsm.skipped',
+    '1',
   ]);
 });
 

@@ -45,7 +45,7 @@ func (m *Machine) Restore(data []byte) {
 type Submit func(request any) (isOK bool, result any)
 
 // Serve lets the host start an rsm instead of the program's store. Package calls would add JSON to every store.
-func Serve(start func(boot service.Boot, maxRaftState int, machine *Machine) (raft any, _ Submit)) {
+func Serve(start func(boot service.Boot, maxRaftState int, machine *Machine) (rsm, raft any, _ Submit)) {
 	var submit Submit
 	made := make(chan struct{})
 	bridge.OnInvoke = func(input bridge.Input) {
@@ -60,12 +60,11 @@ func Serve(start func(boot service.Boot, maxRaftState int, machine *Machine) (ra
 			for _, value := range []any{Inc{}, Dec{}, Null{}, Reply{}} {
 				labgob.Register(value)
 			}
-			machine := new(Machine)
-			var raft any
-			raft, submit = start(service.Booted, maxRaftState, machine)
+			var rsm, raft any
+			rsm, raft, submit = start(service.Booted, maxRaftState, new(Machine))
 			close(made)
 			bridge.Emit(bridge.OutReturn, input.A, 0, 0, "", []byte("null"))
-			return []any{machine, raft}
+			return []any{rsm, raft}
 		})
 	}
 }

@@ -19,7 +19,8 @@ export const GO_RSM: Translation<typeof ENGLISH> = {
   'progress/rejected': '{seconds} s 内没有任何服务器的 Submit(Inc) 返回 OK',
   'progress/healed':
     '分区恢复 {seconds} s 后，{node} 上仍有 {calls} 个 Submit 调用在等待。服务器发现新任期后，这些调用都必须返回，即使它们的索引上没有应用任何条目。',
-  'progress/counter': '过了 {seconds} s，{node} 的计数器仍是 {counter}，应当是 {expected}',
+  'progress/counter':
+    '过了 {seconds} s，{node} 的计数器仍是 {counter}，应当是 {expected}。每台服务器都必须对每个已提交的请求调用 DoOp，即使没有 Submit 在等它。',
   'progress/new term':
     '{node} 已发现新任期，但它的 Submit(Inc) 已有 {seconds} s 没有返回。此时即使不再应用任何条目，它也必须返回。',
   'progress/missed':

@@ -25,7 +25,10 @@ const ENGLISH = {
     '{calls} calls of Submit on {node} were still waiting {seconds} s after the partition had healed. ',
     'They must all return once the server sees a new term, even if no entry is applied at their index.',
   ],
-  'progress/counter': "{node}'s counter is still {counter} instead of {expected} after {seconds} s",
+  'progress/counter': [
+    "{node}'s counter is still {counter} instead of {expected} after {seconds} s. ",
+    'Every server must call DoOp for each committed request, even if no Submit waits for it.',
+  ],
   'progress/new term': [
     "Submit(Inc) on {node} hasn't returned for {seconds} s, although that server has seen a new term. ",
     'It must then return, even if no further entry is applied.',
