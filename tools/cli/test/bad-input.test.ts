@@ -17,6 +17,7 @@ function expectSentence({ status, out, err }: Outcome, sentence: string | RegExp
 
 describe('a usage error is one sentence that suggests similar names', () => {
   test.each([
+    [['test', 'kv/B/basic'], 'use lockstep test kv --test kv/B/basic'],
     [['test', 'rafft'], 'There is no lab "rafft". Did you mean raft?'],
     [['test', 'raft', '--test', 'initial-electoin'], 'Did you mean raft/A/initial-election?'],
     [['test', 'raft', '--part', 'Z'], 'Available: A, B, C'],

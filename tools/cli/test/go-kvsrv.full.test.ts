@@ -20,7 +20,7 @@ test("a stuck lock is explained and replayed, although the student's Raft doesn'
   );
   const run = (...args: string[]) =>
     lockstep(['test', 'kv', '--impl', 'src', '--seeds', '1', ...args], { cwd });
-  expect((await run()).err).toMatch(/raft1\/raft\.go:\d+.*Choose it with --part/s);
+  expect((await run()).err).toMatch(/raft1\/raft\.go:\d+.*lockstep test --part/s);
   const { status, out } = await run('--test', 'kv/A/lock-in-doubt');
   expect(status).toBe(1);
   expect(out.replace(/\s+/g, ' ')).toContain('A Put on the lock took effect although it returned ErrMaybe');

@@ -12,6 +12,11 @@ export function findLab(labs: readonly LabInfo[], name: string): LabInfo {
   if (lab !== undefined) return lab;
   const owner = labOfAssignment(labs, name);
   if (owner !== undefined) throw new UsageError(`${name} is an assignment. Name its lab here: ${owner.id}.`);
+  const parent = labs.find(({ id }) => name.startsWith(`${id}/`) && name !== `${id}/`);
+  if (parent !== undefined)
+    throw new UsageError(
+      `"${name}" isn't a lab. To choose tests, use lockstep test ${parent.id} --test ${name}`,
+    );
   const assignments = labs.flatMap(({ course }) => course?.assignments ?? []);
   const ids = [...labs.map(({ id }) => id), ...assignments.flatMap(({ assignment }) => assignment ?? [])];
   throw new UsageError(`There is no lab "${name}". ${suggest(name, ids)}`);

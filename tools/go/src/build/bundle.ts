@@ -52,7 +52,7 @@ export async function buildBundle(
   }
   // The part that compiles may deserve its points, so this goes to review.
   if (refusal !== undefined && canRun) {
-    const message = `${refusal.message}\nAnother part of this lab compiles. Choose it with --part.`;
+    const message = `${refusal.message}\nAnother part of this lab compiles. Run it with lockstep test --part.`;
     return { ok: false, code: 'refused-file', message };
   }
   return refusal ?? (canRun ? undefined : absence) ?? bundleOf(sources, exports, compiled, options.env);
