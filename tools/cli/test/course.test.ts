@@ -31,6 +31,7 @@ describe('the package for the students of a course', () => {
     'labs/raft/mutants.json',
     'labs/raft/steps/1.diff',
     'labs/paxos/lab.ts',
+    'CHANGELOG.md',
   ])('contains no solution, such as %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(false));
 
   test.each([

@@ -32,6 +32,7 @@ const FOR_OTHER_SUITES =
 /** Paths that students don't need, or that give away a solution. */
 const NOT_FOR_STUDENTS = [
   /^(docs|examples|tools\/go\/example)\//,
+  /^(CHANGELOG|tools\/go\/README)\.md$/,
   /^libs\/(?!(api|sentences|linearizability|guest-machine)\/)/,
   /^labs\/[^/]+\/(bugs|steps|mutants\.json|starter\/\.)/,
   /^dist\/programs\/(reference|log)-/,
@@ -165,7 +166,9 @@ function packageFiles(root: string, patterns: readonly string[]): string[] {
     return new RegExp(`^${text}(/|$)`);
   });
   const tops = new Set(patterns.map((pattern) => pattern.split('/')[0] ?? ''));
-  const found = [...tops].flatMap((top) => filesBelow(root, top));
+  const found = readdirSync(root, { withFileTypes: true })
+    .filter(({ name }) => tops.has(name))
+    .flatMap((top) => (top.isFile() ? top.name : filesBelow(root, top.name)));
   const always = readdirSync(root).filter((name) => name === 'LICENSE');
   return [...found.filter((path) => wanted.some((pattern) => pattern.test(path))), ...always].sort();
 }
