@@ -12,6 +12,7 @@ import {
 import { dirname, join } from 'node:path';
 import { keepNote, readNote } from '../cache.ts';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
+import { nodeLibraries } from './node-libraries.ts';
 import { RESERVED_MB } from './node-version.ts';
 
 /*
@@ -124,7 +125,7 @@ function limits({ dataMb, stackMb, cpuSeconds, fileMb }: Needs): string[] {
 function bubblewrap({ script, reads, writes = [], env = {}, hasOwnSession = false }: Needs): string[] {
   const system = ['/usr', '/lib', '/lib64', '/bin', '/etc/ld.so.cache'].filter((path) => existsSync(path));
   // A package may be a symbolic link, which Node follows.
-  const wanted = [process.execPath, script, ...reads].filter((path) => existsSync(path));
+  const wanted = [process.execPath, ...nodeLibraries(), script, ...reads].filter((path) => existsSync(path));
   const shown = [...new Set([...system, ...wanted.map((path) => realpathSync(path)), ...wanted])];
   return [
     find('bwrap') ?? 'bwrap',
