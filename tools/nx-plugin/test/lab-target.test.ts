@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
-import { outputFoldersOf } from '../../cli/src/code/output-folder.ts';
+import { basename, join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { outputFolder, outputFoldersOf } from '../../cli/src/code/output-folder.ts';
 import { codePaths, hashCode, hashKnownFailures } from '../src/executors/lab/hasher.ts';
 import { labArguments } from '../src/executors/lab/lab.ts';
 
@@ -28,8 +28,15 @@ describe('the cache key of nx lab', () => {
   test('changes with a known failure in the solution, above it, or in the cache of code in Go', () => {
     const [above, root] = [makeWork(), join(import.meta.dirname, '../../..')];
     const path = join(above, 'parts');
-    const outputs = outputFoldersOf({ lab: { dialect: {} } as never, source: { kind: 'folder', path } });
-    for (const output of outputs.slice(1, 4)) {
+    const code = { lab: { dialect: {} } as never, source: { kind: 'folder', path } } as const;
+    const cwd = vi.spyOn(process, 'cwd').mockReturnValue(path);
+    const inCache = outputFolder(code);
+    cwd.mockRestore();
+    expect(inCache).toContain('work-');
+    // The list also has the folders of any other Go code that this checkout has tested.
+    const around = outputFoldersOf(code).filter((one) => one.includes(basename(above)));
+    expect(around).toHaveLength(2);
+    for (const output of [inCache, ...around]) {
       const before = hashKnownFailures(path, root);
       mkdirSync(join(output, 'known/raft'), { recursive: true });
       expect(hashKnownFailures(path, root), output).not.toBe(before);
