@@ -29,7 +29,7 @@ it('the report on a Submit that waits too long shows where it waits', async () =
   ]);
 });
 
-it('a follower that skips DoOp is told so, and the page has the fields of its rsm', async () => {
+it('the report names a follower that skips DoOp, and the page shows its rsm', async () => {
   const edits: Edit[] = [
     ['waiting sync.Map', 'waiting sync.Map\nskipped int', RSM],
     ['result := m', 'if _, ok := r.waiting.Load(op.ID); !ok { r.skipped++; continue }\nresult := m', RSM],

@@ -29,7 +29,7 @@ const OWN: Readonly<Record<string, Meanings>> = {
   'lockstep replay': {
     ok: 'the run passes',
     failed: "the run fails, or doesn't reach its test's situation",
-    unknown: "the run passes, but isn't the one that --graded names",
+    unknown: "the run passes, but doesn't match --graded",
     interrupted: 'interrupted',
   },
   'lockstep explore': {
