@@ -1,9 +1,10 @@
 import { discoverLabs, readSubmission } from '@lockstep/test-harness/runner';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { makeRow } from '../../grader/test/helpers.ts';
 import { chooseCode } from '../src/code/choose-code.ts';
+import { findSuites, lookFor } from '../src/code/failure-source.ts';
 import { layerFolders } from '../src/code/layers.ts';
 import { findOwnWork, placeAmong, workAround } from '../src/code/own-work.ts';
 import { showPass } from '../src/failures/show-pass.ts';
@@ -136,6 +137,32 @@ describe("inside a solution that doesn't work", () => {
     await lockstep(['test', 'raft', '--impl', '../../other', ...ONE], { cwd });
     expect((await lockstep(['replay', file], { cwd })).out).toContain('the same as when it was recorded');
   });
+});
+
+test("the failure of deleted code isn't replayed on a folder of the same name higher up", async () => {
+  const root = makeFolder({ 'mine/raft.ts': idleRaft('host.log("x");'), 'project/mine/raft.ts': idleRaft() });
+  const cwd = join(root, 'project');
+  await lockstep(['test', 'raft', '--impl', 'mine', ...ONE], { cwd });
+  rmSync(join(cwd, 'mine'), { recursive: true });
+  const file = '.lockstep/failures/raft-A-initial-election-1.json';
+  const { status, err } = await lockstep(['replay', file], { cwd });
+  expect([status, err]).toEqual([2, expect.stringContaining("came from mine, which wasn't found")]);
+});
+
+test.each([
+  'results/failures/a.json',
+  '.lockstep/failures/a.shrunk.json',
+  '.lockstep/failures/a.what-if.json',
+])('%s may have been written from higher up, so its code is found there', (file) => {
+  const root = makeFolder({ 'mine/raft.ts': '' });
+  expect(lookFor('mine', join(root, 'project', file))).toBe(join(root, 'mine'));
+});
+
+test('a failure that was replayed in a subfolder still finds its suite higher up', () => {
+  const root = makeFolder({ 'hidden.ts': '' });
+  const failure = { suites: ['hidden.ts'], test: { id: 'raft/H/one', title: '', about: '' } };
+  const file = join(root, 'mine/.lockstep/failures/a.json');
+  expect(findSuites(failure, file, [])).toEqual([join(root, 'hidden.ts')]);
 });
 
 describe('test never reports what it has not run', () => {

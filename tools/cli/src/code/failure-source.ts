@@ -83,10 +83,15 @@ export function whatToLoad(
  *
  * @param tests the ids of the lab's own tests.
  */
-export function findSuites({ suites, test }: Failure, file: string, tests: readonly string[]): string[] {
+export function findSuites(
+  { suites, test }: Pick<Failure, 'suites' | 'test'>,
+  file: string,
+  tests: readonly string[],
+): string[] {
   if (tests.includes(test.id)) return [];
   return suites.map((path) => {
-    const found = lookFor(path, file);
+    // A replay in another folder writes a new file, but keeps the paths of the suites.
+    const found = lookFor(path, file) ?? lookAbove(path, file);
     if (found !== undefined) return found;
     throw new UsageError(`The test ${test.id} belongs to the suite ${path}, which wasn't found.`);
   });
@@ -94,6 +99,9 @@ export function findSuites({ suites, test }: Failure, file: string, tests: reado
 
 /** Matches the start of a failure file's path, which is the folder where `lockstep test` ran. */
 const OWN_FOLDER = /^(.*?)[\\/]\.lockstep[\\/]/;
+
+/** Matches a file from `lockstep test`. `shrink` and `view` write beside it, but may have run in another folder. */
+const FROM_TEST = /[\\/]\.lockstep[\\/]failures[\\/][^\\/]+(?<!\.shrunk|\.what-if)\.json$/;
 
 /** Finds the code that a failure file refers to. */
 function findPath(path: string, file: string): string {
@@ -110,6 +118,11 @@ export function lookFor(path: string, file: string): string | undefined {
   const written = home === undefined ? undefined : resolve(home, path);
   if (written !== undefined && written !== resolve(path) && existsSync(written)) return written;
   if (existsSync(resolve(path))) return path;
+  // We know where the test ran, so a folder of that name higher up has unrelated code.
+  return FROM_TEST.test(resolve(file)) ? undefined : lookAbove(path, file);
+}
+
+function lookAbove(path: string, file: string): string | undefined {
   for (let folder = dirname(resolve(file)); ; folder = dirname(folder)) {
     if (existsSync(resolve(folder, path))) return resolve(folder, path);
     if (dirname(folder) === folder) return undefined;
