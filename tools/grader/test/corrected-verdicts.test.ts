@@ -63,6 +63,17 @@ test.each([
   expect([8, 9].map((release) => isCorrected(row, {} as Job, release))).toEqual([isRepeated, false]);
 });
 
+test.each([
+  ['raft/E/disk-worlds', true],
+  ['zab/search/worlds', true],
+  ['raft/E/busy-costs', false],
+])('a stored failure of %s from 1.4.0 with too many calls in a burst is repeated: %s', (id, isRepeated) => {
+  const property = 'calls for each of many commands';
+  const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
+  const row = { ...makeRow(id, '1', 'pass'), verdict };
+  expect([9, 10].map((release) => isCorrected(row, {} as Job, release))).toEqual([isRepeated, false]);
+});
+
 test("a stored failure from 1.4.0 is repeated if it exceeded Dynamo's idle traffic", () => {
   const property = 'bytes sent by equal copies';
   const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;

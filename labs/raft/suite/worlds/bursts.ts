@@ -34,8 +34,8 @@ export const BURST = {
   miss: ['none', 'crash', 'cut', 'large', 'answers'],
 } as const;
 
-/** These calls are free, so that the limit for each command also suits a short burst. */
-const OTHER_CALLS = 30;
+/** This many calls to each follower are free, because a leader may fill its pipeline before it starts to batch. */
+const PIPELINE_CALLS = 15;
 
 /** `raft/E/late-answers`. */
 const LATE_MS = 600;
@@ -125,7 +125,7 @@ export function stopwatch({ world, size }: Cluster): () => Spent {
 function boundBurst({ world, size }: Cluster, { commands, miss }: Burst, { calls, idle }: Spent): void {
   // Lost requests are retried, so there is no bound on calls.
   if (miss === 'large') return;
-  const each = Math.max(0, calls - OTHER_CALLS - idle.calls) / commands;
+  const each = Math.max(0, calls - PIPELINE_CALLS * (size - 1) - idle.calls) / commands;
   world.bound('calls for each of many commands', Math.round(each * 100) / 100, {
     atMost: BURST_CALLS * (size - 1),
     of: 'calls',

@@ -202,6 +202,8 @@ const CORRECTIONS: readonly Correction[] = [
   },
   // These releases measured idle traffic while only some servers had deleted a tombstone.
   { until: 9, affects: violations(/^dynamo\//, 'bytes sent by equal copies') },
+  // These releases gave a short burst the same free calls, however many followers there were.
+  { until: 9, affects: violations(/^(?:raft|paxos|zab)\/.*worlds/, 'calls for each of many commands') },
 ];
 
 /**
