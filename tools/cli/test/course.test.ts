@@ -6,9 +6,10 @@ import manifest from '../../../package.json' with { type: 'json' };
 import { makeLab } from '../../grader/test/helpers.ts';
 import { isInEdition, packEdition } from '../src/commands/course/edition.ts';
 import { handoutText } from '../src/commands/course/handouts.ts';
-import { SITE_WORKFLOW, workflowText } from '../src/commands/course/texts.ts';
+import { reportCourse } from '../src/commands/course/report.ts';
+import { projectTexts, SITE_WORKFLOW, workflowText } from '../src/commands/course/texts.ts';
 import { demandJobs } from '../src/commands/mr/demand-jobs.ts';
-import { makeFolder, ROOT } from './run-cli.ts';
+import { makeFolder, quietIo, ROOT } from './run-cli.ts';
 
 const [raft, kv, mapreduce] = ['raft', 'kv', 'mapreduce'].map((id) => ({
   ...makeLab([], id),
@@ -149,4 +150,21 @@ test.each([
     expect(major).toBeGreaterThanOrEqual(
       Object.entries(first).find(([own]) => own === name)?.[1] ?? Infinity,
     );
+});
+
+test("a course's README names the released assignments, or else the lab", () => {
+  const terms = { points: {}, otherSuites: {}, hiddenPoints: 0, summary: [], rules: [] };
+  const assignments = ['lab3a', 'lab3b'].map((assignment) => ({ ...terms, assignment }));
+  const labs = [makeLab([], 'raft'), makeLab([], 'kv')];
+  const text = projectTexts(labs, new Map([['raft', { ...terms, assignments }]])).get('README.md');
+  expect(text).toContain('| `npx lockstep test lab3a`, `npx lockstep test lab3b` |');
+  expect(text).toContain('| `npx lockstep test kv` |');
+  expect(text).toContain('`npx lockstep submit lab3a`');
+});
+
+test('the advice on a new course quotes its folder for the shell', () => {
+  const { io, said } = quietIo();
+  const own = [makeLab([], 'raft'), { ...makeLab([], 'kv'), layers: ['raft'] }];
+  reportCourse(io, 'my course', { own, below: [] }, own);
+  expect(said.at(-1)).toContain("course 'my course' --update");
 });

@@ -19,7 +19,7 @@ test('a standby prints the time of its copy when it lags, and when it stops', { 
     }).catch(reject);
   });
   let hasWarned = false;
-  const { out } = await lockstep(['standby', '--port', String(port), '--data', 'new'], {
+  const { out } = await lockstep(['standby', '--port', String(port), '--data', 'my copy'], {
     cwd: makeFolder(),
     onOutput: (text, interrupt) => {
       if (text.includes('follows')) stop.abort();
@@ -28,5 +28,5 @@ test('a standby prints the time of its copy when it lags, and when it stops', { 
       interrupt();
     },
   });
-  expect(out).toMatch(/(new may lack the writes since \S+Z\n)\1stopped; to take over/);
+  expect(out).toMatch(/(my copy may lack the writes since \S+Z\n)\1stopped; to take over.* --data 'my copy'/);
 });

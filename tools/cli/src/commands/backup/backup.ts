@@ -4,7 +4,7 @@ import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { shortPath } from '../../terminal/shell.ts';
+import { shellWord, shortPath } from '../../terminal/shell.ts';
 
 /** The options of `lockstep backup`. */
 export interface BackupOptions {
@@ -40,7 +40,7 @@ export async function restore(io: Io, file: string, options: RestoreOptions): Pr
   await refusing(restoreBackup(file, data));
   const { bold } = io.colors;
   io.out(said(io, `restored ${shortPath(data)} from the backup taken at ${header.taken}`));
-  const start = bold(`lockstep run ${system} --data ${shortPath(data)}`);
+  const start = bold(`lockstep run ${system} --data ${shellWord(shortPath(data))}`);
   io.out(said(io, `start it with ${start}, plus the options that you used before`));
   return EXIT.ok;
 }

@@ -5,7 +5,7 @@ import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { shortPath } from '../../terminal/shell.ts';
+import { shellWord, shortPath } from '../../terminal/shell.ts';
 import type { BackupOptions, RestoreOptions } from './backup.ts';
 
 /** A poll can hang for a minute before it fails, so we warn after this long without a new copy. */
@@ -55,6 +55,9 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   }
   if (lag !== '') io.out(lag);
   if (system === undefined) io.out(said(io, 'stopped; no data was received'));
-  else io.out(said(io, `stopped; to take over, run ${bold(`lockstep run ${system} --data ${folder}`)}`));
+  else
+    io.out(
+      said(io, `stopped; to take over, run ${bold(`lockstep run ${system} --data ${shellWord(folder)}`)}`),
+    );
   return system === undefined ? EXIT.unknown : EXIT.ok;
 }

@@ -75,7 +75,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   };
   warnOfReferences(io, edition, given, previous);
   const handouts = handoutsOf(labs, edition, terms);
-  const update = planUpdate(target, previous.texts, new Map([...projectTexts(labs), ...handouts]));
+  const update = planUpdate(target, previous.texts, new Map([...projectTexts(labs, terms), ...handouts]));
   const texts = new Map([
     ...handouts,
     ...startersOf(io, target, labs, previous),

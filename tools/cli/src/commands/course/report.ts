@@ -160,7 +160,7 @@ export function reportCourse(
   io.out(`  ${ownCommand()} grade CLASS ${work}${settings}`);
   if (layered.length > 0) {
     const [id = 'raft'] = layered[0]?.layers ?? [];
-    const command = `${ownCommand()} course ${path} --update --reference ${id}`;
+    const command = `${ownCommand()} course ${shellWord(path)} --update --reference ${id}`;
     io.out(said(io, `After the deadline for ${id}, run "${command}" to add our compiled reference.`));
   }
 }

@@ -1,13 +1,16 @@
 import { toJson } from '@lockstep/runs';
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 
 /** Where a course has its {@link SITE_WORKFLOW}. */
 export const SITE_WORKFLOW_PATH = '.github/workflows/site.yml';
 
 /** Returns the course's texts besides the handouts, by path. */
-export function projectTexts(labs: readonly LabInfo[]): Map<string, string> {
+export function projectTexts(
+  labs: readonly LabInfo[],
+  terms: ReadonlyMap<string, CourseTerms> = new Map(),
+): Map<string, string> {
   return new Map([
-    ['README.md', readmeText(labs)],
+    ['README.md', readmeText(labs, terms)],
     ['.gitignore', GIT_IGNORE],
     ['.github/workflows/labs.yml', workflowText(labs)],
     [SITE_WORKFLOW_PATH, SITE_WORKFLOW],
@@ -27,13 +30,15 @@ export function manifestText(tarball: string, engines: string): string {
 }
 
 /** Returns the course's README. */
-function readmeText(labs: readonly LabInfo[]): string {
+function readmeText(labs: readonly LabInfo[], terms: ReadonlyMap<string, CourseTerms>): string {
+  const namesOf = (lab: string): string[] =>
+    terms.get(lab)?.assignments?.map(({ assignment = lab }) => assignment) ?? [lab];
   const [first] = labs;
   const id = first?.id ?? 'raft';
-  const rows = labs.map(
-    ({ id, title, entry }) =>
-      `| [${title}](labs/${id}/README.md) | \`work/${id}/${entry}\` | \`npx lockstep test ${id}\` |`,
-  );
+  const rows = labs.map(({ id, title, entry }) => {
+    const commands = namesOf(id).map((name) => `\`npx lockstep test ${name}\``);
+    return `| [${title}](labs/${id}/README.md) | \`work/${id}/${entry}\` | ${commands.join(', ')} |`;
+  });
   return `# Distributed systems: the labs
 
 Use Node 24; 20.20 is the oldest version that works. First, run this in this folder:
@@ -53,7 +58,7 @@ On GitHub, each push tests every lab, and cancels the run of the push before it.
 owner's Actions minutes: about one for a lab that you haven't begun, and two to five for a finished one. To skip
 the run, put \`[skip ci]\` in your commit message.
 
-\`npx lockstep submit ${id}\` checks that the grader will accept your work, and writes the file to hand in.
+\`npx lockstep submit ${namesOf(id)[0] ?? id}\` checks that the grader will accept your work, and writes the file to hand in.
 Remember to commit your work: \`git add work && git commit\`.
 `;
 }
