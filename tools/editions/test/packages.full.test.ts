@@ -113,6 +113,30 @@ describe('the package, installed in an empty folder', () => {
     await expectGoToPass(await projectWith(tarball), 'mapreduce', 'B/file-crashes');
   });
 
+  it('builds and type-checks a solution when pnpm has linked its dependencies', async () => {
+    const project = emptyFolder();
+    writeFileSync(join(project, 'package.json'), '{ "private": true }');
+    expect(await run(project, 'npx', ['--yes', 'pnpm@10.34.11', 'add', tarball])).toMatchObject({
+      status: 0,
+    });
+    const entry = join(copyExample('raft/async-loops', join(project, 'mine')), 'raft.ts');
+    // Type errors are cached by the source's text.
+    writeFileSync(entry, `export const wrong: number = ${JSON.stringify(project)};\n`, { flag: 'a' });
+    const { output } = await lockstep(
+      project,
+      'test',
+      'raft',
+      '--impl',
+      'mine',
+      '--part',
+      'A',
+      '--seeds',
+      '1',
+    );
+    expect(output).toMatch(/(\d+) of \1 tests passed/);
+    expect(output).toContain("Type 'string' is not assignable to type 'number'");
+  });
+
   // npm first installs all dependencies of a checkout, which takes longer than everything else here.
   it.each([
     ['the git URL', () => Promise.resolve(`git+file://${REPO_ROOT}`)],

@@ -1,7 +1,8 @@
 import * as api from '@lockstep/api';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
+import { bundlerNeeds } from './bundler-needs.ts';
 import { bundleOf } from './program-cache.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
 import type { ChildEnd } from '../process/child-process.ts';
@@ -47,9 +48,9 @@ export interface BundleOptions {
   readonly keepsSources?: boolean;
 }
 
-/** esbuild isn't bundled into the child's script. It's a native program, in a separate package for each platform. */
+/** esbuild isn't bundled into the child's script. */
 const BUNDLER = dependencyFolder('esbuild');
-const BUNDLER_READS = [BUNDLER, join(dirname(BUNDLER), '@esbuild')];
+const BUNDLER_NEEDS = bundlerNeeds(BUNDLER);
 
 const CODES = [
   'no-folder',
@@ -143,7 +144,7 @@ async function askBuilder(
   const options = {
     script: await bundleOf(BUILD_PROGRAM),
     nodeFlags: [`--max-old-space-size=${BUILD_HEAP_MB}`, '--no-warnings'],
-    reads: BUNDLER_READS,
+    ...BUNDLER_NEEDS,
     dataMb: BUILD_DATA_MB,
     cpuSeconds: BUILD_CPU_SECONDS,
     maxLineBytes: 64 * 2 ** 20,

@@ -19,6 +19,8 @@ export interface ChildOptions {
   readonly nodeFlags: readonly string[];
   /** The absolute paths that the child reads besides its script. */
   readonly reads?: readonly string[];
+  /** Variables that only a child in `bwrap` gets, because it sees other paths. */
+  readonly env?: Readonly<Record<string, string>>;
   /** The limit on the process's data segment, in MiB. Needs `prlimit`. */
   readonly dataMb: number;
   /** The stack limit in MiB. Needs `prlimit`. */
@@ -201,10 +203,11 @@ async function start(options: ChildOptions, walls: readonly OsWall[]): Promise<C
 }
 
 async function tryStart(options: ChildOptions, walls: readonly OsWall[]): Promise<ChildProcess> {
-  const { script, args: given = [], nodeFlags, reads = [], dataMb, stackMb, cpuSeconds } = options;
+  const { script, args: given = [], nodeFlags, reads = [], env = {}, dataMb, stackMb, cpuSeconds } = options;
   const needs = {
     script,
     reads,
+    env,
     dataMb,
     ...(stackMb === undefined ? {} : { stackMb }),
     ...(cpuSeconds === undefined ? {} : { cpuSeconds }),

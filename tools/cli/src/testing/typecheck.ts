@@ -40,7 +40,8 @@ const waiting = new WaitingChildren(50, 1);
 export async function typeErrors(folder: string, lab: LabInfo, signal?: AbortSignal): Promise<string[]> {
   const read = await readWork(folder, lab);
   if (!read.ok) return [];
-  const compiler = dependencyFolder('typescript');
+  // pnpm installs a link, which Node's permission model wouldn't let the child follow.
+  const compiler = realpathSync(dependencyFolder('typescript'));
   const request = requestFor(compiler, read.sources.files, lab.entry);
   const manifest = readFileSync(join(compiler, 'package.json'), 'utf8');
   const inputs = { request: JSON.stringify(request), manifest };
@@ -76,7 +77,7 @@ async function check(
   signal: AbortSignal | undefined,
 ): Promise<TypeCheckError[] | undefined> {
   const script = await bundleOf(TYPES_PROGRAM);
-  const readable = readFlags([script, join(realpathSync(compiler), '*')]);
+  const readable = readFlags([script, join(compiler, '*')]);
   // A check finishes before optimization pays off, so --no-opt saves a third of the time.
   const speed = ['--no-opt', `--max-old-space-size=${HEAP_MB}`];
   const keeper = new ChildKeeper(undefined, waiting);
