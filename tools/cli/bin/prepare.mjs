@@ -5,8 +5,10 @@ import { existsSync, realpathSync } from 'node:fs';
 
 const { npm_command: command = '', npm_config_local_prefix: project } = process.env;
 const isOwnProject = project !== undefined && realpathSync(project) === realpathSync('.');
+// An unpacked tarball from `npm pack` still has this script, but is built already.
+const hasSources = existsSync(new URL('../../editions', import.meta.url));
 
-if (!isOwnProject || ['pack', 'publish', 'run', 'run-script'].includes(command)) {
+if (hasSources && (!isOwnProject || ['pack', 'publish', 'run', 'run-script'].includes(command))) {
   if (!existsSync('node_modules/tsx')) {
     process.stderr.write(`lockstep: The dependencies aren't installed. Run "npm ci" in ${process.cwd()}.\n`);
     process.exit(1);

@@ -9,7 +9,13 @@ import { emptyFolder } from './installed.ts';
 
 const words = z.record(z.string(), z.string());
 const manifest = z
-  .object({ bin: words, dependencies: words, scripts: words, packageManager: z.string() })
+  .object({
+    bin: words,
+    dependencies: words,
+    scripts: words,
+    files: z.array(z.string()),
+    packageManager: z.string(),
+  })
   .parse(JSON.parse(readFileSync(join(REPO_ROOT, 'package.json'), 'utf8')));
 
 test('the repository declares both commands, because npm 12 runs no script that could add one', () => {
@@ -44,6 +50,14 @@ test.each([
   const script = join(REPO_ROOT, 'tools/cli/bin/prepare.mjs');
   const { status, stderr } = spawnSync(process.execPath, [script], { cwd, env, encoding: 'utf8' });
   expect([status, stderr.includes('Run "npm ci"')]).toEqual([Number(builds), builds]);
+});
+
+test('an unpacked tarball has its prepare script, which has nothing left to build', () => {
+  const cwd = emptyFolder();
+  for (const path of manifest.files.filter((one) => one.startsWith('tools/cli/bin/')))
+    cpSync(join(REPO_ROOT, path), join(cwd, path));
+  const { status } = spawnSync(process.execPath, ['tools/cli/bin/prepare.mjs'], { cwd, env: {} });
+  expect(status).toBe(0);
 });
 
 test('the package needs exact versions', () => {
