@@ -65,8 +65,9 @@ export class Clerk implements KvClerk {
   /** Tries the servers in turn until one replies. */
   private async ask(request: Request): Promise<Exclude<Reply, { is: 'busy' }>> {
     let place = this.favourite;
+    let inTurn = place;
     for (let asked = 1; ; asked++) {
-      let next = (place + 1) % this.servers.length;
+      let next: number | undefined;
       try {
         const server = this.host.peer<Service>(this.servers[place] ?? '');
         const reply = await server.ask(request, { timeoutMs: PATIENCE_MS });
@@ -80,7 +81,7 @@ export class Clerk implements KvClerk {
       } catch {
         // The request may have run anyway, but its number makes a retry safe.
       }
-      place = next;
+      place = next ?? ++inTurn % this.servers.length;
       if (asked % this.servers.length === 0) await this.host.clock.sleep(this.host.random.integer(...REST_MS));
     }
   }

@@ -30,6 +30,8 @@ export const makeClerk: KvClerkFactory = (host, servers) => {
   /** Tries the servers in turn. */
   async function ask<T>(send: (box: Client<Mailbox>, options: CallOptions) => Promise<Answer<T>>): Promise<T> {
     let place = favourite;
+    // Hints don't move this, so stale ones can't keep us from any server.
+    let inTurn = place;
     for (let round = 1; ; round++) {
       const box = boxes[place];
       const reply = box === undefined ? undefined : await send(box, { timeoutMs: 400 }).catch(() => undefined);
@@ -38,7 +40,7 @@ export const makeClerk: KvClerkFactory = (host, servers) => {
         return reply.answer;
       }
       const hint = reply === undefined ? -1 : servers.indexOf(reply.ask);
-      place = hint >= 0 && hint !== place && round % 3 !== 0 ? hint : (place + 1) % servers.length;
+      place = hint >= 0 && hint !== place && round % 3 !== 0 ? hint : ++inTurn % servers.length;
       if (round % servers.length === 0) await host.clock.sleep(host.random.integer(5, 80));
     }
   }
