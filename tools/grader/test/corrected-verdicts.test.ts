@@ -64,11 +64,12 @@ test.each([
 });
 
 test.each([
-  ['raft/E/disk-worlds', true],
-  ['zab/search/worlds', true],
-  ['raft/E/busy-costs', false],
-])('a stored failure of %s from 1.4.0 with too many calls in a burst is repeated: %s', (id, isRepeated) => {
-  const property = 'calls for each of many commands';
+  ['raft/E/disk-worlds', 'calls for each of many commands', true],
+  ['zab/search/worlds', 'calls for each of many commands', true],
+  ['raft/E/busy-costs', 'calls for each of many commands', false],
+  ['paxos/E/worlds', 'bytes to catch up', true],
+  ['paxos/E/scale-worlds', 'bytes to catch up', false],
+])('a stored failure of %s from 1.4.0 that exceeded "%s" is repeated: %s', (id, property, isRepeated) => {
   const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
   const row = { ...makeRow(id, '1', 'pass'), verdict };
   expect([9, 10].map((release) => isCorrected(row, {} as Job, release))).toEqual([isRepeated, false]);

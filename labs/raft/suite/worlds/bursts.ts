@@ -50,13 +50,15 @@ export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> 
   const { world, size } = cluster;
   const leader = await cluster.checkOneLeader();
   const term = cluster.termOf(leader);
+  // A whole election may fit between two polls of a wait, which then doesn't notice it.
+  const isSameTerm = (): boolean => cluster.servers.every((node) => cluster.termOf(node) <= term);
   const follower = cluster.after(leader, 1 + (burst.place % (size - 1)));
   await beginToMiss(cluster, burst, leader, follower);
   const spentOnBurst = stopwatch(cluster);
   const index = await startAll(cluster, leader, burst);
   const isMissed = burst.miss !== 'none' && burst.miss !== 'answers';
   const isAgreed = (await cluster.waitFor(index, isMissed ? size - 1 : size, term)) !== undefined;
-  if (isAgreed) boundBurst(cluster, burst, spentOnBurst());
+  if (isAgreed && isSameTerm()) boundBurst(cluster, burst, spentOnBurst());
 
   if (isMissed) await cluster.sleep(burst.miss === 'large' ? LOSING_MS : AWAY_MS);
   const spentOnCatchingUp = stopwatch(cluster);
@@ -65,7 +67,7 @@ export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> 
   cluster.restart(follower);
   // Stop if an election intervenes, because it adds to the cost and may overwrite the commands.
   if ((await cluster.waitFor(index, size, term)) === undefined) return;
-  boundCatchingUp(cluster, burst, leader, spentOnCatchingUp());
+  if (isSameTerm()) boundCatchingUp(cluster, burst, leader, spentOnCatchingUp());
   // After a restart the service applies every entry again.
   const { applyMs = 0 } = world.settings as ServiceSettings;
   // The wait above polls less and less often, so it may have ended long after the last command was applied.

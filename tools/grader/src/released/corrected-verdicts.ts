@@ -204,6 +204,14 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 9, affects: violations(/^dynamo\//, 'bytes sent by equal copies') },
   // These releases gave a short burst the same free calls, however many followers there were.
   { until: 9, affects: violations(/^(?:raft|paxos|zab)\/.*worlds/, 'calls for each of many commands') },
+  // These releases could count a quick election as part of catching up.
+  {
+    until: 9,
+    affects: violations(
+      /^(?:raft|paxos|zab)\/\w+\/(?:snapshot-|disk-|clock-|succession-)?worlds/,
+      ...CATCHING_UP,
+    ),
+  },
 ];
 
 /**
