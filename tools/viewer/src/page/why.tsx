@@ -16,6 +16,9 @@ interface Props {
 
 /** Lists the events that led to the failure. */
 export function Why({ run, path, cursor, onPick }: Props): VNode {
+  const lines = run.view.why.map(({ kind, sequence }) =>
+    kind === 'boot' ? undefined : run.lines.lineOf(sequence),
+  );
   return (
     <section aria-labelledby="why">
       <h2 id="why">{say('Why it failed')}</h2>
@@ -30,7 +33,11 @@ export function Why({ run, path, cursor, onPick }: Props): VNode {
               <span class="time">{formatTime(atUs, 1_000)}</span>{' '}
               <strong>{visibleText([from, node].filter((one) => one !== undefined).join(' → '))}</strong>{' '}
               {kind === 'violation' ? say('the test fails here') : visibleText(say(text))}{' '}
-              <Place run={run} line={kind === 'boot' ? undefined : run.lines.lineOf(sequence)} />
+              {/* If the verdict repeated its step's line, that line would look faulty. */}
+              <Place
+                run={run}
+                line={kind === 'violation' && lines[i] === lines[i - 1] ? undefined : lines[i]}
+              />
             </button>
           </li>
         ))}
