@@ -42,6 +42,14 @@ test("stored runs from an interrupted grading don't shorten the estimate", () =>
   expect(pace.leftMs()).toBeCloseTo(49 * MINUTE);
 });
 
+test('there is no estimate once the wait for a run has outlasted it', () => {
+  pace.begins(4);
+  for (const name of ['ann', 'bob', 'cat']) grade(name, 4000);
+  expect(pace.leftMs()).toBe(4000);
+  now += MINUTE;
+  expect(pace.leftMs()).toBeUndefined();
+});
+
 test('runs of unfinished submissions count', () => {
   pace.begins(2);
   grade('ann', MINUTE);

@@ -14,6 +14,7 @@ export class Pace implements GradeProgress {
   readonly #underWay = new Map<string, UnderWay>();
   #ranByDone = 0;
   #firstMadeAt: number | undefined;
+  #lastRanAt = 0;
   /** The total number of submissions. */
   all = 0;
   /** The number of finished submissions. */
@@ -41,6 +42,7 @@ export class Pace implements GradeProgress {
   ran(submission: string): void {
     this.#of(submission).ran++;
     this.runs++;
+    this.#lastRanAt = this.#clock();
   }
 
   made(): void {
@@ -62,7 +64,9 @@ export class Pace implements GradeProgress {
   leftMs(): number | undefined {
     const passedMs = this.#clock() - (this.#firstMadeAt ?? Infinity);
     if (passedMs < LEAST_MS || this.runsMade === 0) return undefined;
-    return (this.#leftRuns() * passedMs) / this.runsMade;
+    const leftMs = (this.#leftRuns() * passedMs) / this.runsMade;
+    // The pace says nothing about a wait as long as this, such as for Go's compiler.
+    return this.#clock() - this.#lastRanAt > leftMs ? undefined : leftMs;
   }
 
   /** Assumes that the remaining submissions need as many runs as the others. */
