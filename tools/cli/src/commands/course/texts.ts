@@ -35,6 +35,7 @@ function readmeText(labs: readonly LabInfo[], terms: ReadonlyMap<string, CourseT
     terms.get(lab)?.assignments?.map(({ assignment = lab }) => assignment) ?? [lab];
   const [first] = labs;
   const id = first?.id ?? 'raft';
+  const [work = id] = namesOf(id);
   const rows = labs.map(({ id, title, entry }) => {
     const commands = namesOf(id).map((name) => `\`npx lockstep test ${name}\``);
     return `| [${title}](labs/${id}/README.md) | \`work/${id}/${entry}\` | ${commands.join(', ')} |`;
@@ -58,7 +59,7 @@ On GitHub, each push tests every lab, and cancels the run of the push before it.
 owner's Actions minutes: about one for a lab that you haven't begun, and two to five for a finished one. To skip
 the run, put \`[skip ci]\` in your commit message.
 
-\`npx lockstep submit ${namesOf(id)[0] ?? id}\` checks that the grader will accept your work, and writes the file to hand in.
+\`npx lockstep submit ${work}\` checks that the grader will accept your work, and writes the file to hand in.
 Remember to commit your work: \`git add work && git commit\`.
 `;
 }
