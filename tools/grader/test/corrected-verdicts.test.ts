@@ -19,23 +19,6 @@ test.each([
   expect([8, 9].map((release) => isCorrected(row, {} as Job, release))).toEqual([true, false]);
 });
 
-test("a stored failure from 1.3.0 is repeated if a restarted Paxos server cost too much, but not Zab's", () => {
-  const verdict = {
-    status: 'fail',
-    kind: 'budget',
-    property: 'bytes to catch up',
-    message: '',
-    atMs: 0,
-  } as const;
-  const isRepeated = (lab: string, release: number): boolean =>
-    isCorrected({ ...makeRow(`${lab}/E/disk-worlds`, '1', 'pass'), verdict }, {} as Job, release);
-  expect([isRepeated('paxos', 8), isRepeated('paxos', 9), isRepeated('zab', 8)]).toEqual([
-    true,
-    false,
-    false,
-  ]);
-});
-
 test.each([
   ['primary-backup/D/worlds', 'single-machine equivalence', 'no packet twice'],
   ['primary-backup/D/disk-worlds', 'one disk', 'no packet lost'],
@@ -72,7 +55,11 @@ test.each([
 ])('a stored failure of %s from 1.4.0 that exceeded "%s" is repeated: %s', (id, property, isRepeated) => {
   const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
   const row = { ...makeRow(id, '1', 'pass'), verdict };
-  expect([9, 10].map((release) => isCorrected(row, {} as Job, release))).toEqual([isRepeated, false]);
+  expect([8, 9, 10].map((release) => isCorrected(row, {} as Job, release))).toEqual([
+    isRepeated,
+    isRepeated,
+    false,
+  ]);
 });
 
 test("a stored failure from 1.4.0 is repeated if it exceeded Dynamo's idle traffic", () => {

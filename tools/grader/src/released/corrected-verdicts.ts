@@ -179,11 +179,6 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 7, affects: violations(/^primary-backup\//, 'single-machine equivalence', 'one disk') },
   // These releases gave a sequence of new clerks the time limit of one operation.
   { until: 7, affects: violations(/^kv\/(?!A\/)\w+\/[\w-]*worlds/, 'progress') },
-  // These releases didn't allow for a restarted server that needs the chosen values again.
-  {
-    until: 8,
-    affects: violations(/^paxos\/\w+\/(?:snapshot-|disk-|clock-|succession-)?worlds/, ...CATCHING_UP),
-  },
   // These releases measured the snapshot of a follower that hadn't caught up.
   { until: 8, affects: violations(/^kv\//, 'bytes of the snapshot for 100 more puts') },
   // These releases counted the wait for a crashed backup as a wait for a copy.
@@ -204,7 +199,8 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 9, affects: violations(/^dynamo\//, 'bytes sent by equal copies') },
   // These releases gave a short burst the same free calls, however many followers there were.
   { until: 9, affects: violations(/^(?:raft|paxos|zab)\/.*worlds/, 'calls for each of many commands') },
-  // These releases could count a quick election as part of catching up.
+  // These releases could count a quick election as part of catching up. Up to release 8, they also didn't allow for a
+  // restarted Paxos server that needs the chosen values again.
   {
     until: 9,
     affects: violations(
