@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/api';
 /** The minimum number of complaints before a worker is suspected. */
 const LEAST_COMPLAINTS = 2;
 
-/** A complaint is remembered for this many ms or this many worker timeouts, whichever is longer. */
+/** At first, a complaint counts for this many ms or this many worker timeouts, whichever is longer. */
 const MEMORY_MS = 10_000;
 const MEMORY_TIMEOUTS = 5;
 
@@ -14,7 +14,7 @@ const MEMORY_TIMEOUTS = 5;
  */
 export class Suspicion {
   #complaints: { readonly between: readonly NodeId[]; readonly at: number }[] = [];
-  readonly #memoryMs: number;
+  #memoryMs: number;
 
   /** @param timeoutMs the worker timeout. A worker keeps retrying a fetch for that long before it complains. */
   constructor(timeoutMs: number) {
@@ -22,6 +22,10 @@ export class Suspicion {
   }
 
   complain(by: NodeId, about: NodeId, now: number): void {
+    const first = this.#complaints.find(({ between }) => between.includes(by) && between.includes(about));
+    const ageMs = now - (first?.at ?? now);
+    // The fault has outlasted our memory. With long tasks, the worker could return and spoil each rerun, forever.
+    if (ageMs >= this.#memoryMs) this.#memoryMs = 2 * ageMs;
     this.#complaints.push({ between: [by, about], at: now });
   }
 
@@ -32,16 +36,11 @@ export class Suspicion {
 
   /** Returns true if a worker shouldn't get any tasks for now. */
   isShunned(worker: NodeId, others: readonly NodeId[], now: number): boolean {
-    this.#complaints = this.#complaints.filter(({ at }) => now - at < this.#memoryMs);
-    const own = this.#count(worker);
+    const recent = this.#complaints.filter(({ at }) => now - at < this.#memoryMs);
+    const count = (node: NodeId): number => recent.filter(({ between }) => between.includes(node)).length;
+    const own = count(worker);
     if (own < LEAST_COMPLAINTS || others.length === 0) return false;
     // Break ties arbitrarily, by id.
-    return others.every(
-      (other) => own > this.#count(other) || (own === this.#count(other) && worker > other),
-    );
-  }
-
-  #count(node: NodeId): number {
-    return this.#complaints.filter(({ between }) => between.includes(node)).length;
+    return others.every((other) => own > count(other) || (own === count(other) && worker > other));
   }
 }

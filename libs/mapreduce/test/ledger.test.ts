@@ -114,6 +114,19 @@ describe('suspicion', () => {
     expect(suspicion.isShunned('n1', ['n2', 'n3'], 60_000)).toBe(false);
   });
 
+  it('outlasts a rerun of long map tasks once two workers have failed each other again', () => {
+    const suspicion = new Suspicion(1_000);
+    for (const now of [0, 1, 60_000, 60_001]) suspicion.complain('n1', 'n2', now);
+    expect([150_000, 200_000].map((now) => suspicion.isShunned('n2', ['n1'], now))).toEqual([true, false]);
+  });
+
+  it('stays short if an earlier complaint was between other workers', () => {
+    const suspicion = new Suspicion(1_000);
+    suspicion.complain('n3', 'n4', 0);
+    for (const now of [60_000, 60_001]) suspicion.complain('n1', 'n2', now);
+    expect([65_000, 75_000].map((now) => suspicion.isShunned('n2', ['n1'], now))).toEqual([true, false]);
+  });
+
   it('outlasts the wait between two complaints if the worker timeout is long', () => {
     const suspicion = new Suspicion(30_000);
     suspicion.complain('n2', 'n1', 30_000);

@@ -1,6 +1,7 @@
 import * as runner from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { withFormerReferences } from '../src/released/former-references.ts';
+import { RELEASES } from '../src/released/releases.ts';
 import { jobBase, ReferenceShelf } from '../src/running/implementation.ts';
 
 test.each([
@@ -12,4 +13,10 @@ test.each([
   const former = withFormerReferences(await shelf.load(shelf.lab(lab)));
   const job = { ...jobBase(former), runs: [{ test: `${lab}/${name}`, seed: '1' }] };
   expect((await runner.runJob(job, () => undefined)).rows).toMatchObject([{ traceHash }]);
+});
+
+test("undoing the fix of MapReduce's reference gives it the hash that 1.4.0 recorded", async () => {
+  const shelf = new ReferenceShelf(runner, await runner.discoverLabs());
+  const { bundle } = withFormerReferences(await shelf.load(shelf.lab('mapreduce')));
+  expect(bundle.hash).toBe(RELEASES[8]?.['mapreduce']?.runs?.reference);
 });

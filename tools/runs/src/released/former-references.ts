@@ -15,6 +15,8 @@ const FIXES = [
   { now: 'Math.min(firstIndex, this.#storedLast + 1)', before: 'firstIndex' },
   // A clerk went on from the server that a hint had named.
   { now: '(this.#cursor);', before: '(this.#current);' },
+  // MapReduce avoided a worker only for a fixed time. In 1.4.0, that reference still had the hash of 1.3.0.
+  { now: 'ageMs >= this.#memoryMs', before: 'false' },
 ];
 
 /** Makes the references among this code behave as they did up to 1.3.0. */
