@@ -332,7 +332,12 @@ export class Cluster extends BaseCluster<Driver> {
   /** Waits until the coordinator notices that it has lost the output of finished map tasks. */
   mapsUndone(mapTasks: number): Promise<boolean> {
     const isUndone = (): boolean => (this.progress?.map.done ?? 0) < mapTasks;
-    return this.when(say('maps undone', {}), isUndone, 1, N.PER_FAILURE_MS);
+    const what = say('maps undone', {});
+    if (!this.workers.every((node) => this.world.isUp(node)))
+      return this.when(what, isUndone, 1, N.PER_FAILURE_MS);
+    // A worker that is back never times out. Only a failed fetch has to reveal its loss, and none may be due yet.
+    const latest = this.world.now + N.PER_FAILURE_MS;
+    return this.when(what, () => isUndone() || this.world.now >= latest);
   }
 
   committed(n: number): Promise<boolean> {

@@ -61,6 +61,12 @@ export const TASK_MS = 50;
 /** Extra time for each attempt that throws, in ms. */
 export const FAILED_ATTEMPT_MS = 1_000;
 
+/** Extra time for a random job on slow or lossy links, in ms. */
+export const LINKS_MS = 60_000;
+
+/** On lossy links, a large job gets this many ms per byte of input instead, because it may fetch block by block. */
+export const LOSSY_BYTE_MS = 8;
+
 /** Extra time for each kilobyte of pairs, in ms. */
 export const KILOBYTE_MS = 20;
 

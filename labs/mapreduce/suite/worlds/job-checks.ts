@@ -63,10 +63,13 @@ export function checkReport(
   { world, progress }: Cluster,
   { isBad, inputs }: JobOptions,
   job: Expected,
+  isLossy: boolean,
 ): void {
   const { inputBytes } = job;
   const done = progress?.inputBytes.done ?? 0;
-  world.bound('input bytes done in the end', done, { atLeast: inputBytes, atMost: inputBytes });
+  // Lost heartbeats reset a worker's map tasks, and the job may finish before they run again.
+  const atLeast = isLossy && progress?.map.done !== job.mapTasks ? 0 : inputBytes;
+  world.bound('input bytes done in the end', done, { atLeast, atMost: inputBytes });
   const records = inputs.flatMap(recordsOf).filter((record) => isBad?.(record) === true).length;
   const bad = isBad === undefined ? 0 : records + 1;
   world.bound('records and keys skipped', progress?.skipped ?? 0, { atLeast: bad, atMost: bad });

@@ -5,7 +5,14 @@ import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected, JobOptions } from '../../src/cluster.ts';
 import { drawInputs } from '../../src/text.ts';
 import { checkCombiner, checkFailure, checkTries } from '../shared/checks.ts';
-import { PER_FAILURE_MS, SLACK_MS, STUCK_ALONE_MS, STUCK_TASKS } from '../shared/limits.ts';
+import {
+  LINKS_MS,
+  LOSSY_BYTE_MS,
+  PER_FAILURE_MS,
+  SLACK_MS,
+  STUCK_ALONE_MS,
+  STUCK_TASKS,
+} from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJob, makeJob, paceOf, recordsOfMaps } from './drawn-jobs.ts';
 import type { DrawnJob, Trouble } from './drawn-jobs.ts';
@@ -54,9 +61,6 @@ export function drawJobsPlan(draw: Draw, jobs: number): JobsPlan {
 /** The slowdown of the application on a stuck machine. */
 const STUCK = 10_000;
 
-/** Extra time for a job on slow or lossy links. */
-const LINKS_MS = 60_000;
-
 /** A task needs no backup if it is shorter than this, or takes about as long as the others. */
 const LEAST_BACKUP_MS = 900;
 const EVEN = 1.5;
@@ -101,7 +105,8 @@ function post(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob, trouble
   const longestMs = longest({ made, expected, ...pace });
   const stuckMs =
     stuckFor(expected.mapTasks, longestMs.map) + stuckFor(expected.keys.length, longestMs.reduce);
-  const allowedMs = SLACK_MS + (isStuck ? stuckMs : 0) + (isPlain ? 0 : LINKS_MS);
+  const linksMs = Math.max(LINKS_MS, world.loses ? expected.inputBytes * LOSSY_BYTE_MS : 0);
+  const allowedMs = SLACK_MS + (isStuck ? stuckMs : 0) + (isPlain ? 0 : linksMs);
   const withinMs = (job.isPoisoned ? 4 : 1) * (expected.mapMs + expected.reduceMs) + allowedMs;
   return { made, expected, isPlain, isStuck, backupTasks, withinMs, ...pace };
 }
@@ -158,7 +163,7 @@ async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob
   else if (isPlain && !isStuck) await checkMidway(cluster, expected);
   await cluster.succeed(withinMs);
   const tookMs = cluster.world.now - now;
-  checkReport(cluster, made, expected);
+  checkReport(cluster, made, expected, world.loses);
   checkMemory(cluster, made);
   if (isExact && job.isPoisoned && trouble === 'skipped') checkTries(cluster, SKIPPED_AFTER, made.isBad);
   // Skip these checks after a pause or a partition, because the silent worker may rightly be treated as a straggler
