@@ -26,6 +26,11 @@ describe("a submission's globals", () => {
     expect([offsets[0], wallClockOffsetMs('controller')]).toEqual([0, 0]);
   });
 
+  it.each(['g1', 'g2', 'g40'])('give each server of the group %s its own wall clock', (group) => {
+    const offsets = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].map((letter) => wallClockOffsetMs(group + letter));
+    expect(new Set(offsets).size).toBe(7);
+  });
+
   it("follow the node's clock", async () => {
     const logs = await logsOfBody(`
       const show = (...what: unknown[]) => console.log(...what);

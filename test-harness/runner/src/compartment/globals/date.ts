@@ -12,13 +12,14 @@ const SPREAD_MS = 101;
 
 /**
  * Returns how many whole ms a machine's wall clock is ahead of the first server's. The offset is the same in every
- * run and boot. No two servers have the same time, so code that seeds its own generator from the clock gets different
- * numbers on each.
+ * run and boot. No two servers of a group have the same time, so code that seeds its own generator from the clock
+ * gets different numbers on each.
  *
- * @param id the node's id: `n1`, `n2`, …
+ * @param id the node's id: `n1`, `n2`, …, or `g1a`, `g1b`, … in a group
  */
 export function wallClockOffsetMs(id: string): number {
-  const number = Number(/\d{1,9}$/.exec(id)?.[0] ?? 1);
+  const [, digits = '1', letter] = /(\d{1,9})([a-z])?$/.exec(id) ?? [];
+  const number = letter === undefined ? Number(digits) : Number.parseInt(digits + letter, 36);
   return ((number - 1) * 37) % SPREAD_MS;
 }
 
