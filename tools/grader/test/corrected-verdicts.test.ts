@@ -52,6 +52,8 @@ test.each([
   ['raft/E/busy-costs', 'calls for each of many commands', false],
   ['paxos/E/worlds', 'bytes to catch up', true],
   ['paxos/E/scale-worlds', 'bytes to catch up', false],
+  ['mapreduce/C/jobs', 'job completion', true],
+  ['mapreduce/C/scale-jobs', 'job completion', false],
 ])('a stored failure of %s from 1.4.0 that exceeded "%s" is repeated: %s', (id, property, isRepeated) => {
   const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
   const row = { ...makeRow(id, '1', 'pass'), verdict };
@@ -60,6 +62,12 @@ test.each([
     isRepeated,
     false,
   ]);
+});
+
+test("a stored failure of shardkv from 1.4.0 is repeated only on a student's own Raft", () => {
+  const row = makeRow('shardkv/B/unassigned', '1', 'fail');
+  const jobs = [{ references: { raft: {} } }, {}] as unknown as Job[];
+  expect(jobs.map((job) => isCorrected(row, job, 9))).toEqual([true, false]);
 });
 
 test("a stored failure from 1.4.0 is repeated if it exceeded Dynamo's idle traffic", () => {

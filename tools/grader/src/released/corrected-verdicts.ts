@@ -199,6 +199,13 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 9, affects: violations(/^dynamo\//, 'bytes sent by equal copies') },
   // These releases gave a short burst the same free calls, however many followers there were.
   { until: 9, affects: violations(/^(?:raft|paxos|zab)\/.*worlds/, 'calls for each of many commands') },
+  // These releases demanded more than the handout after a lost disk, and on lossy links.
+  { until: 9, affects: violations(/^mapreduce\/\w+\/jobs/, 'job completion', 'input bytes done in the end') },
+  // These releases gave a group's servers the same time of day, with which a student's Raft may seed its timeouts.
+  {
+    until: 9,
+    affects: ({ test }, { references }) => test.startsWith('shardkv/') && references?.['raft'] !== undefined,
+  },
   // These releases could count a quick election as part of catching up. Up to release 8, they also didn't allow for a
   // restarted Paxos server that needs the chosen values again.
   {
