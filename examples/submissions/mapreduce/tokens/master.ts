@@ -7,7 +7,7 @@ type Task = {
   kind: 'map' | 'reduce';
   index: number;
   runs: Map<string, Run>;
-  done?: { token: string; boot: string; sizes: number[] };
+  done?: { token: string; boot: string; sizes: number[]; at: number };
   counted?: { counters: Record<string, number>; skipped: number };
   throws: number;
   throwsAt: Map<number | string, number>;
@@ -36,7 +36,7 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
   const reduces = Array.from({ length: job.reduceTasks }, (_, index) => task('reduce', index));
   const there = new Set(await shared.list(`${job.output}/part-`));
   for (const one of reduces) {
-    if (there.has(outputPath(job.output, one.index))) one.done = { token: '', boot: '', sizes: [] };
+    if (there.has(outputPath(job.output, one.index))) one.done = { token: '', boot: '', sizes: [], at: 0 };
   }
   const heard = new Map<string, number>();
   const latest = new Map<string, string>();
@@ -135,7 +135,7 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
     one.runs.delete(outcome.token);
     if (outcome.result === 'done' && one.done === undefined) {
       if (run !== undefined) took[one.kind].push(host.clock.now() - run.since);
-      one.done = { token: outcome.token, boot, sizes: outcome.sizes };
+      one.done = { token: outcome.token, boot, sizes: outcome.sizes, at: host.clock.now() };
       one.counted ??= { counters: outcome.counters, skipped: outcome.skipped };
       one.runs.clear();
     }
@@ -146,7 +146,10 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
       else if (++one.throws >= MAX_TASK_FAILURES) failure ??= `${one.kind} ${one.index}: ${outcome.message}`;
     }
     if (outcome.result === 'missing') {
-      for (const map of maps) if (map.done !== undefined && nodeOf(map.done.boot) === outcome.from) delete map.done;
+      // The report says nothing about output that is newer than its attempt.
+      for (const map of maps) {
+        if (map.done !== undefined && nodeOf(map.done.boot) === outcome.from && map.done.at <= run.since) delete map.done;
+      }
       if (outcome.answered) return;
       const by = nodeOf(boot);
       const about = complaints.get(by) ?? new Set<string>();
