@@ -52,6 +52,8 @@ test.each([
   ['raft/E/busy-costs', 'calls for each of many commands', false],
   ['paxos/E/worlds', 'bytes to catch up', true],
   ['paxos/E/scale-worlds', 'bytes to catch up', false],
+  ['primary-backup/C/scale-worlds', 'availability', true],
+  ['primary-backup/D/transition-worlds', 'availability', false],
   ['mapreduce/C/jobs', 'job completion', true],
   ['mapreduce/C/scale-jobs', 'job completion', false],
 ])('a stored failure of %s from 1.4.0 that exceeded "%s" is repeated: %s', (id, property, isRepeated) => {

@@ -42,6 +42,8 @@ export class Stage {
   readonly setup: Setup;
   /** How much longer than a failover the service may stall, because of the current faults. In ms. */
   slackMs = 0;
+  /** The period in which large messages from an earlier step's narrow channel may still arrive. */
+  #inFlight = { fromMs: 0, untilMs: 0 };
   /** The servers that may be the backup, and the epoch in which we observed that. */
   #pair: { readonly epoch: number; readonly backups: readonly NodeId[] };
   #requests = 0;
@@ -114,23 +116,36 @@ export class Stage {
     }
   }
 
-  /** Waits until `unfinished` returns `undefined`. Until then, its result describes the work that is left. */
-  async until(unfinished: () => Sentence | undefined): Promise<void> {
-    const { world } = this.cluster;
+  /** Records that messages sent before `fromMs` may need another `ms` to arrive. */
+  hasInFlight(fromMs: number, ms: number): void {
+    if (fromMs + ms > this.#inFlight.untilMs) this.#inFlight = { fromMs, untilMs: fromMs + ms };
+  }
+
+  /**
+   * Waits until `unfinished` returns `undefined`. Until then, its result describes the work that is left.
+   *
+   * @param inFlight a period in which a stall is the channel's fault.
+   */
+  async until(unfinished: () => Sentence | undefined, inFlight = { fromMs: 0, untilMs: 0 }): Promise<void> {
+    const { world, network } = this.cluster;
     const began = world.now;
     let last = { progress: this.#progress(), atMs: began };
     for (let why = unfinished(); why !== undefined; why = unfinished()) {
       const progress = this.#progress();
       if (progress !== last.progress) last = { progress, atMs: world.now };
       const waited = Math.round(world.now - last.atMs);
-      noteHeadroom('ms without progress', waited, FAILOVER_MS + this.slackMs);
-      if (waited > FAILOVER_MS + this.slackMs) {
+      const usualLimit = FAILOVER_MS + this.slackMs;
+      const limit = usualLimit + Math.max(0, inFlight.untilMs - last.atMs);
+      noteHeadroom('ms without progress', waited, limit);
+      if (waited > limit) {
         // A server that keeps claiming its epoch isn't waiting for a message or a timer.
         const lead = this.cluster.storage.isStillClaiming(last.atMs)
           ? {}
           : { lead: this.stallSince(last.atMs) };
         world.fail(broken('availability/stalled', { waited, why }, { kind: 'liveness', ...lead }));
       }
+      if (waited > usualLimit)
+        network.observe({ kind: 'takeover-delayed', ms: Math.ceil(world.now - inFlight.fromMs) });
       await this.#pause(began);
     }
   }
@@ -148,7 +163,9 @@ export class Stage {
 
   /** Waits until some server has won an epoch after `epoch`. */
   async successor(epoch: number): Promise<void> {
-    await this.until(() => (this.cluster.storage.epoch > epoch ? undefined : this.#noSuccessor()));
+    const { storage } = this.cluster;
+    // A failed server looks alive for as long as its messages keep arriving.
+    await this.until(() => (storage.epoch > epoch ? undefined : this.#noSuccessor()), this.#inFlight);
   }
 
   /** Waits until the guest has served all requests, its packets have left, and its backup has caught up. */

@@ -199,6 +199,8 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 9, affects: violations(/^dynamo\//, 'bytes sent by equal copies') },
   // These releases gave a short burst the same free calls, however many followers there were.
   { until: 9, affects: violations(/^(?:raft|paxos|zab)\/.*worlds/, 'calls for each of many commands') },
+  // These releases expected a takeover while a narrow channel still delivered the dead primary's messages.
+  { until: 9, affects: violations(/^primary-backup\/\w+\/(?:scale|disk)-worlds/, 'availability') },
   // These releases demanded more than the handout after a lost disk, and on lossy links.
   { until: 9, affects: violations(/^mapreduce\/\w+\/jobs/, 'job completion', 'input bytes done in the end') },
   // These releases gave a group's servers the same time of day, with which a student's Raft may seed its timeouts.

@@ -71,8 +71,8 @@ export async function runLoad(stage: Stage, load: Load): Promise<void> {
   const count = affordable(stage, load, request, diskMs);
   const isLosing = load.isLossy || load.gapMs > 0;
   const logBytes = count * (guest === 'disk' ? 9_000 : load.bytes + 200);
-  stage.slackMs =
-    2 * load.confirmMs + diskMs + (logBytes * load.kilobyteUs) / 500_000 + (isLosing ? LOSS_MS : 0);
+  const transferMs = (logBytes * load.kilobyteUs) / 500_000;
+  stage.slackMs = 2 * load.confirmMs + diskMs + transferMs + (isLosing ? LOSS_MS : 0);
   await slowDown(stage, load, diskMs);
   await stage.watchingPackets(!load.crashes, async () => {
     const blocked = load.gapMs === 0 ? [] : stage.others;
@@ -90,9 +90,12 @@ export async function runLoad(stage: Stage, load: Load): Promise<void> {
   // On a narrow channel, a large message can take longer than a failure timeout.
   if (hasBackup && !isLosing && load.kilobyteUs === 0) stage.cluster.checkNobodyWentLive(epoch);
   stage.speedUp();
+  const fastSinceMs = world.now;
   stage.cluster.network.observe({ kind: 'takeover-delayed', ms: Math.ceil(stage.slackMs) });
   if (load.crashes && stage.backups.length > 0) await failOver(stage);
   else await stage.serves();
+  // This step's slack ends here, but its resent messages may still be on their way.
+  stage.hasInFlight(fastSinceMs, transferMs);
 }
 
 /** During a backlog, a call to the switch takes this long to fail, in ms. That keeps the number of retries down. */
