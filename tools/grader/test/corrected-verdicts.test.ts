@@ -55,6 +55,9 @@ test.each([
   ['primary-backup/C/scale-worlds', 'availability', true],
   ['primary-backup/D/transition-worlds', 'availability', false],
   ['mapreduce/C/jobs', 'job completion', true],
+  ['mapreduce/C/jobs', 'map calls for each record', true],
+  ['mapreduce/B/unreliable', 'map calls for each record', true],
+  ['mapreduce/B/duplicates', 'map calls for each record', false],
   ['mapreduce/C/scale-jobs', 'job completion', false],
 ])('a stored failure of %s from 1.4.0 that exceeded "%s" is repeated: %s', (id, property, isRepeated) => {
   const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;

@@ -3,7 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
+import { LOSSY_JOBS, LOSSY_MAP_CALLS, PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
 import { comingAgain, duplicating, unreliable } from '../shared/networks.ts';
 
 export const lossy = defineTest<Cluster, Input[]>({
@@ -19,9 +19,15 @@ export const lossy = defineTest<Cluster, Input[]>({
   situations: { 'the job was done': 'always' },
   plan: (draw) => drawInputs(draw, { files: 4, lines: 24 }),
   async run(cluster, inputs) {
-    const { mapMs, reduceMs, records } = cluster.post({ app: 'word-count', inputs, recordMs: 50, keyMs: 50 });
-    await cluster.succeed(mapMs + reduceMs + SLACK_MS + 6 * PER_FAILURE_MS);
-    cluster.boundMapCalls(records, 1.6);
+    let [jobs, sum] = [0, 0];
+    // A run of lost messages can make a healthy worker time out, so one unlucky job proves nothing.
+    do {
+      if (jobs++ > 0) cluster.renew();
+      const job = cluster.post({ app: 'word-count', inputs, recordMs: 50, keyMs: 50 });
+      await cluster.succeed(job.mapMs + job.reduceMs + SLACK_MS + 6 * PER_FAILURE_MS);
+      sum += cluster.watch.mapCalls / job.records;
+    } while (sum / jobs > LOSSY_MAP_CALLS && jobs < LOSSY_JOBS);
+    cluster.world.bound('map calls for each record', sum / jobs, { atMost: LOSSY_MAP_CALLS });
     cluster.reached('the job was done');
   },
 });

@@ -28,6 +28,12 @@ export const STUCK_ALONE_MS = 12_000;
 /** A stuck machine may delay any other phase by this many times its longest task, plus the time for a failure. */
 export const STUCK_TASKS = 3;
 
+/** The calls of `map` for each record on a lossy network. */
+export const LOSSY_MAP_CALLS = 1.6;
+
+/** {@link LOSSY_MAP_CALLS} applies to the average of up to this many jobs. */
+export const LOSSY_JOBS = 3;
+
 /** A job with a straggler may take this percentage of the time that it takes without backup tasks. */
 export const BACKUP_PERCENT = 66;
 

@@ -224,7 +224,6 @@ function checkWork(cluster: Cluster, links: JobsPlan['world'], posted: Posted): 
   const { made, expected, isPlain, backupTasks } = posted;
   const records = recordsOfMaps(made);
   const keys = expected.keys.map(({ length }) => length);
-  const atMost = links.loses ? 1.6 + (3 * Math.max(0, ...records)) / Math.max(1, expected.records) : 1.2;
   const longestMs = longest(posted);
   // Only stragglers should get backup tasks (paper §3.6). We still allow backup tasks if links are slow, or if there
   // is no other task to compare with.
@@ -236,9 +235,11 @@ function checkWork(cluster: Cluster, links: JobsPlan['world'], posted: Posted): 
     if (isPlain) checkAttempts(cluster, links, phase, sizes.length);
     if (!isShort(ms, sizes)) return;
     world.bound('backup tasks though none were needed', progress?.[phase].backups ?? 0, { atMost: 0 });
+    // Lost heartbeats can make a worker time out, and it may hold all map output. `B/unreliable` limits that cost.
+    if (links.loses) return;
     const each = calls / Math.max(1, phase === 'map' ? expected.records : keys.reduce((a, b) => a + b, 0));
     world.bound(phase === 'map' ? 'map calls for each record' : 'reduce calls for each key', each, {
-      atMost,
+      atMost: 1.2,
     });
   };
   check('map', watch.mapCalls, longestMs.map, records);

@@ -203,6 +203,15 @@ const CORRECTIONS: readonly Correction[] = [
   { until: 9, affects: violations(/^primary-backup\/\w+\/(?:scale|disk)-worlds/, 'availability') },
   // These releases demanded more than the handout after a lost disk, and on lossy links.
   { until: 9, affects: violations(/^mapreduce\/\w+\/jobs/, 'job completion', 'input bytes done in the end') },
+  // These releases didn't allow for a healthy worker that times out because its messages are lost.
+  {
+    until: 9,
+    affects: violations(
+      /^mapreduce\/\w+\/(?:jobs|unreliable)/,
+      'map calls for each record',
+      'reduce calls for each key',
+    ),
+  },
   // These releases gave a group's servers the same time of day, with which a student's Raft may seed its timeouts.
   {
     until: 9,
