@@ -103,6 +103,7 @@ class QueueWorker {
   }
 
   async run(): Promise<void> {
+    await this.#connect();
     const stopped = new Promise<void>((resolve) => {
       if (this.#signal.aborted) resolve();
       this.#signal.addEventListener('abort', () => resolve(), { once: true });
@@ -110,7 +111,7 @@ class QueueWorker {
     const running = this.#worker.run();
     this.#options.onReady?.();
     await Promise.race([stopped, running]);
-    const closed = this.#worker.close();
+    const closed = Promise.all([this.#worker.close(), running]);
     await untilDisconnect(this.#redis, closed);
     if (this.#redis.status !== 'ready') {
       // Otherwise `close` waits for Redis to reconnect, possibly forever.
@@ -118,8 +119,21 @@ class QueueWorker {
       await this.#worker.disconnect();
     }
     await closed;
-    await running;
     if (this.#broken.signal.aborted) throw this.#broken.signal.reason;
+  }
+
+  /** BullMQ opens a second connection. If Redis goes down during that handshake, it neither works nor stops. */
+  async #connect(): Promise<void> {
+    try {
+      await untilDisconnect(this.#redis, this.#worker.waitUntilReady());
+      if (this.#redis.status !== 'ready') throw new Error('Connection is closed.');
+    } catch (cause) {
+      await this.#worker.close(true);
+      const reason = cause instanceof Error ? cause.message : String(cause);
+      throw new QueueProblem(`The Redis at ${placeOf(this.#options.url)} cannot be used: ${reason}`, {
+        cause,
+      });
+    }
   }
 
   async #do(queued: Queued<JobData>, token: string | undefined): Promise<void> {

@@ -212,6 +212,20 @@ describe.runIf(HAS_REDIS)(`runs that are sent to workers through a queue${WHY_NO
     await queued.close();
   });
 
+  test('are not awaited by a worker that loses Redis as soon as it is ready, and is interrupted', async () => {
+    const away = await RedisServer.start();
+    const interrupt = new AbortController();
+    const onReady = (): void => void away.stop().then(() => interrupt.abort());
+    const leaving = startWorker(undefined, { url: away.url, signal: interrupt.signal, onReady });
+    await expect(leaving).resolves.toBeUndefined();
+  });
+
+  test('are refused by a worker whose second connection fails', async () => {
+    const full = await RedisServer.start({ maxclients: '1' });
+    await expect(startWorker(undefined, { url: full.url })).rejects.toThrow('cannot be used');
+    await full.stop();
+  });
+
   test('are shared by two gradings of the same class, and neither waits long for the other', async () => {
     void startWorker();
     const results = await Promise.all([gradeByQueue(), gradeByQueue()]);
