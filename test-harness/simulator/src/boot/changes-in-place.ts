@@ -17,7 +17,8 @@ export function fieldsOf(value: unknown): Fields {
     const isArray = Array.isArray(object);
     if (!isArray && Object.getPrototypeOf(object) !== Object.prototype) return undefined;
     if (found.length + (isArray ? object : Object.keys(object)).length > MAX_CONTENTS) return undefined;
-    const contents: unknown[] = isArray ? [...object] : Object.entries(object).flat();
+    const contents: unknown[] = isArray ? [...object] : [];
+    if (!isArray) for (const key in object) contents.push(key, object[key as keyof object]);
     found.push(...contents);
     fields.push({ object, contents });
   }

@@ -11,6 +11,12 @@ const MAX_ENTRIES = 400;
 /** How many of the most recently applied entries a page shows. */
 const MAX_APPLIED = 50;
 
+/**
+ * A store's log is long and changes often, and reading all of it each time would take most of a recording's time. So
+ * there is an allowance for reading old entries again: this many at first, and a few more with each change.
+ */
+const REREADS = { atFirst: 5000, perChange: 10 };
+
 /** A log entry as a page shows it. */
 interface ShownEntry {
   readonly term: number;
@@ -24,6 +30,9 @@ interface ShownEntry {
 /** The part of a log that is currently shown, starting at index `first`. */
 interface ShownLog {
   readonly first: number;
+  /** The entries up to here were applied, so they should never change. */
+  readonly applied: number;
+  readonly term: number;
   readonly entries: readonly (ShownEntry | undefined)[];
 }
 
@@ -31,12 +40,13 @@ interface ShownLog {
  * Records a server's Raft state for the failure page, from `inspect()` if it exists and otherwise from `status()`.
  */
 export class RaftStates {
+  #rereads = REREADS.atFirst;
   readonly #show: NonNullable<BootContext['show']>;
   readonly #describe: (command: unknown) => string;
   #known = '';
   #votedFor: string | undefined;
   #leaseReads = 0;
-  #log: ShownLog = { first: 0, entries: [] };
+  #log: ShownLog = { first: 0, applied: 0, term: 0, entries: [] };
 
   /** @param describe returns a short description of a command. */
   constructor(show: NonNullable<BootContext['show']>, describe: (command: unknown) => string = preview) {
@@ -127,14 +137,16 @@ export class RaftStates {
     const { lastIncludedIndex, lastIndex } = inside;
     const old = this.#log;
     const first = Math.max(lastIncludedIndex, lastIndex - MAX_ENTRIES) + 1;
-    const entries: (ShownEntry | undefined)[] = [];
-    for (let index = first; index <= lastIndex; index++) {
+    const entries = this.#trustedEntries(inside, first);
+    const firstRead = first + entries.length;
+    for (let index = firstRead; index <= lastIndex; index++) {
       const entry = inside.entry(index);
       entries.push(entry === undefined ? undefined : this.#entryOf(entry, entryAt(old, index)));
     }
-    const log = { first, entries };
+    const log = { first, entries, applied: inside.lastApplied, term: inside.currentTerm };
     let isCut = false;
     for (let index = old.first; index < old.first + old.entries.length; index++) {
+      if (index === first) index = firstRead;
       if (entryAt(old, index) === undefined || entryAt(log, index) !== undefined) continue;
       const isFirst: boolean = !isCut && index > lastIndex;
       isCut ||= isFirst;
@@ -144,15 +156,31 @@ export class RaftStates {
         isFirst ? say('cuts its log off', { index: index - 1 }) : undefined,
       );
     }
-    for (let index = first; index <= lastIndex; index++) {
+    for (let index = firstRead; index <= lastIndex; index++) {
       const before = entryAt(old, index)?.sentence;
       const entry = entryAt(log, index)?.sentence;
       if (entry === undefined || entry === before) continue;
+      // This code does change old entries, so show each such change at once.
+      if (before !== undefined && index <= old.applied) this.#rereads = Infinity;
       const news =
         before === undefined ? say('stores', { entry, index }) : say('replaces', { before, index, entry });
       this.#show(`log/${index}`, entry, isBoot ? undefined : news);
     }
     this.#log = log;
+  }
+
+  /** Returns the entries from `first` on that needn't be read this time. */
+  #trustedEntries({ currentTerm, lastIndex }: RaftInspection, first: number): (ShownEntry | undefined)[] {
+    const old = this.#log;
+    const count = Math.max(0, old.applied - first + 1);
+    const hasOnlyGrown =
+      currentTerm === old.term && first >= old.first && lastIndex >= old.first + old.entries.length - 1;
+    // A log's own lab has plain commands, which are cheap to compare.
+    if (!hasOnlyGrown || typeof old.entries.at(-1)?.command !== 'object') return [];
+    this.#rereads += REREADS.perChange;
+    if (this.#rereads < count) return old.entries.slice(first - old.first, first - old.first + count);
+    this.#rereads -= count;
+    return [];
   }
 
   /** Reuses the description in `before` if the entry hasn't changed, which is almost always the case. */

@@ -20,13 +20,14 @@ export const MAX_DEPTH = 12;
 
 /** Matches half of a surrogate pair next to an ellipsis. With the `u` flag, whole pairs don't match. */
 const SPLIT_CHARACTER = /\p{Surrogate}(?=…)|(?<=…)\p{Surrogate}/gu;
+const SURROGATE = /[\uD800-\uDFFF]/;
 
 /**
  * Removes the leftover half of an emoji that was split by truncation. We can't fix the labs' truncation itself,
  * because its results go into trace hashes.
  */
 export function withoutSplitCharacters(text: string): string {
-  return text.includes('…') ? text.replace(SPLIT_CHARACTER, '') : text;
+  return SURROGATE.test(text) ? text.replace(SPLIT_CHARACTER, '') : text;
 }
 
 /** Shortens a text to `characters`. A shortened text ends in `…`. */
@@ -51,12 +52,11 @@ export function cutFront(text: string, characters: number): string {
 
 /** Copies a phrase as plain data that survives JSON and that `phraseSchema` accepts. */
 export function cutPhrase(phrase: Phrase, cutText: (text: string) => string = cut): Phrase {
-  const copyPhrase = ({ id, values }: Phrase, depth: number): Phrase => ({
-    id: cut(id, MAX_NAME),
-    values: Object.fromEntries(
-      Object.entries(values).map(([name, one]) => [name, copyValue(one, depth + 1)]),
-    ),
-  });
+  const copyPhrase = ({ id, values }: Phrase, depth: number): Phrase => {
+    const copy = { ...values };
+    for (const name in copy) copy[name] = copyValue(copy[name], depth + 1);
+    return { id: cut(id, MAX_NAME), values: copy };
+  };
   // Labs aren't always type-checked, so a value may be anything.
   const copyValue = (value: unknown, depth: number): Value => {
     if (typeof value === 'number' && Number.isFinite(value)) return value;

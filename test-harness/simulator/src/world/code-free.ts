@@ -13,7 +13,9 @@ export function isCodeFree(value: unknown, isProxy: IsProxy, depth = 0): boolean
   const prototype: unknown = Object.getPrototypeOf(value);
   if (ArrayBuffer.isView(value)) return prototype === Uint8Array.prototype;
   if (prototype !== null && prototype !== Object.prototype && prototype !== Array.prototype) return false;
-  return Object.values(Object.getOwnPropertyDescriptors(value)).every(
-    (descriptor) => 'value' in descriptor && isCodeFree(descriptor.value, isProxy, depth + 1),
-  );
+  for (const name of Object.getOwnPropertyNames(value)) {
+    const descriptor = Object.getOwnPropertyDescriptor(value, name) ?? {};
+    if (!('value' in descriptor && isCodeFree(descriptor.value, isProxy, depth + 1))) return false;
+  }
+  return true;
 }

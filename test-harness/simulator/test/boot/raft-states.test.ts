@@ -105,3 +105,42 @@ test("a vote that may be left over from the previous term isn't shown as a new v
     'votes for n3 in term 5',
   ]);
 });
+
+describe("a store's long log", () => {
+  function applied400() {
+    const log: { term: number; command: { key: number } }[] = [];
+    const seen = { reads: 0, shown: new Map<string, string>() };
+    const states = new RaftStates((name, value) => seen.shown.set(name, String(value)));
+    const append = (count: number) => {
+      for (let i = 0; i < count; i++) {
+        const lastIndex = log.push({ term: 2, command: { key: 1 } });
+        states.look(
+          follower({ lastIndex, lastApplied: lastIndex, entry: (at) => (seen.reads++, log[at - 1]) }),
+        );
+      }
+    };
+    append(400);
+    return { log, seen, append };
+  }
+
+  test("isn't read in full at each change, and loses its oldest entries from the page", () => {
+    const { seen, append } = applied400();
+    seen.reads = 0;
+    append(400);
+    expect(seen.reads / 400).toBeLessThan(15);
+    const shown = [400, 401, 800].map((index) => seen.shown.get(`log/${index}`));
+    expect(shown).toEqual(['undefined', '{key: 1} (term 2)', '{key: 1} (term 2)']);
+  });
+
+  test('shows an applied command that was changed in place within 40 changes, and the next one at once', () => {
+    const { log, seen, append } = applied400();
+    for (const [index, changes] of [
+      [100, 40],
+      [101, 1],
+    ] as const) {
+      Object.assign(log[index - 1]?.command ?? {}, { key: 2 });
+      append(changes);
+      expect(seen.shown.get(`log/${index}`)).toBe('{key: 2} (term 2)');
+    }
+  });
+});
