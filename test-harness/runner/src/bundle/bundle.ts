@@ -2,11 +2,9 @@ import * as api from '@lockstep/api';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
-import { bundlerNeeds } from './bundler-needs.ts';
-import { bundleOf } from './program-cache.ts';
+import { BUILD_CPU_SECONDS, builderOptions, BUNDLER, idleBuilders } from './builders.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
 import type { ChildEnd } from '../process/child-process.ts';
-import { RESERVED_MB } from '../process/node-version.ts';
 import { WaitingChildren } from '../process/waiting-children.ts';
 import {
   API_GLOBAL,
@@ -19,20 +17,12 @@ import {
 } from './build-request.ts';
 import { show, digestSources, type BuildFailureCode, type Sources } from '../submission/sources.ts';
 import { mapWithSources } from './map-sources.ts';
-import { BUILD_PROGRAM } from './programs.ts';
-import { dependencyFolder } from '../repo.ts';
 
 /** The time limit of one build in ms, not counting waits for a processor. A typical build takes 100 ms. */
 const BUILD_WALL_MS = 10_000;
 /** A retry multiplies the time limit by this factor. */
 const RETRY_FACTOR = 3;
-/** The CPU limit of one child. */
-const BUILD_CPU_SECONDS = 20;
-const BUILD_HEAP_MB = 256;
-const BUILD_DATA_MB = 700 + RESERVED_MB;
 
-/** Starting a child takes ten times as long as a typical build, so children are reused. */
-const waiting = new WaitingChildren(50, 2);
 /** An empty pool, for a build that needs a fresh child. */
 const none = new WaitingChildren(1, 0);
 
@@ -47,10 +37,6 @@ export interface BundleOptions {
   /** Puts the sources in the source map, so that failures can show their lines. */
   readonly keepsSources?: boolean;
 }
-
-/** esbuild isn't bundled into the child's script. */
-const BUNDLER = dependencyFolder('esbuild');
-const BUNDLER_NEEDS = bundlerNeeds(BUNDLER);
 
 const CODES = [
   'no-folder',
@@ -82,7 +68,7 @@ export async function bundleSources(
   if (sources.files.get(entry)?.trim() === '')
     return { ok: false, code: 'refused-file', message: `${entry} is empty.` };
   const request = JSON.stringify(requestFor(sources, entry, options));
-  let [reply, end] = await askBuilder(request, BUILD_WALL_MS, waiting);
+  let [reply, end] = await askBuilder(request, BUILD_WALL_MS, idleBuilders);
   // Retry in a fresh child with more time, in case the machine was at fault and not the submission.
   if (!isAnswer(reply)) [reply, end] = await askBuilder(request, RETRY_FACTOR * BUILD_WALL_MS, none);
   if (!isAnswer(reply)) await checkBundler();
@@ -141,14 +127,7 @@ async function askBuilder(
   children: WaitingChildren,
 ): Promise<[Reply | undefined, ChildEnd]> {
   let reply: Reply | undefined;
-  const options = {
-    script: await bundleOf(BUILD_PROGRAM),
-    nodeFlags: [`--max-old-space-size=${BUILD_HEAP_MB}`, '--no-warnings'],
-    ...BUNDLER_NEEDS,
-    dataMb: BUILD_DATA_MB,
-    cpuSeconds: BUILD_CPU_SECONDS,
-    maxLineBytes: 64 * 2 ** 20,
-  };
+  const options = await builderOptions();
   const keeper = new ChildKeeper(undefined, children);
   const onLine = (line: string): boolean => {
     reply = parseReply(line);

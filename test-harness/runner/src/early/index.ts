@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { startBuilder } from '../bundle/builders.ts';
 import { bundleOf } from '../bundle/program-cache.ts';
 import { labProgram, labsProgram } from '../bundle/programs.ts';
 import { LANGUAGE_FILES, PACKAGE_LABS } from '../language-files.ts';
@@ -19,6 +20,7 @@ import { childOptions } from '../run/child-options.ts';
  * @param suites the extra suite files that the jobs will have.
  * @param jobs the number of jobs that each child may run.
  * @param impl the folder that probably has the code. If that seems to be in Go, the children are for Go.
+ * @param record the jobs will record their runs.
  */
 export async function startEarly(
   labIds: readonly string[],
@@ -26,6 +28,7 @@ export async function startEarly(
   children: number,
   jobs?: number,
   impl?: string,
+  record = false,
 ): Promise<ChildKeeper[]> {
   const language = impl === undefined ? undefined : likelyLanguage(labIds[0], impl);
   // The check for data races is a further job with the same code.
@@ -35,10 +38,11 @@ export async function startEarly(
   const areThere = labs.every(({ id, folder }) => /^[\w-]+$/.test(id) && existsSync(join(folder, 'lab.ts')));
   if (first === undefined || !areThere) return keepers;
   try {
+    if (impl !== undefined && language === undefined && !record) await startBuilder();
     const files = suites.map((path) => resolve(path));
     const isAlone = labs.length === 1 || language !== undefined;
     const program = isAlone ? labProgram(first.id, first.folder, files, language) : labsProgram(labs);
-    const options = childOptions(await bundleOf(program), { hasWasm: language !== undefined });
+    const options = childOptions(await bundleOf(program), { hasWasm: language !== undefined, record });
     await Promise.all(keepers.map((keeper) => keeper.prepare(options)));
   } catch {
     // The job will hit the same error and report it.

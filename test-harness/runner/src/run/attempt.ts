@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { ChildKeeper } from '../process/child-keeper.ts';
 import { keepCompiled, lacksCompiled } from '../process/compiled-program.ts';
-import type { ChildEnd } from '../process/child-process.ts';
+import type { ChildEnd, ChildOptions } from '../process/child-process.ts';
 import { bundleOf } from '../bundle/program-cache.ts';
 import type { Job, Row } from '../protocol/job.ts';
-import { childOptions, DEFAULT_HEAP_MB } from './child-options.ts';
+import { childOptions, DEFAULT_HEAP_MB, type ChildSettings } from './child-options.ts';
 import { labProgram, labsProgram } from '../bundle/programs.ts';
 import { STEP_BUDGET, type StepBudget } from '../child/step-counter.ts';
 import type { StackEnd } from '../process/stack-end.ts';
@@ -21,6 +21,8 @@ const SILENCE_MS = 60_000;
  * counted gets only this much longer than the watchdog allows, and is then repeated like any other suspect.
  */
 const LOST_INTERRUPT_MS = 5000;
+/** How much longer the watchdog waits for a run that is known to end. Its `inspect()` may still hang. */
+const RECORDING_PATIENCE = 10;
 
 /** The outcome of one child's runs. */
 export interface Attempt {
@@ -75,18 +77,12 @@ export async function attempt(
   job: Job,
   runs: readonly number[],
   onRow: (run: number, row: Row) => void,
-  { signal, keeper = new ChildKeeper(1), stackEnd, isCounted, interruptMs, onCpu }: AttemptOptions,
+  { signal, keeper = new ChildKeeper(1), stackEnd, isCounted, interruptMs: sliceMs, onCpu }: AttemptOptions,
 ): Promise<Attempt> {
-  const { lab, suites = [], together } = job;
-  const script = await bundleOf(
-    together === undefined || lab.dialect !== undefined
-      ? labProgram(lab.id, lab.folder, suites, lab.dialect?.id)
-      : labsProgram(together),
-  );
+  const { lab, suites = [], record, recordChoices, limits } = job;
   const token = randomBytes(16).toString('hex');
   const isDebugged = job.debug !== undefined;
-  const { record, recordChoices, limits } = job;
-  const child = childOptions(script, {
+  const { script, child } = await startOf(job, keeper, {
     heapMb: limits?.heapMb,
     record,
     recordChoices,
@@ -101,7 +97,9 @@ export async function attempt(
   };
   const reader = new MessageReader(job, runs, token, { onRow, onCpu, compiled });
   const code = await codeOf(job, isCounted && lab.dialect === undefined);
-  const budget = budgetOf(job);
+  const patience = job.areFinite === true && !isCounted ? RECORDING_PATIENCE : 1;
+  const budget = { ...budgetOf(job), steps: patience * budgetOf(job).steps };
+  const interruptMs = patience * sliceMs;
   const silenceMs = isCounted ? Math.max(SILENCE_MS, 3 * budget.cpuMs) : interruptMs + LOST_INTERRUPT_MS;
   const end = await keeper.ask(child, {
     input: () =>
@@ -118,6 +116,30 @@ export async function attempt(
   });
   if (end.killed === 'silence' && !isCounted) reader.suspectOpenRun();
   return { ...reader.state, end, heapMb: limits?.heapMb ?? DEFAULT_HEAP_MB };
+}
+
+/** How a child is started. */
+interface Start {
+  readonly script: string;
+  readonly child: ChildOptions;
+}
+
+const lastStarts = new WeakMap<ChildKeeper, Start & { readonly key: string; readonly code: unknown }>();
+
+/** Checking that a program is up to date takes longer than a short run, so a child's next job for this code skips it. */
+async function startOf(job: Job, keeper: ChildKeeper, settings: ChildSettings): Promise<Start> {
+  const { lab, suites = [], together, implementation: code } = job;
+  const program =
+    together === undefined || lab.dialect !== undefined
+      ? labProgram(lab.id, lab.folder, suites, lab.dialect?.id)
+      : labsProgram(together);
+  const key = JSON.stringify([program, settings]);
+  const last = keeper.isNew || suites.length > 0 ? undefined : lastStarts.get(keeper);
+  if (last?.code === code && last.key === key) return last;
+  const script = await bundleOf(program);
+  const start = { script, child: childOptions(script, settings), key, code };
+  lastStarts.set(keeper, start);
+  return start;
 }
 
 function requestFor(

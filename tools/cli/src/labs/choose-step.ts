@@ -1,4 +1,4 @@
-import { workedSteps, type WorkedStep } from '@lockstep/site';
+import { workedSteps, type WorkedStep } from '@lockstep/site/worked-solution';
 import { findSteps, type Step } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';

@@ -18,7 +18,7 @@ import type { Tested } from './results.ts';
  * steps of another part, so a test that the student didn't choose runs now, with one seed.
  */
 export async function firstUnfinished(
-  { suite: { lab, loaded, options }, rows }: Tested,
+  { suite: { lab, loaded, options, keepers = [] }, rows }: Tested,
   steps: readonly Step[],
   signal: AbortSignal,
 ): Promise<Row | undefined> {
@@ -37,7 +37,7 @@ export async function firstUnfinished(
     .slice(0, known === undefined ? undefined : tests.indexOf(known.test))
     .flatMap((test) => (rows.some((row) => row.test === test) ? [] : { test, seed: REMEMBERED_SEED }));
   if (requests.length === 0 || signal.aborted) return known;
-  const settings = { parallel: options.jobs, bail: true, signal };
+  const settings = { parallel: options.jobs, bail: true, keepers, signal };
   return failingIn((await runMany(engine, jobBase(loaded), requests, settings)).rows) ?? known;
 }
 

@@ -15,29 +15,42 @@ import type { Tested } from './results.ts';
 /** After Ctrl-C, the user waits at most this long for a report. */
 const AFTER_INTERRUPT_MS = 10_000;
 
-/** Records the failure to start with, and prints its report. */
+/** Records the failure to start with, and prints its report, unless that is done. */
 export async function explainFirst(
   io: Io,
-  tested: Pick<Tested, 'suite' | 'failing' | 'failures'>,
+  tested: Pick<Tested, 'suite' | 'failing' | 'failures' | 'isExplained'>,
   signal: AbortSignal,
 ): Promise<void> {
-  const { suite, failing, failures } = tested;
+  const {
+    suite,
+    failing: [row],
+    failures: [written],
+    isExplained,
+  } = tested;
+  if (row !== undefined && isExplained !== true) await explain(io, suite, row, signal, written);
+}
+
+/** Prints the report on a failing run. The run is recorded first, unless `written` has its page. */
+export async function explain(
+  io: Io,
+  suite: SuiteRun,
+  row: Row,
+  signal: AbortSignal,
+  written?: WrittenFailure,
+): Promise<WrittenFailure | undefined> {
   const limit =
     signal.aborted && signal.reason !== CODE_CHANGED ? AbortSignal.timeout(AFTER_INTERRUPT_MS) : signal;
   const [first] =
-    failures[0]?.page === undefined
-      ? await saveFailures(io, suite, failing.slice(0, 1), {
-          isRecorded: true,
-          signal: limit,
-          isRare: () => false,
-        })
-      : failures;
-  if (first === undefined || signal.reason === CODE_CHANGED) return;
+    written?.page === undefined
+      ? await saveFailures(io, suite, [row], { isRecorded: true, signal: limit, isRare: () => false })
+      : [written];
+  if (first === undefined || signal.reason === CODE_CHANGED) return undefined;
   const { failure, ...places } = first;
   io.out('');
   showFailure(io, failure, places);
   // The check saves its result next to the failure's file.
   if (places.file !== undefined) await blameLayer(io, suite, failure, signal);
+  return first;
 }
 
 /** Writes a file for each failing run. Recording takes several times as long as the run did. */
@@ -51,14 +64,19 @@ export async function saveFailures(
     isRare,
   }: Pick<WriteOptions, 'isRare'> & { readonly isRecorded: boolean; readonly signal: AbortSignal },
 ): Promise<WrittenFailure[]> {
-  const { lab, loaded, tests } = suite;
+  const { lab, loaded, tests, recorder: keeper } = suite;
   // Every installation has the lab's own tests, so their failures replay without the extra suite files.
   const known = testIds(lab);
   const suitesOf = (test: string): readonly string[] => (known.includes(test) ? [] : loaded.suites);
   const record = async (): Promise<Failure[]> => {
     const own = failing.filter((row) => isOwnRun(suite, row));
     const others = failing.filter((row) => !own.includes(row));
-    const ofLab = await recordFailures(engine, loaded, tests, others, { signal, isRecorded, suitesOf });
+    const ofLab = await recordFailures(engine, loaded, tests, others, {
+      signal,
+      isRecorded,
+      suitesOf,
+      keeper,
+    });
     const ofUser = await recordFailures(engine, suite.own.loaded, tests, own, { signal, isRecorded });
     const defect = ofLab.defect ?? ofUser.defect;
     if (defect !== undefined && !signal.aborted) throw asInternalError(defect);

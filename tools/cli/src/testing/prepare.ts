@@ -1,5 +1,5 @@
 import { homeSeed, jobBase, type Loaded, type RunRequest } from '@lockstep/runs';
-import type { CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
+import type { ChildKeeper, CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { lstatSync, rmSync } from 'node:fs';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
@@ -55,6 +55,9 @@ export interface SuiteRun extends LabRuns {
   readonly seeds: readonly string[];
   /** The tests in the work folder, which aren't among `requests`. */
   readonly own: { readonly loaded: Loaded; readonly requests: readonly RunRequest[] };
+  /** Children that are already started: those for further runs, and one for recordings. */
+  readonly keepers?: readonly ChildKeeper[];
+  readonly recorder?: ChildKeeper | undefined;
 }
 
 /** Lists the seeds of a range. */
@@ -75,6 +78,11 @@ export function choiceOf({ part, test: pattern, run, within }: TestRequest): Tes
 /** True if the user has picked tests by name, and so wants to see each. */
 export function namesTests({ test, run }: TestRequest): boolean {
   return (test ?? run) !== undefined;
+}
+
+/** True if a failure's report comes before the other runs and the table. */
+export function explainsAtOnce({ step, bail, json, junit, logs }: TestRequest): boolean {
+  return step !== undefined && !bail && (json ?? junit ?? logs) === undefined;
 }
 
 /**
@@ -114,8 +122,11 @@ export async function prepareSuite(
   const { range } = options;
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
   // Stopping at a later step's test would hide the step that the student is working on.
-  const ordered = options.bail ? inHandoutOrder(tests, readHandout(lab)) : tests;
+  const ordered = options.bail || explainsAtOnce(options) ? inHandoutOrder(tests, readHandout(lab)) : tests;
   const all = seeds.flatMap((seed) => ordered.map(({ id }) => ({ test: id, seed })));
+  // A script's failure comes sooner than a general test's, and has a shorter story.
+  const general = new Set(tests.flatMap((test) => (test.general === true ? test.id : [])));
+  if (explainsAtOnce(options)) all.sort((a, b) => Number(general.has(a.test)) - Number(general.has(b.test)));
   const isOwn = ({ test: id }: RunRequest): boolean => own?.part.tests.some((one) => one.id === id) === true;
   const ownRuns = { loaded: { ...loaded, suites: own?.files ?? [] }, requests: all.filter(isOwn) };
   const requests = all.filter((request) => !isOwn(request));

@@ -3,6 +3,7 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { resolve } from 'node:path';
 import { notesOnChecks } from '../code/hidden-checks.ts';
+import { remember } from '../code/known-failures.ts';
 import type { WrittenFailure } from '../failures/write-failures.ts';
 import { testIds } from '../labs/choose.ts';
 import { inOurNames } from '../labs/course-tests.ts';
@@ -11,12 +12,11 @@ import { EXIT, UsageError } from '../terminal/exit.ts';
 import { faultOf } from '../terminal/internal-error.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { whileSaying } from '../terminal/progress.ts';
 import { DEFAULT_SEEDS } from '../terminal/seed-option.ts';
-import { shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
 import { showAdvice, showCourseNotes, showSkipped } from './advice.ts';
-import { saveFailures } from './failures.ts';
+import { showCostlyFailures } from './costly-failures.ts';
+import { explain, saveFailures } from './failures.ts';
 import { toJUnit } from './junit.ts';
 import { showAllLogs } from './logs.ts';
 import { scriptedFirst, shortestFailures } from './pick-failure.ts';
@@ -25,7 +25,6 @@ import { findRaces, showRaces, type HeadStart } from './races.ts';
 import { runSuite, type AwaitRuns } from './run-suite.ts';
 import { makeReport, type SuiteReport, type TestReport } from './suite-report.ts';
 import { showSuite } from './suite-table.ts';
-import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
 import { showUnexecuted } from './unexecuted.ts';
 import { firstUnwritten, type Unwritten } from './unwritten.ts';
 
@@ -42,9 +41,9 @@ export interface Tested {
   readonly rows: readonly Row[];
   /** `--bail` or Ctrl-C has left out runs, so the points say nothing about the code. */
   readonly isPartial: boolean;
+  /** The first failure's report is already printed. */
+  readonly isExplained?: boolean;
 }
-
-const MAX_TYPE_ERRORS = 10;
 
 /** Waits for a suite's runs, and prints their table. Returns `undefined` if the code has changed in the meantime. */
 export async function testOnce(
@@ -54,12 +53,12 @@ export async function testOnce(
   signal: AbortSignal,
 ): Promise<Tested | undefined> {
   const { lab, options, loaded, tests, seeds } = suite;
-  const checking =
-    options.impl === undefined || loaded.lab.dialect !== undefined
-      ? Promise.resolve([])
-      : typeErrors(options.impl, lab, signal);
-  const { rows, internalError, defects } = await runSuite(io, suite, awaitRuns, signal);
-  const errors = await whileSaying(io, 'checking types', checking);
+  let explained: WrittenFailure | undefined;
+  let first: Row | undefined;
+  const { rows, internalError, defects } = await runSuite(io, suite, awaitRuns, signal, async (row) => {
+    [first, explained] = [row, await explain(io, suite, row, signal)];
+    io.out('');
+  });
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
   if (signal.reason === CODE_CHANGED) return undefined;
   const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, rows);
@@ -67,13 +66,17 @@ export async function testOnce(
     unwritten?.later.every((one) => one.id !== id) ?? true;
   const scored = makeReport(loaded, tests, seeds, rows);
   const ordered = inHandoutOrder(tests.filter(isShown), readHandout(lab));
-  const failing = scriptedFirst(shortestFailures(ordered, rows), tests, scored.tests);
+  const shortest = shortestFailures(ordered, rows).filter(({ test }) => test !== first?.test);
+  const others = scriptedFirst(shortest, tests, scored.tests);
+  const failing = first === undefined ? others : [first, ...others];
   // `--json` names the files for other programs, which can't replay them.
   const isRecorded = options.json !== undefined && !signal.aborted;
   // The usual seeds will show a failure again if every seed had it.
   const isRare = (test: string): boolean =>
     scored.tests.some(({ id, runs, passed }) => id === test && (passed > 0 || runs.length < DEFAULT_SEEDS));
-  const failures = await saveFailures(io, suite, failing, { isRecorded, signal, isRare });
+  const failures = await saveFailures(io, suite, others, { isRecorded, signal, isRare });
+  if (explained !== undefined) failures.unshift(explained);
+  if (explained?.file !== undefined && isRare(explained.failure.test.id)) remember(loaded, explained.failure);
   const { named } = inOurNames(loaded.lab, choiceOf(options));
   const unrun = named.flatMap(({ name, tests: ours }) => (ours.length === 0 ? name : []));
   const report = withFailures({ ...scored, ...(unrun.length > 0 && { unrun }) }, failures);
@@ -88,16 +91,16 @@ export async function testOnce(
     isNamed: namesTests(options),
     named,
   });
+  if (!isPartial) showCostlyFailures(io, suite, rows);
   await showAdvice(io, suite, rows);
   if (!signal.aborted) await showHiddenChecks(io, suite, report);
   showSkipped(io, loaded.lab, choiceOf(options));
   showCourseNotes(io, named);
   if (unwritten !== undefined) showUnwritten(io, unwritten);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);
-  showTypeErrors(io, options, errors);
   const isPass = report.tests.every(({ status }) => status === 'pass');
   const status = isPass ? (unrun.length === 0 ? EXIT.ok : EXIT.unknown) : EXIT.failed;
-  return { suite, status, report, failing, failures, rows, isPartial };
+  return { suite, status, report, failing, failures, rows, isPartial, isExplained: first !== undefined };
 }
 
 /** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */
@@ -172,21 +175,4 @@ export function writeReports(report: SuiteReport, { json, junit }: TestRequest):
   };
   if (json !== undefined) write(json, toJson(report));
   if (junit !== undefined) write(junit, toJUnit(report));
-}
-
-function showTypeErrors(io: Io, { impl }: TestRequest, errors: readonly string[]): void {
-  if (impl === undefined) return;
-  const folder = shortPath(resolve(impl));
-  const missing = errors.filter(namesWhatIsMissing);
-  listTypeErrors(io, `${folder} uses names that don't exist, which will fail at run time:`, missing);
-  const others = errors.filter((error) => !namesWhatIsMissing(error));
-  const found = `${count(others.length, 'type error')} in ${folder}`;
-  listTypeErrors(io, `${found} (the tests run anyway):`, others);
-}
-
-function listTypeErrors(io: Io, title: string, errors: readonly string[]): void {
-  if (errors.length === 0) return;
-  io.err(io.errColors.yellow(said(io, title)));
-  for (const error of errors.slice(0, MAX_TYPE_ERRORS)) io.err(`  ${visibleText(error)}`);
-  if (errors.length > MAX_TYPE_ERRORS) io.err(said(io, `  … and ${errors.length - MAX_TYPE_ERRORS} more`));
 }

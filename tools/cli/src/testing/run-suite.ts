@@ -3,9 +3,11 @@ import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { said, type Io } from '../terminal/io.ts';
 import { Progress } from '../terminal/progress.ts';
 import { count } from '../terminal/table.ts';
+import { isCostlyFailure } from './costly-failures.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { earlyReport } from './last-failures.ts';
-import { replayOfRun, seedsOf, type SuiteRun } from './prepare.ts';
+import { explainsAtOnce, replayOfRun, seedsOf, type SuiteRun } from './prepare.ts';
+import { runStep } from './run-step.ts';
 import type { LabOutcome, RunListeners } from './run-together.ts';
 import { seedsText } from './suite-table.ts';
 
@@ -13,12 +15,12 @@ import { seedsText } from './suite-table.ts';
 export type AwaitRuns = (listeners: RunListeners) => Promise<LabOutcome>;
 
 /** Gives all children to one suite. */
-export function runsOf(
-  { lab, options, base, requests }: SuiteRun,
-  keepers: readonly ChildKeeper[],
-  signal: AbortSignal,
-): AwaitRuns {
-  const settings = { parallel: options.jobs, bail: options.bail, keepers, signal };
+export function runsOf(suite: SuiteRun, keepers: readonly ChildKeeper[], signal: AbortSignal): AwaitRuns {
+  const { lab, options, base, requests } = suite;
+  const settles = (row: Row): boolean => isCostlyFailure(suite, row);
+  if (explainsAtOnce(options))
+    return (listeners) => runStep(engine, suite, { keepers, signal, settles, ...listeners });
+  const settings = { parallel: options.jobs, bail: options.bail, keepers, signal, settles };
   return (listeners) =>
     runMany(engine, base, requests, { ...settings, costs: readCosts(lab.id), ...listeners });
 }
@@ -29,15 +31,17 @@ export async function runSuite(
   suite: SuiteRun,
   awaitRuns: AwaitRuns,
   signal: AbortSignal,
+  explain?: (row: Row) => Promise<void>,
 ): Promise<LabOutcome> {
   const { loaded, options, tests, seeds } = suite;
   const label = `${loaded.lab.id} on ${loaded.bundle.name}`;
-  const progress = new Progress(io, loaded.lab.id);
+  let progress = new Progress(io, loaded.lab.id);
   progress.line(said(io, `${label}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   const runs = tests.length * seeds.length;
   progress.planned(runs);
+  let left = runs;
   const isUrgent = options.watch || (loaded.lab.dialect !== undefined && tests.length > 1);
-  let isFailureDue = runs > 1 && !options.bail;
+  let isFailureDue = runs > 1 && !options.bail && !explainsAtOnce(options);
   let report: string[] = [];
   const running = new Map<string, RunRequest>();
   // With several children, the user is waiting for the oldest run.
@@ -48,17 +52,26 @@ export async function runSuite(
   };
   const onRow = (row: Row): void => {
     running.delete(keyOf(row));
+    if (isCostlyFailure(suite, row))
+      for (const [key, { test }] of running) if (test === row.test) running.delete(key);
     if (report.length === 0) report = earlyReport(io, row, replayOfRun(io, suite, row));
     // In a short run, the full report follows at once.
     if (isFailureDue && report.length > 0 && (isUrgent || progress.hasLongToGo)) {
       isFailureDue = false;
       for (const line of [...report, '']) progress.above(line);
     }
+    left--;
     progress.tick(oldest());
+  };
+  const onFirstFailure = async (row: Row): Promise<void> => {
+    progress.end();
+    await explain?.(row);
+    progress = new Progress(io, loaded.lab.id);
+    progress.planned(left);
   };
   try {
     const graded = replacingVoidRuns(suite, awaitRuns, signal, (more) => progress.planned(more));
-    const outcome = await thenOwnTests(suite, graded, signal)({ onStart, onRow });
+    const outcome = await thenOwnTests(suite, graded, signal)({ onStart, onRow, onFirstFailure });
     keepCosts(loaded.lab.id, outcome.rows);
     return outcome;
   } finally {

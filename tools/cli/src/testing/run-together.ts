@@ -14,6 +14,8 @@ export type LabOutcome = Pick<RunsOutcome, 'rows' | 'defects' | 'internalError'>
 export interface RunListeners {
   readonly onStart?: (run: RunRequest) => void;
   readonly onRow: (row: Row) => void;
+  /** A step's other runs wait for this, which explains the failure to start with. */
+  readonly onFirstFailure?: (row: Row) => Promise<void>;
 }
 
 /**

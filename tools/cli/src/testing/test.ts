@@ -1,3 +1,4 @@
+import { startEarly } from '@lockstep/test-harness/early';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import type { Chosen } from '../code/choose-code.ts';
 import { layerFolders } from '../code/layers.ts';
@@ -18,6 +19,7 @@ import { buildAhead } from './races.ts';
 import { withKnownFailures } from './repeat-known.ts';
 import { testOnce, withRaces } from './results.ts';
 import { runsOf, type AwaitRuns } from './run-suite.ts';
+import { startTypeCheck } from './type-advice.ts';
 
 /**
  * Runs a lab's suite on one implementation.
@@ -27,11 +29,29 @@ import { runsOf, type AwaitRuns } from './run-suite.ts';
 export async function test(
   io: Io,
   labs: readonly LabInfo[],
-  { lab, options }: Chosen<TestRequest>,
+  chosen: Chosen<TestRequest>,
   early: Promise<readonly ChildKeeper[]>,
 ): Promise<number> {
-  const { range, announce } = options;
+  const { step, watch, suite = [], impl } = chosen.options;
   const keepers = await early;
+  // Someone who is working on the code will probably need a report.
+  const [recorder] =
+    step !== undefined || watch ? await startEarly([chosen.lab.id], suite, 1, undefined, impl, true) : [];
+  try {
+    return await testWith(io, labs, chosen, keepers, recorder);
+  } finally {
+    await recorder?.close();
+  }
+}
+
+async function testWith(
+  io: Io,
+  labs: readonly LabInfo[],
+  { lab, options }: Chosen<TestRequest>,
+  keepers: readonly ChildKeeper[],
+  recorder: ChildKeeper | undefined,
+): Promise<number> {
+  const { range, announce } = options;
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
   const once = async (signal: AbortSignal): Promise<number> => {
@@ -48,7 +68,9 @@ export async function test(
     const awaitRuns: AwaitRuns = (listeners) =>
       run({ ...listeners, onRow: (row) => (last.note(row), listeners.onRow(row)) });
     const built = buildAhead(suite);
-    const ran = await testOnce(io, suite, awaitRuns, signal);
+    // A step takes less time than the check of its types, so the check must not compete with it.
+    let showTypeErrors = options.step === undefined ? startTypeCheck(io, suite, signal) : undefined;
+    const ran = await testOnce(io, { ...suite, keepers, recorder }, awaitRuns, signal);
     showCauses(io, ran?.failures ?? []);
     if (ran !== undefined) await explainFirst(io, ran, signal);
     const tested = ran && (await withRaces(io, ran, signal, { keepers, built }));
@@ -56,6 +78,7 @@ export async function test(
       announce('The code changed; running again.');
       return EXIT.interrupted;
     }
+    showTypeErrors ??= startTypeCheck(io, suite, signal);
     showTotals(io, tested);
     const whole = await withKnownFailures(io, tested, signal);
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
@@ -63,6 +86,7 @@ export async function test(
     await showEnd(io, [whole], range, signal);
     if (tested.failures.length > 1) showStart(io, tested);
     showIfOurs(io, [lab], options);
+    await showTypeErrors();
     return signal.aborted ? EXIT.interrupted : whole.status;
   };
   if (!options.watch) return interruptible(once);

@@ -4,8 +4,10 @@
  * later checks are about 20 times faster than the first.
  */
 import { writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 import type ts from 'typescript';
 
 /** A request to check one submission. */
@@ -44,7 +46,8 @@ async function main(): Promise<void> {
 }
 
 async function errorsOf(request: TypeCheckRequest): Promise<TypeCheckError[]> {
-  const { default: compiler } = (await import(request.compiler)) as { default: typeof ts };
+  // An import would first scan all nine megabytes for their exports.
+  const compiler = createRequire(request.compiler)(fileURLToPath(request.compiler)) as typeof ts;
   const { options } = compiler.convertCompilerOptionsFromJson(request.compilerOptions, '/');
   const own = new Map(request.own);
   const host = hostOf(compiler, own, new Map(request.others));
@@ -89,6 +92,7 @@ function hostOf(
       if (!own.has(path)) read.set(path, file);
       return file;
     },
+    jsDocParsingMode: compiler.JSDocParsingMode.ParseForTypeErrors,
     getDefaultLibLocation: () => library,
     getDefaultLibFileName: (options) => `${library}/${compiler.getDefaultLibFileName(options)}`,
     getCurrentDirectory: () => '/',

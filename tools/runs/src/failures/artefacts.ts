@@ -26,7 +26,7 @@ const RETRACE_MS = 15_000;
 const SMALL_BUDGET = { eventSteps: 30_000_000, eventCpuMs: 2000 };
 
 /** The watchdog may stop the recording of a longer run, and start it again with counted steps. */
-const LONG_RUN_EVENTS = 50_000;
+const LONG_RUN_EVENTS = 200_000;
 
 /** A storm is recorded thinly, except for this many events at its end. */
 const LAST_EVENTS = 1000;
@@ -56,6 +56,8 @@ export interface RecordOptions {
   readonly suitesOf?: (test: string) => readonly string[];
   /** If false, no run is repeated. The files then have no trace, but they still replay. Default: true. */
   readonly isRecorded?: boolean;
+  /** Has a child that is already started. The caller closes it. */
+  readonly keeper?: ChildKeeper | undefined;
 }
 
 /**
@@ -105,7 +107,7 @@ export async function recordFailures(
     const again = retraced.find((one) => keyOf(one) === keyOf(row) && canBeRetraced(one));
     add(again === undefined ? row : withRecording(row, again), row);
   }
-  for await (const [row, again] of recordEach(engine, loaded, repeatable, signal)) {
+  for await (const [row, again] of recordEach(engine, loaded, repeatable, options)) {
     if (again === undefined || again.traceHash === row.traceHash || again.traceHash === '') {
       add(again ?? row, row);
       continue;
@@ -151,9 +153,9 @@ async function* recordEach(
   engine: Engine,
   loaded: Loaded,
   rows: readonly FailingRow[],
-  signal: AbortSignal | undefined,
+  { signal, keeper: given }: RecordOptions,
 ): AsyncGenerator<[row: FailingRow, recorded: Row | undefined]> {
-  const keeper = new ChildKeeper();
+  const keeper = given ?? new ChildKeeper();
   try {
     for (let i = 0; i < rows.length; i += BATCH) {
       const batch = rows.slice(i, i + BATCH);
@@ -163,7 +165,7 @@ async function* recordEach(
         loaded,
         batch,
         { signal, keeper },
-        { recordLines: true, tellLoops },
+        { recordLines: true, areFinite: true, tellLoops },
       );
       for (const row of batch) {
         const traced = recorded.find((one) => keyOf(one) === keyOf(row));
@@ -173,7 +175,7 @@ async function* recordEach(
       }
     }
   } finally {
-    await keeper.close();
+    if (given === undefined) await keeper.close();
   }
 }
 
@@ -232,7 +234,7 @@ async function record(
   loaded: Loaded,
   runs: readonly FailingRow[],
   options: RunJobOptions,
-  settings: Pick<Job, 'areLost' | 'inspect' | 'limits' | 'recordLines' | 'tellLoops'> = {},
+  settings: Pick<Job, 'areFinite' | 'areLost' | 'inspect' | 'limits' | 'recordLines' | 'tellLoops'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
   const requests = runs.map((row): AskedRun => {

@@ -34,6 +34,8 @@ export interface RunManyOptions {
   readonly onStart?: ((run: RunRequest) => void) | undefined;
   /** Stops at the first run that fails, in the order of the runs. Earlier runs in other children still finish. */
   readonly bail?: boolean;
+  /** Returns true if a row makes its test's other runs unnecessary. They then get no rows. */
+  readonly settles?: ((row: Row) => boolean) | undefined;
   /** Reusable child processes, one for each parallel job. Never share one between submissions. */
   readonly keepers?: readonly ChildKeeper[];
   /** Earlier costs of the tests, used to balance the work. */
@@ -72,6 +74,7 @@ class Runs {
   #lastWanted = Infinity;
   /** For each job, a function that stops it if its current run is no longer wanted. */
   readonly #checks: (() => void)[] = [];
+  readonly #settled = new Set<string>();
   readonly #defects: RunDefect[] = [];
   #internalError: string | undefined;
   /** The error message of the first run whose test threw. */
@@ -115,7 +118,7 @@ class Runs {
     };
     const bailed = new AbortController();
     this.#checks.push(() => {
-      if (current !== undefined && this.#positionOf(current) > this.#lastWanted) bailed.abort();
+      if (current !== undefined && !this.#isWanted(current)) bailed.abort();
     });
     startNext();
     const {
@@ -138,7 +141,11 @@ class Runs {
       },
     );
     if (cpuMs !== undefined) this.#jobMs = Math.max(this.#jobMs ?? 0, cpuMs);
-    if (this.#internalError !== undefined || signal?.aborted === true || bailed.signal.aborted) return;
+    if (this.#internalError !== undefined || signal?.aborted === true) return;
+    if (bailed.signal.aborted) {
+      const rest = requests.filter((run) => !done.has(keyOf(run)) && this.#isWanted(run));
+      return rest.length === 0 || this.#settled.size === 0 ? undefined : this.work(rest, keeper);
+    }
     for (const defect of defects) done.add(keyOf(defect));
     this.#defects.push(...defects);
     const missing = requests.find((request) => !done.has(keyOf(request)));
@@ -153,6 +160,10 @@ class Runs {
     }
   }
 
+  #isWanted(run: RunRequest): boolean {
+    return this.#positionOf(run) <= this.#lastWanted && !this.#settled.has(run.test);
+  }
+
   #positionOf(run: RunRequest): number {
     return this.#positions.get(keyOf(run)) ?? 0;
   }
@@ -160,6 +171,7 @@ class Runs {
   #take(row: Row): void {
     this.#rows.push(row);
     this.#options.onRow?.(row);
+    if (this.#options.settles?.(row) === true) this.#settled.add(row.test);
     if (this.#options.bail === true && row.verdict.status === 'fail')
       this.#lastWanted = Math.min(this.#lastWanted, this.#positionOf(row));
   }

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { CHECK_VERSION } from '../../histories/check.ts';
 
 const time = z.union([z.number(), z.string()]);

@@ -1,5 +1,5 @@
 import type { Row } from '@lockstep/test-harness/runner';
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The format version of `lockstep compare --json`. */
 export const COMPARISON_VERSION = 'lockstep-compare/1';

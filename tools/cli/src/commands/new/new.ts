@@ -13,7 +13,7 @@ import { editedStarter, starterFiles } from '../../labs/starter.ts';
 import { refreshTypes, VITEST_FILE, VITEST_SETTINGS, withSettings } from '../../labs/work-settings.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io, type Speech } from '../../terminal/io.ts';
-import { isInside, nextCommand, shortPath, shellWord } from '../../terminal/shell.ts';
+import { isInside, nextCommand, ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
 import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
 
 /** Creates a work folder for a lab. */
@@ -29,6 +29,11 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
         io,
         `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
       ),
+    );
+  // npx installs a clone into its cache for every command.
+  if (IS_CHECKOUT && ownCommand().startsWith('npx'))
+    io.out(
+      said(io, 'To save two seconds on each command, run "npm run global" once, and then leave out "npx".'),
     );
   showNext(io, lab, target);
   return EXIT.ok;

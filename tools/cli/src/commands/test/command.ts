@@ -131,8 +131,8 @@ async function run(io: Io, given: readonly string[], options: TestRequest): Prom
     if (areSeveral && forOne !== undefined)
       throw new UsageError(`--${forOne} works with only one lab at a time.`);
     if (looksOnly(options)) return Promise.resolve([]);
-    // Reusing children between changes or labs keeps their code optimized.
-    const isKept = options.watch || areSeveral;
+    // Reusing children between changes, labs or a step's runs keeps their code optimized.
+    const isKept = options.watch || areSeveral || options.step !== undefined;
     // A single test may be a single run, which needs only one child process.
     const children = options.test !== undefined && !isKept ? 1 : options.jobs;
     const impl = (options.reference ?? options.patch) === undefined ? (options.impl ?? '.') : undefined;

@@ -20,6 +20,7 @@ import { testOnce, withRaces, type Tested } from '../../testing/results.ts';
 import { runsOf, type AwaitRuns } from '../../testing/run-suite.ts';
 import { LabQueue, runTogether } from '../../testing/run-together.ts';
 import type { SeedRange } from '../../testing/seeds.ts';
+import { startTypeCheck } from '../../testing/type-advice.ts';
 
 /** A lab that is ready to run, or whose code doesn't build. */
 type Step = { readonly suite: SuiteRun; readonly awaitRuns: AwaitRuns } | { readonly error: BrokenWork };
@@ -147,7 +148,9 @@ async function showStep(
     if (!signal.aborted) io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
     return undefined;
   }
+  const showTypeErrors = startTypeCheck(io, step.suite, signal);
   const tested = await testOnce(io, step.suite, step.awaitRuns, signal);
+  await showTypeErrors();
   if (tested === undefined) return undefined;
   const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);
   showCauses(io, tested.failures, isFirstToFail);

@@ -1,0 +1,36 @@
+import { visibleText } from '@lockstep/test-harness/text';
+import { resolve } from 'node:path';
+import { said, type Io } from '../terminal/io.ts';
+import { whileSaying } from '../terminal/progress.ts';
+import { shortPath } from '../terminal/shell.ts';
+import { count } from '../terminal/table.ts';
+import type { SuiteRun } from './prepare.ts';
+import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
+
+const MAX_TYPE_ERRORS = 10;
+
+/** Starts to check the code's types, and returns a function that prints the errors. */
+export function startTypeCheck(
+  io: Io,
+  { lab, loaded, options: { impl } }: SuiteRun,
+  signal: AbortSignal,
+): () => Promise<void> {
+  if (impl === undefined || loaded.lab.dialect !== undefined) return () => Promise.resolve();
+  const checking = typeErrors(impl, lab, signal);
+  return async () => {
+    const errors = await whileSaying(io, 'checking types', checking);
+    const folder = shortPath(resolve(impl));
+    const missing = errors.filter(namesWhatIsMissing);
+    list(io, `${folder} uses names that don't exist, which will fail at run time:`, missing);
+    const others = errors.filter((error) => !namesWhatIsMissing(error));
+    const found = `${count(others.length, 'type error')} in ${folder}`;
+    list(io, `${found} (the tests run anyway):`, others);
+  };
+}
+
+function list(io: Io, title: string, errors: readonly string[]): void {
+  if (errors.length === 0) return;
+  io.err(io.errColors.yellow(said(io, title)));
+  for (const error of errors.slice(0, MAX_TYPE_ERRORS)) io.err(`  ${visibleText(error)}`);
+  if (errors.length > MAX_TYPE_ERRORS) io.err(said(io, `  … and ${errors.length - MAX_TYPE_ERRORS} more`));
+}
