@@ -1,0 +1,93 @@
+/**
+ * `nx run bench:reports OLD_CLONE` measures how long a learner waits after an edit, here and in an installed clone of
+ * another version. Each tests its own copy of the same stored mistakes with `--step`. With `--watch`, the clock starts
+ * at a save. Otherwise the old clone starts with `npx`, and this one as after `npm run global`, unless you add `--npx`.
+ */
+import { readSolution } from '@lockstep/cli/labs/stored';
+import { readFiles } from '@lockstep/cli/system/read-files';
+import { writeWhole } from '@lockstep/runs';
+import { workedSteps } from '@lockstep/site';
+import { applyBug, parseBug } from '@lockstep/test-harness/load';
+import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { spawn } from 'node:child_process';
+import { createHash, randomUUID } from 'node:crypto';
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { parseArgs } from 'node:util';
+import { median, print, quoted } from './measure.ts';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { count: { type: 'string', default: '30' }, watch: { type: 'boolean' }, npx: { type: 'boolean' } },
+});
+const [old] = positionals;
+if (old === undefined) throw new Error('Name the clone to compare with.');
+
+/** The seconds until the full report, and until the command has nothing more to say. */
+type Waits = Record<'report' | 'end', number>;
+
+function mistakesIn(root: string, { id }: LabInfo): Map<string, { step: string; text: string }> {
+  const files = Object.entries(readFiles(join(root, 'labs', id, 'steps/mistakes')));
+  return new Map(files.map(([path, text]) => [basename(path, '.json'), { step: dirname(path), text }]));
+}
+
+async function measure(root: string, lab: LabInfo, name: string): Promise<Waits> {
+  const { step = '', text = '' } = mistakesIn(root, lab).get(name) ?? {};
+  const { after = {} } =
+    workedSteps(readSolution(join(root, 'labs', lab.id))).find(({ id }) => id === step) ?? {};
+  const work = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  for (const [path, code] of applyBug(parseBug(text, name), new Map(Object.entries(after))))
+    writeWhole(join(work, path), code);
+  const edit = (): number => {
+    appendFileSync(join(work, lab.entry), `export const edit${randomUUID().slice(0, 8)} = 1;\n`);
+    return performance.now();
+  };
+  const isWatching = values.watch === true;
+  const start = !isWatching && (root === old || values.npx === true) ? 'npx ' : 'node_modules/.bin/';
+  const words = quoted('test', lab.id, '--impl', work, '--step', step, ...(isWatching ? ['--watch'] : []));
+  let [began, report, saves] = [edit(), NaN, 0];
+  const seconds = (): number => (performance.now() - began) / 1000;
+  const child = spawn('bash', ['-c', `LC_ALL=C exec ${start}lockstep ${words} 2>&1`], { cwd: root });
+  for await (const line of createInterface({ input: child.stdout })) {
+    if (line.startsWith('  Replay it') && Number.isNaN(report)) report = seconds();
+    if (!line.startsWith('Watching ')) continue;
+    if (saves++ > 0) break;
+    [began, report] = [edit(), NaN];
+  }
+  const end = seconds();
+  child.kill('SIGINT');
+  rmSync(work, { recursive: true });
+  return { report, end };
+}
+
+const hashOf = (name: string): Buffer => createHash('sha256').update(name).digest();
+// Tune only on mistakes with an even hash. The labs take turns with the others.
+const drawn = (await discoverLabs()).flatMap((lab) => {
+  const known = mistakesIn(old, lab);
+  return [...mistakesIn(REPO_ROOT, lab).keys()]
+    .filter((name) => known.has(name) && hashOf(name).readUInt8() % 2 === 1)
+    .sort((a, b) => hashOf(lab.id + a).compare(hashOf(lab.id + b)))
+    .map((name, turn) => ({ lab, name, turn }));
+});
+const pairs: (readonly [Waits, Waits])[] = [];
+const compare = (a: number, b: number): string =>
+  `${a.toFixed(1)} s → ${b.toFixed(1)} s (${(b / a).toFixed(2)})`;
+for (const { lab, name, turn } of drawn.sort((a, b) => a.turn - b.turn).slice(0, Number(values.count))) {
+  // A lab's first command builds its programs.
+  if (turn === 0 && values.watch !== true)
+    for (const root of [old, REPO_ROOT]) await measure(root, lab, name);
+  const [before, now] = [await measure(old, lab, name), await measure(REPO_ROOT, lab, name)];
+  print(
+    `${lab.id}/${name}: report ${compare(before.report, now.report)}, end ${compare(before.end, now.end)}`,
+  );
+  if (!Number.isNaN(before.report + now.report)) pairs.push([before, now]);
+}
+for (const moment of ['report', 'end'] as const) {
+  const [before, now] = [pairs.map(([one]) => one[moment]), pairs.map(([, one]) => one[moment])];
+  const slowest = compare(Math.max(...before), Math.max(...now));
+  print(
+    `${moment}, ${pairs.length} mistakes: median ${compare(median(before), median(now))}, slowest ${slowest}`,
+  );
+}
