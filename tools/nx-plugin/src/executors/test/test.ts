@@ -5,6 +5,7 @@ import { parseCLI, startVitest, type TestModule } from 'vitest/node';
 import { countsFile, type Counts } from './counts.ts';
 import { progressReporter } from './progress.ts';
 import { skipsIn } from './skips.ts';
+import { stuckWorkersReporter } from './stuck-workers.ts';
 
 /** Options of the executor. */
 export interface TestOptions {
@@ -52,7 +53,11 @@ async function runVitest(
   // File filters are relative to their package, which must then be its own vitest project.
   const files = filter.length === 0 ? names.map(folderOf) : filter;
   const which = filter.length === 0 ? { mode: 'together' } : { project: [...names] };
-  const reporters = [process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal', progressReporter(root)];
+  const reporters = [
+    process.env['LOCKSTEP_FULL'] === '1' ? 'verbose' : 'minimal',
+    progressReporter(root),
+    stuckWorkersReporter(),
+  ];
   const vitest = await startVitest('test', files, { reporters, ...options, root, ...which });
   const modules = vitest.state.getTestModules();
   const stray = vitest.state.getUnhandledErrors().map(fileOf);
