@@ -13,7 +13,7 @@ import { LIBRARIES, runSamples, samplesIn } from './samples.ts';
 
 const project = emptyFolder();
 const installed = join(project, 'node_modules/lockstep');
-const [first = '', fix = '', queueTest, model = '', roles = ''] = samplesIn('docs/own-system.md');
+const [first = '', fix = '', model = '', roles = ''] = samplesIn('docs/own-system.md');
 const write = (name: string, text: string): void => writeFileSync(join(project, name), text);
 const read = (name: string): string => readFileSync(join(project, name), 'utf8');
 const node = (args: string[], env = {}) => run(project, process.execPath, args, env);
@@ -80,7 +80,6 @@ test("the guide's servers with different roles run", async () => {
 
 test('the queue passes its test, unless it executes retries twice', async () => {
   const text = read('queue.test.ts');
-  expect(text).toBe(queueTest);
   expect(await runTest(text, { LOCKSTEP_SEEDS: '5' })).toMatchObject({ status: 0 });
   write('broken.ts', read('queue.ts').replace(/.*return last\.result.*/, ''));
   const broken = text.replace('./queue.ts', './broken.ts').replace('faults:', 'shrink: false, faults:');

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { ScriptWorld, Violation } from '@lockstep/simulator/suite';
 import { brief } from './brief.ts';
 import { mistakeIn, usersFrames } from './errors.ts';
+import type { Subject } from './run.ts';
 
 /** A sign of broken code that the user's own checks would miss. */
 export interface Problem {
@@ -11,6 +12,15 @@ export interface Problem {
   readonly node?: NodeId | undefined;
   /** An error whose stack has the user's line. */
   readonly origin?: unknown;
+}
+
+/** What the runs of one test have found out. */
+export interface Findings {
+  readonly warnings: Map<string, Problem>;
+  /** The names in the option `intended` whose problems haven't occurred. */
+  readonly unused: Set<string>;
+  /** Whether conditions get each node behind a proxy that selects its clock. That's slow, and changes identities. */
+  bindsClocks: boolean;
 }
 
 /** Collects the problems of one run. */
@@ -35,14 +45,19 @@ export class Audit {
   readonly #confirmed: string | undefined;
   readonly #suspected: (readonly [Problem, () => boolean])[] = [];
   readonly intended: readonly string[];
+  readonly findings: Findings;
+  usesGlobals = false;
 
-  constructor(intended: readonly string[], isRecorded: boolean, confirmed: string | undefined) {
+  constructor({ intended = [], confirmed, findings }: Subject, isRecorded: boolean) {
+    this.findings = findings;
     this.#confirmed = confirmed;
     this.intended = intended;
     this.isRecorded = isRecorded;
   }
 
+  /** Ask this only about a problem that has occurred. */
   isIntended(name: string): boolean {
+    this.findings.unused.delete(name);
     return this.intended.includes(name);
   }
 
@@ -68,6 +83,12 @@ export class Audit {
     if (!this.isIntended(problem.name)) this.end(violationOf(problem, this.intended), problem.origin);
   }
 
+  /** Adds a warning to the test, unless the problem is intended. */
+  warn(problem: Problem): void {
+    if (!this.isIntended(problem.name) && !this.findings.warnings.has(problem.name))
+      this.findings.warnings.set(problem.name, { ...problem, origin: problem.origin ?? new Error('here') });
+  }
+
   /** Fails the run if a method threw because of a programming error. */
   threw(error: unknown, method: string, node: NodeId | undefined, caller?: Error): void {
     const mistake = mistakeIn(error);
@@ -80,8 +101,7 @@ export class Audit {
 
   /** @param isFounded is asked when the script has ended. */
   suspect(problem: Problem, isFounded = (): boolean => true): void {
-    if (!this.cleared.has(problem.name) && !this.isIntended(problem.name))
-      this.#suspected.push([problem, isFounded]);
+    if (!this.cleared.has(problem.name)) this.#suspected.push([problem, isFounded]);
   }
 
   /** A node may serve a method only at times, such as after its recovery or while it leads. */
@@ -94,7 +114,7 @@ export class Audit {
   /** Suspects a call that found no handler. Once that is confirmed, the run ends at the call. */
   suspectCall(problem: Problem, isFounded = (): boolean => true): void {
     if (problem.name === this.#confirmed) this.report(problem);
-    if (!this.isIntended(problem.name)) this.#unserved.push([problem, isFounded]);
+    if (!this.intended.includes(problem.name)) this.#unserved.push([problem, isFounded]);
     this.suspect(problem, isFounded);
   }
 

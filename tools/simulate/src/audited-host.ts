@@ -15,6 +15,7 @@ import {
 } from '@lockstep/api';
 import { types } from 'node:util';
 import type { Audit } from './audit.ts';
+import { checkBytes, checkCallOptions } from './slips.ts';
 
 type Method = (argument: unknown, options?: CallOptions) => Promise<unknown>;
 
@@ -55,6 +56,7 @@ export function auditedHost(host: Host, watch: HostWatch, prefix = ''): Host {
 function auditedDisk({ disk, id }: Host, audit: Audit): Disk {
   const write: Disk['write'] = (batch) => {
     try {
+      checkBytes(audit, 'disk.write', batch);
       return disk.write(batch);
     } catch (error) {
       audit.threw(error, 'disk.write', id);
@@ -90,6 +92,7 @@ function auditedService<Service extends object>(
       audit.cleared.add(name);
       try {
         copyOf(value, 'the result');
+        checkBytes(audit, method, value, origin);
       } catch (error) {
         threw(error);
       }
@@ -162,6 +165,8 @@ function auditedPeer(
       noteActivity();
       onCall(prefix + method);
       const origin = audit.here();
+      checkBytes(audit, prefix + method, argument);
+      checkCallOptions(audit, prefix + method, options, ['timeoutMs', 'signal']);
       const reply = call(argument, options);
       reply.catch((error: RpcError) => failed(error, prefix + method, origin));
       return reply;

@@ -1,18 +1,29 @@
 import { copyOf } from '@lockstep/api';
 import type { BootContext } from '@lockstep/simulator/suite';
+import type { Audit } from './audit.ts';
 import { brief } from './brief.ts';
+import type { Machine } from './globals/functions.ts';
+import { lookAt } from './guard.ts';
+import { checkBytes } from './slips.ts';
 
 /** One boot of a node that has started. */
 export class Boot {
   /** What the user's function returned. */
   readonly node: unknown;
+  /** The node as conditions get it. */
+  readonly view: unknown;
   readonly #context: BootContext;
+  readonly #machine: Machine;
+  readonly #audit: Audit;
   /** The last result of the node's `inspect()`, if the run is recorded. */
   #shown: string | undefined;
 
-  constructor(node: unknown, context: BootContext) {
+  constructor(node: unknown, context: BootContext, machine: Machine, audit: Audit) {
     this.node = node;
     this.#context = context;
+    this.#machine = machine;
+    this.#audit = audit;
+    this.view = audit.findings.bindsClocks ? onItsClock(node, machine) : node;
   }
 
   /** Calls a method for the script, and adds the outcome to the trace. `origin` has the script's line. */
@@ -24,7 +35,11 @@ export class Boot {
       const error = new TypeError(`${host.id} has no method ${name}(). Return it from the function ${role}.`);
       throw Object.assign(error, origin && { stack: origin.stack });
     }
-    return this.#traced(label, async () => copyOf(await method(...args), `the result of ${name}()`));
+    return this.#traced(label, async () => {
+      const result = await method(...args);
+      checkBytes(this.#audit, name, result, origin);
+      return copyOf(result, `the result of ${name}()`);
+    });
   }
 
   async #traced(label: string, call: () => Promise<unknown>): Promise<unknown> {
@@ -45,7 +60,7 @@ export class Boot {
   /** Formats what the node's `inspect()` returns now. */
   state(): string | undefined {
     try {
-      const value = this.#method('inspect')?.();
+      const value = lookAt(this.#machine, () => this.#method('inspect')?.());
       return value === undefined ? undefined : brief(value);
     } catch (error) {
       return brief(error);
@@ -72,4 +87,16 @@ export class Boot {
     const method: unknown = Reflect.get(Object(this.node), name);
     return typeof method === 'function' ? method.bind(this.node) : undefined;
   }
+}
+
+/** A condition looks at all nodes in one node's event, but each method and getter must read its own node's clock. */
+function onItsClock(node: unknown, machine: Machine): unknown {
+  if (typeof node !== 'object' || node === null) return node;
+  const get = (_: object, key: string | symbol): unknown => {
+    const member: unknown = lookAt(machine, () => Reflect.get(node, key));
+    if (typeof member !== 'function' || key === 'constructor') return member;
+    return (...args: unknown[]) => lookAt(machine, () => Reflect.apply(member, node, args));
+  };
+  // A proxy can't replace the methods of a frozen target.
+  return new Proxy(Object.isFrozen(node) ? Object.create(node) : node, { get });
 }

@@ -1,14 +1,17 @@
 import { copyOf, type NodeId } from '@lockstep/api';
 import { BaseCluster } from '@lockstep/simulator/cluster';
 import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/simulator/suite';
+import { types } from 'node:util';
 import { violationOf, type Audit, type Problem } from './audit.ts';
 import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
+import { lookAt } from './guard.ts';
 import { Recovery } from './harsh/recovery.ts';
 import { isReadBack, kindOf, type BadPrefix, type Entry } from './history.ts';
 import type { OpenRejections } from './open-rejections.ts';
 import { isBlindWrite, outputRule } from './outputs.ts';
 import { among, runningNodes } from './running-nodes.ts';
+import { checkBytes, checkCallOptions } from './slips.ts';
 import type { Cluster, Condition, SimulationOptions } from './types.ts';
 
 const WAIT_MS = 10_000;
@@ -56,6 +59,8 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   hasWorkload = false;
   hasCrashed = false;
   scriptEndMs: number | undefined;
+  /** The calls of `repeat` that haven't thrown. */
+  readonly repeats = new Set<{ readonly endMs: number }>();
   /** Listens to the nodes' calls to each other. */
   onCall: ((node: NodeId, method: string) => void) | undefined;
   /** The script's last call. */
@@ -152,6 +157,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
 
   #copy(value: unknown, what: string, method: string): unknown {
     try {
+      checkBytes(this.#audit, method, value);
       return copyOf(value, what);
     } catch (error) {
       this.#audit.threw(error, method, undefined);
@@ -230,7 +236,9 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     }
   }
 
-  async until(name: string, holds: Condition, { withinMs = WAIT_MS } = {}): Promise<void> {
+  async until(name: string, holds: Condition, options: { withinMs?: number } = {}): Promise<void> {
+    checkCallOptions(this.#audit, 'until', options, ['withinMs']);
+    const { withinMs = WAIT_MS } = options;
     const message = `The test waited ${withinMs} ms for "${name}", but it didn't happen.`;
     const problem = withoutNodes(name, this.#audit.here());
     let result: boolean | 'vacuous' = false;
@@ -265,7 +273,15 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     let isVacuous = false;
     try {
       this.#isInCondition = true;
-      result = holds(runningNodes(this.world, this.clients, () => (isVacuous = true)));
+      const nodes = runningNodes(this.world, this.clients, (ids) => {
+        if (ids.length > 0) isVacuous = true;
+        else
+          this.#audit.warn({
+            name: `no client for ${name}`,
+            message: `"${name}" checks the clients, but there are none.`,
+          });
+      });
+      result = lookAt(undefined, () => holds(nodes));
     } catch (error) {
       const missing = this.world.nodes.filter((id) => this.world.driver(id) === undefined).join(', ');
       const hint =
@@ -299,7 +315,15 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     return this.world.fail(violation);
   }
 
-  override repeat(ms: number, ...bodies: readonly (() => Promise<unknown>)[]): Promise<void> {
+  override repeat(ms: number, ...given: readonly (() => Promise<unknown>)[]): Promise<void> {
+    const call = { endMs: this.now + ms };
+    this.repeats.add(call);
+    // We watch the bodies, because a handler on our own promise would hide an unhandled rejection.
+    const bodies = given.map((body) => () => {
+      const result = body();
+      if (types.isPromise(result)) result.catch(() => this.repeats.delete(call));
+      return result;
+    });
     const isWorkload =
       this.recovery.healedAtMs === undefined &&
       this.faultsDueMs !== undefined &&
@@ -402,6 +426,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   };
 
   bendClock(id: NodeId, bend: Parameters<Cluster['bendClock']>[1]): void {
+    checkCallOptions(this.#audit, 'bendClock', bend, ['skewMs', 'rate']);
     this.world.bendClock(id, bend);
     const { skewMs = 0, rate = 1 } = this.bends.get(id) ?? {};
     this.bends.set(id, { skewMs: skewMs + (bend.skewMs ?? 0), rate: bend.rate ?? rate });

@@ -1,6 +1,10 @@
 /* An error may come from another realm, as in Jest, so nothing here uses `instanceof`. */
 
-const NOT_THE_USERS = /[( ]node:|node_modules|[\\/](simulator|libs[\\/]api|tools[\\/]simulate)[\\/]src[\\/]/;
+/** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
+export const TOOLING =
+  /(^|[( ])node:|node_modules[\\/](@?vitest|vite(-node)?|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support)[\\/]/;
+const HARNESS =
+  /[\\/]((simulator|libs[\\/]api|tools[\\/]simulate)[\\/]src|node_modules[\\/](lockstep|chai|expect))[\\/]/;
 
 const ALWAYS_A_MISTAKE = /^(TypeError|ReferenceError|NotPlainData|AssertionError)\b/;
 /** People throw these on purpose too. */
@@ -16,10 +20,10 @@ export function framesOf(error: unknown): string[] {
 }
 
 function isUsers(frame: string): boolean {
-  return /:\d+/.test(frame) && !NOT_THE_USERS.test(frame);
+  return /:\d+/.test(frame) && !TOOLING.test(frame) && !HARNESS.test(frame);
 }
 
-/** Returns the lines of the user's code in an error's stack. */
+/** Returns the lines of the user's code and its libraries in an error's stack. */
 export function usersFrames(error: unknown): string {
   return framesOf(error).filter(isUsers).join('\n');
 }
@@ -30,5 +34,8 @@ export function mistakeIn(error: unknown): string | undefined {
   // Jest's assertions have no name of their own.
   if ('matcherResult' in Object(error)) return 'AssertionError';
   if (!SOMETIMES_A_MISTAKE.test(name)) return ALWAYS_A_MISTAKE.exec(name)?.[0];
-  return FROM_AN_OPERATOR.test(message) || !isUsers(framesOf(error)[0] ?? '') ? name : undefined;
+  const [thrower = ''] = framesOf(error);
+  return FROM_AN_OPERATOR.test(message) || !isUsers(thrower) || thrower.includes('node_modules')
+    ? name
+    : undefined;
 }

@@ -1,28 +1,35 @@
-/* Reports simulated code that uses the real machine by accident. This is no sandbox. */
+/* Gives nodes simulated globals, and reports other uses of the real machine. This is no sandbox. */
 import childProcess from 'node:child_process';
-import crypto from 'node:crypto';
 import dgram from 'node:dgram';
 import dns from 'node:dns';
 import fs from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
-import { syncBuiltinESMExports } from 'node:module';
+import { createRequire, syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import timers from 'node:timers';
-import timerPromises from 'node:timers/promises';
 import tls from 'node:tls';
 import workers from 'node:worker_threads';
+import { TOOLING } from './errors.ts';
+import { CLOCKS, dateMs, FUNCTIONS, uptimeMs, type Machine } from './globals/functions.ts';
+import { timerOf } from './globals/timers.ts';
+
+// Jest fixes a module's named exports at its first `import`, so we leave that import to `loadLibrary`.
+const builtin = createRequire(process.execPath);
+const crypto: { webcrypto: object } = builtin('node:crypto');
+const timers: object = builtin('node:timers');
+const timerPromises: { scheduler: object } = builtin('node:timers/promises');
 
 const RANDOM = 'host.random in a node, and cluster.draw in the script';
-const TIME = 'host.clock.now() in a node, and cluster.now in the script';
-const TIMER = 'host.clock.after() or host.clock.sleep() in a node, and cluster.sleep() in the script';
+const TIME = "cluster.now, or read the time in a node's method";
+const TIMER = 'cluster.sleep()';
 const DISK = 'host.disk, or read the file before you call simulate()';
 const NETWORK = 'host.serve() and host.peer()';
 
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate'];
+const CLEARS = ['clearTimeout', 'clearInterval', 'clearImmediate'];
 const functionsOf = (module: object): string[] => Object.keys(module).filter((name) => /^[a-z]/.test(name));
 
-const FORBIDDEN: readonly (readonly [prefix: string, owner: object, names: string[], instead: string])[] = [
+const TRAPPED: readonly (readonly [prefix: string, owner: object, names: string[], instead: string])[] = [
   ['Math.', Math, ['random'], RANDOM],
   ['crypto.', crypto, functionsOf(crypto).filter((name) => /^(random|generate)/.test(name)), RANDOM],
   ['crypto.', crypto.webcrypto, ['getRandomValues', 'randomUUID'], RANDOM],
@@ -31,9 +38,10 @@ const FORBIDDEN: readonly (readonly [prefix: string, owner: object, names: strin
   ['performance.', performance, ['now'], TIME],
   ['process.hrtime.', process.hrtime, ['bigint'], TIME],
   ['process.', process, ['hrtime', 'uptime'], TIME],
-  ['', globalThis, TIMERS, TIMER],
-  ['', timers, TIMERS, TIMER],
-  ['', timerPromises, TIMERS, TIMER],
+  ['', globalThis, [...TIMERS, ...CLEARS], TIMER],
+  ['', timers, [...TIMERS, ...CLEARS], TIMER],
+  ['promises.', timerPromises, TIMERS, TIMER],
+  ['scheduler.', timerPromises.scheduler, ['wait', 'yield'], TIMER],
   ['AbortSignal.', AbortSignal, ['timeout'], TIMER],
   ['fs.', fs, functionsOf(fs), DISK],
   ['fs.', fs.promises, functionsOf(fs.promises), DISK],
@@ -51,12 +59,15 @@ const FORBIDDEN: readonly (readonly [prefix: string, owner: object, names: strin
   ['', workers, ['Worker'], 'another node'],
 ];
 
-/** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
-export const TOOLING =
-  /[( ]node:|node_modules[\\/](@?vitest|vite|vite-node|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support)[\\/]/;
+/** These parts of Node only pass on the user's call. */
+const RELAYS = /^node:(crypto|events|async_hooks|internal\/(util|process\/task_queues))$/;
 
 /** Receives the error for a forbidden call, which the caller might catch. It's set only while simulated code runs. */
 let report: ((error: Error) => void) | undefined;
+/** The node whose code is running. */
+let running: Machine | undefined;
+/** True in a condition and in `inspect()`, which must not change the run. */
+let isLooking = false;
 let users = 0;
 let restorers: (() => void)[] = [];
 
@@ -66,9 +77,10 @@ export async function withTraps<Result>(body: () => Promise<Result>): Promise<Re
   if ('clock' in setImmediate)
     throw new Error('simulate() has its own virtual time. Turn the fake timers off.');
   if (users++ === 0) {
-    restorers = FORBIDDEN.flatMap(([prefix, owner, names, instead]) =>
-      names.flatMap((name) => trap(owner, name, `${prefix}${name}() isn't simulated. Use ${instead}.`) ?? []),
+    restorers = TRAPPED.flatMap(([prefix, owner, names, instead]) =>
+      names.flatMap((name) => trap(owner, name, prefix + name, instead) ?? []),
     );
+    restorers.push(trapTimeOrigin());
     syncBuiltinESMExports();
   }
   try {
@@ -78,6 +90,31 @@ export async function withTraps<Result>(body: () => Promise<Result>): Promise<Re
       for (const restore of restorers) restore();
       syncBuiltinESMExports();
     }
+  }
+}
+
+/**
+ * Imports a library that saves a global, as in `const now = Date.now`. The saved function is then simulated on a node,
+ * and real elsewhere. This must be the library's first import: `await loadLibrary(() => import('name'))`.
+ */
+export function loadLibrary<Library>(load: () => Library | Promise<Library>): Promise<Library> {
+  return withTraps(async () => load());
+}
+
+/** Sets the node that answers the globals. */
+export function runOn(machine: Machine | undefined): void {
+  running = machine;
+}
+
+/** Runs code that may only read a node's clocks. */
+export function lookAt<Result>(machine: Machine | undefined, body: () => Result): Result {
+  const outer = { running, isLooking };
+  running = machine;
+  isLooking = true;
+  try {
+    return body();
+  } finally {
+    ({ running, isLooking } = outer);
   }
 }
 
@@ -91,7 +128,7 @@ export function guarded(body: () => void, listener: (error: Error) => void): voi
     body();
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
-    report = undefined;
+    report = running = undefined;
   }
 }
 
@@ -101,32 +138,59 @@ export function isSimulating(): boolean {
 }
 
 /** Wraps a function, and returns a way to undo that. */
-function trap(owner: object, name: string, message: string): (() => void) | undefined {
+function trap(owner: object, name: string, label: string, instead: string): (() => void) | undefined {
   const real: unknown = Reflect.get(owner, name);
   if (typeof real !== 'function') return undefined;
-  const apply = (_: unknown, self: unknown, args: unknown[]): unknown => {
-    refuse(message, apply);
-    return Reflect.apply(real, self, args);
+  const simulated = FUNCTIONS[label];
+  const clear = (_: unknown, self: unknown, args: unknown[]): void =>
+    void (timerOf(args[0], running?.clock)?.close() ?? Reflect.apply(real, self, args));
+  const apply = (_: unknown, self: unknown, args: never[]): unknown => {
+    const machine = machineFor(label, instead, apply);
+    return machine && simulated ? simulated(machine, ...args) : Reflect.apply(real, self, args);
   };
   const construct = (_: unknown, args: unknown[], target: Function): object => {
-    if (name !== 'Date' || args.length === 0) refuse(message, construct);
-    return Reflect.construct(real, args, target) as object;
+    const machine = name === 'Date' && args.length > 0 ? undefined : machineFor(label, instead, construct);
+    return Reflect.construct(real, machine ? [dateMs(machine)] : args, target) as object;
   };
-  Reflect.set(owner, name, new Proxy(real, { apply, construct }));
-  return () => void Reflect.set(owner, name, real);
+  const install = (value: object): void => {
+    Reflect.set(owner, name, value);
+    // Libraries recognize a date by `constructor === Date`.
+    if (name === 'Date') Reflect.set(real.prototype, 'constructor', value);
+  };
+  install(new Proxy(real, CLEARS.includes(name) ? { apply: clear } : { apply, construct }));
+  return () => install(real);
 }
 
-function refuse(message: string, callee: Function): void {
-  const listener = report;
-  if (listener === undefined) return;
-  // Formatting a stack may read source maps.
-  report = undefined;
-  const error = new Error(message);
+function trapTimeOrigin(): () => void {
+  const { timeOrigin } = performance;
+  const get = (): number => (running ? Math.round(dateMs(running) - uptimeMs(running)) : timeOrigin);
+  Reflect.defineProperty(performance, 'timeOrigin', { get, configurable: true });
+  return () => void Reflect.deleteProperty(performance, 'timeOrigin');
+}
+
+/** Returns the node that answers a call, or `undefined` if the real function does. Throws if the call is forbidden. */
+function machineFor(label: string, instead: string, callee: Function): Machine | undefined {
+  if ((report ?? running) === undefined || isCalledByTooling(callee)) return undefined;
+  if (running !== undefined && label in (isLooking ? CLOCKS : FUNCTIONS)) {
+    if (!isLooking) running.onUse();
+    return running;
+  }
+  const advice =
+    isLooking && !(label in CLOCKS) ? 'Conditions and inspect() must not change anything' : `Use ${instead}`;
+  const error = new Error(`${label}() isn't simulated${isLooking ? ' here' : ''}. ${advice}.`);
   Error.captureStackTrace(error, callee);
-  const caller = error.stack?.split('\n')[1] ?? '';
-  report = listener;
-  // `promisify` and promise callbacks only pass on the user's call.
-  if (TOOLING.test(caller) && !/node:internal\/(util:|process\/task_queues)/.test(caller)) return;
-  listener(error);
+  report?.(error);
   throw error;
+}
+
+/** Reads one raw frame, because a formatted stack is too slow for each `Date.now()`. */
+function isCalledByTooling(callee: Function): boolean {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const caller: { stack?: string } = {};
+  Error.stackTraceLimit = 1;
+  Error.prepareStackTrace = (_, [frame]) => frame?.getFileName();
+  Error.captureStackTrace(caller, callee);
+  const file = caller.stack ?? '';
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  return TOOLING.test(file) && !RELAYS.test(file);
 }

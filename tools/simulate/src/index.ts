@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+export { loadLibrary } from './guard.ts';
 export { simulate } from './simulate.ts';
 export { SimulationFailure } from './simulation-failure.ts';
 export type {

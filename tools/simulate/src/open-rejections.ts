@@ -22,7 +22,6 @@ export class OpenRejections {
 
   /** Call this in each slice of the run. The simulator removes all listeners after a slice. */
   listen(): void {
-    if (this.#audit.isIntended(NAME)) return;
     process.on('unhandledRejection', (_, promise) => this.#open.set(promise, this.#audit.node));
     process.on('rejectionHandled', (promise) => this.#open.delete(promise));
   }
@@ -31,7 +30,7 @@ export class OpenRejections {
   allowsCrash(id: NodeId): boolean {
     const open = [...this.#open].filter(([, node]) => node === id);
     for (const [promise] of open) this.#open.delete(promise);
-    if (open.length > 0) this.suspectCrashes++;
+    if (open.length > 0 && !this.#audit.isIntended(NAME)) this.suspectCrashes++;
     if (this.suspectCrashes < this.#skipFrom) return true;
     // After a stall, the simulator runs on until each rejection is handled or overdue, and ignores the script.
     this.#audit.end({ kind: 'liveness', property: NAME, message: '' });

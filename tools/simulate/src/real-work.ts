@@ -2,8 +2,7 @@
 import type { NodeId } from '@lockstep/api';
 import { AsyncResource, createHook } from 'node:async_hooks';
 import type { Problem } from './audit.ts';
-import { framesOf } from './errors.ts';
-import { TOOLING } from './guard.ts';
+import { framesOf, TOOLING } from './errors.ts';
 
 /** The problem's name. */
 export const REAL_WORK = 'real async work';
@@ -62,6 +61,7 @@ function isUsers(origin: Error): boolean {
 export function realWork(node: NodeId | undefined, origin: unknown): Problem {
   const message =
     `${node ?? 'The script'} started real asynchronous work, which can't finish in virtual time. ` +
-    'Use a synchronous function, or do the work before you call simulate().';
+    'Use a synchronous function, or do the work before you call simulate(). ' +
+    "If a module saves a timer function, import it with loadLibrary(() => import('name')).";
   return { name: REAL_WORK, message, node, origin };
 }

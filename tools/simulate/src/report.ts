@@ -36,7 +36,7 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
   );
   if (failure === undefined) throw new Error('a passing run has no report');
   const { property, phrase } = failure.verdict;
-  // Neither the faults nor the handlers' errors explain a call such as `Date.now()`.
+  // Neither the faults nor the handlers' errors explain a call such as `fs.readFile()`.
   const { threw: _, ...bare } = { ...failure, circumstances: [] };
   const { summary, rows, stack = '' } = describeFailure(property === REAL_MACHINE ? bare : failure);
   const page = await writePage(shown, failure).catch((error: Error) => error);

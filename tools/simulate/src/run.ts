@@ -8,14 +8,15 @@ import {
   type RunOptions,
   type RunResult,
 } from '@lockstep/simulator/suite';
-import { Audit, type Problem } from './audit.ts';
+import { Audit, type Findings, type Problem } from './audit.ts';
 import { auditedHost, type HostWatch } from './audited-host.ts';
 import { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { SimulatedCluster } from './cluster.ts';
 import { usersFrames } from './errors.ts';
 import { forwardingRejections } from './forward-rejections.ts';
-import { guarded, isSimulating } from './guard.ts';
+import type { Machine } from './globals/functions.ts';
+import { guarded, isSimulating, runOn } from './guard.ts';
 import { OpenRejections } from './open-rejections.ts';
 import { REAL_WORK, realWork, takeRealWork, watchingRealWork } from './real-work.ts';
 import { findBadPrefix, type BadPrefix, type Entry } from './history.ts';
@@ -24,13 +25,14 @@ import type { SimulationOptions } from './types.ts';
 
 const LAB = { id: 'simulation', title: '', entry: '', contract: '', reference: '', layers: [] };
 
-/** The property of a call such as `Date.now()`. */
+/** The property of a call such as `fs.readFile()`. */
 export const REAL_MACHINE = 'real machine';
 
 /** A user's test, and what its runs share. */
 export interface Subject extends SimulationOptions {
   /** Called if real work resumes a node's code. That can happen after its run has ended. */
   readonly onEscape: (seed: string, problem: Problem) => void;
+  readonly findings: Findings;
   /** A suspicion that no seed has cleared. It fails the run. */
   readonly confirmed?: string;
 }
@@ -62,7 +64,9 @@ export interface Run extends RunResult {
 
 /** Executes one run. If its history isn't linearizable, the run ends at the first impossible result. */
 export async function run(subject: Subject, choice: RunChoice): Promise<Run> {
+  const { bindsClocks } = subject.findings;
   const whole = await execute(subject, choice, {});
+  if (subject.findings.bindsClocks !== bindsClocks) return run(subject, choice);
   for (let skippedCrash = 1; skippedCrash <= whole.suspectCrashes; skippedCrash++) {
     const spared = await execute(subject, choice, { skippedCrash });
     if (spared.verdict.status === 'fail' && spared.verdict.kind === 'crash') return spared;
@@ -82,7 +86,8 @@ async function execute(
 ): Promise<Run> {
   let cluster: SimulatedCluster | undefined;
   let thrown: unknown;
-  const audit = new Audit(subject.intended ?? [], choice.record === true, subject.confirmed);
+  const audit = new Audit(subject, choice.record === true);
+  const machines = new Map<NodeId, Machine>();
   const rejections = new OpenRejections(audit, skippedCrash);
   const noteActivity = (node: NodeId, origin?: Error): void => {
     if (!isSimulating() && !audit.isIntended(REAL_WORK))
@@ -94,7 +99,7 @@ async function execute(
     parts: [{ id: OWN_PART, title: '', tests: [testOf(subject, audit)] }],
     extraNodes: () => clients.map((id) => ({ id, role: 'client' })),
     boot: (context) =>
-      start(subject, context, {
+      start(subject, context, machines, {
         audit,
         needsAnswers: Boolean(subject.faults),
         noteActivity: (origin) => noteActivity(context.host.id, origin),
@@ -112,7 +117,7 @@ async function execute(
   };
   const result = await runSimulation({
     ...choice,
-    ...watchers(audit, rejections),
+    ...watchers(audit, rejections, machines),
     lab: lab as Lab,
     test: TEST,
     inspect: choice.record === true,
@@ -134,9 +139,14 @@ async function execute(
 async function start(
   { server, client = server }: SimulationOptions,
   context: BootContext,
+  machines: Map<NodeId, Machine>,
   watch: Omit<HostWatch, 'isAlive'>,
 ): Promise<Boot> {
   const { audit, noteActivity } = watch;
+  const { id, clock, random } = context.host;
+  const machine = { id, clock, random, bootMs: clock.now(), onUse: () => void (audit.usesGlobals = true) };
+  machines.set(id, machine);
+  runOn(machine);
   let boot: Boot | undefined;
   const isAlive = (): boolean => boot !== undefined && audit.world?.driver(context.host.id) === boot;
   const host = auditedHost(context.host, { ...watch, isAlive });
@@ -147,25 +157,32 @@ async function start(
   const given = audit.isRecorded ? new Proxy(host, { get }) : host;
   const node = await (context.role === 'server' ? server : client)(given, context.servers);
   noteActivity();
-  return (boot = new Boot(node, context));
+  return (boot = new Boot(node, context, machine, audit));
 }
 
 /** Reports any use of the real machine, with the node whose event it was. */
 function watchers(
   audit: Audit,
   rejections: OpenRejections,
+  machines: ReadonlyMap<NodeId, Machine>,
 ): Pick<RunOptions, 'guard' | 'onNodeEvent' | 'afterEvent'> {
   const refused = (error: Error): void => {
     const message = `${audit.node === undefined ? 'In the script' : `On ${audit.node}`}, ${error.message}`;
     audit.end({ kind: 'crash', property: REAL_MACHINE, message }, error);
+    // A condition may have asked a node that reads the time. If so, a second execution gets further.
+    audit.findings.bindsClocks = true;
   };
   return {
     guard(slice) {
       rejections.listen();
       forwardingRejections(() => guarded(() => watchingRealWork(slice), refused));
     },
-    onNodeEvent: (node) => (audit.node = node),
+    onNodeEvent(node) {
+      audit.node = node;
+      runOn(machines.get(node));
+    },
     afterEvent() {
+      runOn(undefined);
       const origin = takeRealWork();
       if (origin !== undefined) audit.report(realWork(audit.node, origin));
       audit.node = undefined;

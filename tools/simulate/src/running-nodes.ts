@@ -12,21 +12,26 @@ import type { RunningNodes } from './types.ts';
 export function runningNodes(
   world: ScriptWorld<Boot>,
   clients: readonly NodeId[],
-  onEmpty: () => void,
+  onEmpty: (ids: readonly NodeId[]) => void,
 ): RunningNodes {
-  const get = (list: unknown[], key: string | symbol): unknown => {
-    if (key !== 'length') onEmpty();
-    return Reflect.get(list, key);
-  };
   const nodesOf = (ids: readonly NodeId[]): unknown[] => {
-    const nodes = ids.flatMap((id) => world.driver(id) ?? []).map(({ node }) => node);
-    return nodes.length === 0 && ids.length > 0 ? new Proxy(nodes, { get }) : nodes;
+    const nodes = ids
+      .map((id) => world.driver(id))
+      .filter((boot) => boot !== undefined)
+      .map(({ view }) => view);
+    if (nodes.length > 0) return nodes;
+    return new Proxy(nodes, {
+      get(list, key): unknown {
+        if (key !== 'length') onEmpty(ids);
+        return Reflect.get(list, key);
+      },
+    });
   };
   return {
     servers: nodesOf(world.servers),
     clients: nodesOf(clients),
-    server: (id) => world.driver(among(world.servers, 'server', id))?.node,
-    client: (id) => world.driver(among(clients, 'client', id))?.node,
+    server: (id) => world.driver(among(world.servers, 'server', id))?.view,
+    client: (id) => world.driver(among(clients, 'client', id))?.view,
   };
 }
 

@@ -64,6 +64,11 @@ export function testOf(subject: Subject, audit: Audit): Test<SimulatedCluster> {
       const fromMs = cluster.now;
       await subject.script(cluster);
       cluster.scriptEndMs = cluster.now;
+      if ([...cluster.repeats].some(({ endMs }) => endMs > cluster.now))
+        audit.warn({
+          name: 'no await for repeat',
+          message: 'The script ended before repeat() did. Is an `await` missing?',
+        });
       await recovered;
       if (cluster.now === fromMs && cluster.callee === undefined)
         throw new Error('The script neither called a node nor let time pass. Is an `await` missing?');

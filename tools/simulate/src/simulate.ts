@@ -1,5 +1,5 @@
 import type { Violation } from '@lockstep/simulator/suite';
-import { violationOf, type Problem } from './audit.ts';
+import { violationOf, type Findings, type Problem } from './audit.ts';
 import { usersFrames } from './errors.ts';
 import { withTraps } from './guard.ts';
 import { countReturns } from './history.ts';
@@ -24,15 +24,28 @@ export async function simulate<Server, Client = never, Input = never, Output = n
   let escape: SimulationFailure | undefined;
   const onEscape = (seed: string, problem: Problem): void =>
     void (escape ??= unrepeatable(seed, problem, simulation));
+  const findings: Findings = { warnings: new Map(), unused: new Set(options.intended), bindsClocks: false };
   try {
-    const summary = await withTraps(() => runSeeds({ ...simulation, onEscape }));
+    const summary = await withTraps(() => runSeeds({ ...simulation, onEscape, findings }));
+    for (const name of findings.unused)
+      warn(`The option intended lists '${name}', but no seed had that problem.`);
     if (escape === undefined) return summary;
   } catch (error) {
     // Real work explains any other failure, but a report that caught it starting has the better line.
     if (escape === undefined || (error instanceof SimulationFailure && error.property === REAL_WORK))
       throw error;
+  } finally {
+    for (const problem of findings.warnings.values()) warn(describe(problem, simulation));
   }
   throw escape;
+}
+
+function warn(text: string): void {
+  process.emitWarning(text, 'SimulationWarning');
+}
+
+function describe(problem: Problem, { intended }: SimulationOptions): string {
+  return `${violationOf(problem, intended).message}\n${usersFrames(problem.origin)}`.trim();
 }
 
 async function runSeeds(subject: Subject): Promise<Summary> {
@@ -49,8 +62,11 @@ async function runSeeds(subject: Subject): Promise<Summary> {
     for (const name of result.audit.suspicions.keys()) if (!firstSeeds.has(name)) firstSeeds.set(name, seed);
     for (const name of result.audit.cleared) cleared.add(name);
   }
-  for (const [confirmed, seed] of firstSeeds)
-    if (!cleared.has(confirmed)) await passingRun({ ...subject, confirmed, shrink: false }, seed);
+  for (const [confirmed, seed] of firstSeeds) {
+    if (cleared.has(confirmed)) continue;
+    if (subject.intended?.includes(confirmed)) subject.findings.unused.delete(confirmed);
+    else await passingRun({ ...subject, confirmed, shrink: false }, seed);
+  }
   if (subject.model !== undefined && summary.operations === 0)
     throw new Error('The model checked nothing, because no operation in cluster.record() returned.');
   return subject.faults ? { ...summary, operationsDuringFaults } : summary;
@@ -68,9 +84,9 @@ async function passingRun(subject: Subject, seed: string, cleared?: ReadonlySet<
 }
 
 /** The run depends on real time, so it has no recording and no page. */
-function unrepeatable(seed: string, problem: Problem, { intended }: SimulationOptions): SimulationFailure {
-  const text = `Seed ${seed} failed: ${violationOf(problem, intended).message}\n${usersFrames(problem.origin)}`;
-  return new SimulationFailure(text.trim(), { seed, property: problem.name, page: undefined });
+function unrepeatable(seed: string, problem: Problem, options: SimulationOptions): SimulationFailure {
+  const text = `Seed ${seed} failed: ${describe(problem, options)}`;
+  return new SimulationFailure(text, { seed, property: problem.name, page: undefined });
 }
 
 async function repeat(
@@ -84,8 +100,9 @@ async function repeat(
   if (choice.record && again.verdict.status === 'fail' && again.verdict.property === REAL_MACHINE)
     return again;
   throw new Error(
-    'The same seed gave two different runs. Does a variable outlive a run? Keep all state inside the functions ' +
-      'server, client and script, and take time and randomness only from the host or the cluster.' +
+    'The same seed gave two different runs. Does a variable outlive a run, perhaps in a library? Keep all state ' +
+      'inside the functions server, client and script. If a module saves a global such as Date.now, import it ' +
+      "with loadLibrary(() => import('name'))." +
       (first.verdict.status === 'fail' ? ` The first run failed: ${first.verdict.message}` : ''),
   );
 }

@@ -34,7 +34,10 @@ async function expectProblem(simulation: Simulation, property: string, node: str
       `^Seed \\d+ failed: .*${node}[^]*intended: \\['${property}'\\][^]*broken-code\\.test\\.ts:\\d+`,
     ),
   );
+  const warn = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => warn.mockRestore());
   await simulate({ ...simulation, intended: [property] });
+  expect(warn).not.toHaveBeenCalled();
 }
 
 describe('a programming error fails the run, unless it is intended', () => {
@@ -171,7 +174,8 @@ describe('real work', () => {
     simulate(
       calling(() => {
         process.stdout.write('');
-        return [gzipSync('a'), pbkdf2Sync('a', 'b', 1, 8, 'sha1'), sign(null, new Uint8Array(1), privateKey)];
+        return [gzipSync('a'), pbkdf2Sync('a', 'b', 1, 8, 'sha1'), sign(null, new Uint8Array(1), privateKey)]
+          .length;
       }),
     ));
 });
@@ -316,9 +320,9 @@ test('with random faults, a last until without an await fails unless its conditi
   await simulate(waiting(true));
 });
 
-test('the advice on the real clock is not mixed with faults and errors', async () => {
-  const { message } = await failureOf(simulate(calling(() => Date.now())));
-  expect(message).toMatch(/^Seed 1 failed: On n2, Date.now\(\) isn't simulated. Use [^:]*\n/);
+test('the advice on the real network is not mixed with faults and errors', async () => {
+  const { message } = await failureOf(simulate(calling(() => fetch('data:,'))));
+  expect(message).toMatch(/^Seed 1 failed: On n2, fetch\(\) isn't simulated. Use [^:]*\n/);
 });
 
 test('an unhandled rejection fails the run if process is a copy, as in Jest', async () => {

@@ -9,6 +9,11 @@ import { quorumRegister, REGISTER_BUGS } from './quorum-register.ts';
 
 isolateTests();
 
+const shared = () => ({
+  onEscape() {},
+  findings: { warnings: new Map(), unused: new Set<string>(), bindsClocks: false },
+});
+
 describe('a register on quorums', () => {
   test('passes when it is correct, and most operations return during the faults', async () => {
     const { operations, operationsDuringFaults } = await simulate({ ...quorumRegister(), seeds: 4 });
@@ -59,7 +64,7 @@ describe('each kind of fault can be turned off', () => {
   async function kindsIn(given: Faults, script = (cluster: Cluster) => cluster.healed()): Promise<string[]> {
     const faults = { harsh: true, forMs: 60_000, ...given };
     const { trace = [], verdict } = await run(
-      { server, faults, script, onEscape() {} },
+      { server, faults, script, ...shared() },
       { seed: '1', record: true },
     );
     expect(verdict).toEqual({ status: 'pass' });

@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { formats, kv, lease, queue, store, transactions, type Model } from '@lockstep/linearizability';
 import assert from 'node:assert';
-import { createHash, randomUUID } from 'node:crypto';
+import { createHash, generateKeyPairSync } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
@@ -296,15 +296,7 @@ describe('recorded operations', () => {
 
 describe('the real machine', () => {
   test.each<[string, () => unknown]>([
-    // oxlint-disable-next-line no-restricted-properties -- the call must be refused
-    ['Math.random', () => Math.random()],
-    ['Date.now', () => Date.now()],
-    ['Date', () => new Date()],
-    ['performance.now', () => performance.now()],
-    ['crypto.randomUUID', () => randomUUID()],
-    ['crypto.randomUUID', () => crypto.randomUUID()],
-    ['setTimeout', () => setTimeout(() => 0, 1)],
-    ['setTimeout', () => delay(1)],
+    ['crypto.generateKeyPairSync', () => generateKeyPairSync('ed25519')],
     ['fs.readFileSync', () => readFileSync('none')],
     ['fs.readFile', () => readFile('none')],
     ['fetch', () => fetch('data:,')],
