@@ -57,6 +57,13 @@ describe('lockstep labs', () => {
     const { labs } = labsSchema.parse(JSON.parse(forPrograms.out));
     expect(labs.find(({ id }) => id === 'raft')?.parts[0]?.tests[0]?.id).toBe(ELECTION);
   });
+
+  test('lists only the lab that is named, and refuses an unknown one', async () => {
+    const cwd = makeFolder();
+    const { out } = await lockstep(['labs', 'kv', '--json'], { cwd });
+    expect(labsSchema.parse(JSON.parse(out)).labs.map(({ id }) => id)).toEqual(['kv']);
+    expect(await lockstep(['labs', 'rafts'], { cwd })).toMatchObject({ status: 2, out: '' });
+  });
 });
 
 describe('lockstep test', () => {

@@ -6,9 +6,10 @@ export function addLabs(program: Command, io: Io, settle: (status: number) => vo
   program
     .command('labs')
     .description('List the labs with their parts, tests and points.')
+    .argument('[lab]', 'list only this lab')
     .option('--json', 'print JSON (lockstep-labs/1, see docs/results-schema.md)')
-    .action(async (options: { readonly json?: true }) => {
+    .action(async (lab: string | undefined, options: { readonly json?: true }) => {
       const { labs } = await import('./labs.ts');
-      settle(await labs(io, options));
+      settle(await labs(io, options, lab));
     });
 }

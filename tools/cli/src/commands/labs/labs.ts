@@ -1,6 +1,7 @@
 import { engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
+import { findLab, usableLabs } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { count, formatPoints, renderTable } from '../../terminal/table.ts';
@@ -39,8 +40,8 @@ export const labsSchema = z.strictObject({
 });
 
 /** Lists the labs and their tests. */
-export async function labs(io: Io, { json }: { readonly json?: true }): Promise<number> {
-  const all = await engine.discoverLabs();
+export async function labs(io: Io, { json }: { readonly json?: true }, only?: string): Promise<number> {
+  const all = only === undefined ? await engine.discoverLabs() : [findLab(await usableLabs(), only)];
   if (json === true) io.out(JSON.stringify(describe(all), null, 2));
   else for (const lab of all) showLab(io, lab);
   return EXIT.ok;
