@@ -27,9 +27,11 @@ export function checkTranslations(root: string, documents: readonly string[]): s
   return documents.flatMap((path) => {
     const original = originalOf(path);
     if (original === undefined) return [];
+    // A translation's glossary also lists how it translates each term, so it has more entries.
+    if (basename(path) === 'glossary.md') return [];
     const name = relative(root, path);
     if (!existsSync(original)) {
-      // A page such as a glossary may exist only in the other language.
+      // A page may exist only in the other language.
       return basename(dirname(path)) === languageOf(path)
         ? []
         : [`${name}:1  The English original doesn't exist.`];

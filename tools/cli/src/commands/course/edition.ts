@@ -31,8 +31,8 @@ const FOR_OTHER_SUITES =
 
 /** Paths that students don't need, or that give away a solution. */
 const NOT_FOR_STUDENTS = [
-  /^(docs|examples|tools\/go\/example)\//,
-  /^(CHANGELOG|tools\/go\/README)\.md$/,
+  /^(\.github|docs|examples|tools\/go\/example)\//,
+  /^(CHANGELOG|labs\/README|tools\/go\/README)\.md$/,
   /^libs\/(?!(api|sentences|linearizability|guest-machine)\/)/,
   /^labs\/[^/]+\/(bugs|steps|mutants\.json|starter\/\.)/,
   /^dist\/programs\/(reference|log)-/,
