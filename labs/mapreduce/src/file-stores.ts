@@ -221,15 +221,19 @@ export class LocalFiles implements Device {
   #writeMs = 0;
   #failing = '';
   #errors = 0;
+  #spared = 0;
+  #takesEffect: boolean | undefined;
   #world: DeviceWorld | undefined;
 
   constructor() {
     this.handlers = handlersOf((operation, handler, request, context) => {
       const { from, boot } = context;
       const run = (): unknown => {
-        if (operation !== this.#failing || this.#errors === 0) return handler(this.#disk(from), request);
-        // Half of the failed calls still take effect, because the contract leaves their outcome unknown.
-        if (this.#errors-- % 2 === 0) handler(this.#disk(from), request);
+        if (operation !== this.#failing || this.#errors === 0 || this.#spared-- > 0)
+          return handler(this.#disk(from), request);
+        // The contract leaves the outcome of a failed call unknown.
+        const isEven = this.#errors-- % 2 === 0;
+        if (this.#takesEffect ?? isEven) handler(this.#disk(from), request);
         throw new FileError('failed', `the disk failed to ${operation} ${request.path}`);
       };
       const ms =
@@ -265,8 +269,15 @@ export class LocalFiles implements Device {
     this.#writeMs = writeMs;
   }
 
-  /** Rejects the next `count` calls of one method with `failed`, on whichever disks they occur. */
-  fail(operation: 'read' | 'append', count: number): void {
+  /**
+   * Rejects `count` calls of one method in a row with `failed`, on whichever disks they occur.
+   *
+   * @param after how many calls succeed first.
+   * @param takesEffect whether the rejected calls take effect. By default, every other one does.
+   */
+  fail(operation: 'read' | 'append', count: number, after = 0, takesEffect?: boolean): void {
+    this.#spared = after;
+    this.#takesEffect = takesEffect;
     this.#failing = operation;
     this.#errors = count;
   }

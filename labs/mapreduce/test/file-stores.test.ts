@@ -108,6 +108,19 @@ describe('a local disk', () => {
     expect(call(disks, 'size', { path: 'a' })).toBe(2);
   });
 
+  it.each([
+    [true, 3],
+    [false, 2],
+  ])('rejects a single later append, and keeps its bytes: %s', (takesEffect, size) => {
+    const disks = new LocalFiles();
+    const append = (): unknown => call(disks, 'append', { path: 'a', bytes: Uint8Array.of(1) });
+    disks.fail('append', 1, 1, takesEffect);
+    append();
+    expect(append).toThrow('the disk failed to append a');
+    append();
+    expect(call(disks, 'size', { path: 'a' })).toBe(size);
+  });
+
   it('applies a new block size to disks that are already in use', () => {
     const disks = new LocalFiles();
     const append = (): unknown => call(disks, 'append', { path: 'a', bytes: new Uint8Array(17) });

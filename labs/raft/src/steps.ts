@@ -2,4 +2,6 @@
 export { returnCheaply } from '../suite/scale/steps/costs.ts';
 export { lossyDisk, retentiveDisk } from '../suite/shared/disks.ts';
 export { PATIENT, reboot } from '../suite/shared/faults.ts';
+export { restartAfterCommand } from '../suite/shared/missed-election.ts';
 export { demandSnapshot, hasRestoredSnapshot } from '../suite/shared/snapshots.ts';
+export * from '../suite/shared/staging.ts';

@@ -109,6 +109,21 @@ describe('a planted bug', () => {
       ['r.commitIndex, r.lastApplied =', 'r.votedFor = -1; r.commitIndex, r.lastApplied ='],
     ],
     [
+      'saves the shortened log before the snapshot',
+      'E/snapshot-in-pieces',
+      'apply order',
+      ['index, data\n', 'index, r.snapshot\nr.save()\nr.snapshot = data\n'],
+    ],
+    [
+      'lets a late snapshot replace a longer log',
+      'E/overtaken-snapshot',
+      'leader completeness',
+      [
+        'if index > r.last() || index > r.lastIncludedIndex',
+        'if index > r.commitIndex || index > r.lastIncludedIndex',
+      ],
+    ],
+    [
       'forgets its term',
       'C/persist-1',
       'term monotonicity',

@@ -73,3 +73,21 @@ it('if Start unlocks before it reads the index, the report names our pause and q
   expect(new LineIndex(row.lines).textOf(pause?.line ?? 0)).toContain('// again');
   expect(rows.map(({ text }) => text).join()).toContain('go test rarely shows this');
 });
+
+it('if two goroutines take two locks in opposite orders, the report names our pause between them', async () => {
+  const edits: Edit[] = [
+    ['type Entry', 'var other sync.Mutex\ntype Entry'],
+    [
+      'r.mu.Lock()\n\t\tdefer r.mu.Unlock()',
+      'other.Lock()\nr.mu.Lock() // second\nother.Unlock()\ndefer r.mu.Unlock()',
+    ],
+    ['r.log = append(r.log, E', 'other.Lock() // second\nother.Unlock()\nr.log = append(r.log, E'],
+  ];
+  const recorded = { record: true, recordLines: true, inspect: true };
+  const [row] = await rowsIn('raft', ['C/unreliable-agree 2'], edits, undefined, recorded);
+  if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
+  const { summary, rows } = describeFailure({ verdict: row.verdict });
+  expect(summary).toContain('stuck on a lock');
+  const pause = rows.find(({ text }) => text.startsWith('Lockstep paused'));
+  expect(new LineIndex(row.lines).textOf(pause?.line ?? 0)).toContain('// second');
+});

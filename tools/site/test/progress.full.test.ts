@@ -25,12 +25,12 @@ test("a student types Raft's first steps and part A, one step at a time", async 
   await testStep(tab);
   await tab.text('.score', '5 / 100');
   await next(tab, 'Step down');
-  expect(await testStep(tab)).toContain('1 passed, 2 failed');
+  expect(await testStep(tab)).toContain('2 passed, 2 failed');
   await write(tab, RAFT_STEPS['2']);
   await testStep(tab);
   await next(tab, 'Survive repeated elections');
   await write(tab, RAFT_STEPS['3']);
-  expect(await testStep(tab)).toContain('9 passed, 0 failed');
+  expect(await testStep(tab)).toContain('10 passed, 0 failed');
   expect(await tab.text('.finished', 'Part A is done')).toContain('+14');
   expect((await tab.download('Download your work', '//main')).subarray(0, 2).toString()).toBe('PK');
   await next(tab, 'Apply commands');

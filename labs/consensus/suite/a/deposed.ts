@@ -1,8 +1,8 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_TIMEOUT_MS } from '@lockstep/lab-raft/limits';
+import { waitAtMost } from '@lockstep/lab-raft/steps';
 import { defineTest } from '@lockstep/test-harness/suite';
 import { reliable } from '../shared/networks.ts';
-import { waitAtMost } from '../shared/staging.ts';
 
 const SITUATION = 'the only connected servers were two former leaders';
 

@@ -90,6 +90,15 @@ export const partB: SharedPart = {
     oldPromises,
     slowBoot,
     leadsAgain,
+    {
+      from: 'raft/E/leads-twice',
+      title: 'A server leads twice, and its old acknowledgements no longer hold',
+      about:
+        "One of four followers acknowledges a leader's commands. A rival takes over, and may overwrite them " +
+        'on either server. Then the first server takes over again without a restart, and reaches only one ' +
+        'other follower. It must forget what its followers confirmed in the earlier ballot or epoch.',
+      points: 0.5,
+    },
     oldRequests,
     splitVote,
     {

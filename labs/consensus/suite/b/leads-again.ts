@@ -1,6 +1,5 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { ATTEMPT_MS, MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   campaign,
   continueWith,
@@ -11,8 +10,9 @@ import {
   standBy,
   vary,
   waitAtMost,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 /** How many requests reach the third server of the new majority, and whether the old acknowledgements are delayed. */
 const VARIATIONS = [

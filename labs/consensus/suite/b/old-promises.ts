@@ -1,6 +1,5 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   commit,
   elect,
@@ -13,8 +12,9 @@ import {
   timeOut,
   vary,
   waitAtMost,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 const SITUATION = "servers committed a command between a candidate's two attempts";
 

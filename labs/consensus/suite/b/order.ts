@@ -45,7 +45,7 @@ export const order = defineTest<Cluster>({
     'Then the leader crashes. The next leader finds only the second command. It must not apply the ' +
     'second command without the first. A command may be applied only at the index that start() returned. ' +
     'The cluster must still commit new commands after the gap.',
-  points: 2,
+  points: 1.5,
   servers: 3,
   network: reliable,
   situations: { 'a leader died whose second command had arrived without its first': 'always' },

@@ -1,6 +1,5 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   commit,
   elect,
@@ -11,8 +10,9 @@ import {
   STAGED,
   standBy,
   waitAtMost,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 const SITUATION = 'an outdated server got a reply, and then lost contact with its sender';
 

@@ -1,8 +1,8 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
+import { holdPromises, playEach, regroup, STAGED } from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
 import { defineTest } from '@lockstep/test-harness/suite';
-import { holdPromises, playEach, regroup, STAGED } from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
 
 const SITUATION = 'two servers timed out, and neither half chose a leader';
 

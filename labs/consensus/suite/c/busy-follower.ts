@@ -1,8 +1,8 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_BLOCKING_CALL_MS, MIN_CALL_TIMEOUT_MS } from '@lockstep/lab-raft/limits';
+import { continueWith, playEach, SETTLE_MS, STAGED, stallDisk, vary } from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
 import { defineTest } from '@lockstep/test-harness/suite';
-import { continueWith, playEach, SETTLE_MS, STAGED, stallDisk, vary } from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
 
 /** Commands arrive at this interval, from before the call's timeout until after the end of the write. */
 const STEP_MS = 100;

@@ -1,6 +1,5 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   campaign,
   continueWith,
@@ -12,8 +11,9 @@ import {
   standBy,
   vary,
   waitAtMost,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 /** How many writes the voter finishes, and whether the candidate is the server that has the command. */
 const VARIATIONS = [

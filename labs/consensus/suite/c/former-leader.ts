@@ -1,6 +1,5 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   commit,
   continueWith,
@@ -13,8 +12,9 @@ import {
   standBy,
   vary,
   waitAtMost,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 /** A write outlasts the round trips of a takeover. */
 const WRITE_MS = 30;

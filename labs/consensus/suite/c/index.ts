@@ -57,13 +57,23 @@ export const partC: SharedPart = {
         'command. The command survives only if the follower persisted it before replying.',
       points: 2,
     },
-    { ...ownEntry, name: 'own-copy', points: 3, settings: { snapshots: false } },
+    { ...ownEntry, name: 'own-copy', points: 2.5, settings: { snapshots: false } },
     adoptedCopy,
     keptBallot,
     busyFollower,
     stalledWrite,
     formerLeader,
     cutTakeover,
+    {
+      from: 'raft/C/learned-term',
+      name: 'learned-ballot',
+      title: 'A deposed leader supports a candidate, and restarts',
+      about:
+        'A leader learns of a higher ballot or epoch from a reply. Then it makes a promise for that ballot or ' +
+        'epoch, and restarts before a second candidate asks. It must store the promise, although the request ' +
+        'brought no new number.',
+      points: 0.5,
+    },
     {
       from: 'raft/E/truncation',
       title: 'Replaced commands stay replaced',

@@ -1,23 +1,21 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
-import { ATTEMPT_MS, MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
-import { compose, repetition } from '@lockstep/test-harness/faults';
-import { defineTest } from '@lockstep/test-harness/suite';
-import { reliable } from '../shared/networks.ts';
+import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
 import {
   commit,
-  continueWith,
-  elect,
   holdPromises,
   playEach,
-  regroup,
+  restartAfterCommand,
   SETTLE_MS,
   STAGED,
   stallDisk,
   standBy,
   vary,
   waitAtMost,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { compose, repetition } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
+import { reliable } from '../shared/networks.ts';
 
 const SITUATION = 'a server missed phase 1, helped to commit a command, and restarted';
 
@@ -40,33 +38,12 @@ export const keptBallot = defineTest<Cluster>({
   points: 1,
   servers: 5,
   situations: { [SITUATION]: 'always' },
-  run: (cluster) => playEach(cluster, [restartAfterCommand, ...vary(restartAfterPromise, [false, true])]),
+  run: (cluster) =>
+    playEach(cluster, [
+      (_, roles) => restartAfterCommand(cluster, roles, SITUATION),
+      ...vary(restartAfterPromise, [false, true]),
+    ]),
 });
-
-async function restartAfterCommand(
-  cluster: Cluster,
-  [old, late, leader, holder, absent]: Roles,
-): Promise<void> {
-  const { world, network } = cluster;
-  const stale: (() => void)[] = [];
-  await cluster.sleep(SETTLE_MS);
-  network.partition([old, late], [leader, holder, absent]);
-  world.watch((arrival) => {
-    if (arrival.type !== 'request' || arrival.from !== old || arrival.node !== late) return;
-    stale.push(arrival.copy());
-    arrival.hold();
-  });
-  await cluster.start(old, 'stale');
-  await standBy(cluster, holder, absent);
-  await elect(cluster, leader);
-  network.partition([leader, holder, late]);
-  if (await commit(cluster, leader, 'kept', 2 * ATTEMPT_MS)) cluster.reached(SITUATION);
-
-  await regroup(cluster, late);
-  for (const deliver of stale) deliver();
-  await cluster.sleep(SETTLE_MS);
-  await continueWith(cluster, old, late, absent);
-}
 
 /** Unlike in `stored-promise`, the voters have forgotten their leader, so they make a promise in any design. */
 async function restartAfterPromise(

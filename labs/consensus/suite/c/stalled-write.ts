@@ -1,7 +1,5 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
-import { promptDisk } from '@lockstep/test-harness/faults';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   commit,
   continueWith,
@@ -16,8 +14,10 @@ import {
   timeOut,
   vary,
   waitAtMost,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { promptDisk } from '@lockstep/test-harness/faults';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 /** Enough for a takeover and a heartbeat. */
 const STALL_MS = 700;

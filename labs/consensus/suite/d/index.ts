@@ -55,7 +55,7 @@ export const partD: SharedPart = {
       about:
         'Disconnected servers fall behind and receive snapshots. The network delivers half of all messages ' +
         'again, up to three seconds later. An old snapshot must not roll the service back.',
-      points: 1,
+      points: 0.5,
     },
     {
       from: 'raft/E/snapshot-in-pieces',
@@ -71,6 +71,14 @@ export const partD: SharedPart = {
     plainCommands,
     slowSnapshotBoot,
     oldSnapshot,
+    {
+      from: 'raft/E/overtaken-snapshot',
+      title: 'A late snapshot meets a longer log',
+      about:
+        "A follower helps to commit a command that the other servers' snapshots don't cover. It restarts, and " +
+        'then receives such a snapshot, in a delayed request or in a reply of phase 1. It must keep that command.',
+      points: 0.5,
+    },
     tornSnapshot,
     newestSnapshot,
     repairWorlds,

@@ -1,5 +1,4 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   commit,
   elect,
@@ -9,8 +8,9 @@ import {
   SETTLE_MS,
   STAGED,
   vary,
-} from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 const SITUATION = 'a server became the leader with the help of two that had different snapshots';
 

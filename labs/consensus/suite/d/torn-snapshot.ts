@@ -1,9 +1,9 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { ATTEMPT_MS } from '@lockstep/lab-raft/limits';
+import { continueWith, passSnapshot, playEach, STAGED, waitAtMost } from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
 import { disk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
-import { continueWith, passSnapshot, playEach, STAGED, waitAtMost } from '../shared/staging.ts';
-import type { Roles } from '../shared/staging.ts';
 
 const SITUATION = 'a follower crashed while it was taking a snapshot';
 

@@ -1,7 +1,6 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { MAX_BLOCKING_CALL_MS, MAX_HEARTBEAT_MS } from '@lockstep/lab-raft/limits';
 import { SNAPSHOT_INTERVAL } from '@lockstep/lab-raft/service';
-import { defineTest } from '@lockstep/test-harness/suite';
 import {
   commit,
   continueWith,
@@ -13,8 +12,9 @@ import {
   STAGED,
   standBy,
   waitAtMost,
-} from './staging.ts';
-import type { Roles } from './staging.ts';
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
+import { defineTest } from '@lockstep/test-harness/suite';
 
 const SITUATION = 'a follower received old requests before it knew that its last command was committed';
 

@@ -1,9 +1,18 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { ATTEMPT_MS } from '@lockstep/lab-raft/limits';
+import {
+  commit,
+  elect,
+  passSnapshot,
+  playEach,
+  regroup,
+  SETTLE_MS,
+  STAGED,
+  timeOut,
+} from '@lockstep/lab-raft/steps';
+import type { Roles } from '@lockstep/lab-raft/steps';
 import { disk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
-import { commit, elect, passSnapshot, playEach, regroup, SETTLE_MS, STAGED, timeOut } from './staging.ts';
-import type { Roles } from './staging.ts';
 
 /** A whole attempt to lead fits into each read. */
 const READ_MS = 3 * SETTLE_MS;

@@ -5,6 +5,7 @@ import { apartWorlds, scaleWorlds } from '../scale/tests.ts';
 import { orderWorlds } from '../worlds/any-order.ts';
 import { eventWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
 import { allCrash, coordinatorRestart, slowStart } from './coordinator-restarts.ts';
+import { diskErrors } from './disk-errors.ts';
 import { lostAfterFetch, lostDisk, lostEarly } from './lost-disk.ts';
 import { oneExecution, redoneWhileRead } from './nondeterministic-maps.ts';
 import { hungToTheEnd, returning } from './returning-workers.ts';
@@ -44,5 +45,6 @@ export const partB = definePart<Cluster>({
     apartWorlds,
     lostEarly,
     longApart,
+    diskErrors,
   ],
 });

@@ -17,7 +17,7 @@ export const oneExecution = defineTest<Cluster, Swarm>({
     'may have several attempts. Each output file must match some sequential run. The file must be based ' +
     'on exactly one complete attempt at each map task, and must be committed only once (paper §3.3, ' +
     'semantics in the presence of failures).',
-  points: 3,
+  points: 2,
   general: true,
   servers: 4,
   network: reliable,

@@ -4,6 +4,7 @@ import { initialElection } from './initial-election.ts';
 import { leaderCrash } from './leader-crash.ts';
 import { manyElections } from './many-elections.ts';
 import { noMajority } from './no-majority.ts';
+import { oldCandidate } from './old-candidate.ts';
 import { patientVoters } from './patient-voters.ts';
 import { reElection } from './re-election.ts';
 import { replacedLeader } from './replaced-leader.ts';
@@ -23,5 +24,6 @@ export const partA = definePart<Cluster>({
     twoCandidates,
     replacedLeader,
     patientVoters,
+    oldCandidate,
   ],
 });

@@ -17,7 +17,7 @@ export const twoCandidates = defineTest<Cluster>({
     "Two servers become candidates before either gets the other's request. Each server has one vote, and " +
     'a candidate has used its own, so only one of them can win. The loser must follow the winner (Raft ' +
     '§5.2).',
-  points: 0.5,
+  points: 0.25,
   servers: 3,
   network: reliable,
   situations: { [SITUATION]: 'always' },

@@ -11,8 +11,8 @@ export const loneLeader = defineTest<Cluster>({
   title: 'One server applies its log',
   about:
     'A single server is a majority, so it commits without any messages. It gets three commands in a row, ' +
-    'and must apply them in order, one at a time. The service is slow, and changes each command after it ' +
-    'has called start (Raft §5.3).',
+    'and another later. It must apply them in order, one at a time. The service is slow, and changes each ' +
+    'command after it has called start (Raft §5.3).',
   points: 0,
   servers: 1,
   network: reliable,
@@ -28,6 +28,9 @@ export const loneLeader = defineTest<Cluster>({
       if (started !== undefined) cluster.checkNextIndex(started, ++last);
     }
     await cluster.untilApplied(leader, last, { withinMs: ATTEMPT_MS });
+    // The apply loop has ended by then, and must start again.
+    await cluster.sleep(50);
+    await cluster.agree('later', 1, { retry: false });
     cluster.reached(SITUATION);
   },
 });

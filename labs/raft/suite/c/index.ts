@@ -2,6 +2,8 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliableChurn, unreliableChurn } from './churn.ts';
 import { figure8, figure8Unreliable } from './figure-8.ts';
+import { keptTerm } from './kept-term.ts';
+import { learnedTerm } from './learned-term.ts';
 import { overlappingWrites } from './overlapping-writes.ts';
 import { persist1, persist2, persist3, persistVote } from './persist.ts';
 import { slowDisk } from './slow-disk.ts';
@@ -24,5 +26,7 @@ export const partC = definePart<Cluster>({
     unreliableChurn,
     voteAfterTerm,
     slowDisk,
+    learnedTerm,
+    keptTerm,
   ],
 });

@@ -120,7 +120,7 @@ export const persistVote = defineTest<Cluster, number[]>({
     'of the two, then crashes and restarts. The other candidate now asks for its vote in the same term. ' +
     'If the restarted server votes again, the term has two leaders (Raft §5.2; Figure 2: votedFor is ' +
     'persistent state).',
-  points: 2,
+  points: 1,
   servers: 3,
   network: reliable,
   situations: { 'a voter crashed and restarted in the term of its vote': 'always' },

@@ -21,7 +21,7 @@ export const copiedRequests = defineTest<Cluster>({
     'is lost, and then a duplicate of the request arrives. The voter must vote for the same candidate ' +
     'again (Raft §5.2, Figure 2: votedFor is null or candidateId). The test passes if this works in at ' +
     'least one of several rounds.',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   situations: { 'a second answer elected a candidate that had not heard the first': 'always' },

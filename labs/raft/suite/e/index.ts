@@ -29,10 +29,12 @@ import { lastEntry } from './last-entry.ts';
 import { lateAnswers } from './late-answers.ts';
 import { lateSnapshots } from './late-snapshots.ts';
 import { laterTerm } from './later-term.ts';
+import { leadsTwice } from './leads-twice.ts';
 import { logInPieces } from './log-in-pieces.ts';
 import { lostWrites } from './lost-writes.ts';
 import { oldSnapshot } from './old-snapshot.ts';
 import { oneVoter } from './one-voter.ts';
+import { overtakenSnapshot } from './overtaken-snapshot.ts';
 import { ownEntry } from './own-entry.ts';
 import { ownVote } from './own-vote.ts';
 import { pausedLeader } from './paused-leader.ts';
@@ -67,6 +69,7 @@ export const partE = definePart<Cluster>({
     rivalCandidates,
     oneVoter,
     earlierLeadership,
+    leadsTwice,
     slowBoot,
     plainCommands,
     figure8Exact,
@@ -82,6 +85,7 @@ export const partE = definePart<Cluster>({
     lateAnswers,
     lateSnapshots,
     oldSnapshot,
+    overtakenSnapshot,
     snapshotAndLeader,
     snapshotCrash,
     conflictingSnapshot,

@@ -19,7 +19,7 @@ export const lateAnswers = defineTest<Cluster>({
     'late, when the follower has already caught up. The test then delays acknowledgements in the same ' +
     'way. A leader that trusts these stale replies sends everything again (Raft §5.3; Figure 2: ' +
     'matchIndex increases monotonically).',
-  points: 1,
+  points: 0.5,
   servers: 3,
   network: reliable,
   situations: { 'late answers came after the follower was up to date': 'always' },

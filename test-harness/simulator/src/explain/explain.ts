@@ -200,8 +200,9 @@ function findingsBy(run: FailedRun, explainer: Explainer<never>): Finding[] {
 
 function labFindings(run: FailedRun, { explainers = [] }: Lab): Finding[] {
   const causes = [lockedUp, brokenLog].flatMap((explainer) => findingsBy(run, explainer));
+  const own = explainers.flatMap((explainer) => findingsBy(run, explainer));
   // A server that is stuck, or whose log is broken, also breaks the lab's rules, but those aren't its bug.
-  return causes.length > 0 ? causes : explainers.flatMap((explainer) => findingsBy(run, explainer));
+  return causes.length > 0 ? [...causes, ...own.filter(({ isAlwaysShown }) => isAlwaysShown)] : own;
 }
 
 function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): Finding[] {

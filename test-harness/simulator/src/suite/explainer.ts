@@ -57,6 +57,8 @@ export interface Finding {
     | undefined;
   /** Set this if the finding is about something that never happened. The report then lists the waits of that period. */
   readonly stall?: Stall;
+  /** If a server is stuck on a lock or has a broken log, the report drops a lab's findings, unless they set this. */
+  readonly isAlwaysShown?: boolean;
   /** Other events that the timeline should show. Facts will do. */
   readonly events?: readonly Occurrence[];
 }

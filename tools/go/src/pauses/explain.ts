@@ -22,6 +22,8 @@ export function namingPauses<Driver, Script, Seen extends Observation>(
   const explainers = (lab.explainers ?? []).map(oncePerRun);
   let pauses: Pause[] = [];
   const explain: Explainer<never> = (run) => {
+    const fatal = pauseBeforeDeadlock(run, pauses);
+    if (fatal !== undefined) return [{ ...describePause(run, fatal), isAlwaysShown: true }];
     const suspects = suspectsAmong(run, pauses);
     if (suspects.length === 0) return [];
     const own = explainers.flatMap((explainer) => [...explainer(run)]);
@@ -49,6 +51,20 @@ function oncePerRun(explainer: Explainer<never>): Explainer<never> {
     known.set(run, findings);
     return findings;
   };
+}
+
+/** Returns a pause that let others get ahead on a healthy server, and left its goroutine blocked in a deadlock. */
+function pauseBeforeDeadlock(run: FailedRun, pauses: readonly Pause[]): Pause | undefined {
+  const { waits = [], violation, lines } = run;
+  const stuck = waits.filter(
+    ({ on, ended, atMs }) => on === 'lock' && !ended && run.endMs - atMs >= PENDING_MS,
+  );
+  return pauses.findLast(({ node, atMs, endMs = atMs, isBlocked, changed, stack }) => {
+    if (isBlocked !== true || (violation.kind !== 'liveness' && violation.node !== node)) return false;
+    const sinceMs = stuck.find((wait) => wait.node === node)?.atMs ?? -Infinity;
+    const wasOvertaken = sinceMs < endMs || (changed.size > 0 && sinceMs - endMs < PENDING_MS);
+    return atMs <= sinceMs && wasOvertaken && new Sections(lines?.files ?? []).locksAgain(stack);
+  });
 }
 
 /** Returns the pauses that let others change the server's state in the middle of some work. */
@@ -104,7 +120,8 @@ function describePause(run: FailedRun, { node, atMs, endMs = run.endMs, stack, c
   const place = caller === undefined ? name : say('called from', { place: name, caller: caller.name });
   const fields = [...changed].slice(0, MOST_FIELDS).join(', ') + (changed.size > MOST_FIELDS ? ', …' : '');
   const values = { node, ms: Number((endMs - atMs).toPrecision(2)), place, fields };
-  return {
-    evidence: [{ at: { node, atMs }, sentence: say('paused', values), line }, say('pauses are rare', {})],
-  };
+  const at = { node, atMs };
+  if (changed.size === 0)
+    return { evidence: [{ at, sentence: say('paused before a deadlock', values), line }] };
+  return { evidence: [{ at, sentence: say('paused', values), line }, say('pauses are rare', {})] };
 }

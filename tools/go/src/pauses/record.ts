@@ -15,6 +15,8 @@ export interface Pause {
   endMs?: number;
   /** True while the goroutine is blocked in the call that the test or another machine made. */
   isPending?: boolean;
+  /** True while the goroutine is in the wait for a lock or a channel that it began right after the pause. */
+  isBlocked?: boolean;
 }
 
 /** Returns the hooks with which one boot of a recorded run adds its pauses to a list. */
@@ -32,14 +34,16 @@ export function recordingPauses(
         const pause = latest.get(goroutine);
         if (pause === undefined) continue;
         pause.endMs ??= worldMs();
-        pause.isPending = false;
+        pause.isPending = pause.isBlocked = false;
       }
       // The changes in a pause's first and last step may be the goroutine's own.
       open = [...open, ...begun].filter(({ endMs }) => endMs === undefined);
       begun = [];
-      for (const { goroutine, isPause, isCalled = false, isHandler = false, stack } of stopped) {
+      for (const { goroutine, on, isPause, isCalled = false, isHandler = false, stack } of stopped) {
         const earlier = latest.get(goroutine);
         if (earlier !== undefined) earlier.isPending = isCalled;
+        if (earlier?.endMs === worldMs())
+          earlier.isBlocked = on === 'lock' || on === 'send' || on === 'receive';
         if (isPause !== true) continue;
         const pause = { node: host.id, atMs: worldMs(), stack, isHandler, changed: new Set<string>() };
         latest.set(goroutine, pause);

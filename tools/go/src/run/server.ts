@@ -18,6 +18,8 @@ export class Shared {
   raftPrefix = 'Raft.';
   /** The first machine's first draw chooses this for all. */
   newestFirstPercent: number | undefined;
+  /** The servers that a test is about to crash between two writes. Each of their saves is a write of its own. */
+  readonly savingApart = new Set<NodeId>();
 }
 
 /** What a lab adds to a {@link GoServer}. */
@@ -57,6 +59,14 @@ const CALLERS = 6;
 /** The name on the disk for the Persister's snapshot. */
 export const SNAPSHOT = '(snapshot)';
 
+/** A call of the Persister. `count` is the number of calls so far. */
+interface Save {
+  readonly count: number;
+  readonly state: string;
+  readonly snapshot: string;
+  readonly lines: readonly SourcePlace[];
+}
+
 /** One boot of a Go server on a `Host`: its labrpc and its Persister. */
 export class GoServer {
   /** The contents of the Persister. */
@@ -83,7 +93,7 @@ export class GoServer {
   readonly #held: { readonly save: number; readonly act: () => void }[] = [];
   readonly #stored = new StoredState();
   #storedSnapshot = '';
-  #savedFrom: readonly SourcePlace[] = [];
+  readonly #unwritten: Save[] = [];
   #saves = 0;
   #durable = 0;
   #isWriting = false;
@@ -193,10 +203,7 @@ export class GoServer {
       case 'serve':
         return this.#serve(output);
       case 'save':
-        if (output.state === this.saved.state && output.snapshot === this.saved.snapshot) return;
-        this.#saves++;
-        this.#savedFrom = this.#go.linesOf(output, CALLERS);
-        return void Object.assign(this.saved, { state: output.state, snapshot: output.snapshot });
+        return this.#save(output);
       case 'warning': {
         const warning = this.#listener.shared.warnings.add(output.warning, output.subject);
         return warning && this.#host.log.warn(String(warning));
@@ -260,24 +267,33 @@ export class GoServer {
       });
   }
 
+  #save(output: OutputOf<'save'>): void {
+    const { state, snapshot } = output;
+    if (state === this.saved.state && snapshot === this.saved.snapshot) return;
+    Object.assign(this.saved, { state, snapshot });
+    // The course's saves take no time, so they mustn't queue up behind our slow disk.
+    if (!this.#listener.shared.savingApart.has(this.#host.id)) this.#unwritten.length = 0;
+    this.#unwritten.push({ count: ++this.#saves, state, snapshot, lines: this.#go.linesOf(output, CALLERS) });
+  }
+
   /** Only one write is pending at a time, because a later write may survive a crash without an earlier one. */
   #write(): void {
-    if (this.#isWriting || this.#durable === this.#saves) return;
-    const upTo = this.#saves;
-    const { state, snapshot } = this.saved;
+    const save = this.#isWriting ? undefined : this.#unwritten.shift();
+    if (save === undefined) return;
+    const { count, state, snapshot, lines } = save;
     const batch = this.#stored.changeTo(state);
     if (snapshot !== this.#storedSnapshot) batch[SNAPSHOT] = snapshot === '' ? undefined : snapshot;
     this.#storedSnapshot = snapshot;
     this.#isWriting = true;
     const written = (): void => {
-      this.#durable = upTo;
+      this.#durable = count;
       this.#isWriting = false;
       while ((this.#held[0]?.save ?? Infinity) <= this.#durable) this.#held.shift()?.act();
       this.#write();
     };
     // The course's disk never rejects a write.
     const write = (): void => void this.#host.disk.write(batch).then(written, write);
-    this.#go.from(this.#savedFrom, write);
+    this.#go.from(lines, write);
   }
 }
 

@@ -69,6 +69,10 @@ const ENGLISH = {
     "Every handler must return. As in MIT's labrpc, Call waits for it while the server is up and connected.",
   paused:
     'Lockstep paused a goroutine on {node} for {ms} ms before the Lock at {place}. Meanwhile, others changed {fields}.',
+  'paused before a deadlock': [
+    'Lockstep paused a goroutine on {node} for {ms} ms before the Lock at {place}, as a busy machine can. ',
+    'Meanwhile, another one began to wait for a lock. go test rarely shows this, because the gap is usually tiny.',
+  ],
   'called from': '{place} (called from {caller})',
   'pauses are rare': [
     'A busy machine can pause there too. go test rarely shows this, because the gap usually lasts only microseconds. ',

@@ -51,6 +51,9 @@ export const GO: Translation<typeof ENGLISH> = {
   'return ErrMaybe': 'clerk 必须重试到有服务器回复为止；当且仅当重试得到 ErrVersion 时，才返回 ErrMaybe。',
   paused:
     'Lockstep 让 {node} 上的一个 goroutine 在 {place} 的 Lock 之前停顿了 {ms} ms。其间，其他 goroutine 修改了 {fields}。',
+  'paused before a deadlock':
+    'Lockstep 让 {node} 上的一个 goroutine 在 {place} 的 Lock 之前停顿了 {ms} ms，机器繁忙时也会这样。' +
+    '其间，另一个 goroutine 开始等锁。这个间隙通常极短，所以 go test 很少暴露这种情况。',
   'called from': '{place}（由 {caller} 调用）',
   'pauses are rare':
     '机器繁忙时也可能在这里停顿。这个间隙通常只有几微秒，所以 go test 很少暴露这种情况。请检查这次 Lock 之后的代码是否假定状态没有变。',

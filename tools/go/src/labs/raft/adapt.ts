@@ -48,6 +48,8 @@ const TIME_LIMIT_MS = { usual: 120_000, snapshots: 150_000 };
 const RESTARTS_ALL = ['raft/D/snapshot-all-crash', 'raft/D/snapshot-init'];
 /** These need an agreement while a killed server is down, and after another one has restarted. */
 const NEEDS_SILENCE = ['raft/C/persist-2', 'raft/C/persist-3'];
+/** These crash a server after each of its writes in turn. MIT has no such test. */
+const BETWEEN_SAVES = ['raft/E/vote-and-term', 'raft/E/log-in-pieces', 'raft/E/snapshot-in-pieces'];
 
 /** The course's service does none of these things. */
 const SETTINGS = { isStrict: false, changesData: false, repeatsSnapshots: false, startsNoOps: false };
@@ -186,11 +188,25 @@ function adaptWorld(world: World): World {
   });
 }
 
+function crashingBetweenSaves(world: World): World {
+  const { savingApart } = run.shared;
+  return overriding(world, {
+    crashAfterEffects(node, effects) {
+      savingApart.add(node);
+      world.crashAfterEffects(node, effects);
+    },
+    restart(node) {
+      savingApart.delete(node);
+      world.restart(node);
+    },
+  });
+}
+
 /** Our election tests demand a little more than MIT's, and that part is advice. */
 async function play(test: Test<Cluster>, world: World, plan: unknown): Promise<void> {
   const Script = test.id === 'raft/A/re-election' ? ClusterWithAnyTerms : CourseCluster;
   if (RESTARTS_ALL.includes(test.id)) await loseMessagesAsInEdition(world, run, true);
-  const cluster = new Script(world, current);
+  const cluster = new Script(BETWEEN_SAVES.includes(test.id) ? crashingBetweenSaves(world) : world, current);
   try {
     await test.run(cluster, plan);
   } catch (error) {

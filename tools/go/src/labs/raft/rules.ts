@@ -31,7 +31,7 @@ const listed = rulesFrom('raft', [
     use: 'safety',
     needs: 'elect',
     tests: `A/leader-crash A/stale-replies A/no-majority A/two-candidates A/replaced-leader A/patient-voters
-      scenario/election`,
+      A/old-candidate scenario/election`,
   },
   {
     use: 'safety',
@@ -47,14 +47,14 @@ const listed = rulesFrom('raft', [
       E/later-term E/last-entry E/late-answers E/replaced-end E/sent-again E/swarm E/write-costs E/prompt E/busy-costs
       E/worlds E/succession-worlds E/disk-worlds E/repair-worlds search/repair-worlds search/worlds
       search/succession-worlds search/disk-worlds search/events C/overlapping-writes E/single-fault-worlds
-      E/round-worlds C/vote-after-term C/slow-disk`,
+      E/round-worlds C/vote-after-term C/slow-disk C/learned-term C/kept-term E/leads-twice`,
   },
   {
     use: 'safety',
     needs: 'snapshot',
     tests: `E/snapshot-in-pieces E/late-snapshots E/old-snapshot E/conflicting-snapshot E/snapshot-worlds
       E/uneven-snapshot-worlds E/snapshot-fault-worlds search/snapshot-worlds scenario/snapshot-installation
-      E/snapshot-round-worlds`,
+      E/snapshot-round-worlds E/overtaken-snapshot`,
   },
   {
     use: 'skipped',

@@ -1,16 +1,12 @@
 import type { NodeId } from '@lockstep/api';
-import type { Cluster } from '@lockstep/lab-raft/cluster';
-import { ATTEMPT_MS, MAX_TIMEOUT_MS } from '@lockstep/lab-raft/limits';
-import { SNAPSHOT_INTERVAL } from '@lockstep/lab-raft/service';
-import {
-  demandSnapshot,
-  hasRestoredSnapshot,
-  PATIENT,
-  reboot,
-  retentiveDisk,
-} from '@lockstep/lab-raft/steps';
 import { disk } from '@lockstep/test-harness/faults';
+import type { Cluster } from '../../src/cluster.ts';
+import { SNAPSHOT_INTERVAL } from '../../src/service.ts';
+import { retentiveDisk } from './disks.ts';
+import { PATIENT, reboot } from './faults.ts';
+import { ATTEMPT_MS, MAX_TIMEOUT_MS } from './limits.ts';
 import { reliable } from './networks.ts';
+import { demandSnapshot, hasRestoredSnapshot } from './snapshots.ts';
 
 /*
  * Steps for scenarios in which the script decides who tries to lead, and when. A design may refuse its role, so no step
