@@ -25,6 +25,9 @@ const RETRACE_MS = 15_000;
 /** The budget for recording a hang whose place is known. */
 const SMALL_BUDGET = { eventSteps: 30_000_000, eventCpuMs: 2000 };
 
+/** An endless loop usually spends this budget before it has filled the heap, and other events rarely do. */
+const HOARDING_BUDGET = { eventSteps: 10_000_000, eventCpuMs: 2000 };
+
 /** The watchdog may stop the recording of a longer run, and start it again with counted steps. */
 const LONG_RUN_EVENTS = 200_000;
 
@@ -61,7 +64,7 @@ export interface RecordOptions {
 }
 
 /**
- * Creates failure files by repeating each failing run with recording on. If a run hung or overflowed its stack, the
+ * Creates failure files by repeating each failing run with recording on. If a run hung or filled its stack or heap, the
  * recording shows what happened up to that point. A run that crashed its process in another way isn't repeated, and
  * has no trace.
  */
@@ -98,7 +101,7 @@ export async function recordFailures(
     const before = row.traceHash === '' ? undefined : known(row);
     if (before !== undefined) failures.push(isOfRelease(row) ? before : { ...before, ...about(row) });
     else if (!isRecorded || detailFor(row, loaded.lab) === 'none') add(row, row);
-    else if (canBeRetraced(row)) lost.push(row);
+    else if (canBeRetraced(row) || isOutOfMemory(row)) lost.push(row);
     else if (row.traceHash === '') add(row, row);
     else repeatable.push(row);
   }
@@ -196,7 +199,12 @@ async function retrace(
   const hung = runs.filter(({ verdict }) => verdict.status === 'fail' && verdict.kind === 'hang');
   const ends = new Set(hung.map(endOf));
   const quick = (await repeat(hung, SMALL_BUDGET)).filter((row) => ends.has(endOf(row)));
-  return [...quick, ...(await repeat(runs.filter((row) => !quick.some((one) => keyOf(one) === keyOf(row)))))];
+  const rest = runs.filter((row) => canBeRetraced(row) && !quick.some((one) => keyOf(one) === keyOf(row)));
+  return [...quick, ...(await repeat(rest)), ...(await repeat(runs.filter(isOutOfMemory), HOARDING_BUDGET))];
+}
+
+function isOutOfMemory({ verdict, notRun }: Row): boolean {
+  return verdict.status === 'fail' && notRun !== true && verdict.phrase?.id === 'runner/bounded memory/full';
 }
 
 /** Identifies a run, and the time and place at which it was stopped. */
