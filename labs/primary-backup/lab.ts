@@ -6,6 +6,7 @@ import { earlyTimer, stuckPacket } from './explain/live-inputs.ts';
 import { staleWrite, wrongPacket } from './explain/outputs.ts';
 import { divergence } from './explain/replay.ts';
 import { slowAnswer } from './explain/slow-answer.ts';
+import { spin } from './explain/spin.ts';
 import { stall } from './explain/stall.ts';
 import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
@@ -52,6 +53,16 @@ export default defineLab<Driver, Cluster, Seen>({
   sample: (driver) => driver.sample(),
   judges,
   traceHints: { picture, unbegun },
-  explainers: [divergence, wrongPacket, staleWrite, stuckPacket, earlyTimer, stall, suspicion, slowAnswer],
+  explainers: [
+    divergence,
+    wrongPacket,
+    staleWrite,
+    stuckPacket,
+    earlyTimer,
+    stall,
+    suspicion,
+    slowAnswer,
+    spin,
+  ],
   script: (world) => new Cluster(world),
 });

@@ -37,7 +37,23 @@ export function damagedFile(job: JobRecord, files: readonly File[]): Finding | u
     const summary = say(at >= 0 ? 'two writers' : failed ? 'failed append' : 'read too early', values);
     return { summary, evidence: rowsOf(job, file, 4), rule: at >= 0 ? say('rule/own files', {}) : undefined };
   }
-  return undefined;
+  return unflushed(job, files);
+}
+
+/** Finds a text file that was used without its last block. One file may fill its blocks by chance, but not all. */
+function unflushed(job: JobRecord, files: readonly File[]): Finding | undefined {
+  const isUsed = ({ reads, renamed }: File): boolean => reads.length > 0 || renamed !== undefined;
+  const isCut = (text: string): boolean => !text.endsWith('\n') && !text.includes('\0');
+  const file = files.find((one) => isUsed(one) && one.bytes.length > 0 && isCut(textOf(one.bytes)));
+  const size = job.blockBytes[file?.node ? 'local' : 'shared'];
+  const alike = job.files.filter((one) => isUsed(one) && !one.node === !file?.node);
+  if (file === undefined || alike.some(({ bytes }) => bytes.length % size > 0)) return undefined;
+  const summary = say('unflushed', { name: quote(file.path), size });
+  return { summary, evidence: rowsOf(job, file), rule: say('rule/flush', {}) };
+}
+
+function textOf(bytes: readonly number[]): string {
+  return new TextDecoder().decode(Uint8Array.from(bytes));
 }
 
 /** Returns the local files that have a key. */
@@ -57,6 +73,6 @@ export function isUnread(file: File, key: string): boolean {
 
 /** Only a word looks the same in every format, and unlike any value. */
 function timesIn(bytes: readonly number[], key: string): number {
-  const words = new TextDecoder().decode(Uint8Array.from(bytes)).match(/[\p{L}/]+/gu) ?? [];
+  const words = textOf(bytes).match(/[\p{L}/]+/gu) ?? [];
   return words.filter((word) => word === key).length;
 }

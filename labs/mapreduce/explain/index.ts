@@ -1,5 +1,12 @@
 /* This lab's explainers. */
-import { describeCall, factsOf, groupBy, labelOf, leadOf } from '@lockstep/test-harness/explain';
+import {
+  describeCall,
+  factsOf,
+  groupBy,
+  labelOf,
+  leadOf,
+  quoteBriefly,
+} from '@lockstep/test-harness/explain';
 import { observationsOf, slowRequest, type Explainer, type Finding } from '@lockstep/test-harness/explain';
 import type { Peeked } from '../src/peeks.ts';
 import type { Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
@@ -9,7 +16,7 @@ import { damagedFile } from './files.ts';
 import { JobRecord, type Run } from './job.ts';
 import { wrongCounter, wrongOutput } from './output.ts';
 import { cutLine } from './records.ts';
-import { repeated, unfinished } from './unfinished.ts';
+import { isCalm, repeated, unfinished } from './unfinished.ts';
 import { say } from './words.ts';
 
 /** Starts at whatever is wrong or missing in the last job. */
@@ -22,7 +29,11 @@ function explainJob(run: Run): Finding[] {
   const output = leadOf<WrongOutput>(run, 'output');
   const counter = leadOf<WrongCounter>(run, 'counter');
   if (output !== undefined) return [wrongOutput(job, output) ?? {}];
-  if (counter !== undefined) return [wrongCounter(job, counter)];
+  if (counter !== undefined)
+    return [
+      ...(counter.count > counter.expected && isCalm(job) ? repeated(job) : []),
+      wrongCounter(job, counter),
+    ];
   if (isAbout(violation, 'whole records')) return cutLine(job);
   if (labelOf(violation) === 'repeated work') return repeated(job);
   const isOverBudget = isAbout(violation, 'bounded work', 'bounded traffic');
@@ -39,7 +50,16 @@ function lastCalls(run: Run): Finding[] {
   const { node = '' } = run.violation;
   const own = factsOf(run, 'sent').filter((call) => call.node === node || call.received?.node === node);
   const last = groupBy(own.toReversed(), ({ method }) => method).slice(0, 2);
-  return [{ evidence: last.map(([at]) => ({ at, sentence: describeCall(at) })) }];
+  const evidence = last.map(([at]) => {
+    const { reply, method } = at;
+    // The run ended before the node's last messages could arrive.
+    if (reply?.node !== node) return at.atMs < run.endMs && { at, sentence: describeCall(at) };
+    return {
+      at: reply,
+      sentence: say('answered', { node, from: at.node, method, reply: quoteBriefly(reply.value) }),
+    };
+  });
+  return [{ evidence }];
 }
 
 /** Shows how far the task of a missing output had got. */

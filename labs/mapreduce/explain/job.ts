@@ -5,6 +5,8 @@ import type { Fact, FailedRun, Received, Returned, Stamp, Used } from '@lockstep
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { makeApp } from '../src/apps.ts';
 import { COORDINATOR } from '../src/boot.ts';
+import { BLOCK_BYTES } from '../src/file-stores.ts';
+import type { Posting } from '../src/job-board.ts';
 import type { Peeked } from '../src/peeks.ts';
 import type { Seen } from '../src/seen.ts';
 import { partitionOf, splitsOf, type InputLine } from '../src/sequential.ts';
@@ -26,6 +28,7 @@ export interface Call extends Stamp {
   readonly argument: string;
   readonly path?: string;
   hasReturned: boolean;
+  returnedMs?: number;
 }
 
 /** What a worker did because of one message from the coordinator. */
@@ -60,6 +63,7 @@ export class JobRecord {
   readonly run: Run;
   readonly job: Job;
   readonly app: Application;
+  readonly blockBytes: NonNullable<Posting['blockBytes']>;
   readonly lines: Line[] = [];
   readonly maps: Task[];
   readonly reduces: Task[];
@@ -69,10 +73,11 @@ export class JobRecord {
   readonly #latest = new Map<string, Attempt>();
   readonly #running = new Map<string, Call>();
 
-  constructor(whole: Run, { job, app }: Peeked & { kind: 'posting' }) {
+  constructor(whole: Run, { job, app, blockBytes }: Peeked & { kind: 'posting' }) {
     const posted = observationsOf(whole, 'job-posted').at(-1);
     this.run = { ...whole, facts: whole.facts.filter(({ atMs }) => atMs >= (posted?.atMs ?? 0)) };
     this.job = job;
+    this.blockBytes = blockBytes ?? { shared: BLOCK_BYTES, local: BLOCK_BYTES };
     this.app = makeApp(app, { draw: () => 0, failures: 0 });
     this.maps = splitsOf(job, posted?.seen.records ?? {}).map(({ path, start, lines }, number) => {
       const task = { name: say('map task', { number }), path, start, attempts: [] };
@@ -123,7 +128,8 @@ export class JobRecord {
     if (what === false || seen.kind === 'reduce-input') return;
     const id = `${node} ${what.argument}`;
     const hasReturned = seen.kind === 'mapped' || seen.kind === 'reduced';
-    if (hasReturned) return void Object.assign(this.#running.get(id) ?? {}, { hasReturned });
+    if (hasReturned)
+      return void Object.assign(this.#running.get(id) ?? {}, { hasReturned, returnedMs: atMs });
     const call = { node, atMs, event, ...what, hasReturned };
     this.#running.set(id, call);
     this.#attemptOf(fact)?.calls.push(call);

@@ -5,7 +5,7 @@ import { hashOf } from '../src/sequential.ts';
 import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
 import { damagedFile, holdersOf, isUnread, rowsOf } from './files.ts';
 import type { Attempt, File, JobRecord } from './job.ts';
-import { sharedLine, unmappedLine } from './records.ts';
+import { sharedLine, unmappedLine, unwrittenLine } from './records.ts';
 import { say } from './words.ts';
 
 /** Explains the first wrong line of an output. */
@@ -120,7 +120,8 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | 
   const why = unread?.appends.some(({ atMs }) => atMs >= request.atMs) ? 'began too early' : 'never read';
   const summary = say(unread ? why : count > 0 ? 'wrong values' : 'never reduced', values);
   const evidence = [...rows, ...rowsOf(job, unread ?? holders[0]), startOf(reducer)];
-  return damagedFile(job, holders) ?? { summary, evidence };
+  const unwritten = count < expected && !unread ? unwrittenLine(job, sources, key) : undefined;
+  return damagedFile(job, holders) ?? unwritten ?? { summary, evidence };
 }
 
 /** Shows the line that was never counted or a task that ran twice, and the counter's last change. */

@@ -1,5 +1,5 @@
 /* Goes back from a line that map got wrongly, twice or never to the attempt that read it. */
-import { differenceOf, historyOf, type Finding } from '@lockstep/test-harness/explain';
+import { differenceOf, historyOf, quote, type Finding } from '@lockstep/test-harness/explain';
 import { courseOf, startOf } from './attempts.ts';
 import type { JobRecord, Line } from './job.ts';
 import { say } from './words.ts';
@@ -43,6 +43,17 @@ export function unmappedLine(job: JobRecord, lines: readonly Line[], toMs: numbe
   if (line === undefined) return undefined;
   const { task, number, start, end, text } = line;
   const attempt = task.attempts.at(-1);
+  // A line's place in its split explains nothing if its neighbours weren't mapped either.
+  const isUnmapped = (some: readonly Line[]): boolean => some.every((one) => one.calls.length === 0);
+  const file = job.lines.filter((one) => one.task.path === task.path && one.text !== '');
+  const split = file.filter((one) => one.task === task);
+  if (text !== '' && isUnmapped(split.length > 1 ? split : file)) {
+    const reducer = job.attempts.find((one) => one.task !== undefined && job.reduces.includes(one.task));
+    return {
+      summary: say('task skipped', { task: task.name, path: task.path }),
+      evidence: [startOf(reducer)],
+    };
+  }
   const last = attempt?.calls.at(-1);
   const isSkipped = line.calls.length === 0 && (last === undefined || (last.hasReturned && last.atMs < toMs));
   const isLast = job.lines.findLast((one) => one.task.path === task.path) === line;
@@ -52,6 +63,19 @@ export function unmappedLine(job: JobRecord, lines: readonly Line[], toMs: numbe
     summary: say(isSkipped ? 'line skipped' : 'line unfinished', values),
     evidence: [...courseOf(job, attempt, toMs), isSkipped && say('line', values)],
   };
+}
+
+/** Finds one of these lines that was mapped after its task's last write, although the task does use its disk. */
+export function unwrittenLine(job: JobRecord, lines: readonly Line[], key: string): Finding | undefined {
+  const appends = job.files.flatMap((file) => file.appends);
+  for (const { task, number, calls } of lines) {
+    const own = appends.filter(({ attempt }) => attempt?.task === task);
+    const [call, ...more] = calls;
+    if (!call || more.length > 0 || own.length === 0 || own.some(({ atMs }) => atMs >= call.atMs)) continue;
+    const summary = say('unwritten', { task: task.name, number, path: task.path, key: quote(key) });
+    return { summary, evidence: courseOf(job, task.attempts.at(-1)) };
+  }
+  return undefined;
 }
 
 /** Finds one of these lines that another task has mapped as well as its own. */

@@ -6,8 +6,11 @@ import { quote, stalledCalls, type Finding, type Sent } from '@lockstep/test-har
 import { formatMs } from '@lockstep/test-harness/suite';
 import { COORDINATOR } from '../src/boot.ts';
 import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
-import type { JobRecord, Task } from './job.ts';
+import type { JobRecord, Run, Task } from './job.ts';
 import { say } from './words.ts';
+
+/** A reliable network delivers a request within this many ms. */
+const PROMPT_MS = 5;
 
 /** Explains a job that doesn't end. */
 export function unfinished(job: JobRecord): Finding[] {
@@ -91,6 +94,16 @@ function missingInput(job: JobRecord, fetches: readonly Sent[]): Finding | undef
   return { summary, evidence: [...lost, ...outcomesOf(run, same), at && { at, sentence: describeCall(at) }] };
 }
 
+/** True if only a crash can justify a second attempt: the job has no backup tasks, and nothing else went wrong. */
+export function isCalm({ run, job, attempts }: JobRecord): boolean {
+  const isFault = (fact: Run['facts'][number]): boolean =>
+    ['pause', 'cut', 'clock', 'failed'].includes(fact.kind) ||
+    (fact.kind === 'used' && fact.error !== undefined && fact.node !== COORDINATOR) ||
+    (fact.kind === 'received' && (fact.call.received !== fact || fact.atMs - fact.call.atMs > PROMPT_MS));
+  const fromMs = attempts[0]?.request.atMs ?? 0;
+  return job.backupTasks === false && !run.facts.some((fact) => fact.atMs >= fromMs && isFault(fact));
+}
+
 /** Explains the first task that ran again although no crash was the reason, or with `which` = -1 the last. */
 export function repeated(job: JobRecord, which = 0): Finding[] {
   const reruns = job.attempts.flatMap((second) => {
@@ -112,8 +125,10 @@ export function repeated(job: JobRecord, which = 0): Finding[] {
   const failure = calls.findLast((call) => [call.node, call.to].includes(node) && hasFailed(call, toMs));
   const drops = ['map.done', 'workers'].flatMap((name) => lastChange(job, name, -1, request.atMs, toMs));
   const values = { node, task: task.name, count: task.attempts.length, timeout: formatMs(timeoutMs) };
-  const summary = say(silence !== undefined && failure === undefined ? 'silent' : 'ran again', values);
+  const isEarly = !silence && isCalm(job) && first.calls.some(({ returnedMs = 0 }) => returnedMs > toMs);
+  const summary = say(isEarly ? 'taken away' : silence && !failure ? 'silent' : 'ran again', values);
+  const rule = isEarly ? say('rule/timeout', values) : undefined;
   const at = failure ?? silence ?? signs.at(-1);
   const reason = at && { at, sentence: describeCall(at) };
-  return [{ summary, evidence: [...courseOf(job, first, toMs), reason, ...drops, startOf(second)] }];
+  return [{ summary, rule, evidence: [...courseOf(job, first, toMs), reason, ...drops, startOf(second)] }];
 }

@@ -11,11 +11,16 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'wrong line': '{node} called map with a copy of line {number} of {path} that {difference}.',
   'part of a line': '{node} called map with only a part of line {number} of {path}.',
   'line skipped': 'No worker called map for line {number} of {path}, which belongs to {task}.',
+  'task skipped':
+    'The job went on to reduce, although no worker had mapped any line of {task}, which reads {path}.',
   'line unfinished': 'The job went ahead before {task} had mapped line {number} of {path}.',
   'line in two tasks': 'Line {number} of {path} belongs to {task}, but {other} mapped it too.',
   'two writers': 'Two attempts wrote to the same file {name}: first {other}, and then {attempt}.',
   'failed append': 'An append to {name} failed during {attempt}, but the file was used anyway.',
   'read too early': 'A worker read {name} before {attempt} had finished writing it.',
+  unflushed: 'The file {name} has only full blocks of {size} bytes, and ends in the middle of a line.',
+  unwritten:
+    'Reduce lacks values for {key}: {task} wrote nothing to disk after mapping line {number} of {path}.',
   'never read': 'A map task wrote {key} to {name}, but no worker had read that part of the file.',
   'began too early':
     'A map task finished {name} after {attempt} had begun, and no worker read {key} from it.',
@@ -37,9 +42,12 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'output lost': '{to} lost the output of {attempt} with its disk, but {from} keeps calling {to}.',
   'keeps fetching': '{from} keeps calling {to} until the job runs out of time.',
   'ran again': 'The task {task} ran {count} times.',
+  'taken away':
+    "The coordinator handed out {task} again while {node} was still running it, and hadn't timed out.",
   silent: '{node} sent the coordinator nothing for a worker timeout ({timeout}), and {task} ran again.',
   // Evidence.
   began: '{node} began {attempt}.',
+  answered: "{node} answered {from}'s {method} with {reply}.",
   renamed: '{node} renamed {name} to {to}',
   'not begun': 'No worker has called reduce for {task}, which writes that output.',
   'not renamed': 'That output belongs to {attempt}, whose rename has not succeeded.',
@@ -58,6 +66,8 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'rule/whole characters': 'A block can end inside a character, so decode only whole lines.',
   'rule/splits': 'A whole line belongs to the split that contains its first byte.',
   'rule/no trimming': "Only a newline ends a line, so don't trim anything.",
+  'rule/timeout': 'A worker keeps its task until {timeout} have passed since its latest message.',
+  'rule/flush': 'Before a task ends, it must write everything that is still buffered, and flush its writer.',
   'rule/own files': 'Each attempt needs files of its own, also if an earlier attempt is still running.',
   'rule/own partition': "This application's partition function replaces the default for every key (§4.1).",
   'rule/top bit': "Each misplaced key's hash has its top bit set, which the default partition ignores.",

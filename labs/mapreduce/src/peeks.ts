@@ -4,7 +4,7 @@ import type { Seen } from './seen.ts';
 
 /** What the picture and the explainers need, and no judge does. */
 export type Peeked =
-  | ({ readonly kind: 'posting' } & Pick<Posting, 'job' | 'app'>)
+  | ({ readonly kind: 'posting' } & Pick<Posting, 'job' | 'app' | 'blockBytes'>)
   | { readonly kind: 'disk-lost' | 'append-torn'; readonly node: string }
   | { readonly kind: 'appending' | 'renaming'; readonly path: string };
 
@@ -17,7 +17,9 @@ export function withPeeks(context: BootContext<Seen>): BootContext<Seen> {
   const { board, local, shared } = context.deps as Readonly<Record<string, Port>>;
   const read = (args: never): Promise<unknown> | undefined => {
     const reading = board?.['read']?.(args) as Promise<Posting> | undefined;
-    void reading?.then(({ job, app }) => peek({ kind: 'posting', job, app }));
+    void reading?.then(({ job, app, blockBytes }) =>
+      peek({ kind: 'posting', job, app, ...(blockBytes && { blockBytes }) }),
+    );
     return reading;
   };
   let lastPath: string | undefined;

@@ -49,8 +49,7 @@ const ENGLISH = {
   'completion/too early':
     'the coordinator counts {done} reduce tasks as done, but only {count} outputs are committed',
   'contract/progress': "the coordinator's progress() is wrong: {what}",
-  'too many done':
-    '{done} of {total} {phase} tasks are done. Count each task once, even if several of its attempts finish.',
+  'too many done': '{phase}.done is {done}, but {phase}.total is only {total}',
   'too many backups': 'it reports more {phase} backup tasks than attempts',
   'too much input': 'it reports more processed input than the job has in total',
   'other input': "{done} of {total} map tasks are done, which doesn't match {bytes} of {all} input bytes",

@@ -88,6 +88,11 @@ describe('the report on a wrong output', () => {
     expect(onOutput(run, 'mixed')).toMatch(/^Two attempts wrote to the same file "out\/tmp"/);
   });
 
+  it("doesn't ask for a flush if one file fills its block by chance", () => {
+    const run = job().maps().append('n1', 'm1', ' '.repeat(251)).serve('m0', 'aa bb').serve('m1', 'bb cc');
+    expect(onOutput(reduced(run, 1))).not.toContain('flush');
+  });
+
   it("doesn't blame a file that was appended to again after its last reading", () => {
     const run = shuffled().map('n1', ['bb cc']).append('n1', 'm1', ' cc');
     expect(onOutput(reduced(run, 1))).toMatch(/^In reduce 0, attempt 1, reduce got 1 values/);
@@ -120,6 +125,15 @@ describe('the report on a wrong counter', () => {
   it('names an empty line that was never mapped', () => {
     expect(onCounter(job('word-count', {}, ['aa', '']).map('n1', ['aa']), 1, 2)).toContain('is empty');
   });
+
+  it.each([false, true])(
+    'opens with a task that was taken from its worker, unless backupTasks is on (%s)',
+    (backupTasks) => {
+      const run = job('word-count', { backupTasks }).map('n1', ['aa bb'], false).map('n2', ['aa bb']);
+      run.see('n1', { kind: 'mapped', path: 'in/0', line: 'aa bb' });
+      expect(onCounter(run, 4, 2).startsWith('The coordinator handed out map 0 again')).toBe(!backupTasks);
+    },
+  );
 
   it("shows the task that ran twice, and the counter's last rise", () => {
     const run = job().maps().progress(2, { words: 4 }).map('n2', ['bb cc']).progress(2, { words: 6 });

@@ -37,7 +37,8 @@ export function deliveryOf(run: Run, { node, atMs }: Recorded, to: NodeId): (Evi
       );
   if (retry !== undefined) return [{ at: retry, sentence: describeCall(retry) }];
   const arrivalOf = ({ received }: Sent): number => received?.atMs ?? Infinity;
-  const next = later.find((call) => arrivalOf(call) < arrivalOf(first) - JITTER_MS);
+  // The order can't matter to a backup that never got the first request.
+  const next = first.received && later.find((call) => arrivalOf(call) < arrivalOf(first) - JITTER_MS);
   return [
     { at: first, sentence: describeCall(first) },
     next?.received && noteAt(next.received, say('overtook', { to, sent: formatMs(next.atMs) })),

@@ -46,6 +46,7 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'not saved': "{node} needs a new backup, but hasn't taken a snapshot for one.",
   'not restored': '{node} took a snapshot for a new backup, but no running spare has restored it.',
   'backup spoke': "{node} used the clients' network, although it's the backup.",
+  spins: '{node} calls machine.run in a busy loop, although its guest cannot advance.',
   'fired early': "{node} fired the guest's timer before it was due.",
   // Evidence.
   armed: 'The guest on {node} armed its timer for {ms} ms.',
@@ -53,6 +54,7 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'taken while running':
     '{node} took a packet, and its guest is still running without it. Call machine.stop(), and inject after the run.',
   'taken while stopped': "{node} took a packet, but hasn't injected it, although its guest isn't running.",
+  'ran in vain': '{node} kept calling machine.run, which returned at once, still at instruction {count}.',
   injected: '{node} injected {what} at instruction {count}.',
   made: 'The guest on {node} produced packet {number} at instruction {count}.',
   requested: 'The guest on {node} asked for disk {operation} {id}.',

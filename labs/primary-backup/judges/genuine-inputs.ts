@@ -3,6 +3,7 @@ import type { DiskCompletion, Input } from '@lockstep/api';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
 import { toHex } from '../src/hex.ts';
 import { START_US } from '../src/numbers.ts';
+import { nameOfInput } from '../src/input-names.ts';
 import { broken, say } from '../src/words.ts';
 import { digest } from './digest.ts';
 import type { MachineRecord, Recorded } from './record.ts';
@@ -44,7 +45,7 @@ export class GenuineInputs {
 
   /** Checks a machine's latest input. Returns the violation, if any. */
   faultOf(machine: MachineRecord, input: Input, atMs: number): Violation | undefined {
-    const { id, node } = machine;
+    const { node } = machine;
     switch (input.kind) {
       case 'clock':
         return clockFault(machine, input.microseconds, atMs);
@@ -58,17 +59,17 @@ export class GenuineInputs {
         );
       }
       case 'entropy':
-        return this.#spend(id, `entropy ${input.word}`)
-          ? undefined
-          : broken('genuine inputs/foreign word', { node });
+        return this.#spend(machine, input, `entropy ${input.word}`, () =>
+          broken('genuine inputs/foreign word', { node }),
+        );
       case 'packet':
-        return this.#spend(id, `packet ${toHex(input.packet)}`)
-          ? undefined
-          : broken('genuine inputs/foreign packet', { node });
+        return this.#spend(machine, input, `packet ${toHex(input.packet)}`, () =>
+          broken('genuine inputs/foreign packet', { node }),
+        );
       case 'disk':
-        return this.#spend(id, `disk ${digest(encode(input))}`)
-          ? undefined
-          : broken('genuine inputs/disk', { node, why: this.#whyForged(machine, input) });
+        return this.#spend(machine, input, `disk ${digest(encode(input))}`, () =>
+          broken('genuine inputs/disk', { node, why: this.#whyForged(machine, input) }),
+        );
     }
   }
 
@@ -77,12 +78,18 @@ export class GenuineInputs {
     this.#unspent.set(key, (this.#unspent.get(key) ?? 0) + 1);
   }
 
-  /** Returns false if the hardware didn't produce this input, or the guest already got it. */
-  #spend(id: string, what: string): boolean {
+  /** Returns a violation if the hardware didn't produce this input, or the guest already got it. */
+  #spend(
+    { id, node }: MachineRecord,
+    input: Input,
+    what: string,
+    foreign: () => Violation,
+  ): Violation | undefined {
     const key = `${id} ${what}`;
-    const left = this.#unspent.get(key) ?? 0;
+    const left = this.#unspent.get(key);
+    if (left === undefined) return foreign();
     this.#unspent.set(key, left - 1);
-    return left > 0;
+    return left > 0 ? undefined : broken('genuine inputs/again', { node, what: nameOfInput(input) });
   }
 
   #whyForged({ id: machine, node }: MachineRecord, { id, ok }: DiskCompletion): Sentence {

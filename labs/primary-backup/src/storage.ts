@@ -48,7 +48,7 @@ export class Storage implements Device {
   /** How long the answer to a test-and-set takes, in ms. The call itself takes effect at once. */
   claimMs = 0;
   /** If set, it is asked at each call, and fails that one call by returning what is lost. */
-  losesCall: (() => Cut | undefined) | undefined;
+  losesCall: ((request?: DiskRequest, node?: NodeId) => Cut | undefined) | undefined;
   readonly refusals = new Refusals('the shared storage cannot be reached');
   readonly #requests = new CallLog(true);
   readonly #claims = new CallLog();
@@ -175,7 +175,7 @@ export class Storage implements Device {
 
   #request(request: DiskRequest, context: DeviceContext): unknown {
     const { from: node, boot, atMs } = context;
-    const lost = this.#cut.get(node) ?? this.losesCall?.();
+    const lost = this.#cut.get(node) ?? this.losesCall?.(request, node);
     const result = this.#unlessLost(context, lost, () => this.#execute(request, context));
     const outcome = lost !== undefined ? 'failed' : result === 'fenced' ? 'fenced' : 'pending';
     this.#requests.called({ node, boot }, request.id, outcome, atMs);

@@ -79,6 +79,7 @@ const ENGLISH = {
     'machine rejects every input, so a primary must stop logging and injecting inputs once its guest ',
     'halts.',
   ],
+  'genuine inputs/again': '{node} injected {what} again. Each input from a device may be injected only once.',
   'genuine inputs/foreign word': "{node} gave its guest a random word that didn't come from its hardware",
   'genuine inputs/foreign packet': '{node} gave its guest a packet that it never received',
   'genuine inputs/disk': "{node} gave its guest a disk completion that didn't come from the storage. {why}",
@@ -139,6 +140,8 @@ const ENGLISH = {
   'other packet': 'given the same inputs, a fresh machine sends different data in packet {number}',
   'one disk/wrong sector':
     'sector {sector} of the disk differs from what a single machine would have written',
+  'one disk/old write':
+    "{node} issued write {id} again, although its guest had already got that write's result",
   'one disk/words': "the guest read {count} words from its disk that it hadn't written there",
   'one machine/key': 'the key {key} holds "{value}", but a single machine would hold "{expected}"',
   'one machine/new': [

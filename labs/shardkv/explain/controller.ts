@@ -1,6 +1,7 @@
 import {
   describeRestore,
   explainAnswer,
+  factsOf,
   findPart,
   fingerprint,
   noteAt,
@@ -8,7 +9,7 @@ import {
   quoteBriefly,
   restoresOf,
 } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
+import type { Applied, FailedRun, Finding, Replied } from '@lockstep/test-harness/explain';
 import type { ShardSeen } from '../src/seen.ts';
 import { say } from './words.ts';
 import { configurationsIn, type ShardRun } from './configurations.ts';
@@ -25,12 +26,14 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
   const sources = new Set([...named.flatMap((one) => store.answerAt(one) ?? []).slice(-3), answer]);
   yield* explainSenders(store);
   for (const source of sources) yield explainAnswer(store, source);
-  if (!['too many', 'made by none'].some((id) => violation.phrase?.id === `shardkv/configurations/${id}`))
-    return;
   const isVerb = (text: unknown): boolean => typeof text === 'string' && /^(?:join|leave|move)$/i.test(text);
   const changes = store
     .logOf(answer.node)
     .filter(({ command }) => findPart(command, (part, name) => isVerb(part) || isVerb(name)));
+  const isAbout = (id: string): boolean => violation.phrase?.id === `shardkv/configurations/${id}`;
+  if (['not the latest', 'known before', 'made twice'].some(isAbout))
+    yield explainLag(store, answer, changes);
+  if (!['too many', 'made by none'].some(isAbout)) return;
   const prints = changes.map(({ command }) => fingerprint(command));
   const position = prints.findLastIndex((print, i) => prints.indexOf(print) < i);
   const [first, again] = [changes[prints.indexOf(prints[position] ?? '')], changes[position]];
@@ -44,6 +47,22 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
     noteAt(entry, say('change logged', { index: entry.index, command: entry === first ? command : copy })),
   );
   yield { evidence: [...rows, between && noteAt(between, describeRestore(store, between))] };
+}
+
+/** Recognizes a server that counts only the changes that it has proposed itself since it booted. */
+function explainLag(store: ShardRun, answer: Replied, changes: readonly Applied[]): Finding {
+  const facts = store.sinceBoot(answer);
+  const proposed = new Set(observationsOf({ facts }, 'started').map(({ seen }) => seen.index));
+  const applied = factsOf({ facts }, 'applied').filter((one) =>
+    changes.some(({ index }) => index === one.index),
+  );
+  const others = applied.filter(({ index }) => !proposed.has(index));
+  const [[at], [sent]] = [others, configurationsIn(answer.value)];
+  if (!at || sent?.number !== applied.length - others.length || restoresOf(store, answer).length > 0)
+    return {};
+  const values = { node: at.node, index: at.index, command: quoteBriefly(at.command), number: sent.number };
+  const evidence = [noteAt(at, say('change delivered', values))];
+  return { summary: say('change ignored', values), evidence, rule: say('rule/every command', {}) };
 }
 
 /** A configuration that looks miscalculated may have changed later, or its predecessor may be another server's. */
@@ -61,6 +80,8 @@ function explainSenders(store: ShardRun): Finding[] {
     fingerprint({ shards, groups });
   if (later.some((one) => one.node === node && print(one) !== print(first)))
     return [{ summary: say('configuration changed', { node, number }) }];
+  const rival = later.find((one) => print(one) !== print(first));
+  if (rival !== undefined) return [{ summary: say('servers differ', { node, other: rival.node, number }) }];
   const previous = number - 1;
   const senders = sent
     .filter(({ configuration }) => configuration.number === previous)

@@ -78,7 +78,7 @@ export function explainOwner(store: ShardRun, key: string, answer: Replied | und
   return [{ summary: say('served a moved shard', values), evidence }];
 }
 
-/** Says whether the shard reached the group that answered, and what it had of the write. */
+/** Says whether the shard reached the group that answered or repeated the write, and what it had of the write. */
 function explainTransfer(
   store: ShardRun,
   key: string,
@@ -86,7 +86,10 @@ function explainTransfer(
   answer: Replied,
   isRepeated: boolean,
 ): Finding[] {
-  const group = store.groupWith(answer.node) as Group;
+  // The shard may have moved on since the write was repeated.
+  const again = write.copies.findLast(({ atMs }) => isRepeated && atMs <= answer.atMs);
+  const isElsewhere = again && store.groupWith(again.node) !== store.groupWith(write.copies[0]?.node);
+  const group = store.groupWith((isElsewhere ? again : answer).node) as Group;
   const value = valueOf(write, key);
   const has = (data: unknown): boolean => (value === '' ? hasString(data, key) : contains(data, value));
   const values = { id: group.id, shard: shardOf(key), write: nameOf(write) };

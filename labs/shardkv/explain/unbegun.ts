@@ -26,8 +26,9 @@ export const unbegun: UnbegunFinder<unknown, ShardSeen> = ({ nodes }) => {
         nodes.filter((node) => node.startsWith('g')),
         (node) => /\d+/.exec(node)?.[0],
       );
+      // A wrong answer ends the run at once, perhaps just before the first handover.
       const isMissing =
-        hasChanged && !wasEmpty && violation.kind !== 'budget' && groups.length > 1 && !crosses(groups);
+        hasChanged && !wasEmpty && violation.kind === 'liveness' && groups.length > 1 && !crosses(groups);
       return isMissing && { sentence: say('no handover', {}), test: 'B/join-leave' };
     },
   };

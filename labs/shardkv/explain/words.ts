@@ -41,8 +41,14 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'no calls between groups': 'No group has called another since {at}.',
   // The controller.
   'configuration changed': 'Configuration {number} changed after {node} had first returned it.',
+  'servers differ': '{node} and {other} returned different contents for configuration {number}.',
   'two senders':
     "{node}'s configuration {number} doesn't follow from configuration {previous} of another server, {other}.",
+  'change ignored':
+    'Raft had delivered the change at index {index} to {node}, but {node} still answered with configuration {number}.',
+  'rule/every command':
+    'Execute every command that Raft delivers, even if no handler is waiting for its result.',
+  'change delivered': 'Raft delivered index {index} to {node}: {command}.',
   'change logged': 'The controller applied index {index}: {command}.',
   'no handover': 'No group has sent a message to another group, so no shard was handed over.',
 });

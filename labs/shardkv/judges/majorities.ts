@@ -7,14 +7,15 @@ import type { ShardSeen } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /** The part of the world that this judge needs. */
-export type SeenWorld = Pick<WorldView, 'servers' | 'causality'> & Partial<Pick<WorldView, 'settings'>>;
+export type SeenWorld = Pick<WorldView, 'servers' | 'causality'> &
+  Partial<Pick<WorldView, 'settings' | 'isWriting'>>;
 
 /**
  * Checks that a write isn't acknowledged until a majority of some group could have stored it on disk. The same goes
  * for a new configuration and the controller's servers. Any group will do, because a shard may move while an
  * operation is in flight.
  */
-export function majorities({ servers, causality, settings = {} }: SeenWorld): Judge<ShardSeen> {
+export function majorities({ servers, causality, isWriting, settings = {} }: SeenWorld): Judge<ShardSeen> {
   const isDurable = settings['isForgetful'] !== true;
   const groups = new Map<string, readonly NodeId[]>();
 
@@ -44,7 +45,7 @@ export function majorities({ servers, causality, settings = {} }: SeenWorld): Ju
     }
   }
 
-  return majority({ servers, causality }, read);
+  return majority({ servers, causality, ...(isWriting && { isWriting }) }, read);
 }
 
 function writes(input: TransactionsInput): boolean {

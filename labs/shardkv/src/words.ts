@@ -65,8 +65,10 @@ const ENGLISH = {
   'configurations/made twice': 'Two operations both claim to have created configuration {number}',
   'configurations/later than asked':
     'query({asked}) returned configuration {number} instead of configuration {asked}.',
-  'configurations/not the latest':
-    'query({asked}) returned configuration {number} as the latest, but configuration {before} already existed.',
+  'configurations/not the latest': [
+    'query({asked}) returned configuration {number} as the latest, but configuration {before} already existed. ',
+    'A query must see every change that finished before it began.',
+  ],
   'configurations/two contents':
     'Two queries disagree about configuration {number}. In the first answer, {one}. In the second, {other}.{later}',
   'later groups':

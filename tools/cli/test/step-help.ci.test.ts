@@ -54,6 +54,18 @@ test.each([
   expect(await work.run('--step 0.1')).toMatch(report);
 });
 
+test('a forgotten import is also named if a handler needs it', async () => {
+  const work = await workAt('raft', '1');
+  work.edit(/^ {2}async requestVote\(.*\{$/m, '$& encode(1);');
+  expect(await work.run('--step 0.2')).toMatch(/`encode` isn't declared.* a typo \(at .*requestVote/);
+});
+
+test('a loop that fills the heap is reported with its line', { tags: 'full' }, async () => {
+  const work = await workAt('raft', '2');
+  work.edit('await this.host.clock.sleep', 'void this.host.clock.sleep');
+  expect(await work.run('--step 0.2')).toMatch(/ran out of memory.* > \d+ │ while/);
+});
+
 test("a step's mistakes are listed without code, and with Chinese titles", async () => {
   const list = async (...more: string[]) =>
     (await lockstep(['mistakes', 'raft', '--step', '1', ...more], { cwd: makeFolder() })).out;

@@ -85,8 +85,16 @@ test('a part is not finished if its last step has broken an earlier one', async 
     ...RAFT_STEPS['0.2'],
     ['raft.ts', 'if (votes > (this.peers.size + 1) / 2) this.lead();', ''],
   ]);
-  expect(await testStep(tab)).toMatch(/1 passed, 1 failed.*broken an earlier step/);
+  expect(await testStep(tab)).toMatch(/1 passed, 1 failed.*Step 0\.1 passed before/);
   expect(await tab.page.$('.finished')).toBeNull();
+});
+
+test('a forgotten import is called that', async ({ openLab }) => {
+  const tab = await openLab('#/lab/raft/start');
+  await pasteAll(tab);
+  await write(tab, [['raft.ts', 'this.currentTerm += 1;', 'encode(1);']]);
+  await testStep(tab);
+  expect(await tab.text('.results', 'encode')).toContain('forgotten import');
 });
 
 test('parts that an earlier release saved as passed have their ticks and points', async ({

@@ -10,7 +10,7 @@ import { noSpare, oneSpare } from './one-spare.ts';
 import { copy, rebooted, replacement, search } from './replacement.ts';
 import { justCopied, last, unheard } from './who-may-take-over.ts';
 import { brokenCopy, busyCopy, lateCopy, pausedCopy, slowCopy } from './disturbed-copies.ts';
-import { droppedBackup, oldDevices, oldResults } from './leftovers.ts';
+import { droppedBackup, oldCount, oldDevices, oldRequests, oldResults } from './leftovers.ts';
 
 export const partD = definePart<Cluster>({
   id: 'D',
@@ -46,6 +46,8 @@ export const partD = definePart<Cluster>({
     droppedBackup,
     oldDevices,
     oldResults,
+    oldRequests,
+    oldCount,
     worlds,
     redundancyAtScale,
     diskAtScale,

@@ -1,9 +1,10 @@
-import { labrpc } from '@lockstep/test-harness/faults';
+import { compose, labrpc, limitedBandwidth } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
 import { isBusy } from '../shared/busy-disk.ts';
 import { BACK_OFF_MS, CONFIRMED_MS, FAILOVER_MS, PROMPT_MS, SLOW_PASS_MS } from '../shared/limits.ts';
+import { LINK_BYTES_PER_MS } from '../shared/networks.ts';
 import { failOver, goOnAlone, REPAIR_MS } from '../shared/redundancy.ts';
 
 /** Reconnects a server that has lost its role, and waits until it has restored a copy. */
@@ -102,5 +103,66 @@ export const oldResults = defineTest<Cluster>({
     await world.sleep(CONFIRMED_MS);
     await failOver(cluster);
     await world.sleep(PROMPT_MS);
+  },
+});
+
+export const oldRequests = defineTest<Cluster>({
+  id: 'primary-backup/D/old-requests',
+  title: "A former primary's disk requests",
+  about:
+    'The primary is replaced while a disk write keeps failing. It becomes the backup, and then goes live again. ' +
+    'It must not retry that write, which could overwrite newer data.',
+  points: 0,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'disk' },
+  async run(cluster) {
+    const { world, disk, storage } = cluster;
+    disk.patienceMs = SLOW_PASS_MS;
+    storage.losesCall = (request, node) => (request && node === 'n1' ? 'calls' : undefined);
+    const working = world.spawn(() => disk.pass(1, 1));
+    await world.sleep(100);
+    cluster.isolate('n1', 'peers', 'storage');
+    await working;
+    await rejoin(cluster, 'n1');
+    await world.sleep(CONFIRMED_MS);
+    await failOver(cluster);
+    let id: number | undefined;
+    storage.losesCall = (request) => {
+      if (request?.operation === 'write') id ??= request.id;
+      return undefined;
+    };
+    await world.sleep(BACK_OFF_MS);
+    if (id !== undefined) world.fail(broken('one disk/old write', { node: 'n1', id }));
+  },
+});
+
+const MAX_LAG = 200_000;
+
+export const oldCount = defineTest<Cluster>({
+  id: 'primary-backup/D/old-count',
+  title: "A former primary's instruction count",
+  about:
+    'The primary runs far ahead, is replaced, and gets a copy of a machine with a lower count. ' +
+    'The new primary must limit its lead by the count of that copy (§3.2).',
+  points: 0,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge', maxLag: MAX_LAG },
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    await world.sleep(100);
+    cluster.isolate('n1', 'peers', 'storage');
+    gauge.send(1, 2 * MAX_LAG);
+    await cluster.nextLive('n1');
+    // The copy must last long enough for the spare to answer a heartbeat first.
+    world.network.use(compose(labrpc(), limitedBandwidth(LINK_BYTES_PER_MS)));
+    await rejoin(cluster, 'n1');
+    await world.sleep(CONFIRMED_MS);
+    await cluster.slowMachine('n1', 2_000);
+    gauge.send(1, 2 * MAX_LAG);
+    await world.sleep(300);
+    const ahead = cluster.countOf('n2') - cluster.countOf('n1');
+    if (ahead > MAX_LAG) world.fail(broken('bounded lag/ahead', { node: 'n2', ahead, limit: MAX_LAG }));
   },
 });

@@ -10,6 +10,7 @@ export { overrunViolation, STEP_BUDGET, StepCounter } from '../child/step-counte
 export { positionWithout } from '../compartment/inserted-text.ts';
 export { makeGlobals } from '../compartment/globals/index.ts';
 export { localeCompare } from '../compartment/locale-compare.ts';
+export { describeMissing } from '../compartment/missing-name.ts';
 export { failedRow } from '../run/failed-row.ts';
 export { broken } from '../run/words.ts';
 export {

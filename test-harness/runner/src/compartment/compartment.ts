@@ -1,12 +1,11 @@
 import { enableMethods } from './lockdown.ts';
 import { API_GLOBAL, EXPORTS_NAME, type Bundle } from '../bundle/build-request.ts';
 import type { Implementation } from '@lockstep/simulator/suite';
-import { say } from '../run/words.ts';
 import { makeGlobals, type OwnGlobal, type SharedIntrinsics } from './globals/index.ts';
 import { AbortController, AbortSignal } from './globals/abort.ts';
 import { TextDecoder, TextEncoder } from './globals/text.ts';
 import { HARDEN_NAME } from './inserted-text.ts';
-import { isOfPlatform, missingName } from './missing-name.ts';
+import { describeMissing, missingName } from './missing-name.ts';
 import { StackReader } from './stack.ts';
 
 /** The options of the loader. */
@@ -87,12 +86,7 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
       return read;
     },
     describeStack: (error) => stacks.describe(error),
-    explain: (error) => {
-      const name = missingName(error, bundle.js, stacks.position(error));
-      return name === undefined
-        ? undefined
-        : say(isOfPlatform(name) ? 'missing name' : 'undeclared name', { name });
-    },
+    explain: (error) => describeMissing(missingName(error, bundle.js, stacks.position(error))),
   };
 }
 

@@ -1,4 +1,6 @@
+import type { Sentence } from '@lockstep/simulator/suite';
 import { types } from 'node:util';
+import { say } from '../run/words.ts';
 import type { TextPosition } from './inserted-text.ts';
 
 /*
@@ -22,9 +24,10 @@ const PLATFORM_NAMES = new Set(
   require requestAnimationFrame self sessionStorage setImmediate window`.split(/\s+/),
 );
 
-/** True if Node or a browser has this global. Any other missing name is a typo or a forgotten import. */
-export function isOfPlatform(name: string): boolean {
-  return PLATFORM_NAMES.has(name);
+/** Says why a name is missing. Unless Node or a browser has that global, it's a typo or a forgotten import. */
+export function describeMissing(name: string | undefined): Sentence | undefined {
+  if (name === undefined) return undefined;
+  return say(PLATFORM_NAMES.has(name) ? 'missing name' : 'undeclared name', { name });
 }
 
 /**

@@ -20,7 +20,7 @@ import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
 import { isOnChain } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
-import { lockedUp } from './time/locked-up.ts';
+import { lockedUp, stuckInBoot } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
 
@@ -199,7 +199,7 @@ function findingsBy(run: FailedRun, explainer: Explainer<never>): Finding[] {
 }
 
 function labFindings(run: FailedRun, { explainers = [] }: Lab): Finding[] {
-  const causes = [lockedUp, brokenLog].flatMap((explainer) => findingsBy(run, explainer));
+  const causes = [lockedUp, stuckInBoot, brokenLog].flatMap((explainer) => findingsBy(run, explainer));
   const own = explainers.flatMap((explainer) => findingsBy(run, explainer));
   // A server that is stuck, or whose log is broken, also breaks the lab's rules, but those aren't its bug.
   return causes.length > 0 ? [...causes, ...own.filter(({ isAlwaysShown }) => isAlwaysShown)] : own;

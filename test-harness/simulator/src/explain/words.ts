@@ -21,6 +21,7 @@ export const EXPLAIN = sentences('explain', {
   'threw/uncaught': '{node} threw {error}, and nothing caught it{place}.',
   'threw/handler': 'The {method} handler on {node} threw {error}{place}, so its caller got an error.',
   'threw/call': "{node} couldn't send a {method} message: {error}{place}.",
+  'threw/explained': '{reason}{place}.',
   'just failed': "{node}'s call of {name} at {at} had just failed{place}.",
   place: ' ({frame})',
   // Waits.
@@ -53,6 +54,8 @@ export const EXPLAIN = sentences('explain', {
   'call/ended': 'the call took {time}',
   'nil channel': 'A goroutine on {node} is waiting {what}, but that channel is nil, so it will wait forever.',
   stuck: '{node} stopped answering, and its goroutines are stuck on a lock.',
+  'stuck in boot':
+    "{node} hasn't finished starting: the function that creates it is still at an await, and hasn't returned.",
   unanswered: 'Requests that {node} has left unanswered since then: {count}.',
   'on/lock': 'for a lock',
   'on/send': 'to send on a channel',

@@ -14,6 +14,8 @@ export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
   /** When the run failed, in virtual ms. */
   readonly endMs: number;
   readonly servers: readonly NodeId[];
+  /** The nodes that were still starting when the run ended. */
+  readonly booting?: readonly NodeId[];
   /** See `TraceHints.replicationScopes`. */
   readonly replicationScopes?: readonly string[];
   /** The student's lines behind the events of the trace. */

@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { Observation } from '../suite/types.ts';
 import type { SourcePlace } from './source-lines.ts';
@@ -145,6 +146,8 @@ export interface Threw extends Stamp {
   readonly where: 'handler' | 'call' | 'uncaught';
   readonly method: string;
   readonly error: string;
+  /** See `Implementation.explain`. */
+  readonly reason?: Sentence | undefined;
   /** Returns the frames of the code under test, one per line. This is slow. */
   readonly stack: () => string;
 }

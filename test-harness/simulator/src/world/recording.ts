@@ -96,6 +96,7 @@ export function failedRunOf(
     replicationScopes: options.lab.traceHints?.replicationScopes ?? options.lab.layers,
     violation: reported?.property === verdict.property ? reported : verdict,
     endMs: verdict.atMs,
+    booting: world.nodes.filter(({ incarnation }) => incarnation?.isBooted === false).map(({ id }) => id),
     servers,
     settings: test.settings ?? {},
   };

@@ -75,6 +75,7 @@ export class Rejections implements RejectionListener {
         event,
         method: '',
         error,
+        reason: incarnation.implementation.explain?.(reason),
         stack,
       };
     }

@@ -348,7 +348,8 @@ function handlerThrew(world: World, incarnation: Incarnation, request: Request, 
     const what = `${text}${stack === '' ? '' : ` ${firstLine(stack)}`}`;
     world.trace('threw', incarnation.node.id, say('threw', { method: call.name, error: what }));
     const thrown = { where: 'handler', method: call.name, error: text, stack: () => stack } as const;
-    world.facts?.add(incarnation.node.id, { kind: 'threw', ...thrown });
+    const reason = incarnation.implementation.explain?.(error);
+    world.facts?.add(incarnation.node.id, { kind: 'threw', ...thrown, reason });
   }
   reply(
     world,

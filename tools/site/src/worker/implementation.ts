@@ -1,6 +1,6 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import * as api from '@lockstep/api';
-import { makeGlobals, positionWithout } from '@lockstep/runner/browser';
+import { describeMissing, makeGlobals, positionWithout } from '@lockstep/runner/browser';
 import type { Implementation } from '@lockstep/simulator/suite';
 import { CallStack } from '@lockstep/simulator/trace';
 import type { Code } from '../formats.ts';
@@ -16,6 +16,9 @@ type Evaluate = (...globals: readonly unknown[]) => void;
 type Position = Parameters<typeof positionWithout>[0];
 
 const MAX_FRAMES = 12;
+
+/** Finds the name in the message of a ReferenceError. The second form is WebKit's. */
+const UNDECLARED = /^\S+(?= is not defined$)|(?<=^Can't find variable: )\S+$/;
 
 /**
  * Prepares code for runs. Each module is compiled once but evaluated at every boot, so nodes share no variables.
@@ -54,6 +57,8 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
     ...(calls === undefined ? {} : { calls }),
     name: code.name,
     describeStack,
+    explain: (error) =>
+      describeMissing(error instanceof ReferenceError ? UNDECLARED.exec(error.message)?.[0] : undefined),
     instantiate: (host) => {
       const own = globals.own(host, globals.ownNames);
       const named = Object.fromEntries(globals.ownNames.map((name, i) => [name, own[i]]));

@@ -42,7 +42,7 @@ export function firstException(run: FailedRun<unknown>): Finding[] {
     const rejection = stack === '' ? describeRejection(run, node) : undefined;
     return rejection === undefined ? leadUpTo(run, { node, atMs }, stack) : [{ evidence: [rejection] }];
   }
-  const { node, where, method, error } = first;
+  const { node, where, method, error, reason } = first;
   const stack = first.stack();
   // The innermost frame is often a helper that got a bad argument.
   const frame = stack
@@ -50,7 +50,9 @@ export function firstException(run: FailedRun<unknown>): Finding[] {
     .map((line) => line.trim())
     .join(', ');
   const place = frame === '' ? '' : say('place', { frame });
-  const summary = say(`threw/${where}`, { node, method, error, place });
+  const summary = reason
+    ? say('threw/explained', { reason, place })
+    : say(`threw/${where}`, { node, method, error, place });
   return [{ summary, wrong: { ...TITLES[where], at: first } }, ...leadUpTo(run, first, stack)];
 }
 

@@ -114,7 +114,8 @@ export function describeSession(store: StoreRun, write: Operation, data: unknown
         other.node === call?.node || store.groupOf(other.node).length > 0 || !hasString(other.value, value),
     );
   const [field, id] = [...idsOf(store, write)].find(([, value]) => isRandom(value) && isOwn(value)) ?? [];
-  if (field === undefined || data === undefined) return [];
+  // If the clerk changed its id for a retry, the data rightly lacks the new one.
+  if (field === undefined || data === undefined || !findText(call?.value, String(id))) return [];
   const found = findText(data, String(id));
   if (found === undefined) return [say('no session', { field, id: quote(id) })];
   const path = found.value === id ? found.path.slice(0, -1) : found.path;

@@ -19,6 +19,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'threw/uncaught': '{node} 抛出了 {error}，没有代码捕获它{place}。',
   'threw/handler': '{node} 上 {method} 的处理函数抛出了 {error}{place}，调用方因此收到错误。',
   'threw/call': '{node} 无法发送 {method} 消息：{error}{place}。',
+  'threw/explained': '{reason}{place}。',
   'just failed': '{node} 在 {at} 发起的 {name} 调用刚刚失败{place}。',
   place: '（{frame}）',
   'on/lock': '等待锁',
@@ -76,5 +77,6 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'call/ended': '调用用了 {time}',
   'nil channel': '{node} 上的一个 goroutine 在{what}，但这个 channel 是 nil，所以它会永远等下去。',
   stuck: '{node} 不再应答，它的 goroutine 卡在锁上。',
+  'stuck in boot': '{node} 还没有启动完毕：创建它的函数仍停在某个 await 上，没有返回。',
   unanswered: '此后 {node} 没有回复的请求：{count} 个。',
 };

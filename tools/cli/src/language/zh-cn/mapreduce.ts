@@ -17,8 +17,7 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'empty output': '这个任务没有内容可写，但仍然必须提交一个空文件。',
   'completion/too early': '协调者认为 {done} 个 reduce 任务已完成，但只提交了 {count} 个输出',
   'contract/progress': '协调者的 progress() 不对：{what}',
-  'too many done':
-    '{total} 个 {phase} 任务完成了 {done} 个。即使一个任务的多次执行都完成了，也只能计数一次。',
+  'too many done': '{phase}.done 是 {done}，但 {phase}.total 只有 {total}',
   'too many backups': '{phase} 阶段的备份任务数大于总执行次数',
   'too much input': '已处理的输入量超过了输入总量',
   'other input': 'map 任务的进度是 {done}/{total}，输入字节的进度却是 {bytes}/{all}，两者对不上',

@@ -17,6 +17,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '{node} 试图注入一个输入（{input}），但它的客户程序已在第 {at} 条指令处停机。',
     '停机后的虚拟机会拒绝所有输入，所以客户程序一旦停机，主节点就不能再记录或注入输入。',
   ],
+  'genuine inputs/again': '{node} 再次注入了{what}。来自设备的每个输入只能注入一次。',
   'genuine inputs/foreign word': '{node} 交给客户程序的随机数不是来自硬件',
   'genuine inputs/foreign packet': '{node} 把一个从未收到过的数据包交给了客户程序',
   'genuine inputs/disk': '{node} 交给客户程序的磁盘完成通知不是来自存储。{why}',
@@ -64,6 +65,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'stands elsewhere': '按相同的输入重放，虚拟机停在第 {at} 条指令，而不是第 {expected} 条',
   'other packet': '按相同的输入重放，得到的数据包 {number} 却不一样',
   'one disk/wrong sector': '磁盘扇区 {sector} 的内容与单台虚拟机写入的结果不同',
+  'one disk/old write': '客户程序已经得到了写请求 {id} 的结果，{node} 却再次发出了这个请求',
   'one disk/words': '客户程序从磁盘读回的数据中，有 {count} 个字不是它写入的',
   'one machine/key': '键 {key} 的值是 "{value}"，单台虚拟机上应当是 "{expected}"',
   'one machine/new':

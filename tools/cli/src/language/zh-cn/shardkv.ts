@@ -27,8 +27,10 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   'configurations/known before': '{operation} 返回了配置 {number}，但调用之前配置 {before} 已经存在',
   'configurations/made twice': '两个操作都声称创建了配置 {number}',
   'configurations/later than asked': 'query({asked}) 返回了配置 {number}，而不是配置 {asked}。',
-  'configurations/not the latest':
+  'configurations/not the latest': [
     'query({asked}) 把配置 {number} 当作最新配置返回，但配置 {before} 已经存在。',
+    '查询必须能看到在它开始之前完成的所有变更。',
+  ],
   'configurations/two contents':
     '两次查询得到的配置 {number} 不一致。第一次：{one}。第二次：{other}。{later}',
   'later groups': '组 {group} 到配置 {joined} 才加入，可见这次加入改动了更早的配置。',

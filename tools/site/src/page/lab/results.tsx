@@ -8,7 +8,7 @@ import { testsIn } from '../testing.ts';
 import { useBench } from './bench.ts';
 import { Details, WithPlaces } from './details.tsx';
 import { Mark, type State } from './marks.tsx';
-import { isOwnScope, partsIn, STEP } from './outline.ts';
+import { isOwnScope, partsIn, STEP, stepOfTest } from './outline.ts';
 import { RareFailures } from './rare-failures.tsx';
 import { COUNTING_SEEDS } from './scores.ts';
 import type { Trials } from './trials.ts';
@@ -60,7 +60,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
 }
 
 function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
-  const { trials, run: start, showTimeline } = useBench();
+  const { content, trials, run: start, showTimeline } = useBench();
   const { run, isConfirming } = trials;
   if (run?.isRunning === true) {
     const done = [...run.outcomes.values()].flat().length;
@@ -80,6 +80,7 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
   const isStale = tests.some(({ id }) => trials.isStale(id));
   const left = tests.length - passed - failed;
+  const broken = stepOfTest(content, tests.find(({ id }) => trials.results[id]?.status === 'fail')?.id ?? '');
   const watched = passed === tests.length ? tests.at(-1)?.id : undefined;
   const isTooFew =
     !isOwnScope(trials.choice.scope) &&
@@ -96,8 +97,8 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
         </b>
       )}
       {results.length > 0 && left > 0 && <span class="some">{say('Without a verdict: {1}.', left)}</span>}
-      {isConfirming && isLast && failed > 0 && (
-        <span>{say('Your changes have broken an earlier step.')}</span>
+      {isConfirming && isLast && broken !== undefined && (
+        <span>{say('Step {1} passed before, but fails with this code.', broken.step.id)}</span>
       )}
       {isStale && <span class="some">{say('The code has changed since.')}</span>}
       {watched !== undefined && (
