@@ -43,8 +43,107 @@ const reordered = ({ of }: Run): number => {
   ).length;
 };
 
+/** Something that happens on a server. Without a key, it affects all keys. */
+interface Event {
+  readonly node: string;
+  readonly atMs: number;
+  readonly key?: string | undefined;
+}
+
+/** The parts of the reference's record of a key that tell its states apart. */
+interface Stored {
+  readonly copy: { readonly versions: readonly unknown[]; readonly knownBy: readonly string[] };
+}
+
+const STATES = [
+  'one version',
+  'concurrent versions',
+  'a tombstone',
+  'a key that was handed off',
+  'a key whose tombstone was deleted',
+] as const;
+type State = (typeof STATES)[number];
+
+function stateOf(stored: Stored | undefined, before: State | undefined): State {
+  if (stored === undefined)
+    return before === 'a tombstone' ? 'a key whose tombstone was deleted' : 'a key that was handed off';
+  const { versions, knownBy } = stored.copy;
+  if (versions.length > 0) return versions.length > 1 ? 'concurrent versions' : 'one version';
+  return knownBy.length > 0 ? 'a tombstone' : 'a key that was handed off';
+}
+
+/** Returns the events that find a key in this state on their server. */
+function meeting({ of }: Run, state: State, events: readonly Event[]): Event[] {
+  const servers = new Map<string, Map<string, State>>();
+  return [...events.map(({ node, atMs, key }) => ({ node, atMs, key })), ...of('wrote')]
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .filter((fact) => {
+      const states = servers.get(fact.node) ?? new Map<string, State>();
+      servers.set(fact.node, states);
+      if (!('entries' in fact))
+        return fact.key === undefined
+          ? [...states.values()].includes(state)
+          : states.get(`key/${fact.key}`) === state;
+      for (const [name, stored] of fact.entries)
+        if (name.startsWith('key/'))
+          states.set(name, stateOf(stored as Stored | undefined, states.get(name)));
+      return false;
+    });
+}
+
+/** Returns the moments at which a server stores members that include a new one, or lack an original one. */
+function changes(run: Run, isJoin: boolean): Event[] {
+  const first = optionsOf(run).members ?? run.servers;
+  const differs = ({ members }: { members: string[] }): boolean =>
+    isJoin ? members.some((id) => !first.includes(id)) : first.some((id) => !members.includes(id));
+  return run
+    .of('wrote')
+    .filter(({ entries }) =>
+      entries.some(([name, value]) => name === 'members' && differs(value as { members: string[] })),
+    );
+}
+
+const updatesOf = (kind: string) => (run: Run) => updates(run).filter(({ update }) => update.kind === kind);
+const cutOff = ({ of }: Run) => of('cut').filter(({ unreachable }) => unreachable.length > 0);
+
+const EVENTS: Readonly<Record<string, (run: Run) => readonly Event[]>> = {
+  'A get': (run) => observed(run, 'read'),
+  'A put that replaces nothing': (run) =>
+    writes(run).filter(({ isRemoval, seen }) => !isRemoval && seen.length === 0),
+  'A put with a context': (run) => writes(run).filter(({ isRemoval, seen }) => !isRemoval && seen.length > 0),
+  'A removal': removals,
+  'An addition': updatesOf('add'),
+  'An insert': updatesOf('insert'),
+  'An erase': updatesOf('erase'),
+  'An assignment': updatesOf('assign'),
+  'A crash': ({ of }) => of('crash'),
+  'A partition': cutOff,
+  'A join': (run) => changes(run, true),
+  'A leave': (run) => changes(run, false),
+  'A stalled write': ({ of }) =>
+    of('wrote')
+      .filter(({ atMs, durableMs, lostMs }) => (durableMs ?? lostMs ?? 0) - atMs > 200)
+      .flatMap(({ node, atMs, entries }) => entries.map(([name]) => ({ node, atMs, key: name.slice(4) }))),
+};
+
+const pairs = Object.entries(EVENTS).flatMap(([event, eventsOf]) =>
+  STATES.map(
+    (state) => [`${event} meets ${state}.`, (run: Run) => meeting(run, state, eventsOf(run))] as const,
+  ),
+);
+
 const behaviors: Behaviors<DynamoSeen> = {
   ...HOST_BEHAVIORS,
+  ...Object.fromEntries(pairs),
+  "A server that hasn't joined is cut off during a removal.": (run) =>
+    removals(run).filter(({ node, atMs }) =>
+      run
+        .of('cut')
+        .findLast((cut) => cut.node === node && cut.atMs <= atMs)
+        ?.unreachable.some(
+          (id) => optionsOf(run).members?.includes(id) === false && atMs < (moves(run)[0]?.atMs ?? Infinity),
+        ),
+    ),
   'A store has one server.': ({ servers }) => servers.length === 1,
   'Some servers are not members at first.': (run) =>
     (optionsOf(run).members ?? run.servers).length < run.servers.length,

@@ -5,7 +5,7 @@ const log = { impl: 'examples/submissions/dynamo/log', only: /\/[ABD]\// };
 // This one never deletes a tombstone, which some tests of part C also demand.
 const deltas = {
   impl: 'examples/submissions/dynamo/deltas',
-  only: /\/A\/|\/C\/(?!.*worlds|owners|counters|former-member)|quorum-worlds/,
+  only: /\/A\/|\/C\/(?!.*worlds|owners|counters|former-member)|quorum-worlds|C\/life-worlds/,
 };
 
 /** Sets the log example's pause between fetches, their timeout, and the pause between cleanups without peers. */

@@ -8,6 +8,10 @@ const first = [
   'D/leads-again 1',
   'E/client-crashes 1',
   'E/independent-transactions 1',
+  'E/parked-worlds 1',
+  'E/parked-worlds 2',
+  'E/parked-worlds 3',
+  'E/parked-worlds 4',
   'E/worlds 1',
   'E/worlds 2',
 ];

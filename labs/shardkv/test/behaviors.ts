@@ -1,4 +1,5 @@
 /* What the contract and the handout allow the world to do; see `checkBehaviors`. It reads the reference's messages. */
+import { shardOf } from '@lockstep/api';
 import type { Behaviors, CountedRun } from '@lockstep/test-harness/suite';
 import {
   allDown,
@@ -45,7 +46,7 @@ function exchanges(
       (call) => call?.returned?.isInTime === true && isLast(call.method, call.reply?.value),
     );
     return first && last?.returned
-      ? { from: first.node, to: first.to, atMs: first.atMs, endMs: last.returned.atMs }
+      ? { value: first.value, from: first.node, to: first.to, atMs: first.atMs, endMs: last.returned.atMs }
       : [];
   });
 }
@@ -109,6 +110,120 @@ const inEachPhase = Object.entries(EVENTS).flatMap(([event, momentsOf]) =>
   }),
 );
 
+/** A period in which a shard moves, or one of its keys is locked. */
+interface Hold extends Phase {
+  readonly shard: unknown;
+  readonly key?: string;
+}
+
+/** Something that happens to a key, a shard or a group. */
+interface Event {
+  readonly atMs: number;
+  readonly meets: (hold: Hold) => boolean;
+}
+
+/** The share of one shard in a transaction, as the reference sends it. */
+interface Part {
+  readonly shard: number;
+  readonly reads: readonly string[];
+  readonly writes: readonly { readonly key: string }[];
+}
+
+/** A lock lasts from a shard's vote until the shard gets the decision. */
+function locks({ of }: Run, isWrite: boolean): Hold[] {
+  const idOf = (value: unknown): string => JSON.stringify(fieldOf(value, 'id'));
+  const decided = new Map<string, number>();
+  for (const { call, atMs } of of('received').toReversed())
+    if (call.method === 'settle')
+      for (const shard of fieldOf(call.value, 'shards') as number[])
+        decided.set(`${idOf(call.value)} ${shard}`, atMs);
+  return of('sent').flatMap(({ method, value, reply }) => {
+    if (method !== 'prepare' || reply === undefined) return [];
+    return (fieldOf(value, 'parts') as Part[]).flatMap(({ shard, reads, writes }, i) => {
+      if (fieldOf(fieldOf(fieldOf(reply.value, 'votes'), `${i}`), 'kind') !== 'prepared') return [];
+      const written = writes.map(({ key }) => key);
+      const period = {
+        node: reply.node,
+        atMs: reply.atMs,
+        endMs: decided.get(`${idOf(value)} ${shard}`) ?? 0,
+      };
+      return (isWrite ? written : reads.filter((key) => !written.includes(key))).map((key) => ({
+        ...period,
+        shard,
+        key,
+      }));
+    });
+  });
+}
+
+const handovers = (run: Run): Hold[] =>
+  moves(run).map((move) => ({ ...move, node: move.from, shard: fieldOf(move.value, 'shard') }));
+
+const HOLDS: Readonly<Record<string, (run: Run) => Hold[]>> = {
+  'a read lock': (run) => locks(run, false),
+  'a write lock': (run) => locks(run, true),
+  'a handover': handovers,
+};
+
+/** Returns each use of a key by a clerk, with its kind. */
+function uses(run: Run): { atMs: number; key: string; kind: string }[] {
+  return observed(run, 'called').flatMap(({ input, atMs }) => {
+    if (input.op !== 'transact') return { atMs, key: input.key, kind: `A clerk's ${input.op}` };
+    const all = [
+      ...input.reads.map((key) => ({ key, use: 'read' })),
+      ...input.writes.map(({ key, version }) => ({
+        key,
+        use: version === undefined ? 'write' : 'condition',
+      })),
+    ];
+    const width = new Set(all.map(({ key }) => shardOf(key))).size > 1 ? 'several shards' : 'one shard';
+    return all.map(({ key, use }) => ({ atMs, key, kind: `A ${use} in a transaction on ${width}` }));
+  });
+}
+
+const USES = [
+  ...['get', 'put', 'append', 'put-if'].map((op) => `A clerk's ${op}`),
+  ...['read', 'write', 'condition'].flatMap((use) =>
+    ['one shard', 'several shards'].map((width) => `A ${use} in a transaction on ${width}`),
+  ),
+];
+
+const pairs = Object.entries(HOLDS).flatMap(([held, holdsOf]) => {
+  const pair = (name: string, eventsOf: (run: Run) => Event[]) => {
+    const count = (run: Run): Event[] => {
+      const holds = holdsOf(run);
+      return eventsOf(run).filter(({ atMs, meets }) =>
+        holds.some((hold) => hold.atMs < atMs && atMs < hold.endMs && meets(hold)),
+      );
+    };
+    return [name, count] as const;
+  };
+  const operations = USES.map((use) =>
+    pair(`${use} meets ${held}.`, (run) =>
+      uses(run)
+        .filter(({ kind }) => kind === use)
+        .map(({ atMs, key }) => ({
+          atMs,
+          meets: (hold) => hold.shard === shardOf(key) && (hold.key ?? key) === key,
+        })),
+    ),
+  );
+  // The phases above already pair the faults with handovers.
+  if (holdsOf === handovers) return operations;
+  const faults = Object.entries(EVENTS).map(([event, momentsOf]) =>
+    pair(`${event} while its group has ${held}.`, (run) =>
+      momentsOf(run).map(({ node, atMs }) => ({
+        atMs,
+        meets: (hold) => groupOf(hold.node) === groupOf(node),
+      })),
+    ),
+  );
+  const moved = pair(`A shard moves with ${held}.`, (run) =>
+    handovers(run).map(({ atMs, shard }) => ({ atMs, meets: (hold) => hold.shard === shard })),
+  );
+  return [...operations, ...faults, moved];
+});
+
 const changes = (run: Run) =>
   lasting(observed(run, 'asked'), observed(run, 'told')).filter(
     ({ input, endMs }) => input.op !== 'query' && endMs < Infinity,
@@ -117,7 +232,7 @@ const groupsOf = ({ servers, settings }: Run) => topologyOf(servers, settings).g
 
 const behaviors: Behaviors<ShardSeen> = {
   ...HOST_BEHAVIORS,
-  ...Object.fromEntries(inEachPhase),
+  ...Object.fromEntries([...inEachPhase, ...pairs]),
   'A group has one server.': (run) => groupsOf(run)[0]?.servers.length === 1,
   'All servers of a group are down at once.': (run) =>
     groupsOf(run).some(({ servers }) => allDown(run, servers) > 0),

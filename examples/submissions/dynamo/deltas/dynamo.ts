@@ -2,10 +2,10 @@ import { RpcError } from '@lockstep/api';
 import type { Dynamo, DynamoOptions, Host, NodeId, Value } from '@lockstep/api';
 
 /*
- * An alternative design that passes parts A and C. It uses rendezvous hashing instead of a ring: a key belongs to the
+ * An alternative design for parts A and C. It uses rendezvous hashing instead of a ring: a key belongs to the
  * servers whose names hash highest together with it. A write is a small delta of its key that merges like any other
- * copy, so the server that sends it doesn't have to hold the key. It exceeds part B's limits on storage, because
- * tombstones are never deleted. Part D is missing.
+ * copy, so the server that sends it doesn't have to hold the key. It never deletes a tombstone, so it fails the tests
+ * of parts B and C that check the cleanup. Part D is missing.
  */
 
 /** Each write is named `SERVER NUMBER`. */
@@ -31,7 +31,7 @@ interface Rpc extends Holder {
   /** Returns the members, and a digest of the keys that both servers hold. */
   root(args: undefined, context: { from: NodeId }): { readonly members: Members; readonly digest: number };
   /** Returns the keys whose state differs on this server. */
-  differing(digests: Digests): Keys;
+  differing(digests: Digests): Promise<Keys>;
 }
 
 const NOTHING: Copy = { versions: {}, upTo: {}, also: [] };
@@ -122,8 +122,11 @@ export default async function (
       return known;
     },
     root: (_, { from }) => ({ members, digest: rootOf(from) }),
-    differing: (digests) =>
-      Object.keys(digests).filter((key) => digestOf(key, held.get(key) ?? NOTHING) !== digests[key]),
+    async differing(digests) {
+      const keys = Object.keys(digests).filter((key) => digestOf(key, held.get(key) ?? NOTHING) !== digests[key]);
+      await written;
+      return keys;
+    },
   };
   const digests = (keys: readonly string[]): Digests =>
     Object.fromEntries(keys.map((key) => [key, digestOf(key, held.get(key) ?? NOTHING)]));

@@ -10,12 +10,15 @@ const LINK_MS = 70;
 const absent = defineTest<Cluster>({
   id: 'dynamo/A/absent-peer',
   title: 'A write reaches a peer that was away',
-  about: 'A server accepts a write while its peer is unreachable for two seconds. It must keep trying.',
+  about:
+    'After an idle second, a server accepts a write while its peer is unreachable for two seconds. ' +
+    'It must keep trying.',
   points: 0,
   servers: 2,
   async run(cluster) {
     const writer = cluster.at(0);
     await cluster.ready();
+    await cluster.sleep(1000);
     cluster.split([writer]);
     await cluster.put(writer, CART);
     await cluster.sleep(2000);

@@ -33,7 +33,7 @@ const anew = defineTest<Cluster>({
     'A key is removed, the servers delete its tombstone, and a client writes the key again. Another ' +
     "client also writes the key, using a very old context. That client hasn't seen the new version, so " +
     'both versions must survive.',
-  points: 0.5,
+  points: 0.25,
   servers: 2,
   async run(cluster) {
     const [first, second] = [cluster.at(0), cluster.at(1)];

@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
-import { crashWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, lifeWorlds, storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
 import { comparedIsDurable, costOfADifference, costOfARestart } from './cost-of-a-difference.ts';
 import { interruptions } from './interruptions.ts';
@@ -24,6 +24,7 @@ export const partB = definePart<Cluster>({
     ...interruptions,
     storms.B,
     crashWorlds.B,
+    lifeWorlds.B,
     scaleWorlds.B,
     singleServer,
     backlogWorlds.B,

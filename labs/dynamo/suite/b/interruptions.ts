@@ -1,7 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundNothing } from '../shared/costs.ts';
-import { awaitCleanup, cutApart, keyNames, LONG_KEY, reboot } from '../shared/steps.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
+import { awaitCleanup, CART, cutApart, keyNames, LONG_KEY, reboot } from '../shared/steps.ts';
 
 const comparedLater = defineTest<Cluster>({
   id: 'dynamo/B/compared-later',
@@ -25,6 +26,32 @@ const comparedLater = defineTest<Cluster>({
       cutApart(cluster);
       await cluster.look(keys);
     }
+  },
+});
+
+const sameVersions = defineTest<Cluster>({
+  id: 'dynamo/B/same-versions',
+  title: 'Two servers have the same versions, but different vectors',
+  about:
+    "A server removes a version that it has never had, and restarts. Its peer doesn't have that version " +
+    'either, but gets it later from a third server. The comparison must have passed the removal on.',
+  points: 0,
+  servers: 3,
+  async run(cluster) {
+    const [remover, peer, writer] = [cluster.at(0), cluster.at(1), cluster.at(2)];
+    await cluster.ready();
+    cluster.split([writer]);
+    for (const server of [remover, writer]) await cluster.put(server, CART);
+    await cluster.sleep(1000);
+    cutApart(cluster);
+    await cluster.remove(remover, CART, await cluster.read(writer, CART));
+    await reboot(cluster, [remover]);
+    for (const server of [remover, writer]) {
+      cluster.split([server, peer]);
+      await cluster.sleep(SETTLE_MS);
+    }
+    cluster.retire(writer);
+    await cluster.settle([CART]);
   },
 });
 
@@ -78,4 +105,4 @@ const twoKeys = defineTest<Cluster>({
 });
 
 /** Tests of comparisons and cleanups that meet an outage, a restart or another key. */
-export const interruptions = [comparedLater, restarted, twoKeys];
+export const interruptions = [comparedLater, sameVersions, restarted, twoKeys];

@@ -1,4 +1,5 @@
-import { disk } from '@lockstep/test-harness/faults';
+import { compose, disk, labrpc } from '@lockstep/test-harness/faults';
+import { LinkTrap } from '@lockstep/test-harness/services';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundNothing } from '../shared/costs.ts';
@@ -95,6 +96,39 @@ const formerMember = defineTest<Cluster>({
   },
 });
 
+const lateAcknowledgement = defineTest<Cluster>({
+  id: 'dynamo/C/late-acknowledgement',
+  title: 'An acknowledgement is older than a membership change',
+  about:
+    'A stand-in hands off its keys, and the reply is delayed. Meanwhile it joins, gets some keys back, and ' +
+    "leaves again. The old reply doesn't prove that the owner still has those keys.",
+  points: 0.25,
+  servers: 3,
+  settings: { ...ONE_COPY, members: ['n1', 'n2'] },
+  async run(cluster) {
+    const [writer, owner, spare, keys] = [cluster.at(0), cluster.at(1), cluster.at(2), keyNames(20)];
+    const trap = new LinkTrap(
+      { nth: 1, fault: 'late', lateMs: 450 },
+      ({ from, to }) => from === owner && to === spare,
+    );
+    await cluster.ready();
+    cluster.split([owner]);
+    await Promise.all(keys.map((key) => cluster.put(writer, key)));
+    cluster.split([spare]);
+    await cluster.sleep(2000);
+    cluster.network.use(compose(labrpc(), trap.model));
+    cluster.network.heal();
+    for (let looks = 0; looks < 100 && trap.hits.length === 0; looks++) await cluster.sleep(10);
+    await cluster.setMembers(owner, cluster.servers, 1);
+    await cluster.sleep(400);
+    await cluster.world.uncut(() => cluster.setMembers(spare, [writer, owner], 2));
+    await cluster.sleep(100);
+    await cluster.settle([]);
+    cluster.retire(spare);
+    await cluster.settle(keys);
+  },
+});
+
 const offered = defineTest<Cluster>({
   id: 'dynamo/C/offered-is-durable',
   title: 'Keys are durable before their hashes count as equal',
@@ -107,4 +141,4 @@ const offered = defineTest<Cluster>({
 });
 
 /** Tests of what must survive when a key moves to another server. */
-export const handoffs = [counters, oldTombstone, formerMember, offered];
+export const handoffs = [counters, oldTombstone, formerMember, lateAcknowledgement, offered];

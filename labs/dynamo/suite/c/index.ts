@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
-import { crashWorlds, manyKeys, storms, transitionWorlds } from '../worlds/tests.ts';
+import { crashWorlds, lifeWorlds, manyKeys, storms, transitionWorlds } from '../worlds/tests.ts';
 import { handoffs } from './handoffs.ts';
 import { highestChange } from './highest-change.ts';
 import { membersChange } from './members-change.ts';
@@ -27,6 +27,7 @@ export const partC = definePart<Cluster>({
     ...handoffs,
     storms.C,
     crashWorlds.C,
+    lifeWorlds.C,
     manyKeys,
     quorumWorlds,
     membershipWorlds,

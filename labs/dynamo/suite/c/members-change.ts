@@ -10,7 +10,7 @@ export const membersChange = defineTest<Cluster>({
   about:
     'A sixth server joins five others, and must take over only its share of the keys (§4.2: consistent ' +
     'hashing). Then another server leaves, hands off its keys, and is shut down for good.',
-  points: 2.75,
+  points: 2,
   servers: 6,
   settings: { ...THREE_COPIES, valueBytes: PLACED.valueBytes, members: ['n1', 'n2', 'n3', 'n4', 'n5'] },
   async run(cluster) {

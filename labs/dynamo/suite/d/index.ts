@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { crashWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, lifeWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
 import { anyServer } from './any-server.ts';
 import { assignments } from './assignments.ts';
 import { counter } from './counter.ts';
@@ -22,6 +22,7 @@ export const partD = definePart<Cluster>({
     leavingServers,
     storms.D,
     crashWorlds.D,
+    lifeWorlds.D,
     mergeWorlds.D,
     scaleWorlds.D,
   ],

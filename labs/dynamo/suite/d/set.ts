@@ -9,7 +9,7 @@ export const set = defineTest<Cluster>({
   about:
     'Two partitioned servers change the same set. An erased member must stay gone, unless the other ' +
     'server inserted it concurrently. It must also be possible to insert an erased member again.',
-  points: 4.25,
+  points: 4,
   servers: 2,
   async run(cluster) {
     const [left, right] = [cluster.at(0), cluster.at(1)];

@@ -4,7 +4,10 @@ import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { DynamoSettings } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
+import { ONE_COPY, THREE_COPIES } from '../shared/steps.ts';
 import { drawRounds, playCrashes, type Rounds, type Work } from './crashes.ts';
+import { drawLives, Keys, type Lives } from './lives.ts';
 import * as many from './many-keys.ts';
 import { drawMerges, OVERLAP, playMerges, type Merges } from './merges.ts';
 import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
@@ -178,6 +181,41 @@ export const transitionWorlds = defineGeneralTest<Cluster, transitions.Transitio
   world: transitions.worldOf,
   run: transitions.playTransitions,
 });
+
+function lifeTest(part: string, points: number, options: readonly DynamoSettings[]): Test<Cluster> {
+  return defineGeneralTest<Cluster, Lives>({
+    id: `dynamo/${part}/life-worlds`,
+    title: 'Long lives of many keys',
+    about:
+      'Clients keep changing many keys, with pauses that are long enough for a cleanup. Meanwhile one server ' +
+      'stays away, disks stall and servers restart. From part C on, members also join and leave. If only this ' +
+      'test fails, follow the key in the report: what did each server delete or forget, and who still needed it?',
+    points,
+    servers: part === 'B' ? 3 : 6,
+    timeLimitMs: TIME_LIMIT_MS,
+    plan: (draw) => drawLives(draw, options, part === 'C' ? 3 : 2),
+    world: (plan) => ({
+      ...(plan.options.members === undefined && { servers: 3 }),
+      settings: { ...plan.options, tracesCausality: true },
+    }),
+    async run(cluster, plan) {
+      const keys = new Keys(cluster, plan.options, part === 'D');
+      cluster.patience = { withinMs: SETTLE_MS, everyMs: 20 };
+      for (const round of plan.rounds) await keys.play(round);
+    },
+  });
+}
+
+const WITH_SPARES = [THREE_COPIES, { copies: 2, quorum: 2 }, { copies: 2, quorum: 1 }, ONE_COPY].map(
+  (options) => ({ ...options, members: ['n1', 'n2', 'n3', 'n4'] }),
+);
+
+/** The tests in which features meet on one key, by part. */
+export const lifeWorlds = {
+  B: lifeTest('B', 0.25, [{}]),
+  C: lifeTest('C', 0.5, WITH_SPARES),
+  D: lifeTest('D', 0.25, [...WITH_SPARES, {}, {}]),
+};
 
 /** See `Lab.searched`. */
 export const searched = [

@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
+import { parkedWorlds } from '../worlds/parked.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { transactionWorlds } from '../worlds/tests.ts';
 import { abandoned } from './abandoned.ts';
@@ -62,6 +63,7 @@ export const partE = definePart<Cluster>({
     silentGroup,
     emptyCoordinator,
     clientCrashes,
+    parkedWorlds,
     transactionWorlds,
     singleFaultWorlds.E,
     ...scaleWorlds.E,

@@ -17,7 +17,7 @@ export const lateVotes = defineTest<Cluster, number[]>({
     'Transactions read one key in each of two groups. The groups are often partitioned, so one votes ' +
     'long before the other. Meanwhile a client writes the first key and then the second. No transaction ' +
     'may see the second write without the first.',
-  points: 0.75,
+  points: 0.25,
   servers: 3,
   network: reliable,
   settings: { groups: 2, clients: 2 },
