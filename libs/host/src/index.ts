@@ -8,6 +8,8 @@ export type { HostOptions, HostPart, RunningHost } from './options.ts';
 export { MAX_SOCKET_PATH_BYTES } from './rpc/address.ts';
 export type { PeerAddress, PortAddress, SocketAddress } from './rpc/address.ts';
 export type { Files, OpenFile } from './disk/files.ts';
+export { CorruptDiskError } from './disk/corrupt.ts';
+export { peekAtDisk } from './disk/log-file.ts';
 export { lockDirectory } from './disk/lock.ts';
 export type { DirectoryLock } from './disk/lock.ts';
 export { DEFAULT_LIMITS } from './limits.ts';

@@ -33,6 +33,8 @@ export interface HostOptions {
    * exit.
    */
   readonly diskFailed?: (error: DiskError) => void;
+  /** Verifies every large value at the start, instead of when it's first read. */
+  readonly verifiesDisk?: boolean;
   /** Wraps the file system under the node's disk, for fault injection. */
   readonly wrapFiles?: (files: Files) => Files;
 }

@@ -56,6 +56,8 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
       ownLog.warn(error.message, error.cause);
       options.diskFailed?.(error);
     });
+    if (options.verifiesDisk === true)
+      for (const [, , place] of storage.contents.places()) await storage.load(place);
     if (storage.droppedBytes > 0)
       ownLog.info(`dropped ${storage.droppedBytes} bytes of unfinished writes after a crash`);
     const services = new Services(options.id, (scope) => log.scope(scope, life));

@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
-import { DiskError } from '@lockstep/api';
+import type { DiskError } from '@lockstep/api';
 import type { Batch, Change, Contents, Stored } from './contents.ts';
+import { CorruptDiskError } from './corrupt.ts';
 import type { Files } from './files.ts';
 import { isPlace } from './place.ts';
 import type { Place } from './place.ts';
@@ -154,8 +155,8 @@ function keyOf(scope: string, name: string): string {
 }
 
 function missing(files: Files, { file, position, length }: Place): DiskError {
-  return new DiskError(
+  return new CorruptDiskError(
     `${files.path(nameOf(file))} is corrupt: the ${length} acknowledged bytes at offset ${position} are ` +
-      'damaged or missing. Restore the directory from a copy, or let the node rejoin as a new node',
+      'damaged or missing',
   );
 }

@@ -1,9 +1,12 @@
 import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { decode, DiskError, encode } from '@lockstep/api';
 import type { NodeId, Value } from '@lockstep/api';
 import { Contents } from './contents.ts';
 import type { Batch } from './contents.ts';
+import { CorruptDiskError } from './corrupt.ts';
 import { closedOnFailure } from './files.ts';
 import type { Files, OpenFile } from './files.ts';
 import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toRecord } from './record.ts';
@@ -122,6 +125,20 @@ export class LogFile {
   }
 }
 
+/** Reads small values from a stopped node's directory, without changing it. Rejects if there is no sound log. */
+export async function peekAtDisk(
+  directory: string,
+  node: NodeId,
+  scope: string,
+  names: readonly string[],
+): Promise<Value[]> {
+  const path = join(directory, LOG);
+  const bytes = await readFile(path);
+  const { contents } = readRecords(path, bytes, readHeader(path, bytes, node));
+  const stored = names.map((name) => contents.read(scope, name));
+  return stored.map((value) => (value instanceof Uint8Array ? decode(value) : undefined));
+}
+
 /** Atomically replaces the log. After a crash, either the old or the new file is there in full. */
 async function makeFile(
   files: Files,
@@ -216,10 +233,7 @@ function durableAccordingToRest(file: Buffer, broken: number, salt: number): num
 }
 
 function corrupt(path: string, position: number, why: string): DiskError {
-  return new DiskError(
-    `${path} is corrupt at byte ${position}: ${why}. Acknowledged data is lost, so the node must not use ` +
-      'this log. Restore the directory from a copy, or let the node rejoin as a new node',
-  );
+  return new CorruptDiskError(`${path} is corrupt at byte ${position}: ${why}`);
 }
 
 /** Rejects a batch that is too large for a record. */

@@ -70,7 +70,7 @@ export class Storage {
   }
 
   /** The stored entries, including pending writes. */
-  get contents(): Pick<Contents, 'bytesOf' | 'read' | 'entries'> {
+  get contents(): Pick<Contents, 'bytesOf' | 'read' | 'entries' | 'places'> {
     return this.#contents;
   }
 

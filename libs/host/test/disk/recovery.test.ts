@@ -1,5 +1,6 @@
 import { DiskError, encode } from '@lockstep/api';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { CorruptDiskError } from '../../src/disk/corrupt.ts';
 import { Storage } from '../../src/disk/storage.ts';
 import { MemoryFiles } from '../support/memory-files.ts';
 
@@ -95,7 +96,7 @@ describe('a log of three groups', () => {
     await expect(Storage.open(files, 'n1', OPTIONS)).rejects.toThrow(
       /disk\.log is corrupt at byte \d+: a record does not match its checksum, although everything up to byte \d+/,
     );
-    await expect(Storage.open(files, 'n1', OPTIONS)).rejects.toThrow(/Restore the directory from a copy/);
+    await expect(Storage.open(files, 'n1', OPTIONS)).rejects.toThrow(CorruptDiskError);
   });
 });
 
