@@ -17,8 +17,7 @@ import { Quota, type QuotaParts } from './size/quota.ts';
 /** The RPC scope of the store's servers and clerks. */
 export const STORE = 'store';
 
-const DELETE =
-  "DEL frees a value, but not its key's name. To drop the names, copy the keys that you need to a new store.";
+const DELETE = "DEL frees a value, but not its key's name.";
 
 /** A front end's access to its servers. */
 export interface OpenStore {

@@ -1,3 +1,4 @@
+import { shardOf } from '@lockstep/api';
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { referenceCode, restoreBackup, takeBackup } from '../src/index.ts';
@@ -123,6 +124,27 @@ test("a new group makes room, and can't leave while its shards don't fit elsewhe
   await expect.poll(() => redis.mset('a', LARGE_VALUE, 'b', '2'), { timeout: 60_000 }).toBe('OK');
   await expect(redis.call('lockstep', 'removegroup', '2')).rejects.toThrow(/have no room.*--max-size/);
   expect(await redis.del(keys)).toBe(keys.length);
+  await stop();
+});
+
+test.each([
+  ['stays if one shard holds all its data', 1, 'OOM the other groups have no room'],
+  ['leaves if the same data is spread over its shards', 4, 'group 3 has left'],
+])('a group %s', { tags: 'ci' }, async (_, spread, reply) => {
+  const { redis, stop } = await clusters.start(`spread-${spread}`, {
+    ...SMALL,
+    system: 'shardkv',
+    groups: 3,
+  });
+  const lines = (await redis.call('lockstep', 'shards')) as string[];
+  const names = Array.from({ length: 1_000 }, (__, n) => `key-${n}`);
+  for (const group of [1, 2, 3]) {
+    const shards = [...lines.keys()].filter((shard) => lines[shard]?.endsWith(`group ${group}`));
+    for (const shard of shards.slice(0, spread))
+      for (const key of names.filter((name) => shardOf(name) === shard).slice(0, 12 / spread))
+        await redis.set(key, LARGE_VALUE);
+  }
+  expect(await redis.call('lockstep', 'removegroup', '3').catch(String)).toContain(reply);
   await stop();
 });
 

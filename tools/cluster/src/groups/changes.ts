@@ -78,10 +78,10 @@ export class GroupChanges {
         throw new RedisError(`ERR there is no such group: choose one of ${members.join(', ')}`);
       if (members.length === 0) throw new RedisError("ERR the last group can't be removed");
       const changing = Number(word);
-      const [moving = 0, ...staying] = await Promise.all([changing, ...members].map((n) => shards.sizeOf(n)));
-      if (Math.max(...staying) + moving / members.length >= settings.maxBytes)
+      const fullest = await shards.sizeWithout(changing, members);
+      if (fullest >= settings.maxBytes)
         throw new RedisError(
-          `OOM the other groups have no room for the ${moving} bytes of group ${word}: ` +
+          `OOM the other groups have no room for group ${word}, since one could grow to ${fullest} bytes: ` +
             'delete keys, or restart with a higher --max-size',
         );
       return { ...before, members, changing };

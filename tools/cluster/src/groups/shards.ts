@@ -2,8 +2,11 @@ import { shardOf, SHARDS } from '@lockstep/api';
 import type { Host, NodeId, ShardAdministrator, ShardClerk, ShardConfiguration } from '@lockstep/api';
 import type { ShardMove } from '../messages.ts';
 import type { Clerks } from '../redis/clerks.ts';
+import { RedisError } from '../redis/reply.ts';
 import type { Admit } from '../redis/store.ts';
 import type { Quota, QuotaParts } from '../size/quota.ts';
+import type { Usage } from '../size/usage.ts';
+import { mostReceived } from './room.ts';
 
 /** One key from each shard. */
 const KEYS = Array.from({ length: SHARDS }, (_, shard) => {
@@ -70,6 +73,22 @@ export class Shards {
   /** Measures a group. */
   async sizeOf(group: number): Promise<number> {
     return this.#latest.shards.includes(group) ? this.#quotaOf(group).size() : 0;
+  }
+
+  /** Returns the size that the fullest of the staying groups can reach if a group leaves. */
+  async sizeWithout(leaving: number, staying: readonly number[]): Promise<number> {
+    const ownedBy = (group: number): number => this.#latest.shards.filter((owner) => owner === group).length;
+    const measure = async (group: number): Promise<Usage> => {
+      const usage = ownedBy(group) === 0 ? { measured: 0, logged: 0 } : await this.#quotaOf(group).measure();
+      if (usage === undefined) throw new RedisError(`ERR group ${group} has no leader: try again`);
+      return usage;
+    };
+    const moving = await measure(leaving);
+    const sizes = staying.map(async (group) => {
+      const { measured, logged } = await measure(group);
+      return measured + logged + mostReceived(moving, ownedBy(group), staying.length);
+    });
+    return Math.max(...(await Promise.all(sizes)));
   }
 
   /** Describes where each shard is. */

@@ -2,7 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import { REQUEST_TIMEOUT_MS, Unanswered } from '../redis/clerks.ts';
 import { OutOfMemory, type Admit } from '../redis/store.ts';
 import { askLeader, usedBy, type ServerStatus } from '../status.ts';
-import { HIGHEST_MAX_BYTES, minLogBytes } from './usage.ts';
+import { HIGHEST_MAX_BYTES, minLogBytes, type Usage } from './usage.ts';
 
 /** What a key's version, session and log entry add to a write, roughly. */
 const WRITE_OVERHEAD = 256;
@@ -67,6 +67,11 @@ export class Quota {
   /** Returns the group's size. It's measured first, unless that has been done recently. */
   async size(): Promise<number> {
     return usedBy(await this.#status(() => this.#isRested));
+  }
+
+  /** Measures the group now. Returns undefined during an election. */
+  async measure(): Promise<Usage | undefined> {
+    return (await this.#status(() => true))?.usage;
   }
 
   get #isRested(): boolean {

@@ -22,6 +22,8 @@ export interface Usage {
   readonly measured: number;
   /** The size of the commands since then. */
   readonly logged: number;
+  /** The size of each shard in that snapshot, if it has the layout of our sharded store. */
+  readonly shards?: readonly number[];
 }
 
 /** Returns the size of the log at which a small store takes a snapshot. */
@@ -37,6 +39,7 @@ export class UsageMeter {
   readonly #minLogBytes: number;
   #measured = 0;
   #logged = 0;
+  #shards: readonly number[] = [];
   #storedSnapshot = 0;
   #storedLog = 0;
   #isWanted = false;
@@ -46,7 +49,7 @@ export class UsageMeter {
   }
 
   get usage(): Usage {
-    return { measured: this.#measured, logged: this.#logged };
+    return { measured: this.#measured, logged: this.#logged, shards: this.#shards };
   }
 
   /** True from {@link request} until the service produces a snapshot. */
@@ -74,7 +77,9 @@ export class UsageMeter {
 
   /** Measures a snapshot, and returns whether it replaces the log. A stored snapshot always does. */
   addSnapshot(data: unknown, isStored: boolean): boolean {
-    this.#measured = sizeOf(data, 'snapshot') + overheadOf(data);
+    const [rest = 0, ...shards] = partsOf(data).map((part) => sizeOf(part, 'snapshot') + overheadOf(part));
+    this.#measured = shards.reduce((sum, bytes) => sum + bytes, rest);
+    this.#shards = shards;
     this.#logged = 0;
     this.#isWanted = false;
     const hasShrunk = 2 * this.#measured <= this.#storedSnapshot;
@@ -83,6 +88,13 @@ export class UsageMeter {
     this.#storedLog = 0;
     return true;
   }
+}
+
+/** Splits a snapshot of our sharded store into the rest and its shards. The contract doesn't show other stores'. */
+function partsOf(data: unknown): unknown[] {
+  const { shards, hops } = Object(data) as Record<string, unknown>;
+  if (!Array.isArray(shards) || !Array.isArray(hops)) return [data];
+  return [{ ...(data as object), shards: [] }, ...(shards as unknown[])];
 }
 
 function overheadOf(value: unknown): number {
