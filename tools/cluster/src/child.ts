@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,19 +9,25 @@ import { readParts } from './backup/parts.ts';
 import { Recorder } from './backup/recorder.ts';
 import { serveBackups } from './backup/service.ts';
 import { loadDynamo, loadKv, loadLog, loadRaft, loadShardKv } from './code.ts';
+import { startOnSoundDisk } from './disks/damaged.ts';
+import { fence } from './disks/fence.ts';
+import { identityOf } from './disks/identity.ts';
+import { joinGroup } from './disks/join.ts';
+import { isReplacement, markReplacement } from './disks/lost.ts';
+import { Roster } from './disks/roster.ts';
 import type { TakenFaults } from './faults/faulty-files.ts';
 import {
   ClusterRefused,
   type ClientAddress,
   type FrontEndSettings,
   type News,
+  type Recovery,
   type ServerSettings,
   type Settings,
 } from './messages.ts';
 import { FrontEnd } from './redis/front-end.ts';
 import { cutCommand, MergedData } from './redis/merged-data.ts';
 import type { SessionParts } from './redis/session.ts';
-import { identityOf, introduceDisk } from './disk-identity.ts';
 import { openStore, STORE } from './open-store.ts';
 import { watchPeers } from './size/grace.ts';
 import { MoveGrace } from './size/move-grace.ts';
@@ -52,29 +59,57 @@ export function startPart(settings: Settings, parent: Starter): Promise<void> {
   return settings.code['dynamo'] === undefined ? serve(settings, parent) : serveDynamo(settings, parent);
 }
 
-async function startNode(
-  parent: Starter,
-  { id, addresses, folder, callers = [], secret }: Settings,
-): Promise<RunningHost> {
+async function startNode(parent: Starter, settings: Settings): Promise<RunningHost> {
+  const { id, addresses, folder, callers = [], secret } = settings;
   const address = addresses[id];
   if (address === undefined) throw new RangeError(`there is no address for ${id}`);
   await mkdir(folder, { recursive: true });
   const log = createWriteStream(join(folder, 'log.jsonl'), { flags: 'a' });
+  const start = async (directory: string): Promise<RunningHost> => {
+    const running = await startHost({
+      id,
+      address,
+      peers: addresses,
+      callers,
+      ...(secret === undefined ? {} : { secret }),
+      directory,
+      log,
+      verifiesDisk: true,
+      diskFailed: parent.diskFailed,
+      ...(parent.faults === undefined ? {} : { wrapFiles: parent.faults.wrapFiles }),
+    });
+    parent.opened(running.close);
+    parent.faults?.started(running);
+    return running;
+  };
+  const report = (recovery: Recovery): void => parent.send({ kind: 'recovery', ...recovery });
+  return startOnSoundDisk(settings, start, report).finally(() => parent.opened(() => log.end()));
+}
+
+/** Resolves once the server may start its log, on top of this many restored entries. */
+async function enroll(
+  host: Host,
+  settings: ServerSettings,
+  entries: number,
+  parent: Starter,
+): Promise<Roster> {
+  const { id, folder, place, runs, servers, restored, isSpread = false } = settings;
   const directory = join(folder, 'disk');
-  const running = await startHost({
-    id,
-    address,
-    peers: addresses,
-    callers,
-    ...(secret === undefined ? {} : { secret }),
-    directory,
-    log,
-    diskFailed: parent.diskFailed,
-    ...(parent.faults === undefined ? {} : { wrapFiles: parent.faults.wrapFiles }),
+  const roster = new Roster(host, `${runs} (${servers.length} servers, ${entries} restored entries)`);
+  // On one machine, the cluster's folder shows whether this is the server's first disk.
+  await roster.open(randomUUID(), isReplacement(directory) ? 'lost' : isSpread ? 'new' : 'member');
+  await joinGroup(roster, {
+    peers: place.group.servers.filter((server) => server !== id),
+    isRestored: restored.length > 0,
+    report: (recovery) => parent.send({ kind: 'recovery', ...recovery }),
+    shutOut: (by) => {
+      const reason = `${by} knows another disk of ${id}. Move ${folder} away, so that ${id} can rejoin without it.`;
+      if (isSpread) parent.send({ kind: 'refused', reason });
+      else parent.diskFailed(new Error(reason));
+    },
   });
-  parent.opened(running.close);
-  parent.faults?.started(running);
-  return running;
+  markReplacement(directory, false);
+  return roster;
 }
 
 async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
@@ -82,13 +117,9 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   const start = loadServer(settings);
   const { host } = await startNode(parent, settings);
   const peers = settings.place.group.servers.filter((id) => id !== settings.id);
-  if (settings.isSpread === true)
-    await introduceDisk(host, peers, {
-      isRestored: settings.restored.length > 0,
-      refused: (reason) => parent.send({ kind: 'refused', reason }),
-    });
   const { restored, place } = settings;
   const earlier = await readParts(restored, place.group.name);
+  const roster = await enroll(host, settings, earlier.length, parent);
   const meter = new UsageMeter(settings.maxBytes);
   const recorder = new Recorder(meter);
   serveBackups(host, recorder);
@@ -96,11 +127,17 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   let hasStarted = false;
   const status = (): RaftStatus => raft?.status() ?? { term: 0, isLeader: false };
   const move = new MoveGrace(host.clock);
-  const timers = { graceMs: watchPeers(host, peers, () => ({ ...status(), usage: meter.usage }), move) };
+  const graceMs = watchPeers(host, peers, () => ({ ...status(), usage: meter.usage }), move);
+  const timers = { graceMs: () => (roster.wantsElection ? 0 : graceMs()) };
   const startRaft: StartRaft = async (apply, options) => {
     const startBelow: StartRaft = async (deliver, given) =>
-      createRaft(host.scope('raft'), peers, deliver, { ...given, ...timers });
+      createRaft(fence(host.scope('raft'), roster), peers, deliver, { ...given, ...timers });
     raft = await recorder.start(startBelow, { apply, options }, earlier);
+    roster.log = () => ({
+      term: status().term,
+      isLeader: status().isLeader,
+      appliedTerm: recorder.position.term,
+    });
     return raft;
   };
   const { reads } = settings;
@@ -121,14 +158,7 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   serveStatus(host, status, meter, move.announce);
   reportChanges(parent, () => {
     const { term, isLeader, leaderHint } = status();
-    const appliedTerm = recorder.position.term;
-    return {
-      kind: 'status',
-      term,
-      isLeader,
-      ...(leaderHint === undefined ? {} : { leaderHint }),
-      appliedTerm,
-    };
+    return { kind: 'status', term, isLeader, ...(leaderHint === undefined ? {} : { leaderHint }) };
   });
 }
 

@@ -1,11 +1,13 @@
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { DiskError, type NodeId } from '@lockstep/api';
 import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
+import { keepFile } from './backup/file.ts';
 import { findParts } from './backup/parts.ts';
 import { checkRestored, type Restored } from './backup/restore.ts';
+import { logsIn } from './disks/written-by.ts';
 import { founding, readMembership, type Membership } from './groups/membership.ts';
-import { ClusterRefused, type BackupKind } from './messages.ts';
+import { ClusterRefused, OtherCode, type BackupKind } from './messages.ts';
 
 /** The format version of the manifest. */
 const VERSION = 'lockstep-cluster/1';
@@ -23,6 +25,12 @@ export interface ClusterIdentity {
   /** This node and all nodes, if the cluster runs on several machines. */
   readonly node?: string;
   readonly nodes?: readonly string[];
+}
+
+interface Manifest extends ClusterIdentity {
+  readonly version: string;
+  /** Absent up to 1.5.0, which called each of our logs `reference` if a store ran on it. */
+  readonly namesLog?: true;
 }
 
 /** A cluster's folder, with the manifest and the disks of its processes. */
@@ -118,22 +126,31 @@ export async function lockFolder(folder: string): Promise<DirectoryLock> {
 
 async function checkManifest(path: string, folder: string, identity: ClusterIdentity): Promise<void> {
   const file = join(path, MANIFEST);
-  const wanted = { version: VERSION, ...identity };
-  const found = await readManifest(file);
-  if (found === undefined) {
-    await writeFile(`${file}.new`, `${JSON.stringify(wanted, null, 2)}\n`);
-    return rename(`${file}.new`, file);
-  }
+  const wanted: Manifest = { version: VERSION, ...identity, namesLog: true };
+  const stored = await readManifest(file);
+  let found = stored ?? wanted;
   const elsewhere = 'For an empty cluster, choose another folder with --data.';
   if (found.version !== VERSION)
     throw new ClusterRefused(`${join(folder, MANIFEST)} was written by another version. ${elsewhere}`);
+  const given = identity.code['raft'] ?? '';
+  const isOurs = /^reference( of \w+)?$/.test(given);
+  const isVague =
+    stored === undefined ? isOurs : stored.namesLog !== true && stored.code['raft'] === 'reference';
+  const logs = isVague ? await logsIn(path) : [];
+  // Those releases let two logs write in one folder. Either may open it, since we can't tell which data matters.
+  const log = logs.includes(given) ? given : (logs[0] ?? (isOurs ? given : 'reference'));
+  if (isVague) found = { ...found, code: { ...found.code, raft: log } };
   const [before, now] = [describe(found), describe(wanted)];
   const differing = (Object.keys(before) as (keyof typeof before)[]).find((key) => before[key] !== now[key]);
-  if (differing === undefined) return;
-  throw new ClusterRefused(
-    `${folder} was created with ${before[differing]}, not ${now[differing]}. Start it as before to keep its ` +
-      `data. ${adviceOn(differing, found)}${elsewhere}`,
-  );
+  if (differing !== undefined) {
+    const message =
+      `${folder} was created with ${before[differing]}, not ${now[differing]}. Start it as before to keep its ` +
+      `data. ${adviceOn(differing, found)}${elsewhere}`;
+    throw differing === 'code' ? new OtherCode(message, found.code) : new ClusterRefused(message);
+  }
+  if (stored !== undefined && logs.length !== 1) return;
+  await writeFile(`${file}.new`, `${JSON.stringify(wanted, null, 2)}\n`);
+  await keepFile(`${file}.new`, file);
 }
 
 function describe({
@@ -161,14 +178,12 @@ function adviceOn(change: keyof ClusterIdentity, { system, nodes }: ClusterIdent
   if (change === 'groups' && nodes === undefined)
     return 'Then change its groups with "redis-cli lockstep addgroup" or "redis-cli lockstep removegroup N". ';
   if (system === 'dynamo' || (system === 'shardkv' && change !== 'code'))
-    return 'To make this change, stop the clients, and copy the keys to a new cluster. ';
+    return 'To make this change, stop the clients, and have them write their data to a new cluster. ';
   const what = change === 'code' ? 'switch to another replicated log' : 'make this change';
   return `To ${what}, stop the clients, take a backup, and restore it into new folders. `;
 }
 
-async function readManifest(
-  file: string,
-): Promise<(ClusterIdentity & { readonly version: string }) | undefined> {
+async function readManifest(file: string): Promise<Manifest | undefined> {
   let text: string;
   try {
     text = await readFile(file, 'utf8');
@@ -176,7 +191,7 @@ async function readManifest(
     return undefined;
   }
   try {
-    return JSON.parse(text) as ClusterIdentity & { readonly version: string };
+    return JSON.parse(text) as Manifest;
   } catch {
     throw new ClusterRefused(
       `${file} is damaged. Remove it if the data belongs to the cluster that you are starting.`,

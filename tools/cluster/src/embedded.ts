@@ -2,10 +2,10 @@ import type { Supervisor, SupervisorOptions } from '@lockstep/host';
 import { startPart } from './child.ts';
 import { ClusterRefused, type News, type Settings } from './messages.ts';
 
-type PartOptions = Pick<SupervisorOptions<News>, 'received' | 'started'>;
+type PartOptions = Omit<SupervisorOptions<News>, 'program'>;
 
 /** Runs all parts of a cluster in this process. They start quickly, but crash together. */
-export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'signal' | 'end'> {
+export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'end'> {
   readonly #options: PartOptions;
   readonly #failed: (error: Error) => void;
   readonly #open = new Map<string, (() => unknown)[]>();
@@ -13,38 +13,42 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'sig
   #isOver = false;
   #isClosed = false;
 
-  /** @param failed called if a part can't be started. */
+  /** @param failed called if a part is refused, so that a restart won't help. */
   constructor(options: PartOptions, failed: (error: Error) => void) {
     this.#options = options;
     this.#failed = failed;
   }
 
   start(id: string, settings: () => Settings | undefined): void {
-    const given = settings();
+    const given = this.#isOver ? undefined : settings();
     if (given === undefined) return;
     this.#options.started?.(id, process.pid);
+    let hasEnded = false;
+    const crash = async (error: Error): Promise<void> => {
+      if (error instanceof ClusterRefused) return this.#failed(error);
+      if (hasEnded) return;
+      hasEnded = true;
+      await this.stop(id);
+      this.#open.delete(id);
+      if (!this.#isOver && this.#options.ended(id, { status: 1, signal: null, output: String(error) }))
+        setTimeout(() => this.start(id, settings), this.#options.restartAfterMs);
+    };
+    const diskFailed = (error: Error): void => void crash(error).catch(this.#failed);
     const isOpen = new Promise<void>((resolve) => {
       const opened = (close: () => unknown): void => {
         resolve();
-        if (this.#isClosed) void close();
+        if (this.#isClosed || hasEnded) void close();
         else this.#open.set(id, [...(this.#open.get(id) ?? []), close]);
       };
       const send = (news: News): void => {
         if (!this.#isOver) this.#options.received(id, news);
       };
-      startPart(given, { send, opened, diskFailed: this.#failed }).catch(this.#failed).finally(resolve);
+      startPart(given, { send, opened, diskFailed }).catch(diskFailed).finally(resolve);
     });
     this.#opening.push(isOpen);
   }
 
-  /** @throws {@link ClusterRefused} always, because a single part of the process can't be killed. */
-  signal(): void {
-    throw new ClusterRefused(
-      'A server has lost its disk and needs an election to recover: start once without --embedded.',
-    );
-  }
-
-  /** Stops one part for good. */
+  /** Stops one part. */
   async stop(id: string): Promise<void> {
     await Promise.all((this.#open.get(id) ?? []).map((close) => close()));
   }

@@ -27,13 +27,14 @@ export function interceptCalls(host: Host, intercept: Interceptor): Host {
 
 /** Returns a host that can't reach these peers. */
 export function cutOff(host: Host, peers: readonly NodeId[]): Host {
-  return interceptCalls(host, (to, options, send) => {
-    if (!peers.includes(to)) return send(options);
-    // Like a real call, this one takes time, and its caller may ignore the failure.
-    const failed = host.clock
-      .sleep(1)
-      .then(() => Promise.reject(new RpcError('unavailable', `${to} is cut off`)));
-    failed.catch(() => undefined);
-    return failed;
-  });
+  return interceptCalls(host, (to, options, send) =>
+    peers.includes(to) ? failCall(host, to) : send(options),
+  );
+}
+
+/** Fails like a real call: it takes time, and its caller may ignore the failure. */
+export function failCall({ clock }: Host, to: NodeId): Promise<never> {
+  const failed = clock.sleep(1).then(() => Promise.reject(new RpcError('unavailable', `${to} is cut off`)));
+  failed.catch(() => undefined);
+  return failed;
 }

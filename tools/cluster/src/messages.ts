@@ -53,6 +53,8 @@ export interface ServerSettings extends ProcessSettings {
   /** The backups that the cluster was restored from, in order. */
   readonly restored: readonly string[];
   readonly reads: Reads;
+  /** The system and its log, as text for the user. */
+  readonly runs: string;
   /** The address on which a leaderless server accepts clients. */
   readonly listenAt?: ClientAddress;
 }
@@ -96,6 +98,14 @@ export interface FrontEndSettings extends ProcessSettings {
 /** The settings of a process. */
 export type Settings = ServerSettings | FrontEndSettings;
 
+/** A step of a server whose disk is damaged, lost or new. */
+export type Recovery =
+  | { readonly step: 'damaged'; readonly reason: string }
+  | { readonly step: 'set-aside'; readonly path: string }
+  /** It waits, because these servers don't answer, need an upgrade, or leave no majority with data. */
+  | { readonly step: 'answer' | 'upgrade' | 'majority'; readonly servers: readonly NodeId[] }
+  | { readonly step: 'lost' | 'agreement' | 'election' | 'rejoined' };
+
 /** The messages that a process sends to its parent. */
 export type News =
   /** A server's view of its role and leader. It is sent at startup and on every change. */
@@ -104,9 +114,8 @@ export type News =
       readonly term: number;
       readonly isLeader: boolean;
       readonly leaderHint?: NodeId;
-      /** The term of the last command that its service applied. */
-      readonly appliedTerm: number;
     }
+  | ({ readonly kind: 'recovery' } & Recovery)
   /** The front end is accepting clients on this port. */
   | { readonly kind: 'listening'; readonly port: number }
   /** The number of commands that the front end has answered since it started. */
@@ -130,4 +139,15 @@ export interface BackupKind {
 /** An error that the user can fix. Its message says how. */
 export class ClusterRefused extends Error {
   override readonly name = 'ClusterRefused';
+}
+
+/** A folder's data was written by other code. */
+export class OtherCode extends ClusterRefused {
+  /** The sources of that code, by lab. */
+  readonly code: BackupKind['code'];
+
+  constructor(message: string, code: BackupKind['code']) {
+    super(message);
+    this.code = code;
+  }
 }

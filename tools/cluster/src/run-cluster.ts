@@ -9,10 +9,10 @@ import {
   type Program,
 } from '@lockstep/test-harness/runner';
 import { DataFolder } from './data-folder.ts';
+import { LostDisks } from './disks/lost.ts';
 import { Embedded } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
 import { runningGroups } from './groups/membership.ts';
-import { LostDisks, type ServerStatus } from './lost-disks.ts';
 import {
   checkMachines,
   isLoopback,
@@ -31,6 +31,7 @@ import {
   type News,
   type ProcessSettings,
   type Reads,
+  type Recovery,
   type Settings,
   type BackupKind,
   type ReplicaGroup,
@@ -41,7 +42,7 @@ import { DEFAULT_MAX_BYTES, HIGHEST_MAX_BYTES, MIB } from './size/usage.ts';
 /** An implementation and its origin. */
 export interface Code {
   readonly bundle: Bundle;
-  /** A folder, or `reference`. Data can only be read by code from the same source. */
+  /** A folder, `reference`, or `reference of` another lab. Data can only be read by code from the same source. */
   readonly source: string;
 }
 
@@ -93,6 +94,8 @@ export interface ClusterEvents {
   died?(id: NodeId, ending: Ending): void;
   /** A server has lost its disk. It rejoins with an empty one after the next election. */
   diskLost?(id: NodeId): void;
+  /** A server's disk is damaged, lost or new. The event repeats while the server waits. */
+  recovery?(id: NodeId, recovery: Recovery): void;
   /** The servers of a new group were started, or those of a removed group were stopped. */
   group?(group: ReplicaGroup, isRunning: boolean): void;
   /** A shard has started or finished moving. */
@@ -108,7 +111,7 @@ export interface Leader {
 /** Why a cluster stopped. */
 export type ClusterOutcome =
   | { readonly end: 'stopped' }
-  /** A process keeps crashing. */
+  /** A process keeps crashing, and the cluster can't serve without it. */
   | { readonly end: 'failed'; readonly id: NodeId; readonly ending: Ending };
 
 /** The program that every cluster process runs. */
@@ -214,6 +217,9 @@ function settingsOf(
     controllers === undefined
       ? {}
       : { sharding: { controllers, membership, data, isFounder: isFirstNode && door === 0 } };
+  // A folder of code may have another path on each machine.
+  const log = /^reference.*/.exec(kind.code['raft'] ?? '')?.[0] ?? 'your own code';
+  const runs = `${system} with raft from ${log}`;
   const all: Settings[] = [
     ...groups.flatMap((group) => {
       const place = { group, ...(controllers === undefined ? {} : { controllers }) };
@@ -221,7 +227,7 @@ function settingsOf(
       return group.servers.map((id, n): Settings => {
         const port = listenAt.port === 0 ? 0 : listenAt.port + n;
         const door = isOpen ? { listenAt: { ...listenAt, port } } : {};
-        return { role: 'server', ...common(id), ...rest, ...door };
+        return { role: 'server', ...common(id), runs, ...rest, ...door };
       });
     }),
     ...doors.map((id, n): Settings => ({
@@ -240,8 +246,9 @@ function frontEndIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, n) => (n === 0 ? FRONT_END : `${FRONT_END}-${n + 1}`));
 }
 
-/** The cluster fails if a process fails to start this many times in a row. */
+/** After this many failed starts in a row, a process is retried only at this interval. */
 const MAX_FAILED_STARTS = 3;
+const RETRY_EVERY_MS = 10_000;
 
 /** The delay before a restart. It's long enough for the user to watch the cluster work without the process. */
 const RESTART_AFTER_MS = 1_000;
@@ -257,7 +264,7 @@ class ClusterRun {
   /** How often each process has exited since its last message. */
   readonly #failedStarts = new Map<NodeId, number>();
   /** The last status of each server that is up. */
-  readonly #statuses = new Map<NodeId, ServerStatus>();
+  readonly #statuses = new Map<NodeId, Extract<News, { readonly kind: 'status' }>>();
   /** The latest counts from each process that accepts clients. */
   readonly #answered = new Map<NodeId, Extract<News, { readonly kind: 'answered' }>>();
   readonly #lostDisks: LostDisks;
@@ -283,15 +290,8 @@ class ClusterRun {
       started: (id, pid) => events?.started?.(id, pid),
       ended: (id, ending) => this.#noteEnd(id, ending),
     };
-    this.#lostDisks = new LostDisks({
-      data: options.data,
-      groups: topology.groups,
-      isSpread: options.machines !== undefined,
-      statusOf: (id) => this.#statuses.get(id),
-      start: (settings) => this.#start(settings),
-      kill: (id) => this.#processes.signal(id, 'SIGKILL'),
-      lost: (id) => events?.diskLost?.(id),
-    });
+    const isWhole = options.machines === undefined && options.system !== 'dynamo';
+    this.#lostDisks = new LostDisks(options.data, isWhole ? topology.groups : []);
     if (program === undefined) {
       this.#processes = new Embedded(processOptions, (error) => this.#fail(error));
       return;
@@ -348,27 +348,49 @@ class ClusterRun {
     }
   }
 
-  /** Starts a process if it should run. If it has lost its disk, the start is delayed. */
+  /** Starts a process if it should run. */
   #start(settings: Settings): void {
+    const prepare = (): Settings => {
+      if (settings.role === 'server') this.#lostDisks.prepare(settings.id, settings.place.group);
+      return settings;
+    };
     this.#processes.start(settings.id, () =>
-      this.#shouldRun(settings.id) && this.#failing(() => this.#lostDisks.holdsBack(settings)) === false
-        ? settings
-        : undefined,
+      this.#shouldRun(settings.id) ? this.#failing(prepare) : undefined,
     );
   }
 
   #noteEnd(id: NodeId, ending: Ending): boolean {
     if (!this.#shouldRun(id)) return false;
-    const failedStarts = (this.#failedStarts.get(id) ?? 0) + 1;
-    this.#failedStarts.set(id, failedStarts);
-    if (failedStarts >= MAX_FAILED_STARTS) {
+    this.#failedStarts.set(id, (this.#failedStarts.get(id) ?? 0) + 1);
+    const settings = this.#settings.find((each) => each.id === id);
+    if (settings === undefined || (this.#keepsCrashing(id) && !this.#canSpare(settings))) {
       this.#settle({ end: 'failed', id, ending });
       return false;
     }
     this.#statuses.delete(id);
     this.#options.events?.died?.(id, ending);
     this.#lookForLeaders();
-    return true;
+    if (!this.#keepsCrashing(id)) return true;
+    setTimeout(() => this.#start(settings), RETRY_EVERY_MS).unref();
+    return false;
+  }
+
+  #keepsCrashing(id: NodeId): boolean {
+    return (this.#failedStarts.get(id) ?? 0) >= MAX_FAILED_STARTS;
+  }
+
+  /** True if the cluster should go on without a process that keeps crashing. */
+  #canSpare(settings: Settings): boolean {
+    const { takesFaults, machines, system } = this.#options;
+    // Under injected faults, a server that can't recover is a finding.
+    if (settings.role !== 'server' || takesFaults !== undefined) return false;
+    const isAnyLeft = this.#settings.some(({ role, id }) => role === 'server' && !this.#keepsCrashing(id));
+    if (system === 'dynamo') return isAnyLeft;
+    // We can't see the other machines. If the server has never started here, its code is the likely cause.
+    if (machines !== undefined) return isAnyLeft && this.#lostDisks.hasStarted(settings.id);
+    const { servers } = settings.place.group;
+    const left = servers.filter((id) => !this.#keepsCrashing(id) && !this.#lostDisks.isLost(id));
+    return 2 * left.length > servers.length;
   }
 
   /** Runs `action`, and stops the cluster with the error if it throws. */
@@ -383,12 +405,15 @@ class ClusterRun {
 
   #note(id: NodeId, news: News): void {
     const { events } = this.#options;
-    this.#failedStarts.delete(id);
+    if (news.kind !== 'recovery' || news.step !== 'damaged') this.#failedStarts.delete(id);
     switch (news.kind) {
+      case 'recovery':
+        if (news.step === 'lost') events?.diskLost?.(id);
+        return events?.recovery?.(id, news);
       case 'status':
         this.#statuses.set(id, news);
         events?.up?.(id);
-        this.#failing(() => this.#lostDisks.heardOf(id));
+        this.#failing(() => this.#lostDisks.noteStarted(id));
         return this.#lookForLeaders();
       case 'listening':
         return events?.listening?.(news.port, id);

@@ -8,7 +8,7 @@ import type { RunningCluster } from './support/running-cluster.ts';
 
 const clusters = new Clusters();
 
-test('a node can rejoin with its disk, but not without it, because it has forgotten its votes', async () => {
+test('a node rejoins with its disk or an empty one, but never with an outdated one', async () => {
   const [m1, m2, m3] = await findFreeAddresses(3);
   const peers = { m1, m2, m3 } as Machines['peers'];
   const start = (node: string, folder = node): Promise<RunningCluster> =>
@@ -22,9 +22,10 @@ test('a node can rejoin with its disk, but not without it, because it has forgot
   await second.stop();
   cpSync(clusters.in('m3'), clusters.in('old'), { recursive: true });
   rmSync(clusters.in('m3'), { recursive: true });
-  await expect((await start('m3')).ready()).rejects.toThrow(
-    'The disk of m3 is gone. Stop the clients, take a backup',
-  );
+  const third = await start('m3');
+  await third.reaches('m3 rejoined');
+  await third.stop();
+  await expect((await start('m3', 'old')).outcome).rejects.toThrow('knows another disk of m3');
 
   // Two nodes start from a backup, and the third keeps its old data.
   const { port } = await (others[0] ?? first).ready();
@@ -36,4 +37,16 @@ test('a node can rejoin with its disk, but not without it, because it has forgot
   const restored = await Promise.all(['m1', 'm2'].map((node) => start(node, `${node}-restored`)));
   await Promise.all(restored.map((cluster) => cluster.ready()));
   expect(old.leader).toBeUndefined();
+  await old.stop();
+
+  const empty = await start('m3', 'empty');
+  await empty.reaches('m3 answer');
+  await empty.stop();
+  for (const folder of ['m3-restored', 'm3-replaced']) {
+    await restoreBackup(backup, clusters.in(folder));
+    const node = await start('m3', folder);
+    await node.ready();
+    expect(node.steps.includes('m3 rejoined')).toBe(folder === 'm3-replaced');
+    await node.stop();
+  }
 });

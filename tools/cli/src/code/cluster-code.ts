@@ -15,7 +15,10 @@ export const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {
 
 /** Says whose code runs in each layer, because the default is ours even inside a solution's folder. */
 export function describeCode(io: Io, code: Readonly<Record<string, Code>>): string {
-  const layers = Object.entries(code).map(([id, { bundle }]) => `${id} = ${visibleText(bundle.name)}`);
+  const layers = Object.entries(code).map(
+    ([id, { bundle, source }]) =>
+      `${id} = ${visibleText(source.startsWith('reference of ') ? source : bundle.name)}`,
+  );
   return said(io, `code: ${layers.join(', ')}`);
 }
 
@@ -25,9 +28,13 @@ export function codeOf(id: string, { bundle, source, layers }: Loaded): Record<s
   // Any replicated log can serve as the `raft` layer, including Paxos and Zab.
   const code: Record<string, Code> =
     SYSTEMS[id] === 'raft'
-      ? { raft: { bundle, source: own ?? (id === 'raft' ? 'reference' : `reference of ${id}`) } }
+      ? { raft: { bundle, source: own ?? referenceFor('raft', id) } }
       : { [id]: { bundle, source: own ?? 'reference' } };
   for (const [name, layer] of Object.entries(layers))
-    code[name] = { bundle: layer.bundle, source: layer.path ?? 'reference' };
+    code[name] = { bundle: layer.bundle, source: layer.path ?? referenceFor(name, layer.lab) };
   return code;
+}
+
+function referenceFor(layer: string, lab = layer): string {
+  return lab === layer ? 'reference' : `reference of ${lab}`;
 }

@@ -115,7 +115,7 @@ const cases: Readonly<Record<string, () => Promise<string>>> = {
       const before = cluster.pids.get('n2');
       rmSync(join(folder, 'disk', 'n2'), { recursive: true });
       process.kill(before ?? 0, 'SIGKILL');
-      await cluster.until(() => (cluster.pids.get('n2') === before ? undefined : true));
+      await cluster.reaches('n2 rejoined');
     }),
   'all processes are killed': () => takeOver('all', 'all', async () => async () => undefined),
   'all disks are gone, with a standby': () =>

@@ -12,6 +12,9 @@ export class RunningCluster {
   readonly pids = new Map<string, number>();
   readonly deaths: string[] = [];
   readonly lostDisks: string[] = [];
+  /** The steps of all recoveries, as in `n1 rejoined`. */
+  readonly steps: string[] = [];
+  readonly up = new Set<string>();
   readonly moves: ShardMove[] = [];
   port = 0;
   leader: Leader | undefined;
@@ -46,6 +49,8 @@ export class RunningCluster {
         }),
         shard: changing((move) => void this.moves.push(move)),
         died: changing((id) => void this.deaths.push(id)),
+        up: changing((id) => void this.up.add(id)),
+        recovery: changing((id, { step }) => void this.steps.push(`${id} ${step}`)),
         diskLost: changing((id) => void this.lostDisks.push(id)),
       },
     });
@@ -61,6 +66,11 @@ export class RunningCluster {
       const { end } = (await Promise.race([change, this.outcome])) ?? {};
       if (end !== undefined) throw new Error(`the cluster has ${end}`);
     }
+  }
+
+  /** Waits for a step of a recovery. */
+  reaches(step: string): Promise<unknown> {
+    return this.until(() => this.steps.includes(step) || undefined);
   }
 
   /** Waits for a leader and an open port, and returns both. */

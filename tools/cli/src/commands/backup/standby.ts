@@ -1,11 +1,12 @@
-import { ClusterRefused, followCluster } from '@lockstep/cluster';
+import { ClusterRefused, followCluster, type BackupHeader } from '@lockstep/cluster';
 import { ignoreInGit } from '@lockstep/runs';
+import { runCommand } from '../../code/run-command.ts';
 import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { shellWord, shortPath } from '../../terminal/shell.ts';
+import { shortPath } from '../../terminal/shell.ts';
 import type { BackupOptions, RestoreOptions } from './backup.ts';
 
 /** A poll can hang for a minute before it fails, so we warn after this long without a new copy. */
@@ -19,7 +20,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   const where = `${host}:${port}`;
   ignoreInGit(data);
   const folder = shortPath(data);
-  let system: string | undefined;
+  let copied: BackupHeader['kind'] | undefined;
   let lag = '';
   let warning: NodeJS.Timeout | undefined;
   let answersSince: boolean | undefined;
@@ -41,7 +42,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
           lag = said(io, `${folder} may lack the writes since ${polledAt.toISOString()}`);
           clearTimeout(warning);
           warning = setTimeout(warn, WARN_AFTER_MS);
-          system = kind.system;
+          copied = kind;
           report(true, `${folder} follows ${where}  ${dim('Ctrl-C stops')}`);
         },
         lost: (reason) => report(false, `${where} is not responding, retrying: ${reason}`),
@@ -54,10 +55,25 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
     clearTimeout(warning);
   }
   if (lag !== '') io.out(lag);
-  if (system === undefined) io.out(said(io, 'stopped; no data was received'));
-  else
+  if (copied === undefined) {
+    io.out(said(io, 'stopped; no data was received'));
+    return EXIT.unknown;
+  }
+  const size = sizeOf(copied);
+  io.out(said(io, `stopped; to take over, run ${bold(runCommand(io, copied, { ...size, data: folder }))}`));
+  if ('peers' in size)
     io.out(
-      said(io, `stopped; to take over, run ${bold(`lockstep run ${system} --data ${shellWord(folder)}`)}`),
+      said(io, "first copy the folder to every node; fill in the node's name, the addresses and the secret"),
     );
-  return system === undefined ? EXIT.unknown : EXIT.ok;
+  return EXIT.ok;
+}
+
+/** A sharded store has its servers' names in its data, so it needs the options that give the same names. */
+function sizeOf({ servers }: BackupHeader['kind']): Record<string, string | number> {
+  if (servers === undefined) return {};
+  const controllers = servers.filter((id) => id.startsWith('c'));
+  const groups = servers.length / controllers.length - 1;
+  if (controllers.includes('c1')) return { groups, servers: controllers.length };
+  const peers = controllers.map((id) => `${id.slice('c-'.length)}=HOST:PORT`).join();
+  return { groups, node: 'NAME', peers, 'secret-file': 'FILE' };
 }

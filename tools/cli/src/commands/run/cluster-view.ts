@@ -1,6 +1,7 @@
-import type { ClusterEvents, Ending, Leader, ReplicaGroup, ShardMove } from '@lockstep/cluster';
+import type { ClusterEvents, Ending, Leader, Recovery, ReplicaGroup, ShardMove } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
 import { said, type Io } from '../../terminal/io.ts';
+import { shortPath } from '../../terminal/shell.ts';
 
 /** How often the command rate is updated. */
 const RATE_EVERY_MS = 1_000;
@@ -14,6 +15,8 @@ export class ClusterView implements ClusterEvents {
   readonly #timer: NodeJS.Timeout | undefined;
   readonly #leaders = new Map<string, Leader | undefined>();
   readonly #doors = new Set<string>();
+  /** The last step of each server's recovery. */
+  readonly #steps = new Map<string, string>();
   #commands = 0;
   #counted = 0;
   #clients = 0;
@@ -71,8 +74,10 @@ export class ClusterView implements ClusterEvents {
     this.#say(`${id} stopped and will be restarted: ${describeEnding(ending)}`);
   }
 
-  diskLost(id: string): void {
-    this.#say(`${id} has lost its disk; it will rejoin with an empty one after an election`);
+  recovery(id: string, recovery: Recovery): void {
+    const text = describeRecovery(this.#io, id, recovery);
+    if (text !== this.#steps.get(id)) this.#line(text);
+    this.#steps.set(id, text);
   }
 
   group({ name, servers }: ReplicaGroup, isRunning: boolean): void {
@@ -118,6 +123,39 @@ export class ClusterView implements ClusterEvents {
   /** Erases the status line. */
   #clear(): void {
     if (this.#io.isLive) process.stderr.write('\r\u001B[K');
+  }
+}
+
+function describeRecovery(io: Io, id: string, recovery: Recovery): string {
+  const servers = 'servers' in recovery ? recovery.servers.join(', ') : '';
+  switch (recovery.step) {
+    case 'damaged':
+      return said(
+        io,
+        `${id} has a damaged disk, and needs a running majority to replace it: ${recovery.reason}`,
+      );
+    case 'set-aside':
+      return said(io, `${id} has moved its damaged disk to ${shortPath(recovery.path)}`);
+    case 'lost':
+      return said(io, `${id} has lost its disk; it will rejoin with an empty one after an election`);
+    case 'answer':
+      return said(
+        io,
+        `${id} is waiting for ${servers} to be up, with the same secret and restored backup, if any`,
+      );
+    case 'upgrade':
+      return said(io, `${id} is waiting for you to upgrade Lockstep on ${servers}`);
+    case 'majority':
+      return said(
+        io,
+        `${servers} have no data, so ${id} can't rejoin: restore a backup into new folders on all nodes`,
+      );
+    case 'agreement':
+      return said(io, `${id} is waiting for the others to accept its new disk`);
+    case 'election':
+      return said(io, `${id} is waiting for the others to elect a leader and commit an entry`);
+    case 'rejoined':
+      return said(io, `${id} has rejoined, and gets the data from the leader`);
   }
 }
 

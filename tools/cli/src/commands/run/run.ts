@@ -1,4 +1,4 @@
-import { ClusterRefused, runCluster } from '@lockstep/cluster';
+import { ClusterRefused, OtherCode, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
 import { ignoreInGit } from '@lockstep/runs';
@@ -7,6 +7,7 @@ import { chooseCode } from '../../code/choose-code.ts';
 import { codeOf, describeCode, SYSTEMS } from '../../code/cluster-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
 import { onlySimulated } from '../../code/other-language.ts';
+import { runCommand } from '../../code/run-command.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -80,11 +81,26 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     io.out(said(io, `stopped; run the same command to continue with the data in ${shortPath(data)}`));
     return EXIT.ok;
   } catch (error) {
+    if (error instanceof OtherCode) {
+      const command = runCommand(io, { system, code: error.code }, flagsOf({ ...options, data }));
+      throw new UsageError(`${error.message} ${said(io, `To continue with its data, run ${command}`)}`);
+    }
     if (error instanceof ClusterRefused) throw new UsageError(error.message);
     throw error;
   } finally {
     view.end();
   }
+}
+
+/** Returns the options that don't choose the code, as the user would type them. */
+function flagsOf(options: RunOptions): Parameters<typeof runCommand>[2] {
+  const { servers, groups, data, host, port, embedded, node, passwordFile, secretFile, maxSize } = options;
+  const addresses = Object.entries(options.peers ?? {}).map(
+    ([name, at]) => `${name}=${at.host.includes(':') ? `[${at.host}]` : at.host}:${at.port}`,
+  );
+  const machine = node === undefined ? {} : { node, peers: addresses.join(), 'secret-file': secretFile };
+  const door = { host, port, 'password-file': passwordFile };
+  return { data, servers, groups, ...machine, ...door, embedded, 'max-size': maxSize };
 }
 
 /** Reads the options for a multi-machine cluster, if there are any. */

@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { CorruptDiskError, type RunningHost } from '@lockstep/host';
+import { keepFile } from '../backup/file.ts';
+import type { Recovery, Settings } from '../messages.ts';
+import { askStatus } from '../status.ts';
+import { markReplacement } from './lost.ts';
+
+const ASK_EVERY_MS = 500;
+
+/** On one machine, a server fails after this long without a majority. Its supervisor decides whether to retry. */
+const GIVE_UP_MS = 3_000;
+
+/** Starts a host on a process's disk. It sets a corrupt disk aside, once a majority runs without it. */
+export async function startOnSoundDisk(
+  settings: Settings,
+  start: (directory: string) => Promise<RunningHost>,
+  report: (recovery: Recovery) => void,
+): Promise<RunningHost> {
+  const { id, folder, role, code, isSpread } = settings;
+  const directory = join(folder, 'disk');
+  try {
+    return await start(directory);
+  } catch (error) {
+    const servers = (role === 'server' ? settings.place.group : settings.groups[0])?.servers ?? [];
+    const others = servers.filter((server) => server !== id);
+    const isMajority = ({ length }: readonly unknown[]): boolean => 2 * length > servers.length;
+    // A disk of Dynamo may hold the only copy of an acknowledged write.
+    if (!(error instanceof CorruptDiskError) || !isMajority(others) || 'dynamo' in code) throw error;
+    report({ step: 'damaged', reason: error.message });
+    const fresh = `${directory}.new`;
+    markReplacement(fresh, role === 'server');
+    const { host, close } = await start(fresh);
+    const giveUpAt = role === 'server' && isSpread !== true ? host.clock.now() + GIVE_UP_MS : Infinity;
+    for (; ; await host.clock.sleep(ASK_EVERY_MS)) {
+      // Only a server whose log runs reports a status.
+      const statuses = await Promise.all(others.map((server) => askStatus(host, server, ASK_EVERY_MS)));
+      if (isMajority(statuses.filter((status) => status !== undefined))) break;
+      if (host.clock.now() > giveUpAt) throw error;
+    }
+    await close();
+    const path = join(folder, `damaged-${new Date().toISOString().replaceAll(':', '-')}`);
+    await keepFile(directory, path);
+    await keepFile(fresh, directory);
+    report({ step: 'set-aside', path });
+    return start(directory);
+  }
+}

@@ -1,0 +1,70 @@
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NodeId } from '@lockstep/api';
+import { ClusterRefused, type ReplicaGroup } from '../messages.ts';
+
+/** This file lists the servers that have had a disk. */
+const DISKS_MADE = 'disks-made';
+
+/** A disk's directory has this file while it replaces a lost one. */
+const REPLACEMENT = 'replacement';
+
+/** True if this directory replaces a lost disk, and its server hasn't rejoined yet. */
+export function isReplacement(directory: string): boolean {
+  return existsSync(join(directory, REPLACEMENT));
+}
+
+/** Sets the result of {@link isReplacement}. */
+export function markReplacement(directory: string, isMarked: boolean): void {
+  if (!isMarked) return rmSync(join(directory, REPLACEMENT), { force: true });
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(join(directory, REPLACEMENT), '', { flush: true });
+}
+
+/** Notices missing disks in a cluster's folder, even if no other server is left to remember them. */
+export class LostDisks {
+  readonly #data: string;
+  readonly #made: Set<NodeId>;
+
+  /** @param groups the groups that run entirely in this folder. If the list is gone, one disk speaks for its group. */
+  constructor(data: string, groups: readonly ReplicaGroup[]) {
+    this.#data = data;
+    const list = join(data, DISKS_MADE);
+    const used = groups.flatMap(({ servers }) => (servers.some((id) => this.#hasDisk(id)) ? servers : []));
+    if (!existsSync(list)) writeFileSync(list, used.join('\n'), { flush: true });
+    this.#made = new Set(readFileSync(list, 'utf8').split('\n'));
+  }
+
+  hasStarted(id: NodeId): boolean {
+    return this.#made.has(id);
+  }
+
+  noteStarted(id: NodeId): void {
+    if (!this.#made.has(id)) appendFileSync(join(this.#data, DISKS_MADE), `\n${id}`, { flush: true });
+    this.#made.add(id);
+  }
+
+  isLost(id: NodeId): boolean {
+    return (this.#made.has(id) && !this.#hasDisk(id)) || isReplacement(join(this.#data, id, 'disk'));
+  }
+
+  /**
+   * Call this before a server starts.
+   *
+   * @throws {@link ClusterRefused} if it can never rejoin.
+   */
+  prepare(id: NodeId, { name, servers }: ReplicaGroup): void {
+    if (!this.isLost(id)) return;
+    const lost = servers.filter((each) => this.isLost(each));
+    if (2 * lost.length >= servers.length)
+      throw new ClusterRefused(
+        `The disks of ${lost.join(', ')} are gone, so ${name} has no majority: restore a backup into a new ` +
+          'folder.',
+      );
+    markReplacement(join(this.#data, id, 'disk'), true);
+  }
+
+  #hasDisk(id: NodeId): boolean {
+    return existsSync(join(this.#data, id, 'disk', 'disk.log'));
+  }
+}
