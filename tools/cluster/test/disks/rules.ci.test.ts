@@ -83,7 +83,6 @@ async function play(servers: number, script: (group: Group) => Promise<void>): P
     servers,
     seed: 1,
     shrink: false,
-    intended: ['unknown-method in disks/greet'],
     script: async (cluster) => {
       group = new Group(cluster);
       await group.apply(1);
