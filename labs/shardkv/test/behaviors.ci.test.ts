@@ -6,6 +6,7 @@ const first = [
   'B/clock-worlds 2',
   'B/unreliable 1',
   'D/leads-again 1',
+  'E/bank 1',
   'E/client-crashes 1',
   'E/independent-transactions 1',
   'E/parked-worlds 1',
