@@ -20,7 +20,8 @@ const timers: object = builtin('node:timers');
 const timerPromises: { scheduler: object } = builtin('node:timers/promises');
 
 const RANDOM = 'host.random in a node, and cluster.draw in the script';
-const TIME = "cluster.now, or read the time in a node's method";
+const TIME =
+  "cluster.now, or read the time in a node's top-level method, as in { isValid: () => lease.isValid() }";
 const TIMER = 'cluster.sleep()';
 const DISK = 'host.disk, or read the file before you call simulate()';
 const NETWORK = 'host.serve() and host.peer()';
@@ -62,19 +63,24 @@ const TRAPPED: readonly (readonly [prefix: string, owner: object, names: string[
 /** These parts of Node only pass on the user's call. */
 const RELAYS = /^node:(crypto|events|async_hooks|internal\/(util|process\/task_queues))$/;
 
+/** A node that reads the time more often in one event is waiting for it to change, and would hang the test runner. */
+const MAX_CLOCK_READS = 100_000;
+
 /** Receives the error for a forbidden call, which the caller might catch. It's set only while simulated code runs. */
 let report: ((error: Error) => void) | undefined;
 /** The node whose code is running. */
 let running: Machine | undefined;
 /** True in a condition and in `inspect()`, which must not change the run. */
 let isLooking = false;
+let clockReads = 0;
 let users = 0;
 let restorers: (() => void)[] = [];
 
 /** Installs the traps while `body` runs. They only act inside {@link guarded}, so concurrent tests aren't affected. */
 export async function withTraps<Result>(body: () => Promise<Result>): Promise<Result> {
   if (report !== undefined) throw new Error("simulate() can't run inside another simulation.");
-  if ('clock' in setImmediate)
+  // The fakes of vitest and Jest have a clock, and those of node:test are private methods.
+  if ('clock' in setImmediate || setImmediate.name.startsWith('bound #'))
     throw new Error('simulate() has its own virtual time. Turn the fake timers off.');
   if (users++ === 0) {
     restorers = TRAPPED.flatMap(([prefix, owner, names, instead]) =>
@@ -97,13 +103,16 @@ export async function withTraps<Result>(body: () => Promise<Result>): Promise<Re
  * Imports a library that saves a global, as in `const now = Date.now`. The saved function is then simulated on a node,
  * and real elsewhere. This must be the library's first import: `await loadLibrary(() => import('name'))`.
  */
-export function loadLibrary<Library>(load: () => Library | Promise<Library>): Promise<Library> {
+export async function loadLibrary<Library>(load: () => Library | Promise<Library>): Promise<Library> {
+  if (typeof load !== 'function') throw new TypeError("Pass a function: loadLibrary(() => import('name')).");
+  if (isSimulating()) throw new Error('Call loadLibrary() before simulate().');
   return withTraps(async () => load());
 }
 
 /** Sets the node that answers the globals. */
 export function runOn(machine: Machine | undefined): void {
   running = machine;
+  clockReads = 0;
 }
 
 /** Runs code that may only read a node's clocks. */
@@ -172,12 +181,19 @@ function trapTimeOrigin(): () => void {
 function machineFor(label: string, instead: string, callee: Function): Machine | undefined {
   if ((report ?? running) === undefined || isCalledByTooling(callee)) return undefined;
   if (running !== undefined && label in (isLooking ? CLOCKS : FUNCTIONS)) {
-    if (!isLooking) running.onUse();
-    return running;
+    if (isLooking) return running;
+    running.onUse();
+    if (!(label in CLOCKS) || ++clockReads <= MAX_CLOCK_READS) return running;
+    const advice = "Virtual time doesn't pass while code runs, so wait with a timer";
+    refuse(`one event read the time over ${MAX_CLOCK_READS} times. ${advice}.`, callee);
   }
   const advice =
     isLooking && !(label in CLOCKS) ? 'Conditions and inspect() must not change anything' : `Use ${instead}`;
-  const error = new Error(`${label}() isn't simulated${isLooking ? ' here' : ''}. ${advice}.`);
+  return refuse(`${label}() isn't simulated${isLooking ? ' here' : ''}. ${advice}.`, callee);
+}
+
+function refuse(message: string, callee: Function): never {
+  const error = new Error(message);
   Error.captureStackTrace(error, callee);
   report?.(error);
   throw error;

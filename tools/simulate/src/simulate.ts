@@ -109,9 +109,9 @@ async function repeat(
 
 async function failureOf(simulation: Subject, first: Run, violation: Violation): Promise<Error> {
   const { seed } = first;
-  // Each further run would start the real work again.
+  // Each further run would start the real work again, or spin on the clock.
   const shrunk =
-    simulation.shrink === false || violation.property === REAL_WORK
+    simulation.shrink === false || [REAL_WORK, REAL_MACHINE].includes(violation.property)
       ? undefined
       : await shrinkRun(simulation, first, violation);
   const recorded = await repeat(simulation, { seed, ...shrunk?.run, record: true }, shrunk?.result ?? first);

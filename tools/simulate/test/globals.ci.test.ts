@@ -1,10 +1,11 @@
 /* oxlint-disable no-restricted-properties -- these tests are about Math.random */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import nodeCrypto from 'node:crypto';
+import { mock } from 'node:test';
 import * as promises from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { runInThisContext } from 'node:vm';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { loadLibrary, simulate } from '../src/index.ts';
 import { failureOf, isolateTests } from './failure-of.ts';
 
@@ -180,7 +181,7 @@ test('the script and conditions have no clock, and a condition draws nothing', a
   ).rejects.toThrow("In the script, setTimeout() isn't simulated. Use cluster.sleep()");
   await expect(
     simulate({ ...toy, invariants: { late: () => Date.now() > 0 }, script: (c) => c.sleep(1) }),
-  ).rejects.toThrow('Use cluster.now');
+  ).rejects.toThrow(/Use cluster.now.*top-level method/);
   await expect(
     simulate({ ...toy, script: (c) => c.until('luck', (all) => all.server('n1')?.draw() !== 2) }),
   ).rejects.toThrow('must not change');
@@ -194,9 +195,49 @@ test("a library's saved global is simulated only on a node, and the test runner'
   expect(await onNode(from('jest-circus', `() => Date.now() >= ${before}`))).toBe(true);
 });
 
+test('a loop that waits for the clock fails, but as many reads in several events pass', async () => {
+  const poll = (reads: number): void => {
+    const start = Date.now();
+    while (reads > 0 && Date.now() === start) reads--;
+  };
+  await expect(onNode(() => poll(200_000))).rejects.toThrow(/wait with a timer\.\nat poll/);
+  await expect(onNode(() => (poll(51_000), sleep(1).then(() => poll(51_000))))).resolves.toBeUndefined();
+});
+
+test.each([
+  ['vitest', () => vi.useFakeTimers(), () => vi.useRealTimers()],
+  ['node:test', () => mock.timers.enable(), () => mock.timers.reset()],
+])('the fake timers of %s are refused', async (_, enable, disable) => {
+  enable();
+  const running = onNode(() => 1);
+  disable();
+  await expect(running).rejects.toThrow('Turn the fake timers off');
+});
+
+test('loadLibrary says how and when to call it', async () => {
+  await expect(loadLibrary(import('node:os') as never)).rejects.toThrow('Pass a function');
+  await expect(onNode(() => loadLibrary(() => 1))).rejects.toThrow('before simulate()');
+});
+
 test("a report shows a library's line", async () => {
   const { message } = await failureOf(
     onNode(from('lock', '() => new Promise(() => setTimeout(() => null.x))')),
   );
   expect(message).toContain('node_modules/lock/index.js:1');
+});
+
+test("a refused call isn't shrunk", async () => {
+  const runsWith = async (shrink: boolean): Promise<number> => {
+    let runs = 0;
+    await failureOf(
+      simulate({
+        shrink,
+        faults: 'harsh',
+        server: () => ({}),
+        script: (c) => (runs++, c.healed().then(() => Date.now())),
+      }),
+    );
+    return runs;
+  };
+  expect(await runsWith(true)).toBe(await runsWith(false));
 });
