@@ -95,3 +95,11 @@ test("a full score points to the questions and to the reference's argument", { t
   );
   expect(await work.run('--part A')).not.toContain('questions');
 });
+
+test("a step's report comes once, before the table, and its cause is repeated at the end", async () => {
+  const work = await workAt('raft', '1');
+  work.edit(STATUS, "$& throw new Error('oops');");
+  const out = await work.run('--step 1');
+  expect(out).toMatch(/Replay it .* test seeds points result .* is above the table: .*oops/);
+  expect(out.split('Replay it')).toHaveLength(2);
+});

@@ -24,6 +24,7 @@ export class Progress {
   readonly #what: string;
   readonly #unit: string;
   #isDrawn = false;
+  #isHidden = false;
   readonly #timer: NodeJS.Timeout;
   #planned = 0;
   #done = 0;
@@ -76,6 +77,14 @@ export class Progress {
     this.#io.err(text);
   }
 
+  /** Leaves the terminal to other work for a while. */
+  async hiddenDuring(work: () => Promise<void>): Promise<void> {
+    this.#erase();
+    this.#isHidden = true;
+    await work();
+    this.#isHidden = false;
+  }
+
   end(): void {
     clearInterval(this.#timer);
     this.#erase();
@@ -83,6 +92,7 @@ export class Progress {
 
   /** The bar changes no mode of the terminal, so a process that is killed leaves nothing to restore. */
   #show(): void {
+    if (this.#isHidden) return;
     if (this.#io.isLive) {
       this.#isDrawn = true;
       process.stderr.write(

@@ -1,6 +1,8 @@
 import { describeCeiling, testsOf } from '@lockstep/runs';
 import { findSteps } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
+import { visibleText } from '@lockstep/test-harness/text';
+import { describeFailure, wrap } from '@lockstep/test-harness/trace';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
 import { notePassed, REMEMBERED_SEED } from '../code/passed-tests.ts';
@@ -85,9 +87,19 @@ export async function showEnd(
 }
 
 /** Names the failure whose report was printed, and repeats its command. */
-export function showStart(io: Io, { failures: [first] }: Tested): void {
+export function showStart(io: Io, { failures: [first], isExplained }: Tested): void {
   if (first === undefined) return;
-  io.out(io.colors.bold(said(io, `Start with ${first.failure.test.id}. Its report is above.`)));
+  const { id } = first.failure.test;
+  const title =
+    isExplained === true
+      ? said(io, `The report on ${id} is above the table:`)
+      : said(io, `Start with ${id}. Its report is above.`);
+  io.out(io.colors.bold(title));
+  if (isExplained === true) {
+    // The table came after the report, and may have pushed it off the screen.
+    const { summary } = describeFailure(first.failure, (text) => said(io, text));
+    for (const line of wrap(visibleText(summary), io.columns - 2)) io.out(`  ${line}`);
+  }
   if (first.file !== undefined) io.out(`  ${replayCommand(io, first.file)}`);
 }
 

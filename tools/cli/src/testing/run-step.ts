@@ -1,6 +1,7 @@
 import { keyOf, runMany, type Engine, type RunRequest, type RunsOutcome } from '@lockstep/runs';
 import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
-import { shortestFailures } from './pick-failure.ts';
+import { DEFAULT_SEEDS } from '../terminal/seed-option.ts';
+import { isNotImplemented, shortestFailures } from './pick-failure.ts';
 import type { SuiteRun } from './prepare.ts';
 import type { LabOutcome, RunListeners } from './run-together.ts';
 
@@ -65,13 +66,15 @@ function firstFailure(
   const failed = new Map(rows.flatMap((row) => (row.verdict.status === 'fail' ? [[keyOf(row), row]] : [])));
   for (const [position, request] of requests.entries()) {
     const row = failed.get(keyOf(request));
-    const own = tests.filter(({ id }) => id === row?.test);
-    const [shortest] = shortestFailures(own, rows);
-    if (row === undefined || shortest === undefined) continue;
+    if (row === undefined || isNotImplemented(row)) continue;
+    const own = tests.filter(({ id }) => id === row.test);
+    const rivals = requests.filter(({ test }) => test === row.test).slice(0, DEFAULT_SEEDS);
+    const [shortest] = shortestFailures(own, [row, ...rivals.flatMap((one) => failed.get(keyOf(one)) ?? [])]);
+    if (shortest === undefined) continue;
     const earlier = requests.slice(0, position);
     if (row.traceHash === '' || (row.counters.events > LONG_EVENTS && own[0]?.general !== true))
       return { row, needs: earlier };
-    return { row: shortest, needs: [...earlier, ...requests.filter(({ test }) => test === row.test)] };
+    return { row: shortest, needs: [...earlier, ...rivals] };
   }
   return undefined;
 }

@@ -35,11 +35,10 @@ export async function runSuite(
 ): Promise<LabOutcome> {
   const { loaded, options, tests, seeds } = suite;
   const label = `${loaded.lab.id} on ${loaded.bundle.name}`;
-  let progress = new Progress(io, loaded.lab.id);
+  const progress = new Progress(io, loaded.lab.id);
   progress.line(said(io, `${label}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   const runs = tests.length * seeds.length;
   progress.planned(runs);
-  let left = runs;
   const isUrgent = options.watch || (loaded.lab.dialect !== undefined && tests.length > 1);
   let isFailureDue = runs > 1 && !options.bail && !explainsAtOnce(options);
   let report: string[] = [];
@@ -60,15 +59,9 @@ export async function runSuite(
       isFailureDue = false;
       for (const line of [...report, '']) progress.above(line);
     }
-    left--;
     progress.tick(oldest());
   };
-  const onFirstFailure = async (row: Row): Promise<void> => {
-    progress.end();
-    await explain?.(row);
-    progress = new Progress(io, loaded.lab.id);
-    progress.planned(left);
-  };
+  const onFirstFailure = (row: Row): Promise<void> => progress.hiddenDuring(async () => explain?.(row));
   try {
     const graded = replacingVoidRuns(suite, awaitRuns, signal, (more) => progress.planned(more));
     const outcome = await thenOwnTests(suite, graded, signal)({ onStart, onRow, onFirstFailure });

@@ -65,11 +65,18 @@ async function testWith(
       ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
       : suite.requests;
     const run = runsOf({ ...suite, requests }, keepers, signal);
+    // A step's report takes less time than the check of its types, so the check must not compete with it.
+    let checkTypes = (): void => undefined;
+    const due =
+      options.step === undefined ? undefined : new Promise<void>((resolve) => (checkTypes = resolve));
+    const showTypeErrors = startTypeCheck(io, suite, signal, due);
     const awaitRuns: AwaitRuns = (listeners) =>
-      run({ ...listeners, onRow: (row) => (last.note(row), listeners.onRow(row)) });
+      run({
+        ...listeners,
+        onRow: (row) => (last.note(row), listeners.onRow(row)),
+        onFirstFailure: async (row) => listeners.onFirstFailure?.(row).then(checkTypes),
+      });
     const built = buildAhead(suite);
-    // A step takes less time than the check of its types, so the check must not compete with it.
-    let showTypeErrors = options.step === undefined ? startTypeCheck(io, suite, signal) : undefined;
     const ran = await testOnce(io, { ...suite, keepers, recorder }, awaitRuns, signal);
     showCauses(io, ran?.failures ?? []);
     if (ran !== undefined) await explainFirst(io, ran, signal);
@@ -78,13 +85,13 @@ async function testWith(
       announce('The code changed; running again.');
       return EXIT.interrupted;
     }
-    showTypeErrors ??= startTypeCheck(io, suite, signal);
+    checkTypes();
     showTotals(io, tested);
     const whole = await withKnownFailures(io, tested, signal);
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
     if (whole.status === EXIT.ok && options.seed === undefined) passed = suite;
     await showEnd(io, [whole], range, signal);
-    if (tested.failures.length > 1) showStart(io, tested);
+    if (tested.failures.length > 1 || tested.isExplained === true) showStart(io, tested);
     showIfOurs(io, [lab], options);
     await showTypeErrors();
     return signal.aborted ? EXIT.interrupted : whole.status;

@@ -9,14 +9,15 @@ import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
 
 const MAX_TYPE_ERRORS = 10;
 
-/** Starts to check the code's types, and returns a function that prints the errors. */
+/** Checks the code's types once `due` resolves, and returns a function that prints the errors. */
 export function startTypeCheck(
   io: Io,
   { lab, loaded, options: { impl } }: SuiteRun,
   signal: AbortSignal,
+  due?: Promise<void>,
 ): () => Promise<void> {
   if (impl === undefined || loaded.lab.dialect !== undefined) return () => Promise.resolve();
-  const checking = typeErrors(impl, lab, signal);
+  const checking = typeErrors(impl, lab, signal, due);
   return async () => {
     const errors = await whileSaying(io, 'checking types', checking);
     const folder = shortPath(resolve(impl));

@@ -36,10 +36,18 @@ const waiting = new WaitingChildren(50, 1);
  * advice: if the types crash the compiler, the list is empty.
  *
  * A check takes about as long as the tests of one part, so results are cached.
+ *
+ * @param due the files are read at once, but their check waits for this.
  */
-export async function typeErrors(folder: string, lab: LabInfo, signal?: AbortSignal): Promise<string[]> {
+export async function typeErrors(
+  folder: string,
+  lab: LabInfo,
+  signal?: AbortSignal,
+  due?: Promise<void>,
+): Promise<string[]> {
   const read = await readWork(folder, lab);
   if (!read.ok) return [];
+  await due;
   // pnpm installs a link, which Node's permission model wouldn't let the child follow.
   const compiler = realpathSync(dependencyFolder('typescript'));
   const request = requestFor(compiler, read.sources.files, lab.entry);

@@ -34,7 +34,7 @@ export interface RunManyOptions {
   readonly onStart?: ((run: RunRequest) => void) | undefined;
   /** Stops at the first run that fails, in the order of the runs. Earlier runs in other children still finish. */
   readonly bail?: boolean;
-  /** Returns true if a row makes its test's other runs unnecessary. They then get no rows. */
+  /** Returns true if a row makes its test's later runs unnecessary. They then get no rows. */
   readonly settles?: ((row: Row) => boolean) | undefined;
   /** Reusable child processes, one for each parallel job. Never share one between submissions. */
   readonly keepers?: readonly ChildKeeper[];
@@ -74,7 +74,8 @@ class Runs {
   #lastWanted = Infinity;
   /** For each job, a function that stops it if its current run is no longer wanted. */
   readonly #checks: (() => void)[] = [];
-  readonly #settled = new Set<string>();
+  /** For each settled test, the position of the run that settled it. */
+  readonly #settled = new Map<string, number>();
   readonly #defects: RunDefect[] = [];
   #internalError: string | undefined;
   /** The error message of the first run whose test threw. */
@@ -161,7 +162,7 @@ class Runs {
   }
 
   #isWanted(run: RunRequest): boolean {
-    return this.#positionOf(run) <= this.#lastWanted && !this.#settled.has(run.test);
+    return this.#positionOf(run) <= Math.min(this.#lastWanted, this.#settled.get(run.test) ?? Infinity);
   }
 
   #positionOf(run: RunRequest): number {
@@ -171,7 +172,8 @@ class Runs {
   #take(row: Row): void {
     this.#rows.push(row);
     this.#options.onRow?.(row);
-    if (this.#options.settles?.(row) === true) this.#settled.add(row.test);
+    if (this.#options.settles?.(row) === true && this.#isWanted(row))
+      this.#settled.set(row.test, this.#positionOf(row));
     if (this.#options.bail === true && row.verdict.status === 'fail')
       this.#lastWanted = Math.min(this.#lastWanted, this.#positionOf(row));
   }
