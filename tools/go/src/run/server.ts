@@ -272,7 +272,8 @@ export class GoServer {
     if (state === this.saved.state && snapshot === this.saved.snapshot) return;
     Object.assign(this.saved, { state, snapshot });
     // The course's saves take no time, so they mustn't queue up behind our slow disk.
-    if (!this.#listener.shared.savingApart.has(this.#host.id)) this.#unwritten.length = 0;
+    const isApart = this.revision >= 2 && this.#listener.shared.savingApart.has(this.#host.id);
+    if (!isApart) this.#unwritten.length = 0;
     this.#unwritten.push({ count: ++this.#saves, state, snapshot, lines: this.#go.linesOf(output, CALLERS) });
   }
 
