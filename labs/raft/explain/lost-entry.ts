@@ -69,6 +69,7 @@ export function lostEntry(run: LogRun): Finding[] {
     const isOnMajority = 2 * nodes.length > run.servers.length;
     return [
       ...(isOnMajority || isInDoubt ? [] : unstored(run, lead, moves, run.servers)),
+      ...(carriers.length > 0 ? contested(run, lead, leader, ranMs) : []),
       { summary, evidence },
     ];
   }
@@ -77,6 +78,22 @@ export function lostEntry(run: LogRun): Finding[] {
   const isTrigger = ignored[0]?.events?.[0]?.atMs === run.endMs;
   const holders = { evidence: [moves.length > 0 && describeHolders(moves, value)] };
   return [...ignored, ...unreceived(run, lead), ...(isTrigger ? [] : trigger(run)), holders];
+}
+
+/** If two values were stored for one index, the new leader may have chosen well, and the first commit was wrong. */
+function contested(
+  run: LogRun,
+  { text, name: value = text }: LostEntry,
+  node: NodeId,
+  ranMs: number,
+): Finding[] {
+  const applied = observationsOf(run, 'applied');
+  const first = applied.find(({ seen }) => seen.command === text);
+  const rival = applied.find(({ seen }) => seen.index === first?.seen.index && seen.command !== text);
+  if (first === undefined || rival === undefined) return [];
+  if (holdersAt(movesOf(run, rival.seen.command), ranMs).length === 0) return [];
+  const summary = say('lost/contested', { node, value, first: first.node });
+  return [{ summary, evidence: [handling(run, first.node, first.atMs)] }];
 }
 
 function describeDrop(run: LogRun, drop: Move, moves: readonly Move[], value: string): Finding {

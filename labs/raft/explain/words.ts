@@ -48,6 +48,8 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'lost/elected': '{node} became leader without {value}, although {nodes, } had it on disk.',
   'lost/in the replies':
     '{node} received {value} in the replies from {nodes, }, but became leader without it.',
+  'lost/contested':
+    'Either {first} applied {value} before it was committed, or {node} later picked the wrong one of two values.',
   'lost/dropped': '{node} had stored {value}, but later dropped it from its disk.',
   'lost/never got': '{node} never received {value}, and applied the entry that it had at that index instead.',
   'rule of commits': "A follower may commit only entries that it knows to match the leader's.",

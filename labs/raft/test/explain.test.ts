@@ -173,6 +173,17 @@ describe('a lost entry', () => {
     status('n2', 3_010, 2, true),
   ];
 
+  it("isn't blamed on the new leader alone, if that one had to choose between two values", () => {
+    const applies = (node: string, atMs: number, command: string): Facts => [
+      { kind: 'seen', ...at(node, atMs), seen: { kind: 'applied', index: 1, command } },
+    ];
+    const before = [...stored, applies('n1', 300, 'a#1')];
+    const after = [...election, applies('n2', 3_020, 'b#2')];
+    const doubt = 'Either n1 applied a#1 before it was committed';
+    expect(explain(lead, ...before, write('n2', 400, 'b#2'), ...after)).toContain(doubt);
+    expect(explain(lead, ...before, ...after)).not.toContain(doubt);
+  });
+
   it('is traced to the election of a leader without it, and not to the writes that followed', () => {
     const said = explain(lead, ...stored, ...election, write('n3', 4_000, 'b#2'));
     expect(said).toContain('n2 received a#1 in the replies from n3, but became leader without it.');

@@ -35,6 +35,7 @@ export const RAFT_EXPLAIN: Translation<typeof ENGLISH> = {
   'not applied': '{node} 的提交索引到了 {commitIndex}，但它的服务一直没有收到索引 {index}。',
   'on disks': '索引 {index} 的条目在 {nodes、} 的磁盘上。',
   'nothing since': '此后 {node} 没有再向 {to} 发送任何请求。',
+  'lost/contested': '要么 {first} 在 {value} 提交之前就应用了它，要么 {node} 后来在两个值中选错了。',
   'lost/elected': '{node} 没有 {value} 却成为了领导者，而 {nodes、} 的磁盘上有它。',
   'lost/in the replies': '{node} 从 {nodes、} 的回复中收到过 {value}，成为领导者时却没有保留它。',
   'lost/dropped': '{node} 存下过 {value}，后来却把它从磁盘上去掉了。',
