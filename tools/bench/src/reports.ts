@@ -3,7 +3,7 @@
  * another version. Each tests its own copy of the same stored mistakes with `--step`. With `--watch`, the clock starts
  * at a save. Otherwise the old clone starts with `npx`, and this one as after `npm run global`, unless you add `--npx`.
  */
-import { readSolution } from '@lockstep/cli/labs/stored';
+import { compareSteps, readSolution } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
 import { writeWhole } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/site';
@@ -76,8 +76,10 @@ const compare = (a: number, b: number): string =>
   `${a.toFixed(1)} s → ${b.toFixed(1)} s (${(b / a).toFixed(2)})`;
 for (const { lab, name, turn } of drawn.sort((a, b) => a.turn - b.turn).slice(0, Number(values.count))) {
   // A lab's first command builds its programs.
-  if (turn === 0 && values.watch !== true)
-    for (const root of [old, REPO_ROOT]) await measure(root, lab, name);
+  for (const root of turn === 0 && values.watch !== true ? [old, REPO_ROOT] : []) {
+    const [earliest] = [...mistakesIn(root, lab)].sort(([, a], [, b]) => compareSteps(a.step, b.step));
+    await measure(root, lab, earliest?.[0] ?? name);
+  }
   const [before, now] = [await measure(old, lab, name), await measure(REPO_ROOT, lab, name)];
   print(
     `${lab.id}/${name}: report ${compare(before.report, now.report)}, end ${compare(before.end, now.end)}`,
