@@ -4,7 +4,9 @@ import { test } from 'vitest';
 const first = [
   'A/scale-worlds 1',
   'B/clock-worlds 2',
+  'B/unassigned-restart 1',
   'B/unreliable 1',
+  'C/late-acknowledgement 1',
   'D/leads-again 1',
   'E/bank 1',
   'E/client-crashes 1',

@@ -1,5 +1,6 @@
 /* What the contract and the handout allow the world to do; see `checkBehaviors`. It reads the reference's messages. */
-import { shardOf } from '@lockstep/api';
+import { NO_GROUP, shardOf } from '@lockstep/api';
+import { restartOf, roleAt } from '@lockstep/test-harness/explain';
 import type { Behaviors, CountedRun } from '@lockstep/test-harness/suite';
 import {
   allDown,
@@ -10,6 +11,7 @@ import {
   observed,
   restoredSnapshots,
 } from '../../../test-harness/test/host-behaviors.ts';
+import { configurationsIn } from '../src/configurations.ts';
 import type { ShardSeen } from '../src/seen.ts';
 import { topologyOf } from '../src/settings.ts';
 
@@ -243,6 +245,20 @@ const behaviors: Behaviors<ShardSeen> = {
     ),
   'A server of the controller restarts from a snapshot.': (run) =>
     restoredSnapshots(run).filter(({ node }) => run.servers.includes(node)),
+  'A server restarts from a snapshot that it took while no group existed.': (run) =>
+    restoredSnapshots(run).filter(({ node, atMs }) => {
+      const replies = run.of('replied').filter((one) => one.call.node === node && one.atMs <= atMs);
+      const known = replies.flatMap(({ value }) => configurationsIn(value)).at(-1);
+      return known !== undefined && known.number > 0 && known.shards.includes(NO_GROUP);
+    }),
+  'A duplicate from an earlier handover reaches a restarted leader before it can commit anything.': (run) =>
+    run.of('received').filter(({ node, atMs, call }) => {
+      if (call.method !== 'install' || (call.received?.atMs ?? atMs) === atMs) return false;
+      const role = roleAt(run, node, atMs);
+      if (role?.isLeader !== true || restartOf(run, node, call.atMs, atMs) === undefined) return false;
+      const writes = run.of('wrote').filter((one) => one.node === node && one.atMs >= role.atMs);
+      return writes.every(({ durableMs = Infinity }) => durableMs > atMs);
+    }),
   'A change is made while a shard moves.': (run) => during(moves(run), changes(run)),
   'A shard moves during a transaction.': (run) =>
     during(

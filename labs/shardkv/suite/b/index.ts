@@ -26,6 +26,7 @@ import { retriesInBothGroups } from './retries-in-both-groups.ts';
 import { snapshots } from './snapshots.ts';
 import { staticShards } from './static.ts';
 import { thereAndBack } from './there-and-back.ts';
+import { unassignedRestart } from './unassigned-restart.ts';
 import { unassigned } from './unassigned.ts';
 import { unreliableStorm } from './unreliable.ts';
 
@@ -48,6 +49,7 @@ export const partB = definePart<Cluster>({
     independentOperations,
     manyGroups,
     unassigned,
+    unassignedRestart,
     formerOwner,
     deposedOwner,
     thereAndBack,

@@ -12,7 +12,7 @@ export const missedChanges = defineTest<Cluster>({
   about:
     'One server in each group is down while shards move several times and logs are compacted. That ' +
     'server restarts just as another one crashes, so the group immediately needs it for a majority.',
-  points: 1.5,
+  points: 1.25,
   servers: 3,
   course: ['TestMissChange'],
   network: reliable,
