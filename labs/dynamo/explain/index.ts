@@ -10,9 +10,11 @@ import {
   quote,
 } from '@lockstep/test-harness/explain';
 import type { Amount, Explainer, FailedRun, Finding } from '@lockstep/test-harness/explain';
+import type { DynamoSeen } from '../src/seen.ts';
 import type { Request, Scarce } from './leads.ts';
 import { largeEntry, lostVersion, staleVersion } from './versions.ts';
 import { say } from './words.ts';
+import { forgottenSubtotal } from './writer.ts';
 
 /** Lists the calls that a server made for a client's request. */
 function requestCalls(run: FailedRun): Finding[] {
@@ -47,9 +49,10 @@ function wrongCopies(run: FailedRun): Finding[] {
 }
 
 /** This lab's explainers. */
-export const explainers: readonly Explainer[] = [
+export const explainers: readonly Explainer<DynamoSeen>[] = [
   lostVersion,
   staleVersion,
+  forgottenSubtotal,
   largeEntry,
   requestCalls,
   wrongCopies,

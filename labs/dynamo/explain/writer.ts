@@ -1,6 +1,16 @@
-/* Follows a missing version back to the server that wrote it. */
-import { contains, detailOf, factsOf, restartOf } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
+/* Follows a missing version or addition back to the server that wrote it. */
+import {
+  contains,
+  detailOf,
+  factsOf,
+  namedIn,
+  noteAt,
+  observationsOf,
+  quote,
+  restartOf,
+} from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding, Stamp } from '@lockstep/test-harness/explain';
+import type { DynamoSeen } from '../src/seen.ts';
 import type { Lost } from './leads.ts';
 import { say } from './words.ts';
 
@@ -78,4 +88,29 @@ export function reusedDot(run: FailedRun, { key, text }: Lost): Finding | undefi
 /** A dot has a server's name and a number. */
 function isDotOf(node: string, label: string): boolean {
   return label.includes(node) && /\d/.test(label.replaceAll(node, ''));
+}
+
+/** Finds a server that replaced its stored subtotal with the amount of a single addition. */
+export function* forgottenSubtotal(run: FailedRun<DynamoSeen>): Iterable<Finding> {
+  const counter = run.violation.property === 'counter' && namedIn(run.violation, 'key');
+  const sums = new Map<string, number>();
+  for (const { node, atMs, seen } of observationsOf(run, 'updating')) {
+    if (seen.key !== counter || seen.update.kind !== 'add') continue;
+    const [sum, { amount }] = [sums.get(node) ?? 0, seen.update];
+    sums.set(node, sum + amount);
+    const writes = factsOf(run, 'wrote')
+      .filter((at) => at.node === node && at.lostMs === undefined)
+      .flatMap((at) => at.entries.map(([name, content]) => ({ at, name, content })))
+      .filter(({ name }) => name.endsWith(counter));
+    const next = writes.find(({ at, content }) => at.atMs >= atMs && content === amount);
+    const old = writes.findLast(({ at, name }) => name === next?.name && at.event < next.at.event);
+    if (next === undefined || old?.content !== sum || old.at.atMs >= atMs) continue;
+    // A correct subtotal, an unchanged entry or a counter of dots would look the same.
+    if ([0, amount, amount - 1].includes(sum)) continue;
+    const [boot, key] = [restartOf(run, node, old.at.atMs, atMs), quote(old.name)];
+    const wrote = (at: Stamp, content: number) => ({ at, sentence: say('wrote', { node, key, content }) });
+    const booted = boot && noteAt(boot, say('booted', { node }));
+    const evidence = [wrote(old.at, sum), booted, wrote(next.at, amount)];
+    return yield { summary: say('subtotal ignored', { node, key, sum, amount }), evidence };
+  }
 }

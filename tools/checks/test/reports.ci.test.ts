@@ -43,6 +43,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ],
     ['reply-before-the-write', 'A/restart', /^The write of v2 was confirmed, but no disk write/],
     ['loop-awaited', 'A/alone', /^n\d hasn't finished starting[^]*await ever since \(dynamo\.ts:\d+/],
+    ['subtotal-dropped', 'D/counter-anywhere', /^n\d had \d+ on disk in "s.visits", but started from 0/],
     ['deleted-by-age', 'B/removed-twice', /^n1 deleted "k\/k" while v3 was still on disk on n3/],
   ],
   mapreduce: [

@@ -2,7 +2,7 @@ import { RpcError } from '@lockstep/api';
 import type { Dynamo, DynamoOptions, Host, NodeId, Value } from '@lockstep/api';
 
 /*
- * An alternative design for parts A and C. It uses rendezvous hashing instead of a ring: a key belongs to the
+ * An alternative design for part A and some of C. It uses rendezvous hashing, not a ring: a key belongs to the
  * servers whose names hash highest together with it. A write is a small delta of its key that merges like any other
  * copy, so the server that sends it doesn't have to hold the key. It never deletes a tombstone, so it fails the tests
  * of parts B and C that check the cleanup. Part D is missing.

@@ -57,7 +57,8 @@ export function withMajority(run: Facts, group: readonly NodeId[]): NodeId[] {
 export function stateOfTheWorld(run: FailedRun<unknown>): Finding[] {
   if (run.violation.kind !== 'liveness') return [];
   const nodes = listNodes(factsOf(run, 'boot').map(({ node }) => node));
-  const open = outagesOf(run).filter(({ toMs }) => toMs === Infinity);
+  // A fault that has only just begun can't have held anything up.
+  const open = outagesOf(run).filter(({ fromMs, toMs }) => toMs === Infinity && run.endMs - fromMs >= 1);
   const stopped = open.filter(({ kind }) => kind !== 'cut');
   const running = nodes.filter((node) => !stopped.some((outage) => outage.node === node));
   const parts = [

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { relevantRestart } from '../../src/explain/follow/restart.ts';
+import { explainPending, StoreRun } from '../../src/explain/index.ts';
 import { brokenLog } from '../../src/explain/store/broken-log.ts';
 import type { FailedRun } from '../../src/suite/explainer.ts';
 
@@ -69,4 +70,25 @@ describe('the restart in a report', () => {
     );
     expect(rows.filter(Boolean)).toMatchObject(times.map((atMs) => ({ at: { atMs } })));
   });
+
+  it('comes without a discarded write of the key if the cause is known', () => {
+    const [first] = relevantRestart(runOf([boot, lost('k/k3'), boot], ofKey), [{ summary: {} as never }]);
+    expect(first?.evidence?.filter(Boolean)).toEqual([]);
+  });
+});
+
+it.each([
+  ['get', 'keeps answering it with "locked"'],
+  ['read', 'keeps calling the servers'],
+])("a get that is sent as %s isn't given the reply to another request", (name, text) => {
+  const sent = { kind: 'sent', node: 'c1', to: 'n1', atMs: 1200, received: {}, returned: { isInTime: true } };
+  const call = (op: string, value: string) => ({ ...sent, value: { op, key: 'k' }, reply: { value } });
+  const run = runOf([
+    { kind: 'seen', seen: { kind: 'status', term: 1, isLeader: true } },
+    { kind: 'seen', node: 'c1', seen: { kind: 'called', input: { op: 'get', key: 'k' } } },
+    call(name, 'locked'),
+    call('status', 'over'),
+  ]);
+  const store = new StoreRun({ ...run, endMs: 2000 }, [['n1']]);
+  expect(store.operations.map((one) => explainPending(store, one, ['n1']).summary).join()).toContain(text);
 });

@@ -188,6 +188,15 @@ describe('a timeout', () => {
     );
   });
 
+  it('says nothing about a fault that begins as the run fails', async () => {
+    const said = await explain(async (world) => {
+      await world.sleep(10);
+      world.network.disconnect('n2');
+      world.fail({ kind: 'liveness', property: 'progress', message: 'stuck' });
+    });
+    expect(said).toEqual(['stuck.']);
+  });
+
   it('shows the calls that kept repeating', async () => {
     expect(await after((world) => on(world, 'n1', poll(100)))).toContain(
       'n1 sent 10 ping calls to n2, and got undefined',

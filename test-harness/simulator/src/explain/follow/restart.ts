@@ -18,7 +18,7 @@ export function relevantRestart(run: FailedRun<unknown>, findings: readonly Find
   const { node = '', kind } = run.violation;
   if (kind !== 'safety') return [];
   const text = leadOf<LostValue>(run, 'lost')?.text;
-  const write = lostWrite(run, text);
+  const write = lostWrite(run, text, findings);
   const since = write ?? (text === undefined ? undefined : deliveriesOf(run, text, node).at(-1));
   const boot = (since && restartAfter(run, since)) ?? restartOf(run, node);
   const later = write && overtakerOf(run, write);
@@ -30,7 +30,11 @@ export function relevantRestart(run: FailedRun<unknown>, findings: readonly Find
 }
 
 /** Finds a write that a crash discarded. A value that the node has stored all the same isn't lost. */
-function lostWrite(run: FailedRun<unknown>, text: string | undefined): Wrote | undefined {
+function lostWrite(
+  run: FailedRun<unknown>,
+  text: string | undefined,
+  findings: readonly Finding[],
+): Wrote | undefined {
   const key = namedIn(run.violation, 'key');
   const isOfKey = ({ scope, entries }: Wrote): boolean =>
     typeof key === 'string' &&
@@ -43,7 +47,9 @@ function lostWrite(run: FailedRun<unknown>, text: string | undefined): Wrote | u
   const ofKey = writes.filter((write) => write.lostMs !== undefined && isOfKey(write));
   // A disk that kept a later write is in a state that the code never had.
   const torn = ofKey.filter((write) => overtakerOf(run, write) !== undefined);
-  const likely = [lost, torn, text === undefined ? ofKey : []].find((some) => some.length > 0) ?? [];
+  // Any other write of the key is only a guess, which would distract from a known cause.
+  const mayGuess = text === undefined && findings.every(({ summary }) => summary === undefined);
+  const likely = [lost, torn, mayGuess ? ofKey : []].find((some) => some.length > 0) ?? [];
   return likely.findLast(({ node }) => node === run.violation.node) ?? likely.at(-1);
 }
 

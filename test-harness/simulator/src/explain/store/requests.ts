@@ -4,12 +4,13 @@ import type { Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import type { Sent } from '../../trace/record.ts';
-import { fateOf, IN_FLIGHT_MS } from '../calls.ts';
+import { fateOf, IN_FLIGHT_MS, kindsOfCalls } from '../calls.ts';
 import { factsOf, leaderAt, leadOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
 import { slowRequest, type Timed } from '../time/critical-path.ts';
-import { quote } from '../values.ts';
+import { quote, shapeOf } from '../values.ts';
+import { hasString } from './data.ts';
 import { keysOf, StoreRun, writesOf, type Operation } from './store-run.ts';
 import { say } from './words.ts';
 
@@ -49,7 +50,13 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
   const reply = quote(late?.reply?.value, 35);
   if (timeout) return { summary: say('replies too late', { operation, timeout, reply }), evidence };
   const { node = '', atMs = Infinity } = leaderAt(run, group) ?? {};
-  const asked = calls.filter((call) => call.to === node);
+  // A clerk may send other requests about the same key, for example to resolve a lock.
+  const isNamed = ({ value }: Sent): boolean => hasString(value, pending.input.op);
+  const own = all.some(isNamed) ? calls.filter(isNamed) : calls;
+  const asked = own.filter((call) => call.to === node);
+  const isMixed = new Set(asked.map(({ method, value }) => method + shapeOf(value))).size > 1;
+  if (own.length === 0 || (isMixed && kindsOfCalls(asked.filter((call) => call.reply)).length > 1))
+    return { summary: say('keeps calling', { operation }), evidence };
   const last = asked.findLast((call) => call.received !== undefined && call.atMs < run.endMs - IN_FLIGHT_MS);
   const values = { operation, node, reply: quote(last?.reply?.value, 35) };
   // A leader that is new, or that no request reaches, isn't to blame.
