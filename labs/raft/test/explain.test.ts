@@ -175,7 +175,7 @@ describe('a lost entry', () => {
 
   it("isn't blamed on the new leader alone, if that one had to choose between two values", () => {
     const applies = (node: string, atMs: number, command: string): Facts => [
-      { kind: 'seen', ...at(node, atMs), seen: { kind: 'applied', index: 1, command } },
+      { kind: 'seen', ...at(node, atMs), seen: { kind: 'applied', index: 1, term: 1, command } },
     ];
     const before = [...stored, applies('n1', 300, 'a#1')];
     const after = [...election, applies('n2', 3_020, 'b#2')];

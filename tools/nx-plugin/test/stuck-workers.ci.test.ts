@@ -7,7 +7,9 @@ import { stuckWorkersReporter } from '../src/executors/test/stuck-workers.ts';
 
 test('a run ends with its results, although a worker never gets its last answer', async () => {
   const root = mkdtempSync(join(tmpdir(), 'stuck-'));
-  const logs = `test('passes', () => { void __vitest_worker__.rpc.onUserConsoleLog({ content: '', type: 'stdout' }); });`;
+  const logs = `test('passes', () => {
+    void __vitest_worker__.rpc.onUserConsoleLog({ content: '', type: 'stdout' });
+  });`;
   writeFileSync(join(root, 'logs.test.js'), logs);
   const reporters = [
     stuckWorkersReporter(10),

@@ -126,7 +126,7 @@ interface Start {
 
 const lastStarts = new WeakMap<ChildKeeper, Start & { readonly key: string; readonly code: unknown }>();
 
-/** Checking that a program is up to date takes longer than a short run, so a child's next job for this code skips it. */
+/** Checking that a program is up to date takes longer than a short run, so we do it once for a child and its code. */
 async function startOf(job: Job, keeper: ChildKeeper, settings: ChildSettings): Promise<Start> {
   const { lab, suites = [], together, implementation: code } = job;
   const program =

@@ -28,6 +28,8 @@ export function showCostlyFailures(io: Io, suite: SuiteRun, rows: readonly Row[]
     return own.length < seeds && own.some((row) => isCostlyFailure(suite, row)) ? id : [];
   });
   if (skipped.length === 0) return;
-  const text = `A failing run took long, so we skipped the other seeds of ${skipped.join(', ')}. To run them, add --seeds ${seeds}.`;
+  const text =
+    `A failing run took long, so we skipped the other seeds of ${skipped.join(', ')}. ` +
+    `To run them, add --seeds ${seeds}.`;
   io.out(`\n${wrap(said(io, text), io.columns).join('\n')}`);
 }
