@@ -33,7 +33,7 @@ export interface HostOptions {
    * exit.
    */
   readonly diskFailed?: (error: DiskError) => void;
-  /** Verifies every large value at the start, instead of when it's first read. */
+  /** Verifies every large value at the start, and notes the log's length after each sync to detect a lost end. */
   readonly verifiesDisk?: boolean;
   /** Wraps the file system under the node's disk, for fault injection. */
   readonly wrapFiles?: (files: Files) => Files;

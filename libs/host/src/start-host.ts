@@ -96,13 +96,14 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
 }
 
 async function openStorage(
-  { directory, id, wrapFiles = (files) => files }: HostOptions,
+  { directory, id, verifiesDisk = false, wrapFiles = (files) => files }: HostOptions,
   { minGarbageBytes, largeValueBytes }: HostLimits,
   failed: (error: DiskError) => void,
 ): Promise<Storage> {
   return Storage.open(wrapFiles(await openDirectory(directory)), id, {
     minGarbageBytes,
     largeValueBytes,
+    notesLength: verifiesDisk,
     failed,
   });
 }

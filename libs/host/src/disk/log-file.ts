@@ -9,6 +9,7 @@ import type { Batch } from './contents.ts';
 import { CorruptDiskError } from './corrupt.ts';
 import { closedOnFailure } from './files.ts';
 import type { Files, OpenFile } from './files.ts';
+import { openLengthFile, readLength, toLengthNote } from './length-file.ts';
 import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toRecord } from './record.ts';
 
 /*
@@ -18,9 +19,8 @@ import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toReco
  * they are synced before the file gets its name. Later records are appended in groups, and each group is synced
  * before the next one starts. Each record stores how much of the file was durable before its group was written.
  *
- * We assume that a damaged or missing record was torn by a crash, unless the header or a later valid record proves
- * that it was complete. In that case the write was acknowledged, and the file is corrupt. Damage to the last group
- * can't be told apart from a torn write, because no record follows it.
+ * We assume that a damaged or missing record was torn by a crash, unless the header, a later valid record or the
+ * length file proves that it was complete. In that case the write was acknowledged, and the file is corrupt.
  */
 
 const LOG = 'disk.log';
@@ -57,6 +57,7 @@ export class LogFile {
   readonly #files: Files;
   readonly #node: NodeId;
   #file: OpenFile;
+  #lengthFile: OpenFile | undefined;
   #salt: number;
   #bytes: number;
 
@@ -80,7 +81,8 @@ export class LogFile {
     const bytes = Buffer.from(read.buffer, read.byteOffset, read.byteLength);
     const path = files.path(LOG);
     const header = readHeader(path, bytes, node);
-    const { contents, end, durableUpTo } = readRecords(path, bytes, header);
+    const noted = await readLength(files, header.salt);
+    const { contents, end, durableUpTo } = readRecords(path, bytes, header, noted);
     const file = await files.open(LOG, 'keep');
     await closedOnFailure(file, async () => {
       if (end < bytes.length) await file.truncate(end);
@@ -110,6 +112,12 @@ export class LogFile {
     this.#bytes = start + group.length;
   }
 
+  /** Notes the log's length, so that the next start detects a lost or damaged end. */
+  async noteLength(): Promise<void> {
+    this.#lengthFile ??= await openLengthFile(this.#files);
+    await this.#lengthFile.write(toLengthNote(this.#bytes, this.#salt), 0);
+  }
+
   /** Replaces the log with a new file that holds exactly `contents`. It is durable when the promise resolves. */
   async rewrite(contents: Contents): Promise<void> {
     const { file, salt, bytes } = await makeFile(this.#files, this.#node, contents);
@@ -120,8 +128,8 @@ export class LogFile {
     await old.close();
   }
 
-  close(): Promise<void> {
-    return this.#file.close();
+  async close(): Promise<void> {
+    await Promise.all([this.#file.close(), this.#lengthFile?.close()]);
   }
 }
 
@@ -197,10 +205,11 @@ function readRecords(
   path: string,
   file: Buffer,
   header: Header,
+  notedLength = 0,
 ): { contents: Contents; end: number; durableUpTo: number } {
   const contents = new Contents();
   let position = header.end;
-  let durableUpTo = header.end + header.initialBytes;
+  let durableUpTo = Math.max(header.end + header.initialBytes, notedLength);
   for (;;) {
     const record = readRecord(file, position, header.salt);
     if (record === undefined) break;

@@ -15,6 +15,8 @@ export interface StorageOptions {
   readonly minGarbageBytes: number;
   /** See `HostLimits.largeValueBytes`. */
   readonly largeValueBytes: number;
+  /** See `HostOptions.verifiesDisk`. */
+  readonly notesLength?: boolean;
   /** Called once, when a file system operation fails. Nothing is written after that. */
   readonly failed?: (error: DiskError) => void;
 }
@@ -122,6 +124,7 @@ export class Storage {
       // A rewrite saves all visible entries, which include this group of writes.
       if (this.#hasMuchGarbage()) await this.#log.rewrite(this.#contents);
       else await this.#log.append(placed.map(encodeBatch));
+      if (this.#options.notesLength === true) await this.#log.noteLength();
       this.#large.noteDurable(placed);
     } catch (error) {
       return this.#fail(group, error);

@@ -97,7 +97,8 @@ describe('a disk whose machine loses power', () => {
           let possible = new Set(['[[],[],[]]']);
           for (const { plan, crashAt, seed } of boots) {
             const crashed = files.crashAt(crashAt);
-            const storage = await Promise.race([Storage.open(files, 'n1', OPTIONS), crashed]);
+            const options = { ...OPTIONS, notesLength: seed % 2 === 0 };
+            const storage = await Promise.race([Storage.open(files, 'n1', options), crashed]);
             if (storage instanceof Storage) {
               const start = await dump(storage);
               expect(possible).toContain(start);

@@ -135,3 +135,36 @@ function flipped(log: Uint8Array, position: number): Uint8Array {
   damaged[position] = (damaged[position] ?? 0) ^ 0x55;
   return damaged;
 }
+
+describe('a log whose length is noted', () => {
+  const open = (files: MemoryFiles): Promise<Storage> =>
+    Storage.open(files, 'n1', { ...OPTIONS, notesLength: true });
+  const written = async (): Promise<MemoryFiles> => {
+    const files = new MemoryFiles();
+    for (const name of 'ab') await (await open(files)).write({ scope: 's', changes: [[name, encode(name)]] });
+    return files;
+  };
+
+  it('is corrupt if it is truncated or damaged anywhere', async () => {
+    const files = await written();
+    const log = files.content('disk.log');
+    for (let at = 0; at < log.length; at++)
+      for (const damaged of [log.slice(0, at), flipped(log, at)]) {
+        files.setContent('disk.log', damaged);
+        await expect(open(files), `byte ${at}`).rejects.toThrow(CorruptDiskError);
+      }
+  });
+
+  it('opens whole if the note is torn, or belongs to an earlier log', async () => {
+    const files = await written();
+    const note = files.content('disk.length');
+    for (let at = 0; at < note.length; at++)
+      for (const torn of [note.slice(0, at), flipped(note, at)]) {
+        files.setContent('disk.length', torn);
+        expect((await open(files)).contents.entries('s', '')).toHaveLength(2);
+      }
+    files.setContent('disk.length', note);
+    files.setContent('disk.log', (await grow([['a']])).log);
+    expect((await open(files)).contents.entries('s', '')).toHaveLength(1);
+  });
+});

@@ -95,6 +95,8 @@ export class MemoryFiles implements Files {
 
   /** The files after a crash, for the next process to open. */
   afterCrash(draw: Draw): MemoryFiles {
+    // The survivors share our inodes, so the crashed process must not finish its writes.
+    this.#crashAt = 0;
     const survivors = new MemoryFiles();
     for (const change of this.#renamings.slice(0, draw(this.#renamings.length + 1)))
       change(this.#durableNames);
