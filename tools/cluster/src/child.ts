@@ -74,7 +74,8 @@ async function startNode(parent: Starter, settings: Settings): Promise<RunningHo
       ...(secret === undefined ? {} : { secret }),
       directory,
       log,
-      verifiesDisk: true,
+      // Injected faults keep unsynced writes in memory, where the notes of the log's length would pile up.
+      verifiesDisk: parent.faults === undefined,
       diskFailed: parent.diskFailed,
       ...(parent.faults === undefined ? {} : { wrapFiles: parent.faults.wrapFiles }),
     });
@@ -103,7 +104,9 @@ async function enroll(
     isRestored: restored.length > 0,
     report: (recovery) => parent.send({ kind: 'recovery', ...recovery }),
     shutOut: (by) => {
-      const reason = `${by} knows another disk of ${id}. Move ${folder} away, so that ${id} can rejoin without it.`;
+      const reason =
+        `${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away, so that ` +
+        `its server can rejoin without it. This server uses ${folder}.`;
       if (isSpread) parent.send({ kind: 'refused', reason });
       else parent.diskFailed(new Error(reason));
     },
@@ -115,6 +118,7 @@ async function enroll(
 async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   const createRaft = loadRaft(settings.code['raft'] ?? '');
   const start = loadServer(settings);
+  if (settings.hasLostDisk === true) markReplacement(join(settings.folder, 'disk'), true);
   const { host } = await startNode(parent, settings);
   const peers = settings.place.group.servers.filter((id) => id !== settings.id);
   const { restored, place } = settings;

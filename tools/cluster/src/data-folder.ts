@@ -31,6 +31,8 @@ interface Manifest extends ClusterIdentity {
   readonly version: string;
   /** Absent up to 1.5.0, which called each of our logs `reference` if a store ran on it. */
   readonly namesLog?: true;
+  /** The number of restored backup files. The disks hold only what came after them. */
+  readonly backups?: number;
 }
 
 /** A cluster's folder, with the manifest and the disks of its processes. */
@@ -76,7 +78,7 @@ export class DataFolder {
       const isCurrent = changed !== undefined && changed.members.length === identity.groups;
       const first = isCurrent ? { ...identity, groups: changed.founded } : identity;
       const restored = checkRestored(path, parts, kindOf(first.groups ?? 1));
-      await checkManifest(path, folder, first);
+      await checkManifest(path, folder, first, restored.files.length);
       const membership = changed ?? founding(first.groups ?? 1);
       return new DataFolder(path, lock, await SocketFolder.open(path), { restored, membership });
     } catch (error) {
@@ -124,9 +126,14 @@ export async function lockFolder(folder: string): Promise<DirectoryLock> {
   }
 }
 
-async function checkManifest(path: string, folder: string, identity: ClusterIdentity): Promise<void> {
+async function checkManifest(
+  path: string,
+  folder: string,
+  identity: ClusterIdentity,
+  backups: number,
+): Promise<void> {
   const file = join(path, MANIFEST);
-  const wanted: Manifest = { version: VERSION, ...identity, namesLog: true };
+  const wanted: Manifest = { version: VERSION, ...identity, namesLog: true, ...(backups > 0 && { backups }) };
   const stored = await readManifest(file);
   let found = stored ?? wanted;
   const elsewhere = 'For an empty cluster, choose another folder with --data.';
@@ -148,7 +155,13 @@ async function checkManifest(path: string, folder: string, identity: ClusterIden
       `data. ${adviceOn(differing, found)}${elsewhere}`;
     throw differing === 'code' ? new OtherCode(message, found.code) : new ClusterRefused(message);
   }
-  if (stored !== undefined && logs.length !== 1) return;
+  const { backups: needed = 0 } = found;
+  if (backups < needed)
+    throw new ClusterRefused(
+      `${folder} lacks a restored-….backup file that holds part of its data. Put the file back, or restore a ` +
+        'backup into a new folder.',
+    );
+  if (stored !== undefined && (isVague ? logs.length !== 1 : backups === needed)) return;
   await writeFile(`${file}.new`, `${JSON.stringify(wanted, null, 2)}\n`);
   await keepFile(`${file}.new`, file);
 }

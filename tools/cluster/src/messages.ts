@@ -55,6 +55,8 @@ export interface ServerSettings extends ProcessSettings {
   readonly reads: Reads;
   /** The system and its log, as text for the user. */
   readonly runs: string;
+  /** The server marks the replacement itself, so that an unusable folder stops no other server. */
+  readonly hasLostDisk?: boolean;
   /** The address on which a leaderless server accepts clients. */
   readonly listenAt?: ClientAddress;
 }

@@ -351,8 +351,8 @@ class ClusterRun {
   /** Starts a process if it should run. */
   #start(settings: Settings): void {
     const prepare = (): Settings => {
-      if (settings.role === 'server') this.#lostDisks.prepare(settings.id, settings.place.group);
-      return settings;
+      if (settings.role !== 'server') return settings;
+      return { ...settings, hasLostDisk: this.#lostDisks.mustReplace(settings.id, settings.place.group) };
     };
     this.#processes.start(settings.id, () =>
       this.#shouldRun(settings.id) ? this.#failing(prepare) : undefined,

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Host } from '@lockstep/api';
@@ -32,6 +32,16 @@ test("a cluster starts from a backup, or from a standby's folder", async () => {
   const [second, standby] = await Promise.all([clusters.start('second'), clusters.start('standby')]);
   expect([await second.redis.get('x'), await second.redis.incr('n')]).toEqual(['in the backup', 2]);
   expect([await standby.redis.get('x'), await standby.redis.incr('n')]).toEqual(['too late', 2]);
+});
+
+test("a restored folder doesn't start without its backup file", { tags: 'ci' }, async () => {
+  await restoreBackup(file, clusters.in('tidied'));
+  await (await clusters.start('tidied')).stop();
+  const part = clusters.in('tidied/restored-000000001.backup');
+  renameSync(part, `${part}.away`);
+  await expect(clusters.start('tidied')).rejects.toThrow('Put the file back');
+  renameSync(`${part}.away`, part);
+  expect(await (await clusters.start('tidied')).redis.get('x')).toBe('in the backup');
 });
 
 test("a standby can be stopped while the cluster isn't responding", async () => {

@@ -49,19 +49,19 @@ export class LostDisks {
   }
 
   /**
-   * Call this before a server starts.
+   * True if a server that is about to start must replace its disk.
    *
    * @throws {@link ClusterRefused} if it can never rejoin.
    */
-  prepare(id: NodeId, { name, servers }: ReplicaGroup): void {
-    if (!this.isLost(id)) return;
+  mustReplace(id: NodeId, { name, servers }: ReplicaGroup): boolean {
+    if (!this.isLost(id)) return false;
     const lost = servers.filter((each) => this.isLost(each));
     if (2 * lost.length >= servers.length)
       throw new ClusterRefused(
         `The disks of ${lost.join(', ')} are gone, so ${name} has no majority: restore a backup into a new ` +
           'folder.',
       );
-    markReplacement(join(this.#data, id, 'disk'), true);
+    return true;
   }
 
   #hasDisk(id: NodeId): boolean {

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, truncateSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findFreeAddresses } from '../../../../libs/host/src/rpc/free-addresses.ts';
 import { referenceCode, type Machines } from '../../src/index.ts';
@@ -105,4 +105,24 @@ test("code that can't start on any of three servers ends the cluster with its er
   expect(await cluster.outcome).toMatchObject({
     ending: { output: expect.stringContaining('not written yet') },
   });
+});
+
+test('a truncated disk counts as damaged', async () => {
+  await prepare('short');
+  truncateSync(clusters.in('short/n2/disk/disk.log'), 100);
+  const { cluster, stop } = await clusters.start('short', THREE);
+  await cluster.reaches('n2 rejoined');
+  expect(named('short/n2', 'damaged-')).toHaveLength(1);
+  await stop();
+});
+
+test('a server whose volume is gone stops no other, and rejoins on an empty one', async () => {
+  await prepare('unmounted');
+  rmSync(clusters.in('unmounted/n1'), { recursive: true });
+  symlinkSync(clusters.in('volume'), clusters.in('unmounted/n1'));
+  const { cluster, redis, stop } = await clusters.start('unmounted', THREE);
+  expect(await redis.get('x')).toBe(VALUE);
+  mkdirSync(clusters.in('volume'));
+  await cluster.reaches('n1 rejoined');
+  await stop();
 });

@@ -8,6 +8,8 @@ const RATE_EVERY_MS = 1_000;
 
 /** Prints a line for each cluster event. On a terminal, it also shows a live status line. */
 export class ClusterView implements ClusterEvents {
+  /** The processes whose damaged disk is still in place. */
+  readonly damaged = new Set<string>();
   readonly #io: Io;
   readonly #data: string;
   readonly #host: string;
@@ -75,6 +77,8 @@ export class ClusterView implements ClusterEvents {
   }
 
   recovery(id: string, recovery: Recovery): void {
+    if (recovery.step === 'damaged') this.damaged.add(id);
+    else this.damaged.delete(id);
     const text = describeRecovery(this.#io, id, recovery);
     if (text !== this.#steps.get(id)) this.#line(text);
     this.#steps.set(id, text);

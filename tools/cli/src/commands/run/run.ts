@@ -76,6 +76,8 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     view.end();
     if (outcome.end === 'failed') {
       io.err(`run: ${said(io, `${outcome.id} keeps crashing: ${describeEnding(outcome.ending)}`)}`);
+      if (view.damaged.has(outcome.id))
+        io.err(said(io, 'If no majority has intact disks, restore a backup into a new folder.'));
       return EXIT.failed;
     }
     io.out(said(io, `stopped; run the same command to continue with the data in ${shortPath(data)}`));
