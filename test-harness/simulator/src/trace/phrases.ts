@@ -29,9 +29,8 @@ export class Phrases {
    */
   add(said: string | Sentence, text: string = String(said)): string {
     if (typeof said === 'string') return text;
-    // Deleting first keeps the map in order of last use, so we evict the least recently used text. That is
-    // slow, and few maps ever fill up.
-    if (this.#byText.size > CAPACITY / 2) this.#byText.delete(text);
+    // Deleting first keeps the map in order of last use, so we evict the least recently used text.
+    this.#byText.delete(text);
     this.#byText.set(text, cutPhrase(said));
     if (this.#byText.size > CAPACITY) {
       const [oldest = ''] = this.#byText.keys();
