@@ -25,7 +25,8 @@ describe('the lab', () => {
     for (const test of tests) {
       expect(test.about, test.id).toMatch(/Raft §|Figure \d/);
       expect(Object.keys(test.situations ?? {}), test.id).not.toHaveLength(0);
-      expect(test.network?.().name, test.id).toContain('longDelays');
+      // That test's stages must each outlast a failed call.
+      if (test.id !== 'raft/E/leads-twice') expect(test.network?.().name, test.id).toContain('longDelays');
     }
   });
 

@@ -25,19 +25,21 @@ async function play(cluster: Cluster, [voter, one, other]: Roles): Promise<void>
   const { world, network } = cluster;
   const term = cluster.termOf(voter);
   await cluster.sleep(STORED_MS);
-  network.block(one, other);
-  network.block(other, one);
   const held = new Map<NodeId | undefined, (() => void)[]>([
     [one, []],
     [other, []],
   ]);
   let asking: NodeId | undefined;
   world.watch((arrival) => {
-    if (arrival.type !== 'request') return;
-    if (arrival.from === asking) asking = undefined;
+    // Some designs ask their peers before they raise their term.
+    if (arrival.type !== 'request' || cluster.termOf(arrival.from) <= term) return;
+    if (![arrival.from, arrival.node].includes(voter)) arrival.hold();
+    else if (arrival.from === asking) asking = undefined;
     else held.get(arrival.from)?.push(arrival.hold());
   });
   for (const candidate of [one, other]) await timeOut(cluster, candidate);
+  network.block(one, other);
+  network.block(other, one);
   // In Paxos, the two ballots differ, and only a promise for the higher one binds the voter.
   const [first, second] = cluster.termOf(one) >= cluster.termOf(other) ? [one, other] : [other, one];
   const hasLearned = (): boolean => cluster.termOf(voter) > term;
