@@ -32,7 +32,7 @@ async function play(cluster: Cluster, [voter, one, other]: Roles): Promise<void>
   let asking: NodeId | undefined;
   world.watch((arrival) => {
     // Some designs ask their peers before they raise their term.
-    if (arrival.type !== 'request' || cluster.termOf(arrival.from) <= term) return;
+    if (arrival.type !== 'request' || cluster.termOf(arrival.from ?? voter) <= term) return;
     if (![arrival.from, arrival.node].includes(voter)) arrival.hold();
     else if (arrival.from === asking) asking = undefined;
     else held.get(arrival.from)?.push(arrival.hold());
