@@ -43,7 +43,7 @@ async function play(cluster: Cluster, roles: Roles, isDelivered: boolean): Promi
   await continueWith(cluster, follower, other);
 }
 
-/** The kinds of requests that a leader sends without faults, and those that it sends while idle. */
+/** A leader's kinds of requests, during normal operation and while it's idle. */
 interface Kinds {
   readonly usual: ReadonlySet<string>;
   readonly idle: ReadonlySet<string>;

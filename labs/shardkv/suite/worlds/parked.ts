@@ -130,7 +130,7 @@ class Parking {
     return begun;
   }
 
-  /** Gives a group a leader whose state comes from a snapshot: its own, or the one that `lagging` receives. */
+  /** Gives a group a leader that has restored a snapshot, either from its disk or after `lagging` behind. */
   async #restore(servers: readonly NodeId[], lagging: NodeId | undefined): Promise<void> {
     const cluster = this.#cluster;
     const fills = [LOG_BYTES, 0].map(

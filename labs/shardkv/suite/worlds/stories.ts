@@ -4,7 +4,7 @@ import type { Cluster } from '../../src/cluster.ts';
 /** An operation whose arguments are already drawn. */
 export type Operation = (clerk: ShardClerk) => Promise<unknown>;
 
-/** What clerks do to a few keys that nobody else uses. */
+/** A sequence of operations on a few keys of its own. */
 export interface Story {
   /** Writes some of the keys. The others don't exist yet. */
   readonly setUp: Operation;

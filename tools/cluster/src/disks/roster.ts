@@ -130,7 +130,7 @@ export class Roster {
     const answer = await greeted.catch(() => undefined);
     const disk = answer?.disks[id];
     if (answer === undefined || disk === undefined) return undefined;
-    // A lost server may have met a replaced disk first, so it doesn't insist on the one that it knows.
+    // A lost server may have recorded a peer's replaced disk, so a later answer overwrites that record.
     this.#accept(id, disk, this.#state === 'lost' ? before : undefined);
     const isMutual = this.disks.get(id) === disk && answer.disks[this.host.id] === this.own;
     if (answer.state === 'outdated' && isMutual) this.outdated.add(id);
