@@ -44,6 +44,16 @@ test('code that was never tested is not sent back to be pasted over', async () =
   expect(out).not.toContain('passed before');
 });
 
+test('work that looks unbegun in one run sends nobody back to a step that passes', async () => {
+  const work = await workAt('primary-backup', '13');
+  const copy = 'await primary.startCopy(await this.findSpare());';
+  const wait = 'while (handover.unsent.length > 0) await this.server.host.clock.sleep(10);';
+  work.edit(copy, `{ const spare = await this.findSpare(); ${wait} await primary.startCopy(spare); }`);
+  expect(await work.run('--step 12b')).toMatch(/taken a snapshot.* Work on step 12b,.* mistakes in step 12b/);
+  work.edit('await primary.startCopy(spare);', 'await new Promise(() => {});');
+  expect(await work.run('--step 12b')).toContain('Work on step 12a.2,');
+});
+
 test.each([
   ['encode(1);', /`encode` isn't declared.* forgotten import/],
   ['if (this instanceof OutcomeUnknown) this.status();', /`OutcomeUnknown` isn't declared/],

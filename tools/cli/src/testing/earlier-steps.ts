@@ -1,6 +1,7 @@
 import { engine, jobBase, runMany } from '@lockstep/runs';
 import { HARDER_FAULTS, OPTIONAL, type Step } from '@lockstep/site/handout/steps';
 import type { Row } from '@lockstep/test-harness/runner';
+import { unbegunIn } from '@lockstep/test-harness/trace';
 import { isRegression, REMEMBERED_SEED } from '../code/passed-tests.ts';
 import { allTests } from '../labs/choose.ts';
 import { readSteps } from '../labs/handout-order.ts';
@@ -39,6 +40,21 @@ export async function firstUnfinished(
   if (requests.length === 0 || signal.aborted) return known;
   const settings = { parallel: options.jobs, bail: true, keepers, signal };
   return failingIn((await runMany(engine, jobBase(loaded), requests, settings)).rows) ?? known;
+}
+
+/** A single run can make work look unbegun. Drops that explanation if the first test of the work passes. */
+export async function recheckUnbegun({ suite, rows }: Tested, run: Row, signal: AbortSignal): Promise<Row> {
+  if (run.verdict.status !== 'fail') return run;
+  const test = unbegunIn(run.verdict);
+  if (test === undefined || !allTests(suite.lab).some(({ id }) => id === test)) return run;
+  const known = rows.filter((row) => row.test === test);
+  const requests = [{ test, seed: REMEMBERED_SEED }];
+  const settings = { parallel: 1, keepers: suite.keepers ?? [], signal };
+  const runs =
+    known.length > 0 ? known : (await runMany(engine, jobBase(suite.loaded), requests, settings)).rows;
+  if (runs.length === 0 || runs.some(({ verdict }) => verdict.status !== 'pass')) return run;
+  const { explanation: _, ...verdict } = run.verdict;
+  return { ...run, verdict };
 }
 
 /** Runs the steps before the chosen tests, since an edit may have broken one. Returns the exit status. */

@@ -12,7 +12,7 @@ import { storedSteps } from '../labs/stored.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { nextCommand, shortPath } from '../terminal/shell.ts';
-import { describeSetback, firstUnfinished } from './earlier-steps.ts';
+import { describeSetback, firstUnfinished, recheckUnbegun } from './earlier-steps.ts';
 import { replayOfRun, stepCommand } from './prepare.ts';
 import type { Tested } from './results.ts';
 import type { TestReport } from './suite-report.ts';
@@ -80,7 +80,7 @@ function isCurrent(steps: readonly Step[], step: Step, results: readonly Measure
 export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<void> {
   const { lab } = tested.suite;
   const results = tested.report.tests;
-  const [shown] = tested.failing;
+  const shown = tested.failing[0] && (await recheckUnbegun(tested, tested.failing[0], signal));
   const isUnwritten = ({ runs }: TestReport): boolean =>
     runs.some(({ verdict }) => verdict.status === 'fail' && verdict.notImplemented === true);
   const steps = readSteps(lab);
