@@ -16,10 +16,10 @@ beforeEach(() => {
 const write = (name: string, text: string): string => toy.write(name, text);
 
 /** Loads a `grading.yaml` with this text. */
-async function gradingOf(text: string): Promise<Grading> {
+async function gradingOf(text: string, graded = LAB): Promise<Grading> {
   const read = readGradingConfig(write('grading.yaml', `version: lockstep-grading/1\n${text}`));
   return makeGrading({
-    labs: [LAB],
+    labs: [graded],
     read,
     seeds: read.config.seeds ?? 10,
     env: { COURSE_SECRET: 'not so easily guessed' },
@@ -176,6 +176,37 @@ describe('grading.yaml', () => {
     write('secret.txt', 'raft2026');
     await expect(gradingOf('secret: { file: secret.txt }')).rejects.toThrow('shorter than 16 characters');
   });
+});
+
+describe('tests without points', () => {
+  const lab = {
+    ...LAB,
+    firstSteps: { id: '0', title: 'First steps', tests: [makeTest('toy/0/hello', 0)] },
+    parts: [...LAB.parts, { id: 'B', title: 'Second', tests: [makeTest('toy/B/free', 0)] }],
+  };
+  const gradingWith = (settings: string): Promise<Grading> =>
+    gradingOf(`labs: { toy: { ${settings} } }`, lab);
+  const advice = 'points: { toy/B/*: 1 }';
+
+  test.each(['tests: [toy/B/free]', 'drop: [toy/A/*], weight: 10', 'parts: { B: 5 }'])(
+    'get a warning with "%s", until the teacher follows its advice',
+    async (settings) => {
+      expect((await gradingWith(settings)).notes).toEqual([expect.stringContaining(advice)]);
+      expect((await gradingWith(`${settings}, ${advice}`)).notes).toEqual([]);
+    },
+  );
+
+  test.each(['weight: 10', 'weight: 0', 'parts: { A: 0, B: 0 }'])(
+    'get no warning with "%s"',
+    async (settings) => {
+      expect((await gradingWith(settings)).notes).toEqual([]);
+    },
+  );
+
+  test.each(['tests: [toy/0/*]', 'points: { toy/0/hello: 1 }', 'parts: { 0: 5 }'])(
+    'of the first steps are refused as ungraded in "%s"',
+    (settings) => expect(gradingWith(settings)).rejects.toThrow("part 0 isn't graded"),
+  );
 });
 
 describe('a roster', () => {

@@ -167,6 +167,7 @@ function notesOnPlans(
   return [
     ...notesOnDeadlines(roster, policies),
     ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
+    ...plans.flatMap((plan) => notesOnNoPoints(plan, config, keyOf(plan))),
     ...[noteOnLater, noteOnRestored, noteOnDisplaced, noteOnLeftOut].flatMap((note) =>
       plans.flatMap((plan) => note(plan, keyOf(plan))),
     ),
@@ -211,6 +212,23 @@ function noteOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string[
     `${lab.id} has its own late policy, so these settings of the class don't apply to it: ${lost.join(', ')}. ` +
       "To use them, repeat them next to the lab's due date.",
   ];
+}
+
+/** A total only scales the tests' own points, so it has no effect on tests that have none. */
+function notesOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string): string[] {
+  const { weight, parts = {} } = config.labs?.[lab.id] ?? {};
+  if (weight === 0) return [];
+  const empty = lab.parts.filter(({ tests }) => tests.every(({ points }) => points === 0));
+  const isWholeLab = empty.length === lab.parts.length;
+  return empty
+    .filter(({ id }) => (parts[id] === undefined ? isWholeLab : parts[id] > 0))
+    .map(({ id }) => {
+      const setting = `points: { ${lab.id}/${id}/*: 1 }`;
+      return (
+        `${lab.title}: part ${id} is worth 0 points, because none of its graded tests has any. ` +
+        `To count them, write "${setting}" in grading.yaml under ${key}. Use "weight" for the total.`
+      );
+    });
 }
 
 function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {

@@ -269,6 +269,10 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
     hasMatch(tests, pattern) ? [] : (/^[^/]+\/([^/]+)\/\*$/.exec(pattern)?.[1] ?? []),
   );
   const unknown = [...Object.keys(config.parts ?? {}), ...wholeParts].find((part) => !letters.includes(part));
+  const { firstSteps } = lab;
+  const unmatched = patternsOf(config).filter((pattern) => !hasMatch(tests, pattern));
+  if (firstSteps && (unknown === firstSteps.id || unmatched.some((one) => hasMatch(firstSteps.tests, one))))
+    throw new BadGrading(`${lab.title}: part ${firstSteps.id} isn't graded. Leave it out of the settings.`);
   if (unknown !== undefined)
     throw new BadGrading(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
   for (const pattern of patternsOf(config)) {
