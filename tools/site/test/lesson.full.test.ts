@@ -32,7 +32,7 @@ for (const [id, { scenes }] of lessonsOf(LABS))
     }
     await tab.until(
       id === 'course'
-        ? `location.hash === '#/lesson/mapreduce'`
+        ? `location.hash.startsWith('#/lab/kv')`
         : `location.hash.startsWith('#/playground/${id}/')`,
     );
   });

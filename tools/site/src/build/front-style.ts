@@ -73,6 +73,8 @@ export const FRONT_STYLE = `
   .calls, .resume { margin: .8rem 0 1rem; } .facts ul { column-gap: 1.4rem; }
 }
 @media (max-width: 560px) {
+  .calls { gap: .4rem; } .calls a { flex: auto; text-align: center; }
+  .calls .secondary { padding: .55rem .5rem; font-size: 13px; font-weight: 500; }
   .famous > * { padding-inline: .8rem; } .famous > header { padding-top: .7rem; } .famous h2 { font-size: 1.05rem; }
   .scene { grid-template-columns: minmax(0, 1fr); } .scene .cluster { max-height: 14.5rem; }
   .scene li[aria-current=false] { display: none; } .scene ol { margin-bottom: .4rem; }

@@ -47,6 +47,7 @@ export const LESSON_STYLE = `
 .telling footer .primary { background: var(--link); border-color: var(--link); color: var(--page); }
 .ending { display: grid; grid-template-columns: 1fr 1fr; gap: .5rem; margin-top: auto; padding-top: .8rem; }
 .ending p { grid-column: 1 / -1; margin: 0; color: var(--soft); }
+.ending a:has(+ p) { grid-column: 1 / -1; }
 .ending + footer { margin-top: 0; padding-top: .4rem; }
 .ending a { padding: .6rem .7rem; border: 1px solid var(--link); border-radius: .6rem; font-weight: 600;
   color: var(--link); text-decoration: none; }
@@ -69,6 +70,8 @@ export const LESSON_STYLE = `
   .ending a { padding: .4rem .6rem; }
 }
 @media (max-width: 500px) {
+  .ending { grid-template-columns: auto auto; }
+  .ending p ~ a { padding-inline: .3rem; font-size: 13px; font-weight: 500; }
   /* The picture shrinks to about four fifths, so its labels grow as far as they fit. */
   .view .cluster :is(.token, .box, .machine) text { font-size: clamp(12px, var(--fitting-size, 16px), 16px); }
   .view .token text { translate: 0 1px; } .view .packet:has(.pill) > * { scale: 1.4; }
