@@ -187,10 +187,10 @@ export class StoreRun {
       return values.size > MAX_BATCH;
     });
     for (const value of values) {
-      const [write, twin] = (this.#writes.get(value) ?? []).filter(({ input }) =>
-        keysOf(input).every((key) => hasString(data, key)),
-      );
-      if (write === undefined || twin !== undefined) continue;
+      // A client in a loop can write one value thousands of times, so stop at the first match from each end.
+      const fits = ({ input }: Operation): boolean => keysOf(input).every((key) => hasString(data, key));
+      const write = this.#writes.get(value)?.find(fits);
+      if (write === undefined || write !== this.#writes.get(value)?.findLast(fits)) continue;
       const { path = [] } = findPart(data, (part) => part === value) ?? {};
       const place = path.map((step) => (typeof step === 'number' ? '' : step)).join();
       if ((places.get(write) ?? place) !== place) continue;
