@@ -7,7 +7,7 @@ import { makeApp } from '../src/apps.ts';
 import { COORDINATOR } from '../src/boot.ts';
 import { BLOCK_BYTES } from '../src/file-stores.ts';
 import type { Posting } from '../src/job-board.ts';
-import type { Peeked } from '../src/peeks.ts';
+import { typeOf, type Peeked } from '../src/peeks.ts';
 import type { Seen } from '../src/seen.ts';
 import { partitionOf, splitsOf, type InputLine } from '../src/sequential.ts';
 import { say } from './words.ts';
@@ -69,6 +69,8 @@ export class JobRecord {
   readonly reduces: Task[];
   readonly attempts: Attempt[] = [];
   readonly files: File[] = [];
+  /** The types of the values that map emits. */
+  readonly types = new Set<string>();
   readonly #open = new Map<string, File>();
   readonly #latest = new Map<string, Attempt>();
   readonly #running = new Map<string, Call>();
@@ -111,7 +113,11 @@ export class JobRecord {
 
   #keysOf(path: string, { text }: InputLine): Line['keys'] {
     const keys: string[] = [];
-    const context = { path, count: () => undefined, emit: (key: string) => void keys.push(key) };
+    const emit = (key: string, value: unknown): void => {
+      keys.push(key);
+      this.types.add(typeOf(value));
+    };
+    const context = { path, count: () => undefined, emit };
     return unlessThrown(() => this.app.map(text, context) ?? true) && keys;
   }
 

@@ -1,5 +1,7 @@
 /* Goes back from a wrong output or counter through reduce, the intermediate files and map. */
-import { groupBy, observationsOf, quote, stepOf, type Finding } from '@lockstep/test-harness/explain';
+import { describeCall, factsOf, groupBy, observationsOf } from '@lockstep/test-harness/explain';
+import { quote, stepOf, type Finding } from '@lockstep/test-harness/explain';
+import { COORDINATOR } from '../src/boot.ts';
 import type { WrongCounter, WrongOutput } from '../src/seen.ts';
 import { hashOf } from '../src/sequential.ts';
 import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
@@ -26,7 +28,10 @@ export function wrongOutput(job: JobRecord, { path, line, fault }: WrongOutput):
   const rewritten = holders.find((file) => attemptsAt(file) > 1);
   if (fault === 'mixed') return damagedFile(job, holders) ?? { evidence: rowsOf(job, rewritten, 6) };
   const cause =
-    wrongOrder(job, reducer) ?? cutShort(job, reducer, written) ?? wrongValues(job, reducer, word);
+    wrongOrder(job, reducer) ??
+    wrongType(job, reducer) ??
+    cutShort(job, reducer, written) ??
+    wrongValues(job, reducer, word, written);
   const summary = say(job.app.combine ? 'wrong combination' : 'right values', { attempt: nameOf(reducer) });
   const evidence = rowsOf(job, job.app.combine ? holders[0] : written);
   return cause ?? damagedFile(job, holders) ?? { summary, evidence };
@@ -63,6 +68,32 @@ function wrongOrder(job: JobRecord, reducer: Attempt): Finding | undefined {
   return damagedFile(job, holdersOf(job, key)) ?? { summary, rule };
 }
 
+/** Finds a value that changed its type between map and reduce. A combiner may do that on purpose. */
+function wrongType({ run, app, types }: JobRecord, reducer: Attempt): Finding | undefined {
+  const { key, type } =
+    observationsOf(run, 'reduce-input').find(
+      ({ event, seen }) => !types.has(seen.type ?? '') && reducer.calls.some((call) => call.event === event),
+    )?.seen ?? {};
+  if (type === undefined || app.combine) return undefined;
+  return {
+    summary: say('wrong type', { attempt: nameOf(reducer), key: quote(key), type, types: [...types] }),
+  };
+}
+
+/** Finds a call to a worker whose reply arrived in time, but only after the attempt had written its whole output. */
+function openFetch(job: JobRecord, reducer: Attempt, written: File): Finding | undefined {
+  const doneMs = written.appends.at(-1)?.atMs ?? 0;
+  const at = factsOf(job.run, 'sent')
+    .filter(
+      ({ to, atMs, returned }) =>
+        to !== COORDINATOR && atMs <= doneMs && returned?.isInTime && returned.atMs > doneMs,
+    )
+    .find((call) => call.node === reducer.node && call.atMs >= reducer.request.atMs);
+  if (at === undefined) return undefined;
+  const summary = say('open fetch', { attempt: nameOf(reducer), method: at.method, to: at.to });
+  return { summary, evidence: [{ at, sentence: describeCall(at) }, ...rowsOf(job, written)] };
+}
+
 /** Recognizes an attempt that reduced its first keys with all their values, and then committed without the rest. */
 function cutShort(job: JobRecord, reducer: Attempt, { path, renamed }: File): Finding | undefined {
   const emitted = job.lines
@@ -92,7 +123,7 @@ function cutShort(job: JobRecord, reducer: Attempt, { path, renamed }: File): Fi
 }
 
 /** Finds a key for which reduce got too few or too many values, preferably `word`, and follows them from map. */
-function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | undefined {
+function wrongValues(job: JobRecord, reducer: Attempt, word: string, written: File): Finding | undefined {
   const { run, app, lines } = job;
   const { node, request, calls, task } = reducer;
   const toMs = calls.at(-1)?.atMs ?? run.endMs;
@@ -121,7 +152,8 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | 
   const summary = say(unread ? why : count > 0 ? 'wrong values' : 'never reduced', values);
   const evidence = [...rows, ...rowsOf(job, unread ?? holders[0]), startOf(reducer)];
   const unwritten = count < expected && !unread ? unwrittenLine(job, sources, key) : undefined;
-  return damagedFile(job, holders) ?? unwritten ?? { summary, evidence };
+  const early = count < expected ? openFetch(job, reducer, written) : undefined;
+  return damagedFile(job, holders) ?? early ?? unwritten ?? { summary, evidence };
 }
 
 /** Shows the line that was never counted or a task that ran twice, and the counter's last change. */

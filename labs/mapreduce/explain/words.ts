@@ -32,6 +32,9 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'out of order': 'In {attempt}, reduce was called for {first} before {key}, which is the wrong order.',
   'never reduced': 'Map emitted the key {key}, but {attempt} never called reduce for it.',
   'wrong values': 'In {attempt}, reduce got {count} values for {key}, but map emits {expected}.',
+  'wrong type':
+    'In {attempt}, a value for {key} has the type {type}, but map emits only these types: {types, }.',
+  'open fetch': 'The output of {attempt} was written before its {method} call to {to} had returned.',
   wrapped: 'The counter "{name}" is {count}, which is the right value {expected} cut to a 32-bit integer.',
   'keeps throwing': "The job keeps retrying {argument}, although {count} calls for it threw or didn't end.",
   'assignment lost': "The job is stuck at {task}, whose last assignment didn't reach {node} in time.",

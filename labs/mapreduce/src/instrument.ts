@@ -1,4 +1,5 @@
 import type { Application, Json, MapContext, ReduceContext } from '@lockstep/api';
+import { typeOf } from './peeks.ts';
 import type { Seen } from './seen.ts';
 
 /** The hooks that observe an application and make it take time. */
@@ -47,7 +48,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
         return misused('reduce was called with something other than a key and a list of its values');
       }
       observe({ kind: 'reducing', key });
-      peek?.({ kind: 'reduce-input', key, count: values.length });
+      peek?.({ kind: 'reduce-input', key, count: values.length, type: typeOf(values.at(-1)) });
       const ms = keyMs(key);
       if (ms === 0) {
         void app.reduce(key, values, context);

@@ -8,6 +8,11 @@ export type Peeked =
   | { readonly kind: 'disk-lost' | 'append-torn'; readonly node: string }
   | { readonly kind: 'appending' | 'renaming'; readonly path: string };
 
+/** Like `typeof`, but tells an array from an object. */
+export function typeOf(value: unknown): string {
+  return Array.isArray(value) ? 'array' : typeof value;
+}
+
 type Port = Readonly<Record<string, (args: never) => Promise<unknown>>>;
 
 /** In a run that keeps a record, reports the job and the files that a machine writes. The run stays the same. */

@@ -71,6 +71,8 @@ export interface ReduceArguments {
   readonly kind: 'reduce-input';
   readonly key: string;
   readonly count: number;
+  /** The type of the last value. */
+  readonly type?: string;
 }
 
 /** The coordinator's `progress()` has changed. */

@@ -1,6 +1,6 @@
 /* What happened on the channel between a primary and its backup. */
 import type { NodeId } from '@lockstep/api';
-import { describeCall, factsOf, leadOf, noteAt, quote } from '@lockstep/test-harness/explain';
+import { describeCall, factsOf, fieldsOf, leadOf, noteAt, quote } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Recorded } from '../judges/record.ts';
@@ -44,6 +44,27 @@ export function deliveryOf(run: Run, { node, atMs }: Recorded, to: NodeId): (Evi
     next?.received && noteAt(next.received, say('overtook', { to, sent: formatMs(next.atMs) })),
     next && first.received && noteAt(first.received, say('arrived late', { to, sent: formatMs(first.atMs) })),
   ];
+}
+
+/** Shows a lost request with an entry from `fromCount` up to an input, if no other request delivered that entry. */
+export function lostEntry(run: Run, due: Recorded, to: NodeId, fromCount: number): Evidence[] {
+  const isCount = (one: unknown): boolean =>
+    typeof one === 'number' && one > 0 && one >= fromCount && one <= due.count;
+  // A retry may batch its entries differently, so we compare entries and not requests.
+  const entriesIn = (value: unknown): string[] =>
+    (Array.isArray(value) ? value : fieldsOf(value).map(([, part]) => part)).flatMap((part: unknown) =>
+      fieldsOf(part).some(([, field]) => isCount(field)) ? quote(part) : entriesIn(part),
+    );
+  const calls = factsOf(run, 'sent').filter((call) => call.node === due.node && call.to === to);
+  // A very long run has dropped some requests, or replaced their contents with a symbol.
+  if (factsOf(run, 'gap').length > 0 || calls.some(({ value }) => typeof value === 'symbol')) return [];
+  const delivered = new Set(calls.flatMap(({ received, value }) => (received ? entriesIn(value) : [])));
+  for (const at of calls) {
+    const entry = entriesIn(at.value).find((one) => !delivered.has(one));
+    if (entry !== undefined)
+      return [{ at, sentence: describeCall(at) }, { sentence: say('never delivered', { to, entry }) }];
+  }
+  return [];
 }
 
 /** Says how long a server had gone without a message when it gave up on its peer. */

@@ -2,7 +2,7 @@
 import { leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
 import type { MachineRecord, Recorded } from '../judges/record.ts';
 import { nameOfInput } from '../src/input-names.ts';
-import { deliveryOf } from './channel.ts';
+import { deliveryOf, lostEntry } from './channel.ts';
 import { copyOf, machinesOf, row, victoryOf, type Run } from './service.ts';
 import { say } from './words.ts';
 
@@ -76,7 +76,9 @@ function missed(
   const summary = say(id, { node, count, what: nameOfInput(due.input), primary: due.node, due: due.count });
   const isDuringCopy = copy !== undefined && due.atMs <= copy.restoredMs;
   const way = isDuringCopy ? copyOf(run, machine) : deliveryOf(run, due, node);
-  const evidence = [injection(run, due), ...way, victoryOf(run, machine)];
+  // A wrong input can end the run before a retry is due.
+  const lost = isDuringCopy || run.violation.kind !== 'liveness' ? [] : lostEntry(run, due, node, count);
+  const evidence = [injection(run, due), ...lost, ...way, victoryOf(run, machine)];
   if (isDuringCopy) return { summary, evidence, rule: say('rule/copy', {}) };
   return { summary, evidence, rule: id === 'ran past' ? say('rule/whole log', {}) : undefined };
 }

@@ -1,8 +1,32 @@
-import { factsOf, slowRequest, type Explainer, type Timed } from '@lockstep/test-harness/explain';
+import { factsOf, observationsOf, slowRequest } from '@lockstep/test-harness/explain';
+import type { Explainer, Finding, Timed } from '@lockstep/test-harness/explain';
+import { formatMs } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
+import { lastAcknowledgement } from './channel.ts';
+import { row, type Run } from './service.ts';
+import { say } from './words.ts';
+
+/** Explains a slow answer by its longest wait, or else by the time for which the primary held it. */
+export const slowAnswer: Explainer<Seen> = (run) =>
+  [...waitsOfAnswer(run)].flatMap((slow) => (slow.summary ? slow : [...heldAnswer(run, slow), slow]));
+
+function heldAnswer(run: Run, { events: [start, end] = [] }: Finding): Finding[] {
+  const sent = observationsOf(run, 'sent').find(({ atMs }) => atMs === end?.atMs);
+  if (start === undefined || sent === undefined) return [];
+  const { server: node, number } = sent.seen;
+  const made = observationsOf(run, 'output-made').find(
+    (one) => one.node === node && one.seen.number === number,
+  );
+  if (made === undefined || made.atMs > (start.atMs + sent.atMs) / 2) return [];
+  const evidence = [
+    row(made, say('made', { node, number, count: made.seen.count })),
+    ...lastAcknowledgement(run, { node, atMs: sent.atMs }),
+  ];
+  return [{ summary: say('sent late', { node, number, time: formatMs(sent.atMs - made.atMs) }), evidence }];
+}
 
 /** Times a client's packet until the guest's next packet goes out. The timed clients send one request at a time. */
-export const slowAnswer: Explainer<Seen> = slowRequest<Seen>((run) => {
+const waitsOfAnswer: Explainer<Seen> = slowRequest<Seen>((run) => {
   const timed: Timed[] = [];
   let fromMs: number | undefined;
   for (const fact of factsOf(run, 'seen')) {

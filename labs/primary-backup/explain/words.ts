@@ -42,6 +42,7 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'held without a backup':
     "{node} hasn't sent packet {number}, and has no running backup whose acknowledgement it could wait for.",
   held: "{node} hasn't sent packet {number}, although its backup {backup} has kept up with the inputs.",
+  'sent late': '{node} held packet {number} for {time} after its guest had produced it.',
   'disk pending': 'The guest on {node} is still waiting for the completion of disk {operation} {id}.',
   'not saved': "{node} needs a new backup, but hasn't taken a snapshot for one.",
   'not restored': '{node} took a snapshot for a new backup, but no running spare has restored it.',
@@ -78,6 +79,7 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   open: ", and the call hasn't returned",
   'never called': '{node} never called {name} for number {number}.',
   'nothing sent': '{node} sent no request to {to} after that input.',
+  'never delivered': 'No request that reached {to} contained {entry}.',
   overtook: '{to} got a later request first, which was sent at {sent}.',
   'arrived late': '{to} got the request that was sent at {sent}.',
   'both silent': 'After that, neither {node} nor {peer} sent a request.',

@@ -295,6 +295,22 @@ describe('a service that has stalled', () => {
     expect(explain(stall, silence, ...steps)).toMatch(report);
   });
 
+  it('shows a lost entry before the missing input, unless it was or may still be resent', () => {
+    const batch = (atMs: number, counts: number[], more = {}): Facts =>
+      call('n1', 'n2', atMs)
+        .slice(0, 1)
+        .map((request) => Object.assign(request, { value: { entries: counts.map((at) => ({ at })) } }, more));
+    const lost = batch(3, [30], { received: undefined, reply: undefined, returned: undefined });
+    const reportAfter = (...counts: number[]): string =>
+      explain(stall, silence, lost, inject('n1', 5, 40, word(1)), batch(5, counts));
+    expect(reportAfter(40)).toContain('No request that reached n2 contained {at: 30}.');
+    expect(reportAfter(30, 40)).not.toContain('No request');
+    const wrong: Violation = { kind: 'safety', property: 'replay', message: '', node: 'n2' };
+    const rejected = see('n2', 7, { kind: 'rejected', input: 'timer', id: 0 });
+    const steps = [inject('n1', 3, 30, word(1)), lost, ran('n2', 6, 30), rejected];
+    expect(explain(divergence, wrong, ...steps)).toMatch(/never got(?![^]*No request)/);
+  });
+
   it('blames a backup that is a little behind only if the test asked it to catch up', () => {
     const lags = broken('replay/lags', { primary: 10, backup: 0 }, { kind: 'liveness' });
     expect(explain(stall, lags, ran('n1', 10, 10))).toMatch(/^The guest on n2 has had every input/);

@@ -56,7 +56,7 @@ const ENGLISH = {
   // Answers that the contract forbids.
   'no number': '{operation}() returned {given}; expected a configuration number, an integer from 1',
   'no configuration':
-    'query() must return a configuration with its number, an owner for each of the {shards} shards, and the groups',
+    'query() must return a configuration with its number, its groups, and a numeric owner for all {shards} shards',
   'no servers': "query() returned a group {group} whose servers aren't a list of names",
   // Configurations.
   'configurations/too many': 'Configuration {number} exists, but only {changes} changes were requested.',

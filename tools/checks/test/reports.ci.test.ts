@@ -128,6 +128,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       'A/reordered',
       /^The guest on n2 has only reached[^]*got a later request first/,
     ],
+    ['acknowledged-past-a-gap', 'A/unreliable', /No request that reached n2 contained/],
     ['machine-not-stopped', 'A/busy-guest', /still running without it/],
     ['inputs-stay-in-the-inbox', 'A/busy-guest', /^n1 injected the packet .* again/],
     ['count-read-after-inject', 'A/inputs', /n2 kept calling machine\.run.*backup\.ts/],

@@ -10,8 +10,8 @@ async function workAt(lab: string, step: string) {
   await lockstep(['new', lab, 'ours', '--step', step], { cwd });
   cpSync(join(cwd, 'ours'), join(cwd, 'mine'), { recursive: true });
   return {
-    edit(find: string | RegExp, replace: string, folder = 'mine') {
-      const file = join(cwd, folder, `${lab}.ts`);
+    edit(find: string | RegExp, replace: string, folder = 'mine', name = lab) {
+      const file = join(cwd, folder, `${name}.ts`);
       expect(readFileSync(file, 'utf8')).toMatch(find);
       writeFileSync(file, readFileSync(file, 'utf8').replace(find, replace));
     },
@@ -42,6 +42,37 @@ test('code that was never tested is not sent back to be pasted over', async () =
   const out = await work.run('--step 1');
   expect(out).toMatch(/The simpler test raft\/0\/one-server.* Work on step 1,/);
   expect(out).not.toContain('passed before');
+});
+
+test("a clerk's invalid result is blamed neither on the server's line nor on an earlier step", async () => {
+  const work = await workAt('kv', '2.3');
+  work.edit(/(?<=kind: 'append', key, value \}\);\s+)return version;/, 'return -version;');
+  const out = await work.run('--step 2.2');
+  expect(out).toMatch(/append\(\) returned -.* The simpler test kv\/0\/versions.* Work on step 2\.2,/);
+  expect(out).not.toContain('came from here');
+});
+
+test("an answer that waits for the next request isn't blamed on the short calls after that", async () => {
+  const work = await workAt('primary-backup', '6');
+  const release = 'this.releaseUpTo(this.acknowledged);';
+  work.edit(release, '', 'mine', 'channel');
+  work.edit('this.logged++;', `$& ${release}`, 'mine', 'channel');
+  const out = await work.run('--test B/delay');
+  expect(out).toMatch(/n1 held packet \d+ for .* when network\.receive returned on n1/);
+  expect(out).not.toContain('went to');
+});
+
+test.each([
+  ['equal.flatMap', 'equal.map', /has the type array, but map emits only these types: number/],
+  [
+    'await Promise.all(runs',
+    'void Promise.all(runs',
+    /was written before its fetch call to n\d had returned/,
+  ],
+])('the report says why reduce lacks values if `%s` becomes `%s`', async (find, replace, report) => {
+  const work = await workAt('mapreduce', '3.1');
+  work.edit(find, replace, 'mine', 'pairs');
+  expect(await work.run('--test A/map-parallelism')).toMatch(report);
 });
 
 test('work that looks unbegun in one run sends nobody back to a step that passes', async () => {

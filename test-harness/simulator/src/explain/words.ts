@@ -32,6 +32,7 @@ export const EXPLAIN = sentences('explain', {
   'slowest/network': '{name} messages in the network',
   'slowest/other': 'a wait on {node}',
   'slow example': 'One example began, and took {time}.',
+  'woken late': 'The work that completed the example began only now, when {name} returned on {node}.',
   poll: 'The loop on {node} kept waking up, so it may only have been waiting for other code.',
   waiting: '{what}{notes}{place}.',
   'waiting/similar': '; {count} such waits on {nodes, } took {time}',

@@ -25,7 +25,7 @@ interface Scene {
 function run({ act, fault, leadMs, slow = { measured: 0 } }: Scene, isRecorded = true): Promise<RunResult> {
   const calls = new CallStack({
     files: [{ path: 'a.ts', text: '' }],
-    statements: [{ line: 10 }, { line: 20 }],
+    statements: [{ line: 10 }, { line: 20 }, { line: 30 }],
   });
   let isDone = false;
   const boot = (context: BootContext): ToyNode => {
@@ -253,6 +253,18 @@ describe('a missed deadline', () => {
       act: (_host, _context, { enter }) => enter(0).pause(enter(1).pause(forever())),
     });
     expect(rows).toEqual(['n1 has been at this await ever since (a.ts:20 ← a.ts:10).']);
+  });
+
+  it("quotes the callers' lines if they wait in the same helper", async () => {
+    const linesOf = async (...callers: number[]) => {
+      const { rows } = await reportOn({
+        act: (_host, _context, { enter }) =>
+          Promise.all(callers.map((at) => enter(at).pause(enter(1).pause(forever())))),
+      });
+      return rows.flatMap(({ line }) => line || []);
+    };
+    const [helper = 0] = await linesOf(0);
+    expect(await linesOf(0, 2)).toEqual([helper - 10, helper + 10]);
   });
 
   it('follows a promise through a function that only returns it', async () => {

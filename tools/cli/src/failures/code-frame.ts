@@ -115,8 +115,9 @@ function throwingLine({ verdict }: Failure, index: LineIndex): Culprit | undefin
   const hasStack = verdict.kind === 'crash' || verdict.kind === 'hang';
   // After another kind of mistake, an exception only notices the damage.
   const own = hasStack && mistake === undefined ? verdict.stack : undefined;
-  const stack =
-    own ?? (hasStack || mistake !== undefined ? framesIn(verdict.explanation?.phrase ?? []).at(0) : '') ?? '';
+  // A result that breaks the contract wasn't thrown. The lines in its evidence only passed it on, and may be right.
+  const isThrown = mistake !== undefined || (hasStack && verdict.property !== 'contract');
+  const stack = own ?? (isThrown ? framesIn(verdict.explanation?.phrase ?? []).at(0) : '') ?? '';
   const [, file = '', number = ''] = /([^\s():]{1,200}):(\d+)/.exec(stack) ?? [];
   const line = index.idOf({ file, line: Number(number) });
   const heading = verdict.kind === 'hang' ? 'The code was still running here:' : 'The error came from here:';

@@ -90,15 +90,20 @@ export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSign
 /**
  * Describes the failure of a step that the learner shouldn't go back to. Either a later edit broke it, or it says to
  * paste code, which would overwrite their work.
+ *
+ * @param hasChosenStep whether the learner chose a later step that fails too. That step's code may cause both failures.
  */
 export function describeSetback(
   io: Io,
   { loaded }: SuiteRun,
   step: Step | undefined,
   run: Row,
+  hasChosenStep = false,
 ): string | undefined {
   if (isRegression(loaded, run))
     return said(io, `${run.test} passed before, so one of your edits since then broke it.`);
-  if (step === undefined || isNotImplemented(run) || !/\bpaste\b/i.test(step.text)) return undefined;
+  if (step === undefined || isNotImplemented(run)) return undefined;
+  const isBegun = run.verdict.status === 'fail' && unbegunIn(run.verdict) === undefined;
+  if (!(hasChosenStep && isBegun) && !/\bpaste\b/i.test(step.text)) return undefined;
   return said(io, `The simpler test ${run.test}, from step ${step.id}, fails too.`);
 }

@@ -102,7 +102,8 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   const { suite, rows } = tested;
   const failed = earlier ?? rows.find((row) => row.test === shown?.test && isRegression(suite.loaded, row));
   const back = steps.find(({ tests }) => tests.some((id) => id === failed?.test));
-  const setback = failed && describeSetback(io, suite, back, failed);
+  const hasChosenStep = suite.options.step !== undefined && !results.some(({ id }) => id === failed?.test);
+  const setback = failed && describeSetback(io, suite, back, failed, hasChosenStep);
   const show = (step: Step): void =>
     showStep(io, lab, readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step);
   if (earlier !== undefined && back !== undefined && setback === undefined) {

@@ -1,5 +1,5 @@
 import type { Sentence } from '@lockstep/sentences';
-import type { Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
+import type { Evidence, Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Slow } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
@@ -60,6 +60,12 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed, limit?: n
   const msOf = ({ atMs, ended = end }: Wait): number =>
     Math.min(ended.atMs, end.atMs) - Math.max(atMs, fromMs);
   const totalMs = end.atMs - fromMs;
+  const time = formatMs(totalMs);
+  const start = { at: { atMs: fromMs }, sentence: say('slow example', { time }) };
+  const events = [{ atMs: fromMs }, { atMs: end.atMs }, end];
+  // If the chain begins shortly before the end, none of its waits caused the delay.
+  if (path.length > 0 && sumOf(path, msOf) < MIN_SHARE * totalMs)
+    return [{ evidence: [start, wait && describeWaking(wait)], events }];
   const rows = largestFirst(path, (one) => `${String(nameOf(one))} ${one.lines[0]?.id}`, msOf).map((same) => {
     const costs = same.toReversed().map((one) => ({
       atMs: Math.max(one.atMs, fromMs),
@@ -91,15 +97,18 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed, limit?: n
       .filter(({ ms }) => poll !== undefined || ms >= MIN_SHARE * totalMs);
     shares.push(...longest.slice(0, MAX_ROWS));
   }
-  const time = formatMs(totalMs);
   const evidence = [
     tabulate(run, { unit: 'time', fromMs, toMs: end.atMs, limit }, rows),
-    { at: { atMs: fromMs }, sentence: say('slow example', { time }) },
+    start,
     ...shares.map((share) => describeShare(run, share, endedBy)),
     poll && say('poll', { node: poll.node }),
   ];
-  const events = [{ atMs: fromMs }, { atMs: end.atMs }, end];
   return [{ summary: poll === undefined ? describeSlowest(slowest, time) : undefined, evidence, events }];
+}
+
+function describeWaking({ kind, node, name = '', ended }: Wait): Evidence | undefined {
+  if (kind !== 'input' || ended === undefined) return undefined;
+  return { at: { atMs: ended.atMs }, sentence: say('woken late', { node, name }) };
 }
 
 function describeSlowest({ waits: [wait], ms }: Share, time: string): Sentence {

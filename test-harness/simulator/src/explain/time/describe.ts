@@ -51,7 +51,16 @@ export function describeShare(
   // One of a goroutine's callers may hold the lock.
   const place = placeOf(wait.lines.slice(0, wait.kind === 'blocked' ? undefined : 2));
   const at = wait.call ?? { atMs: wait.atMs };
-  return { at, line: wait.lines[0], sentence: say('waiting', { what, notes, place }) };
+  return { at, line: lineToQuote(run, wait), sentence: say('waiting', { what, notes, place }) };
+}
+
+/** If several callers are suspended in one helper, such as a signal, only the caller's line says what it waits for. */
+function lineToQuote(
+  { waits = [] }: FailedRun<unknown>,
+  { kind, lines: [own, caller] }: Wait,
+): Evidence['line'] {
+  const isShared = ({ lines }: Wait): boolean => lines[0]?.id === own?.id && lines[1]?.id !== caller?.id;
+  return kind === 'await' && caller !== undefined && waits.some(isShared) ? caller : own;
 }
 
 /** Returns how long a wait took, or has taken so far. */

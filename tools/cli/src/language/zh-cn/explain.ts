@@ -55,6 +55,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'slowest/network': ' {name} 消息的传输',
   'slowest/other': ' {node} 的一处等待',
   'slow example': '其中一次从这时开始，用了 {time}。',
+  'woken late': '直到这时 {node} 上的 {name} 返回，完成这一次所需的工作才开始。',
   poll: '{node} 上的循环反复醒来，它可能只是在等别的代码。',
   waiting: '{what}{notes}{place}。',
   'waiting/similar': '；{nodes、} 上共有 {count} 次同类等待，用了 {time}',

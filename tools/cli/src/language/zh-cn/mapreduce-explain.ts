@@ -28,6 +28,8 @@ export const MAPREDUCE_EXPLAIN: Translation<typeof ENGLISH> = {
   'out of order': '在{attempt}中，先对 {first}、后对 {key} 调用了 reduce，顺序不对。',
   'never reduced': 'map 产生了键 {key}，但{attempt}从未对它调用 reduce。',
   'wrong values': '在{attempt}中，reduce 得到了 {key} 的 {count} 个值，而 map 产生了 {expected} 个。',
+  'wrong type': '在{attempt}中，{key} 有一个值的类型是 {type}，而 map 只产生这些类型：{types、}。',
+  'open fetch': '{attempt}对 {to} 的 {method} 调用还没有返回，它的输出就已经写完了。',
   wrapped: '计数器 "{name}" 是 {count}，正好是正确的值 {expected} 截断为 32 位整数的结果。',
   'keeps throwing': '对 {argument} 的 {count} 次调用都抛出了异常或没有结束，作业却还在重试。',
   'assignment lost': '作业卡在 {task}，它的最后一次分配没有及时到达 {node}。',

@@ -21,7 +21,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '{client} 直到重新连上控制器，才完成了其他组上的操作，而它早就知道那些分片在哪里。等待控制器的操作不能拖住其他操作。',
   told: '得到回复（{what}）',
   'no number': '{operation}() 返回了 {given}，应为配置编号（从 1 开始的整数）',
-  'no configuration': 'query() 必须返回一个配置：编号、{shards} 个分片各自所属的组，以及所有的组',
+  'no configuration': 'query() 必须返回一个配置：编号、{shards} 个分片各自所属组的 id（数字），以及所有的组',
   'no servers': 'query() 返回的组 {group} 中，服务器列表不是由名称组成的数组',
   'configurations/too many': '配置 {number} 已经存在，但只请求过 {changes} 次变更。',
   'configurations/known before': '{operation} 返回了配置 {number}，但调用之前配置 {before} 已经存在',
