@@ -2,9 +2,10 @@ import { makeGrading, readGradingConfig, testsOf } from '@lockstep/grader';
 import { stepsOf } from '@lockstep/site/handout/steps';
 import { discoverLabs, withCourseTerms, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadSuites } from '../src/code/load.ts';
+import { handoutsOf } from '../src/commands/course/course.ts';
 import { commandsLackingIn } from '../src/commands/course/edition.ts';
 import { courseHandout, studentPage } from '../src/commands/course/handouts.ts';
 import { readPrevious } from '../src/commands/course/previous.ts';
@@ -111,6 +112,15 @@ describe("a students' edition", () => {
     const text = studentPage(readFileSync(join(ROOT, 'docs/own-tests.md'), 'utf8'));
     expect(text).toContain('## Unit tests');
     expect(text).not.toMatch(/For teachers|\]\([^#]/);
+  });
+
+  test.each(labs)('of only $id links to no page that it lacks', (lab) => {
+    const pages = handoutsOf([lab], { own: [lab], below: [] }, new Map());
+    const targets = [...pages].flatMap(([path, text]) =>
+      (text.match(/(?<=\]\()[\w./-]+\.(?:md|svg)/g) ?? []).map((link) => posix.join(path, '..', link)),
+    );
+    expect(targets).not.toEqual([]);
+    expect(targets.filter((path) => !pages.has(path))).toEqual([]);
   });
 
   test('says that the store runs on our Raft only once it does', () => {

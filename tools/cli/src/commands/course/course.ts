@@ -27,7 +27,14 @@ import { said, type Io } from '../../terminal/io.ts';
 import { wordsOf } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { commandsLackingIn, packEdition, type Edition } from './edition.ts';
-import { courseHandout, isLimitsPage, isOfHandout, STUDENT_PAGES, studentPage } from './handouts.ts';
+import {
+  courseHandout,
+  handoutText,
+  isLimitsPage,
+  isOfHandout,
+  STUDENT_PAGES,
+  studentPage,
+} from './handouts.ts';
 import { finishWrites, writeTogether } from './journal.ts';
 import { planUpdate, type Texts } from './merge.ts';
 import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
@@ -176,7 +183,7 @@ function newManifest(
 }
 
 /** Returns the handouts with their pictures and the pages that they link to, by path. */
-function handoutsOf(
+export function handoutsOf(
   labs: readonly LabInfo[],
   edition: Edition,
   terms: ReadonlyMap<string, CourseTerms>,
@@ -197,7 +204,7 @@ function handoutsOf(
   for (const id of importedLabs(REPO_ROOT, labs)) {
     const folder = join(REPO_ROOT, 'labs', id);
     for (const name of readdirSync(folder).filter(isLimitsPage))
-      texts.set(`labs/${id}/${name}`, readText(join(folder, name)));
+      texts.set(`labs/${id}/${name}`, handoutText(readText(join(folder, name)), { id }, labs));
   }
   return texts;
 }

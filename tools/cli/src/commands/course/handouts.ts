@@ -42,7 +42,7 @@ export function studentPage(text: string): string {
 }
 
 /** Adapts a handout to a course's files. Links to files that the course lacks become plain text. */
-export function handoutText(text: string, lab: LabInfo, labs: readonly LabInfo[]): string {
+export function handoutText(text: string, lab: Pick<LabInfo, 'id'>, labs: readonly LabInfo[]): string {
   return text.replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
     if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
     if (STUDENT_PAGES.some((page) => target.replace(/#.*/, '').endsWith(page))) return whole;
