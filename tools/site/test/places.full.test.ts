@@ -45,7 +45,7 @@ test('Back, a reload, another language and another file keep the step, the scrol
 });
 
 for (const [route, page] of [
-  ['#/lab/raft/part-b-log-replication-20-points', 'step-4'],
+  ['#/lab/raft/part-b-log-replication-20-points', 'step-4.1'],
   ['#/lab/raft/the-simulated-world', 'the-simulated-world'],
   ['?lang=zh-CN#/lab/raft/模拟环境', 'the-simulated-world'],
   ['#/lab/raft/no-such-heading', 'overview'],
