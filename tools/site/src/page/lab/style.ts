@@ -208,6 +208,8 @@ const CODE = `
 .results .ways-on { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem .5rem; margin: 0;
   position: sticky; bottom: -.5rem; padding: .35rem 0; background: inherit;
   font-size: 13px; }
+/* Beside a timeline the results are short, so these buttons would cover the cause. */
+.side-run .results .ways-on { position: static; }
 .results .ways-on > * { padding: .15rem .6rem; border: 1px solid var(--line); border-radius: .35rem;
   background: var(--page); color: inherit; text-decoration: none; }
 .results .failure .to-timeline { border-color: var(--link); color: var(--link); font-weight: 600; }
