@@ -16,6 +16,16 @@ test("the next step is the first unfinished one, even if its tests weren't chose
   const run = await zabBeforeStep4();
   const { out } = await run('--part', 'A', '--seeds', '1');
   expect(out).toMatch(/isn't finished: zab\/B\/.*\nWork on step 4,.*\n.* test zab --step 4 --impl mine/);
+  expect(out).not.toContain('Start with');
+});
+
+test("an unwritten step is the only place to start, even if a later step's test has a report", async () => {
+  const cwd = makeFolder();
+  await lockstep(['new', 'kv', 'mine', '--step', '3a'], { cwd });
+  const tests = 'kv/A/*,kv/B/basic,kv/B/speed';
+  const { out } = await lockstep(['test', 'kv', '--impl', 'mine', '--test', tests, '--seeds', '1'], { cwd });
+  expect(out).toMatch(/Work on step 3a,.*\n.* test kv --step 3a --impl mine/);
+  expect(out).not.toContain('Start with');
 });
 
 test("--step runs a step's tests, and its commands keep to steps", async () => {

@@ -40,12 +40,13 @@ export function showTotals(io: Io, { suite, status, report, isPartial }: Tested)
   else for (const sentence of suite.lab.course?.summary ?? []) io.out(said(io, sentence));
 }
 
-/** Prints what the scores of these labs leave open, and what to do next. */
+/** Prints what the scores of these labs leave open, and what to do next. `start` is the lab to point to, if any. */
 export async function showEnd(
   io: Io,
   labs: readonly Tested[],
   range: SeedRange,
   signal: AbortSignal,
+  start: Tested | undefined,
 ): Promise<void> {
   showRaceChecks(io, labs);
   for (const { suite, report } of labs) {
@@ -66,14 +67,14 @@ export async function showEnd(
       io,
       labs.map(({ suite }) => suite),
     );
-  if (
+  const isStepFirst =
     failed !== undefined &&
     failed.status === EXIT.failed &&
     failed.report.tests.some(({ status }) => status !== 'pass') &&
     failed.suite.options.impl !== undefined &&
-    !failed.suite.loaded.lab.dialect
-  )
-    await showNextStep(io, failed, signal);
+    !failed.suite.loaded.lab.dialect &&
+    (await showNextStep(io, failed, signal));
+  if (start !== undefined && (start.isExplained === true || !isStepFirst)) showStart(io, start);
   const [only] = labs;
   if (only === undefined || only.suite.base.together !== undefined) return;
   const { lab, loaded, options } = only.suite;
@@ -87,7 +88,7 @@ export async function showEnd(
 }
 
 /** Names the failure whose report was printed, and repeats its command. */
-export function showStart(io: Io, { failures: [first], isExplained }: Tested): void {
+function showStart(io: Io, { failures: [first], isExplained }: Tested): void {
   if (first === undefined) return;
   const { id } = first.failure.test;
   const title =

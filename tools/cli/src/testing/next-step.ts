@@ -76,8 +76,11 @@ function isCurrent(steps: readonly Step[], step: Step, results: readonly Measure
   );
 }
 
-/** Names the first unfinished step of the handout, and the help for its failures. */
-export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<void> {
+/**
+ * Names the first unfinished step of the handout, and the help for its failures. Returns true if that step comes
+ * before the failure whose report was printed.
+ */
+export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<boolean> {
   const { lab } = tested.suite;
   const results = tested.report.tests;
   const shown = tested.failing[0] && (await recheckUnbegun(tested, tested.failing[0], signal));
@@ -98,7 +101,7 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   const last = isRare ? undefined : (own ?? first);
   const before = steps.slice(0, last === undefined ? 0 : steps.indexOf(last));
   const earlier = await whileSaying(io, 'checking earlier steps', firstUnfinished(tested, before, signal));
-  if (signal.aborted) return;
+  if (signal.aborted) return false;
   const { suite, rows } = tested;
   const failed = earlier ?? rows.find((row) => row.test === shown?.test && isRegression(suite.loaded, row));
   const back = steps.find(({ tests }) => tests.some((id) => id === failed?.test));
@@ -109,7 +112,8 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   if (earlier !== undefined && back !== undefined && setback === undefined) {
     io.out(said(io, `An earlier step isn't finished: ${earlier.test} fails.`));
     show(back);
-    return io.out(`  ${stepCommand(io, suite, back.id)}`);
+    io.out(`  ${stepCommand(io, suite, back.id)}`);
+    return true;
   }
   if (setback !== undefined) io.out(setback);
   const replay = earlier && replayOfRun(io, suite, earlier);
@@ -119,6 +123,9 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   // A student who hasn't written the step yet isn't stuck.
   if (own && isShown && shown.verdict.status === 'fail' && unbegunIn(shown.verdict) === undefined)
     offerHelp(io, lab, own);
+  if (shown === undefined || isShown || own === undefined || own === back) return false;
+  io.out(`  ${stepCommand(io, suite, own.id)}`);
+  return true;
 }
 
 function offerHelp(io: Io, lab: LabInfo, { id }: Step): void {

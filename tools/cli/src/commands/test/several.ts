@@ -11,7 +11,7 @@ import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
 import { showCauses } from '../../testing/causes.ts';
-import { showEnd, showStart, showTotals } from '../../testing/ending.ts';
+import { showEnd, showTotals } from '../../testing/ending.ts';
 import { explainFirst } from '../../testing/failures.ts';
 import { keepLooking } from '../../testing/keep-looking.ts';
 import { prepareSuite, type SuiteRun, type TestRequest } from '../../testing/prepare.ts';
@@ -126,8 +126,7 @@ async function showLast(
   const results: Tested[] = [];
   for (const tested of ran) results.push(await withRaces(io, tested, signal));
   showAll(io, [...labs.keys()], results);
-  await showEnd(io, results, range, signal);
-  if (start !== undefined) showStart(io, start);
+  await showEnd(io, results, range, signal, start);
   const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
   showIfOurs(io, ours, {});
 }
