@@ -66,6 +66,7 @@ export { describeRestore, explainAnswer, explainDivergence, restoresOf } from '.
 export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
 export { slowRequest, type Timed } from './time/critical-path.ts';
 export { contains, fieldsOf, membersOf, quote, quoteBriefly, shapeOf } from './values.ts';
+export { LineIndex } from '../trace/source-lines.ts';
 export {
   describeAnswer,
   describeDivergence,

@@ -3,10 +3,9 @@
  * unrelated bugs too. So we go by the record: the pause split some work, the server's state changed in between, and
  * the failure points at that work.
  */
-import { groupBy, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
+import { groupBy, LineIndex, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
 import type { Explainer, Fact, FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { Lab, Observation, Occurrence } from '@lockstep/test-harness/suite';
-import { LineIndex } from '@lockstep/test-harness/trace';
 import { say } from '../run/words.ts';
 import { recordingPauses, type Pause } from './record.ts';
 import { Sections } from './sections.ts';

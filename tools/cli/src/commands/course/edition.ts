@@ -157,7 +157,7 @@ function manifestOf(root: string): RootManifest {
 }
 
 /** Expands the `files` list of package.json, so that a checkout and an installed package give the same result. */
-function packageFiles(root: string, patterns: readonly string[]): string[] {
+export function packageFiles(root: string, patterns: readonly string[]): string[] {
   const wanted = patterns.map((pattern) => {
     const text = pattern
       .replace(/\/\*\*$/, '')
