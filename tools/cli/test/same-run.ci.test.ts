@@ -19,14 +19,19 @@ function commandsIn(text: string): string[][] {
   );
 }
 
-/** Pastes each command of a report on broken code, so each must show a failure. */
+/** Pastes each command of a report on broken code. Each must show a failure, or the help for a step. */
 async function pasteAll({ out }: Outcome, cwd: string): Promise<void> {
   const commands = commandsIn(out);
   expect(commands, out).not.toEqual([]);
   for (const args of commands) {
-    const pasted = await lockstep(args[0] === 'test' ? [...args, '--bail'] : args, { cwd });
-    expect(pasted.status, `${args.join(' ')}\n${pasted.err}`).toBe(1);
-    expect(pasted.out).toMatch(args[0] === 'replay' ? /the same as when it was recorded|Shrunk/ : /✗/);
+    const [command, target = ''] = args;
+    const isHelp = command === 'mistakes' || command === 'solution';
+    const pasted = await lockstep(command === 'test' ? [...args, '--bail'] : args, { cwd });
+    expect(pasted.status, `${args.join(' ')}\n${pasted.err}`).toBe(isHelp ? 0 : 1);
+    if (isHelp) expect((pasted.out + pasted.err).toLowerCase()).toContain(`step ${args.at(-1)}`);
+    else if (command !== 'replay') expect(pasted.out).toContain('✗');
+    else if (target.endsWith('.json')) expect(pasted.out).toMatch(/the same as when it was recorded|Shrunk/);
+    else expect(pasted.out).toContain(`✗ ${target}, seed ${args[args.indexOf('--seed') + 1]}:`);
   }
 }
 
