@@ -330,7 +330,7 @@ test('an unhandled rejection fails the run if process is a copy, as in Jest', as
   const listeners = real.listeners('unhandledRejection');
   // If an earlier file has loaded Nx, `emit` sends every event to the global `process`. The copy would then get
   // vitest's messages, and the worker would wait for them forever.
-  const emit = vi.spyOn(real, 'emit').mockImplementation(EventEmitter.prototype.emit);
+  const emit = vi.spyOn(real as EventEmitter, 'emit').mockImplementation(EventEmitter.prototype.emit);
   onTestFinished(() => emit.mockRestore());
   vi.stubGlobal('process', Object.create(real, Object.getOwnPropertyDescriptors(new EventEmitter())));
   onTestFinished(() => void vi.unstubAllGlobals());
