@@ -27,12 +27,7 @@ describe('a register on quorums', () => {
   });
 
   test('a failure in a late episode shrinks to one episode', { tags: 'full' }, async () => {
-    const findings = { warnings: new Map(), unused: new Set(), bindsClocks: false };
-    const subject = {
-      ...quorumRegister(REGISTER_BUGS[0]),
-      onEscape: () => undefined,
-      findings,
-    } as unknown as Subject;
+    const subject: Subject = { ...(quorumRegister(REGISTER_BUGS[0]) as SimulationOptions), ...shared() };
     let late = await run(subject, { seed: '1' });
     for (let seed = 2; late.verdict.status === 'pass' || late.simulatedMs < 2 * EPISODE_MS; seed++)
       late = await run(subject, { seed: String(seed) });
