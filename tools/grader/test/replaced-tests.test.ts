@@ -13,6 +13,7 @@ import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '../src/released/corre
 import { classTests } from '../src/released/class-tests.ts';
 import RELEASE_1_4_0 from '../../runs/src/released/release-1.4.0.json';
 import RELEASE_1_5_0 from '../../runs/src/released/release-1.5.0.json';
+import RELEASE_1_6_0 from '../../runs/src/released/release-1.6.0.json';
 import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass } from './helpers.ts';
 
 const GENERAL = 'raft/E/worlds';
@@ -159,6 +160,7 @@ test.each([
 test.each([
   ...Object.entries(RELEASE_1_4_0).map(([id, lab]) => ({ release: 9, id, ...lab })),
   ...Object.entries(RELEASE_1_5_0).map(([id, lab]) => ({ release: 10, id, ...lab })),
+  ...Object.entries(RELEASE_1_6_0).map(([id, lab]) => ({ release: 11, id, ...lab })),
 ])(
   'a class of release $release keeps each test of $id with its points',
   async ({ release, id, tests, scoring }) => {

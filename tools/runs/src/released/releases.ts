@@ -5,6 +5,7 @@ import RELEASE_5D3E282A from './release-1.2.0.json';
 import RELEASE_6AB7C56D from './release-1.3.0.json';
 import RELEASE_AD442E77 from './release-1.4.0.json';
 import RELEASE_36863EB7 from './release-1.5.0.json';
+import RELEASE_F9BF7F42 from './release-1.6.0.json';
 import TESTS_6D09C285 from './tests-6d09c285.json';
 
 /*
@@ -47,6 +48,7 @@ const RECORDS: readonly Readonly<Record<string, LabRecord>>[] = [
   RELEASE_6AB7C56D,
   RELEASE_AD442E77,
   RELEASE_36863EB7,
+  RELEASE_F9BF7F42,
 ];
 
 /** All released versions, oldest first. */
