@@ -67,7 +67,13 @@ export function replicatedLogLab({
     boot: (context) => boot(context, algorithm.entry),
     firstSteps: partOf(algorithm.id, firstSteps),
     searched: searched.map((test) => ({ ...test, id: test.id.replace('raft/', `${algorithm.id}/`) })),
-    neededParts,
+    neededParts: {
+      ...neededParts,
+      'A/later-term': 'B',
+      'A/stale-leader': 'B',
+      'A/deaf-candidate': 'B',
+      'A/rivals': 'B',
+    },
     parts: parts.map((part) => partOf(algorithm.id, part)),
   });
 }

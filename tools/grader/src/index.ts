@@ -67,6 +67,7 @@ export { copySources } from './class/copy-sources.ts';
 export { makeGrading, NO_CONFIG } from './config/grading.ts';
 export type { Grading, GradingInput } from './config/grading.ts';
 export type { Override } from './config/overrides.ts';
+export { noteOnMoved } from './config/needed-parts.ts';
 export type { LabPlan } from './config/plan.ts';
 export { findAssignment, forAssignment } from './config/assignments.ts';
 export { readGradingConfig } from './config/read.ts';

@@ -63,6 +63,7 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   /**
    * The last part that each scenario or searched test needs, as in `{ 'search/worlds': 'C' }`. An assignment that ends
    * before that part doesn't run it. `*` sets the default, which is otherwise the lab's last part.
+   * List a graded test only if its step is in a later part, as in `{ 'A/rivals': 'B' }`. It counts with that part.
    */
   readonly neededParts?: Readonly<Record<string, string>>;
   /**

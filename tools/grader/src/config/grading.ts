@@ -11,6 +11,7 @@ import type { Results } from '../results.ts';
 import { hardestFirst, namesSeeds } from './hardest-first.ts';
 import { asNamed, readOverrides, type Override } from './overrides.ts';
 import { patternsOf } from './patterns.ts';
+import { noteOnMoved } from './needed-parts.ts';
 import { overrideTargets, planAssignment, planLab, type LabPlan } from './plan.ts';
 import { atSetting } from './places.ts';
 import { readSecret, type ReadConfig } from './read.ts';
@@ -168,6 +169,7 @@ function notesOnPlans(
     ...notesOnDeadlines(roster, policies),
     ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
     ...plans.flatMap((plan) => notesOnNoPoints(plan, config, keyOf(plan))),
+    ...plans.flatMap(noteOnMoved),
     ...[noteOnLater, noteOnRestored, noteOnDisplaced, noteOnLeftOut].flatMap((note) =>
       plans.flatMap((plan) => note(plan, keyOf(plan))),
     ),

@@ -1,8 +1,9 @@
-import { graderSeed, secretSeed, testsOf } from '@lockstep/runs';
+import { graderSeed, secretSeed, sum, testsOf } from '@lockstep/runs';
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../points/late.ts';
 import { partsAsReleased } from '../released/dialect-rules.ts';
 import { classTests, CURRENT_RELEASE } from '../released/index.ts';
+import { movedTests, type MovedTest } from './needed-parts.ts';
 import { fitsPattern, patternsOf } from './patterns.ts';
 import type { GradingConfig, LabConfig } from './schema.ts';
 import { isSearch, narrowSearch, planSearch, searchPart, type SearchPlan } from './search-plan.ts';
@@ -42,6 +43,8 @@ export interface LabPlan {
   readonly restoredTests?: readonly string[];
   /** Tests that a pattern matches, but that aren't graded because it also matches a test that they replaced. */
   readonly displacedTests?: readonly string[];
+  /** Tests that are added or left out because they need a later part's steps. */
+  readonly moved?: readonly MovedTest[];
   /** Applies the settings to the parts that another language has instead of the lab's. The total stays the same. */
   readonly choose?: (parts: readonly PartInfo[]) => PartInfo[];
   /** The graded tests that only another language has. */
@@ -84,6 +87,8 @@ export interface PlanInput {
 const FIRST_RELEASE_WITH_SEED_CHECK = 9;
 /** The classes of earlier releases keep their search. Assignments don't: they promise to run only their parts. */
 const FIRST_RELEASE_WITH_NARROW_SEARCH = 11;
+/** In earlier releases, every test counts with the part in its id. */
+const FIRST_RELEASE_WITH_MOVED_TESTS = 12;
 
 /** Plans the grading of a lab. Throws {@link BadGrading} if the configuration names an unknown test or part. */
 export function planLab(input: PlanInput): LabPlan {
@@ -99,8 +104,10 @@ export function planLab(input: PlanInput): LabPlan {
   checkNames({ ...whole, parts: [...whole.parts, ...extra] }, anyTests, config);
   const planned = planSearch(lab, config);
   const { dropped, awarded } = remediesOf(lab, [...anyTests, ...(planned ? [planned.test] : [])], config);
+  const moved = release < FIRST_RELEASE_WITH_MOVED_TESTS ? [] : movedTests(lab, patterns);
   const isListed = (id: string): boolean =>
-    !dropped.includes(id) && patterns.some((pattern) => fitsPattern(id, pattern));
+    !dropped.includes(id) &&
+    (moved.find((test) => test.id === id)?.isListed ?? patterns.some((pattern) => fitsPattern(id, pattern)));
   const late = latePolicy(config.late);
   const { safetyCeiling = 100, raceCeiling = 100 } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
@@ -108,7 +115,7 @@ export function planLab(input: PlanInput): LabPlan {
     ![...own.later, ...own.displaced].includes(id) && isListed(id);
   const planOther = (others: readonly PartInfo[]): PartInfo[] =>
     planParts(partsAsReleased(others, release, patterns), ({ id }) => isListed(id), config);
-  const inTypeScript = planParts(whole.parts, isGraded, config);
+  const inTypeScript = planParts(whole.parts, isGraded, config, moved);
   const named = suiteNamedBy(config, ours, otherSuites);
   const inOther = extra.length > 0 ? [...inTypeScript, ...planOther(extra)] : named && planOther(named);
   const graded = inOther === undefined ? inTypeScript : alignedWith(inTypeScript, inOther);
@@ -135,16 +142,14 @@ export function planLab(input: PlanInput): LabPlan {
     ...(raceCeiling === 100 ? {} : { raceCeiling }),
     ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
-    replacesUnfairSeeds:
-      input.unfairSeeds === undefined
-        ? release >= FIRST_RELEASE_WITH_SEED_CHECK
-        : input.unfairSeeds === 'replaced',
+    replacesUnfairSeeds: replacesUnfairSeeds(input),
     dropped,
     awarded,
     edition: release,
     laterTests: own.later,
     restoredTests: own.restored,
     displacedTests: own.displaced,
+    moved,
     choose,
     otherTests: otherSuites
       .map(choose)
@@ -166,12 +171,16 @@ export function planAssignment(input: PlanInput): LabPlan {
   const added = apart.some(isListed) ? [] : apart;
   const plan = planLab({ ...input, config: { ...input.config, tests: [...tests, ...added] } });
   const remedied = [...(plan.dropped ?? []), ...(plan.awarded ?? [])].filter(
-    (id) => isListed(id) || added.includes(id) || isSearch(id),
+    (id) => isListed(id) || added.includes(id) || isSearch(id) || plan.moved?.some((test) => test.id === id),
   );
   const stray = [...drop, ...award].find((pattern) => !remedied.some((id) => fitsPattern(id, pattern)));
   if (stray !== undefined) throw new BadGrading(`"${stray}" isn't a test of this assignment.`);
   const lab = { ...plan.lab, parts: input.lab.parts };
   return plan.search ? { ...plan, search: narrowSearch(plan.search, lab, testsOf(plan.lab)) } : plan;
+}
+
+function replacesUnfairSeeds({ unfairSeeds, release = CURRENT_RELEASE }: PlanInput): boolean {
+  return unfairSeeds ? unfairSeeds === 'replaced' : release >= FIRST_RELEASE_WITH_SEED_CHECK;
 }
 
 /** The valid targets of an override. */
@@ -214,17 +223,24 @@ function planParts(
   parts: readonly PartInfo[],
   isGraded: (test: TestInfo) => boolean,
   config: LabConfig,
+  moved: readonly MovedTest[] = [],
 ): PartInfo[] {
-  return parts.map((part) => planPart(part, isGraded, config)).filter(({ tests }) => tests.length > 0);
-}
-
-function planPart(part: PartInfo, isGraded: (test: TestInfo) => boolean, config: LabConfig): PartInfo {
-  const tests = part.tests
-    .filter(isGraded)
-    .map((test) => ({ ...test, points: lastFitting(test.id, config.points) ?? test.points }));
-  const worth = config.parts?.[part.id];
-  const planned = { ...part, tests };
-  return worth === undefined ? planned : (scaled([planned], worth)[0] ?? planned);
+  const pointsOf = (test: TestInfo): number => lastFitting(test.id, config.points) ?? test.points;
+  const graded = parts.map((part) => ({ ...part, tests: part.tests.filter(isGraded) }));
+  // A moved test shares the later part's total, but stays listed in its own part, as it is at home.
+  const payerOf = (test: TestInfo, own: PartInfo): string =>
+    moved.find(({ id }) => id === test.id)?.part ?? own.id;
+  const weigh = (test: TestInfo, payer: string): TestInfo => {
+    const sharing = graded.flatMap((part) => part.tests.filter((one) => payerOf(one, part) === payer));
+    const [worth, total] = [config.parts?.[payer], sum(sharing.map(pointsOf))];
+    return {
+      ...test,
+      points: worth === undefined || total === 0 ? pointsOf(test) : (pointsOf(test) * worth) / total,
+    };
+  };
+  return graded
+    .map((part) => ({ ...part, tests: part.tests.map((test) => weigh(test, payerOf(test, part))) }))
+    .filter(({ tests }) => tests.length > 0);
 }
 
 function testsIn(parts: readonly PartInfo[]): TestInfo[] {
@@ -237,11 +253,11 @@ function totalOf(parts: readonly PartInfo[]): number {
 
 /** Scales the parts' points to the given total. */
 function scaled(parts: readonly PartInfo[], worth: number): PartInfo[] {
-  const sum = totalOf(parts);
-  if (sum === 0) return [...parts];
+  const total = totalOf(parts);
+  if (total === 0) return [...parts];
   return parts.map((part) => ({
     ...part,
-    tests: part.tests.map((test) => ({ ...test, points: (test.points * worth) / sum })),
+    tests: part.tests.map((test) => ({ ...test, points: (test.points * worth) / total })),
   }));
 }
 

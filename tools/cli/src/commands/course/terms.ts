@@ -1,5 +1,5 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
-import { forAssignment, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
+import { forAssignment, noteOnMoved, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
 import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
 import { toLocal } from '@lockstep/grader/points/zones';
 import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
@@ -60,7 +60,12 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
     ...(due === undefined ? {} : { due }),
     ...(assignment !== undefined && { assignment }),
     summary: summaryOf(assignment, total, hiddenPoints, due),
-    rules: [...lateRules(plan, grading), ...scoringRules(plan, grading), ...describeAwarded(awarded)],
+    rules: [
+      ...lateRules(plan, grading),
+      ...scoringRules(plan, grading),
+      ...describeAwarded(awarded),
+      ...noteOnMoved(plan),
+    ],
     scoring: {
       layers: plan.layers,
       credit: grading.credit,

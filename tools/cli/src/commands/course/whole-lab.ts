@@ -69,12 +69,11 @@ export function withUngradedTests(
     : previous.labs.includes(lab)
       ? all
       : [];
-  const parts = [...new Set([...graded, ...released].map(partOfTest))];
+  const needed = (id: string): string => lab.neededParts?.[id.slice(lab.id.length + 1)] ?? partOfTest(id);
+  const parts = [...graded, ...released].filter((id) => needed(id) === partOfTest(id)).map(partOfTest);
   // A part that only another language has, such as Go's R, is outside the order of the letters.
   const ordered = parts.filter((part) => lab.parts.some(({ id }) => id === part));
-  const below = all.filter(
-    (id) => !parts.includes(partOfTest(id)) && ordered.some((part) => part > partOfTest(id)),
-  );
+  const below = all.filter((id) => !parts.includes(needed(id)) && ordered.some((part) => part > needed(id)));
   const ungraded = [...new Set([...released, ...below])].filter((id) => !graded.includes(id)).sort();
   return ungraded.length === 0 ? terms : { ...terms, ungraded };
 }
