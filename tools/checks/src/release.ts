@@ -1,6 +1,7 @@
 /** `npm run release` records what this version promises: its types, tests, points, stored runs and labs. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { recordSolution } from '@lockstep/cli/labs/worked-parts';
 import { buildReference, discoverLabs, runIdentity, type LabInfo } from '@lockstep/test-harness/runner';
 import { ROOT } from './files.ts';
 import { importPaths, promised, recordDeclarations, releasedDeclarations } from './promise/declarations.ts';
@@ -38,9 +39,11 @@ const oneListPerLine = JSON.stringify(labs, undefined, 2).replace(/\[\n[^]*?\n *
 writeFileSync(join(ROOT, file), `${oneListPerLine}\n`);
 recordDeclarations(version, promised(importPaths(), [...releasedDeclarations().values()]));
 freezeLabs(version);
+for (const lab of await discoverLabs()) recordSolution(lab);
 await freezeGeneratedLab(version);
 console.log(`Wrote these, which you need to commit:
   ${file}: add it to RECORDS in releases.ts, in the same folder
   tools/checks/test/fixtures/declarations/${version}.json.br
   ${RELEASED_LABS}/${version}.json.br
+  labs/*/steps/released.json.br
   tools/nx-plugin/test/fixtures/released/${version}: add a teacher's suite, as the earlier releases have`);

@@ -1,12 +1,18 @@
 import { engine } from '@lockstep/runs';
+import type { Files } from '@lockstep/site/formats';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReadConfig } from '@lockstep/grader';
 import { expect, test } from 'vitest';
+import { compareClass, type ClassCode } from '../../grader/src/similarity/compare-class.ts';
 import { findMatches } from '../../grader/src/similarity/matches.ts';
 import { GivenCode } from '../../grader/src/similarity/work.ts';
 import { disguised, STYLES } from '../../grader/test/disguises.ts';
+import { RAFT_STEPS } from '../../site/test/student.ts';
 import { baselineOf } from '../src/grading/baseline.ts';
+import { findLab } from '../src/labs/choose.ts';
+import { workedUpTo } from '../src/labs/worked-parts.ts';
+import MAPREDUCE_1_5_0 from './fixtures/released-solution-36863eb7.json' with { type: 'json' };
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 const LABS = await engine.discoverLabs();
@@ -17,7 +23,8 @@ test.each(LABS)(
     const { known, given } = await baselineOf(lab, LABS, { config: {}, folder: '.' } as ReadConfig);
     const code = new GivenCode(given);
     const ours = known.map(({ files }) => code.subtractFrom(files).prints);
-    expect(findMatches(ours, [], () => false).matches).toEqual([]);
+    const areWorked = (...pair: number[]): boolean => pair.every((i) => known[i]?.title.includes('worked'));
+    expect(findMatches(ours, [], areWorked).matches).toEqual([]);
     const copies = Object.values(STYLES).map(
       (style) => code.subtractFrom(disguised(known[0]?.files ?? new Map(), style)).prints,
     );
@@ -27,6 +34,50 @@ test.each(LABS)(
     );
   },
 );
+
+/** Compares a class, in a course that may have released the solution up to a part. */
+async function matchesIn(
+  lab: string,
+  work: readonly (Files | undefined)[],
+  released?: string,
+): Promise<string[]> {
+  const course = makeFolder({
+    'labs/README.md': '',
+    'package.json': JSON.stringify({ lockstep: { solutions: { [lab]: released } } }),
+  });
+  const read = { config: { similarity: { course } }, folder: '.' } as ReadConfig;
+  const submissions = work.map((_, i) => ({ name: String(i), labs: [{ lab }] }));
+  const { pairs } = compareClass({
+    results: { submissions } as ClassCode['results'],
+    roster: [],
+    code: { read: (name) => new Map(Object.entries(work[Number(name)] ?? {})) },
+    baselines: new Map([[lab, await baselineOf(findLab(LABS, lab), LABS, read)]]),
+  });
+  return pairs.map(({ other, share }) => `${other}: ${share}`);
+}
+
+test.each(LABS)('$id: a copy of part A or B matches only our solution of that part', async (lab) => {
+  for (const part of ['A', 'B'])
+    expect(await matchesIn(lab.id, [workedUpTo(lab, part).at(-1)])).toEqual([
+      `our worked solution up to part ${part}: 1`,
+    ]);
+});
+
+test("another part A on the starter and the handout's samples matches nothing", async () => {
+  const files = { ...workedUpTo(findLab(LABS, 'raft'))[0] };
+  for (const [path, old, text] of (['0.2', '1', '2', '3'] as const).flatMap((step) => RAFT_STEPS[step])) {
+    expect(files[path]).toContain(old);
+    files[path] = files[path]?.replace(old, text) ?? '';
+  }
+  expect(await matchesIn('raft', [files])).toEqual([]);
+});
+
+test('a solution that was released under 1.5.0 is no match, but its unreleased parts are', async () => {
+  expect(await matchesIn('mapreduce', [MAPREDUCE_1_5_0, MAPREDUCE_1_5_0], 'C')).toEqual([]);
+  expect(await matchesIn('mapreduce', [MAPREDUCE_1_5_0], 'B')).toEqual([
+    expect.stringContaining('our worked solution:'),
+  ]);
+});
 
 test('the terminal names a whole ring in one line, and gives no all-clear for starters', async () => {
   const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

@@ -8,12 +8,12 @@ import {
   type ReadConfig,
 } from '@lockstep/grader';
 import { engine } from '@lockstep/runs';
-import { workedSteps } from '@lockstep/site';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { releasedIn, releasedSteps } from '../labs/solutions.ts';
-import { readSolution } from '../labs/stored.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { releasedIn } from '../labs/solutions.ts';
+import { sourcesUpTo, workedUpTo } from '../labs/worked-parts.ts';
 import { readFiles, readText } from '../system/read-files.ts';
 import { brokenLabs } from '../labs/broken-labs.ts';
 
@@ -46,7 +46,7 @@ async function ourCode(lab: LabInfo, labs: readonly LabInfo[]): Promise<KnownCod
     [...codeIn(folder)].map(([path, text]) => [`${basename(dirname(folder))}/${path}`, text] as const),
   );
   const known: KnownCode[] = [
-    { title: 'our worked solution', name: 'lockstep-worked-solution', files: workedUpTo(lab, () => true) },
+    ...workedParts(lab),
     { title: 'our reference solution', name: 'lockstep-reference', files: new Map(reference) },
   ];
   const examples = join(REPO_ROOT, 'examples/submissions');
@@ -111,20 +111,24 @@ function stockGiven({ folder }: LabInfo): Files[] {
 function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Files[] {
   if (!existsSync(join(course, 'labs')))
     throw new BadGrading(`similarity: ${course} isn't a course created by "lockstep course".`);
-  const released = releasedIn(course);
+  const sources = Object.entries(releasedIn(course)).flatMap(([id, part]) =>
+    labs.flatMap((one) => (one.id === id ? sourcesUpTo(one, part) : [])),
+  );
   return [
     codeIn(join(course, 'work', lab.id)),
     snippetsIn(join(course, 'labs', lab.id)),
-    ...labs.flatMap((one) =>
-      releasedSteps(one, released).map((last) => workedUpTo(one, (id) => id === last)),
-    ),
+    new Map(sources.map((text, i) => [`${i}.ts`, text])),
   ];
 }
 
-/** Returns our worked solution after the last of these steps. */
-function workedUpTo({ folder }: LabInfo, isWanted: (step: string) => boolean): Files {
-  const step = workedSteps(readSolution(folder)).findLast(({ id }) => isWanted(id));
-  return new Map(Object.entries(step?.after ?? {}).filter(([path]) => path.endsWith('.ts')));
+/** Later steps rewrite earlier ones, so a copy of one part may have little in common with the finished solution. */
+function workedParts(lab: LabInfo): KnownCode[] {
+  const all = [undefined, ...lab.parts.map(({ id }) => id)].map((part) => ({
+    title: part === undefined ? 'our worked solution' : `our worked solution up to part ${part}`,
+    name: part === undefined ? 'lockstep-worked-solution' : `lockstep-worked-part-${part}`,
+    files: new Map(Object.entries(workedUpTo(lab, part).at(-1) ?? {})),
+  }));
+  return all.filter((one) => one === all.find(({ files }) => isDeepStrictEqual(files, one.files)));
 }
 
 /** A snippet may be a whole file, some statements or some methods, so it's read both in a class and on its own. */

@@ -58,6 +58,7 @@ function allParts({ firstSteps, parts }: LabInfo): PartInfo[] {
   return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts];
 }
 
-function partsOf(lab: LabInfo): string[] {
+/** Lists the ids of a lab's parts, beginning with its first steps. */
+export function partsOf(lab: LabInfo): string[] {
   return allParts(lab).map(({ id }) => id);
 }

@@ -125,6 +125,9 @@ function identicalFiles(
     [...digests].flatMap(([digest, file]) => {
       const other = owners.get(digest)?.find((i) => !areTeammates(students[student], students[i]));
       if (other === undefined || rings.of(student) === rings.of(other)) return [];
+      // Several stages of our solution have the same file. A match with one of them explains it.
+      if (owners.get(digest)?.some((i) => i >= students.length && rings.of(i) === rings.of(student)))
+        return [];
       if (!listed.join(`${digest} ${student}`, `${digest} ${other}`)) return [];
       // Equal solutions make one group, and not one for each of their files.
       if (file === undefined) rings.join(student, other);

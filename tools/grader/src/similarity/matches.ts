@@ -95,6 +95,9 @@ class Index {
     const shared = this.#works.map(() => 0);
     for (const hash of prints)
       for (const work of this.#owners.get(hash) ?? []) shared[work] = (shared[work] ?? 0) + 1;
+    // Dice's coefficient. The share can't tell a solution from an earlier stage that it contains.
+    const closeness = ({ other }: Match): number =>
+      (shared[other] ?? 0) / (prints.length + (this.#works[other]?.length ?? 0));
     return shared
       .flatMap((count, other) => {
         const share = count / Math.min(prints.length, this.#works[other]?.length ?? 0);
@@ -102,6 +105,6 @@ class Index {
           ? [{ student, other, isKnown, share }]
           : [];
       })
-      .sort((a, b) => b.share - a.share);
+      .sort((a, b) => closeness(b) - closeness(a));
   }
 }
