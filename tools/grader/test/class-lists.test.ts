@@ -49,6 +49,24 @@ describe('a CSV list', () => {
     expect(rows(content)).toEqual(clean);
   });
 
+  test.each(['utf8', 'latin1', 'utf16le'] as const)('may end with a million empty rows in %s', (encoding) => {
+    expect(rows(Buffer.from(`${table(';', '\r\n')}\r\n${';;\r\n'.repeat(2 ** 20)}`, encoding))).toEqual(
+      clean,
+    );
+  });
+
+  test('keeps its line numbers and quoted cells when empty rows are skipped', () => {
+    const gaps = fc.array(fc.constantFrom(',\n', '"",""\n', ' , \n', '\n'));
+    fc.assert(
+      fc.property(gaps, (gap) => {
+        const name = `a\n${gap.join('')}b`;
+        const read = readTable(file(`id,name\n${gap.join('')}1,"${name.replaceAll('"', '""')}"\n`));
+        expect(read).toMatchObject({ rows: [{ id: '1', name }], lines: [3 + 2 * gap.length] });
+      }),
+      { seed: 1, numRuns: 40 },
+    );
+  });
+
   test('may mix line endings', () => {
     const ends = fc.array(fc.constantFrom('\r\n', '\n'), { minLength: 3, maxLength: 12 });
     fc.assert(

@@ -175,13 +175,24 @@ export function plainKey(key: string): string {
 
 /** Reads a text file in Unicode or a detectable code page. Throws {@link BadGrading}. */
 export function readText(file: string): string {
-  return decoded(file, undefined, '').replace(/\r\n?/g, '\n');
+  return decoded(file, readBytes(file), undefined, '').replace(/\r\n?/g, '\n');
 }
 
 /** Reads a class list, using the encoding from `grading.yaml` if there is one. */
 function readList(file: string, encoding: string | undefined): string {
   const remedy = ', or name its encoding in grading.yaml, such as `encoding: windows-1252`';
-  return decoded(file, encoding, remedy);
+  const bytes = readBytes(file);
+  if (bytes.includes(0)) return withoutEmptyRows(decoded(file, bytes, encoding, remedy));
+  // Detecting a code page is slow too. Except in UTF-16, we can find the empty rows without knowing the encoding.
+  return decoded(file, Buffer.from(withoutEmptyRows(bytes.toString('latin1')), 'latin1'), encoding, remedy);
+}
+
+/** Matches a row of empty cells, or captures a quoted cell, whose lines aren't rows. */
+const EMPTY_ROW = /^(?:[,;\t| ]|"")+$|(?<=^|[,;\t|])("[^"]*(?:""[^"]*)*")/gm;
+
+/** Excel may save a million empty rows, which take the parser minutes. The other rows keep their line numbers. */
+function withoutEmptyRows(text: string): string {
+  return text.replace(EMPTY_ROW, '$1').replace(/(?<![\r\n])[\r\n]+$/, '\n');
 }
 
 /** The first bytes of zip-based spreadsheets (.xlsx, .ods) and of the older .xls. */
@@ -190,8 +201,7 @@ const SPREADSHEET = [
   [0xd0, 0xcf, 0x11, 0xe0],
 ];
 
-function decoded(file: string, encoding: string | undefined, remedy: string): string {
-  const bytes = readBytes(file);
+function decoded(file: string, bytes: Buffer, encoding: string | undefined, remedy: string): string {
   if (SPREADSHEET.some((start) => start.every((byte, i) => bytes[i] === byte)))
     throw new BadGrading(
       `${file} looks like a spreadsheet, not a text file. Open it and save it as "CSV UTF-8".`,
