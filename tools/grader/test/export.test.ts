@@ -62,6 +62,24 @@ function pointsOf({ results }: GradedClass, scale: number): Record<string, numbe
 }
 
 describe('an exported gradebook', () => {
+  test.each([
+    ['canvas', 'Student,ID,Section,Lab (1)\n=1+1,ann,@A1,', "'=1+1,ann,'@A1,"],
+    [
+      'moodle',
+      'Identifier,Full name,Grade,Last modified,Feedback comments\nann,-1+1,,-,- good',
+      "'-1+1,9,-,- good",
+    ],
+    ['blackboard', 'Last Name,Username,Lab [Total Pts: 3 Score] |7\nx;+A1,ann,', "x;'+A1"],
+    ['brightspace', 'OrgDefinedId,Username,Lab Points Grade\n#ann,=A1,', "#ann,'=A1"],
+  ] as const)('for %s lets no name become a formula', (format, list, expected) => {
+    const roster = join(root, 'formulas.csv');
+    writeFileSync(roster, list);
+    const submissions = canvas.results.submissions
+      .slice(0, 1)
+      .map((row) => ({ ...row, points: 9, students: [{ id: 'ann' }] }));
+    expect(write(format, { results: { ...canvas.results, submissions }, roster })).toContain(expected);
+  });
+
   test('for Canvas has the required columns, unchanged names and all points', () => {
     const { content, notes } = exportResults('canvas', {
       results: canvas.results,

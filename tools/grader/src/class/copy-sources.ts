@@ -2,6 +2,7 @@ import { languageOf, locateEntry, safeFolderName, writeWhole, type Engine } from
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
+import { spreadsheetText } from '../export/spreadsheet-text.ts';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import { matchClass } from './match.ts';
 import type { Grading } from '../config/grading.ts';
@@ -45,7 +46,7 @@ export async function copySources(
         const path = `submissions/${safeFolderName(name)}/${file}`;
         const group = isOtherSource(file) ? `${lab.id}-${LANGUAGE_FILES.id}` : lab.id;
         writeWhole(join(folder, group, path), text);
-        lines.push([group, path, who, time]);
+        lines.push([group, path, spreadsheetText(who), spreadsheetText(time)]);
       }
       return own.length > 0;
     };

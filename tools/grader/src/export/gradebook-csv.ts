@@ -4,15 +4,10 @@ import { byMember } from '../points/members.ts';
 import { hasScore } from '../points/settle.ts';
 import type { SubmissionResult } from '../results.ts';
 import type { ExportInput } from './export-input.ts';
+import { spreadsheetText } from './spreadsheet-text.ts';
 
 /** Without a byte order mark, Excel reads UTF-8 as a legacy code page. */
 const MARK = '\ufeff';
-
-/**
- * Matches text that a spreadsheet could treat as a formula. A formula can start at the beginning of a cell, or after
- * a character that some locales use as the separator.
- */
-const FORMULA = /(^|[;|\t\r\n])(?=["\s]*[=+\-@＝＋－＠])/g;
 
 /** Writes one line per student, with the points of each lab. Text that looks like a formula is escaped. */
 export function toGradebookCsv({ results }: ExportInput): string {
@@ -43,10 +38,10 @@ export function toGradebookCsv({ results }: ExportInput): string {
         'name' in person ? person.name : '',
         'email' in person ? person.email : '',
         row.name,
-      ].map((text) => text?.replace(FORMULA, "$1'")),
+      ].map((text) => spreadsheetText(text ?? '')),
       ...pointsOf(row, labs),
       row.late?.days ?? '',
-      row.handedInAt ?? '',
+      spreadsheetText(row.handedInAt ?? ''),
       ...(hasCeiling ? [row.labs.flatMap(({ lab, ceiling }) => (ceiling ? lab : [])).join(' ')] : []),
       ...(results.termLateDays ? [row.termLateDays?.left[person.id] ?? ''] : []),
       ...(hasHours ? [row.late?.hours ?? ''] : []),

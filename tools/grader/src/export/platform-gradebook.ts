@@ -12,11 +12,12 @@ import { labOfColumn, namesLab, type Column } from './column-lab.ts';
 import type { Exported, ExportInput, GradebookChange } from './export-input.ts';
 import { notesOnUngraded } from './one-row.ts';
 import { selectLabs } from './select-labs.ts';
+import { spreadsheetText } from './spreadsheet-text.ts';
 
 /*
  * A platform imports the same list that it exported, with the points filled in. We leave out students without a
  * score, because an empty cell would erase their points. We also leave out students whose cell isn't a number. All
- * other cells stay unchanged.
+ * other cells stay unchanged, unless a spreadsheet would run them as formulas.
  */
 
 /** The Canvas columns that identify a student. An import needs them in this order. */
@@ -116,7 +117,7 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
     ...checkWorksheetName(list.file, input),
     MOODLE_SKIPS_ROWS,
   ];
-  const lines = [list.table.titles, ...rows.map((row) => headers.map((header) => row[header] ?? ''))];
+  const lines = [list.table.titles, ...linesOf(headers, rows).slice(1)];
   return { ...filled, notes, content: stringify(lines) };
 }
 
@@ -195,7 +196,10 @@ function shortTitle(header: string): string {
 }
 
 function linesOf(headers: readonly string[], rows: readonly Row[]): (readonly string[])[] {
-  return [headers, ...rows.map((row) => headers.map((header) => row[header] ?? ''))];
+  // Moodle imports the teacher's comments again, so a list with dashes must stay as it is.
+  const comments = headerFor(headers, ['feedback comments', 'feedback als kommentar']);
+  const cellOf = (header: string, text = ''): string => (header === comments ? text : spreadsheetText(text));
+  return [headers, ...rows.map((row) => headers.map((header) => cellOf(header, row[header])))];
 }
 
 function titlesOf(column: string, assignments: readonly string[]): Omit<Column, 'possible'> {
