@@ -73,7 +73,6 @@ describe('the grader', () => {
 
   test.each([
     ['[A]', '[Z]', 'line 10: Raft has no part "Z"'],
-    ['[C]', '[c]', 'line 16: Raft has no part "c"'],
     ['parts: [A]', 'tests: [raft/A/none]', 'line 10: Raft has no test'],
     ['points: 10', 'drop: [raft/B/count]', 'line 11: "raft/B/count" isn\'t a test of this assignment'],
     ['points: 10', 'search: { runs: 9 }', 'line 11: The search of raft needs a later part'],
@@ -87,12 +86,21 @@ describe('the grader', () => {
     ['seeds: 1', 'overrides: appeals.csv', 'line 2: Move the settings of "overrides"'],
     ['lab3c', 'Lab3A', 'line 16: lab3a already has this name'],
     ['lab3c', '../c', "line 16: Students type an assignment's name"],
-    ['lab3c', 'raft', "line 16: Only a lab's single assignment"],
     ['roster.csv', 'a.csv', 'a.csv, line 2: this time or extension would apply to every assignment'],
   ])('writes nothing if %j becomes %j', async (right, wrong, message) => {
     writeFiles(cwd, { 'grading.yaml': TERM.replace(right, wrong) });
     expect(await grade('lab3a')).toMatchObject({ status: 2, err: expect.stringContaining(message) });
     expect(existsSync(join(cwd, 'results'))).toBe(false);
+  });
+
+  test.each([
+    ['[C]', '[c]', 'lab3c', 'line 16: Raft has no part "c"'],
+    ['[C]', '[A], search: { runs: 9 }', 'lab3c', 'line 16: The search of raft needs a later part'],
+    ['lab3c', 'raft', 'raft', "line 16: Only a lab's single assignment"],
+  ])('stops only the later week in which %j becomes %j', async (right, wrong, name, message) => {
+    writeFiles(cwd, { 'grading.yaml': TERM.replace(right, wrong) });
+    expect(await grade('lab3a')).toMatchObject({ status: 0, err: expect.stringContaining(message) });
+    expect(await grade(name)).toMatchObject({ status: 2, err: expect.stringContaining(message) });
   });
 });
 

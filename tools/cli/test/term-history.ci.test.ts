@@ -12,48 +12,58 @@ async function expectRefusal(name: string, message: string): Promise<void> {
   expect(await grade(name)).toMatchObject({ status: 2, err: expect.stringContaining(message) });
 }
 
+async function expectWarning(name: string, message: string): Promise<void> {
+  expect(await grade(name)).toMatchObject({ status: 0, err: expect.stringContaining(message) });
+}
+
 describe('a line for another assignment', () => {
+  const shared = TERM.replace('b.csv', './a.csv');
+
   test.each([
-    ['assignment', 'lab3b'],
+    ['part', 'B'],
     ['Assignment Name', 'Log replication'],
     ['HW #', '2'],
-    ['Lab', '3B'],
-    ['week', '2'],
-    ['作业', 'Lab 03B: logs'],
-    ['applies to', 'Lab 3B'],
-  ])('is refused if the column %j has %j', async (header, value) => {
-    writeFiles(cwd, { 'a.csv': `id,${header},extra days\nbob,Lab 3A,1\nann,${value},2\n` });
-    await expectRefusal('lab3a', `a.csv, line 3: this line is for "${value}"`);
+    ['note', 'second week'],
+    ['作业', '日志'],
+    ['', 'B'],
+  ])(
+    'may hide in the column %j of a shared list, until the teacher rules that out',
+    async (header, value) => {
+      writeFiles(cwd, {
+        'grading.yaml': shared,
+        'a.csv': `id,${header},extra days,room\nann,${value},2,7\n`,
+      });
+      const { status, err } = await grade('lab3a');
+      expect(status).toBe(2);
+      expect(err).toContain('a.csv, line 2: this line counts for lab3a, lab3b');
+      writeFiles(cwd, { 'grading.yaml': `${shared}${/ignoreColumns.*/.exec(err)?.[0]}` });
+      await expectWarning('lab3a', 'every line counts for each of these assignments');
+    },
+  );
+
+  test.each([
+    ['a.csv', 'id,extra days,for\nann,2,lab3b\n'],
+    ['appeals.csv', 'student,test,points,reason,lab\nbob,total,7,appeal,lab3b\n'],
+    ['roster.csv', 'id,team,assignment\nann,red,lab3b\nbob,blue,lab3b\n'],
+  ])('is refused in %s if it has the exact name', async (file, text) => {
+    writeFiles(cwd, { [file]: text });
+    await expectRefusal('lab3a', `${file}, line 2: this line counts for lab3a, but`);
   });
 
   test.each([
-    ['appeals.csv', 'student,test,points,reason,assignment\nbob,total,7,appeal,lab3b\n'],
-    ['roster.csv', 'id,team,assignment\nann,red,lab3b\nbob,red,lab3b\n'],
-  ])('is refused in %s', async (file, text) => {
-    writeFiles(cwd, { [file]: text });
-    await expectRefusal('lab3a', `${file}, line 2: this line is for "lab3b"`);
+    ['id,Lab,extra days\nann,Lab 3A,1\nbob,Lab 3B,1\n', 'its column "Lab" has "Lab 3B"'],
+    ['id,assignment,extra days\nann,Raft,1\nbob,Raft election,1\n', 'unused columns: assignment'],
+  ])("is only a possibility in an assignment's own list: %j", async (text, message) => {
+    writeFiles(cwd, { 'a.csv': text });
+    await expectWarning('lab3a', message);
   });
 
-  test.each(['Raft 3A', 'Raft, part A', 'lab4', 'Lab 3C: disks'])(
-    'is refused if all lines have %j',
-    async (title) => {
-      writeFiles(cwd, {
-        'grading.yaml': TERM.replace(/termLate.*/, ''),
-        'b.csv': `id,assignment,extra days\nann,"${title}",2\n`,
-      });
-      await expectRefusal('lab3b', `this line is for "${title}"`);
-    },
-  );
-
-  test.each(['Electing a leader', 'Lab 3', 'Lab 3 Part A', 'Project 1'])(
-    'is suspected behind the title %j only in a shared list',
-    async (title) => {
-      writeFiles(cwd, { 'a.csv': `id,assignment,extra days\nann,${title},2\n` });
-      expect((await grade('lab3a')).status).toBe(0);
-      writeFiles(cwd, { 'grading.yaml': TERM.replace('b.csv', './a.csv') });
-      await expectRefusal('lab3b', `this line is for "${title}"`);
-    },
-  );
+  test("doesn't stop a class that is already graded", async () => {
+    writeFiles(cwd, { 'a.csv': 'id,part,extra days\nann,B,2\n' });
+    await grade('lab3a');
+    writeFiles(cwd, { 'grading.yaml': shared });
+    await expectWarning('lab3a', 'its column "part" has "B"');
+  });
 
   test("isn't confused with a section, a remark or a platform's title", async () => {
     writeFiles(cwd, {
@@ -85,6 +95,8 @@ describe("a term's history", () => {
     move('results/lab3a', 'dropped');
     await grade('lab3b');
     expect(rowsOf('lab3b')?.[0]?.points).toBe(12);
+    move('dropped', 'results/lab3a');
+    await expectWarning('lab3b', 'no assignment uses that folder');
   });
 
   test("may lie beside another class's, but an old copy of the settings hides no renaming", async () => {
@@ -108,6 +120,15 @@ describe("a term's history", () => {
     expect(rowsOf('lab3b')?.map(({ points }) => points)).toContain(10.8);
     writeFiles(cwd, { 'roster.csv': 'id,name\ns17,Cleo\nbob,Bob\n' });
     expect((await grade('lab3b')).status).toBe(0);
+  });
+
+  test('only warns if nothing links a new student to one who left', async () => {
+    await correct('fixed', 'ann');
+    move('class/ann', 'class/dee');
+    writeFiles(cwd, { 'roster.csv': 'id\ndee\nbob\n', 'b.csv': 'id,handed in\n' });
+    await expectWarning('lab3b', 'ann used late days or hours');
+    writeFiles(cwd, { 'a.csv': 'id,handed in\n' });
+    await expectWarning('lab3a', 'The correction in results/lab3a/replacements/ann');
   });
 
   test('keeps the correction of a renamed submission', async () => {

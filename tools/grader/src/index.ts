@@ -69,7 +69,7 @@ export type { Grading, GradingInput } from './config/grading.ts';
 export type { Override } from './config/overrides.ts';
 export { noteOnMoved } from './config/needed-parts.ts';
 export type { LabPlan } from './config/plan.ts';
-export { findAssignment, forAssignment } from './config/assignments.ts';
+export { findAssignment, forAssignment, type Assignment } from './config/assignments.ts';
 export { readGradingConfig } from './config/read.ts';
 export { refuseLostCorrections, refuseLostDays, refuseLostResults } from './config/history.ts';
 export {

@@ -91,14 +91,13 @@ describe('a further list', () => {
     expect(points(await grade(['aarcher/toy.ts'], lists, { roster }))).toMatchObject({ aarcher: 12 });
   });
 
-  test('gets a warning for an extension before the due date, and for an ignored column of dates', async () => {
+  test('gets a warning for an extension before the due date, and for unused columns', async () => {
     const file = toy.write(
       'list.csv',
       'id,Section,Room,extension,Neuer Termin\n1,A,12,2025-10-05,2026-10-09\n',
     );
     expect((await makeToyGrading([TOY], { late, roster: { file } })).notes).toEqual([
-      expect.stringContaining('the column "Neuer Termin" is ignored'),
-      expect.stringContaining('unused columns: Room.'),
+      expect.stringContaining('unused columns: Room, Neuer Termin.'),
       expect.stringContaining('ends before the due date (2025-10-05)'),
     ]);
   });

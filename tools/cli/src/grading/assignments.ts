@@ -4,6 +4,7 @@ import {
   forAssignment,
   makeGrading,
   NO_CONFIG,
+  type Assignment,
   type Grading,
   type ReadConfig,
 } from '@lockstep/grader';
@@ -51,21 +52,35 @@ export function planWithoutClass(read: ReadConfig, labs: readonly LabInfo[]): Pr
   });
 }
 
-/** Checks the labs, parts and tests of all assignments, so that a mistake doesn't wait for its week. */
-export async function checkAssignments(read: ReadConfig, labs: readonly LabInfo[]): Promise<void> {
+/**
+ * Checks the labs, parts and tests of all assignments, so that a mistake doesn't wait for its week.
+ * Throws `BadGrading`. If the settings are narrowed to one assignment, returns the others' mistakes as warnings.
+ */
+export async function checkAssignments(read: ReadConfig, labs: readonly LabInfo[]): Promise<string[]> {
+  const notes: string[] = [];
+  for (const assignment of read.assignments ?? [])
+    await checkAssignment(read, assignment, labs).catch((error: unknown) => {
+      if (!(error instanceof BadGrading) || (read.assignment ?? assignment) === assignment) throw error;
+      notes.push(`Fix this before you grade ${assignment.name}: ${error.message}`);
+    });
+  return notes;
+}
+
+async function checkAssignment(
+  read: ReadConfig,
+  assignment: Assignment,
+  labs: readonly LabInfo[],
+): Promise<void> {
   const ids = labs.map(({ id }) => id);
   const { assignments = [], locate, folder } = read;
-  for (const assignment of assignments) {
-    const { name, lab, config } = assignment;
-    const mistake = (text: string): Error => new BadGrading(locate?.(['assignments', name], text) ?? text);
-    if (brokenLabs.has(lab)) continue;
-    if (!ids.includes(lab)) throw mistake(`There is no lab "${lab}". ${suggest(lab, ids)}`);
-    const isWholeLab =
-      name.toLowerCase() === lab && assignments.filter((one) => one.lab === lab).length === 1;
-    if (ids.includes(name.toLowerCase()) && !isWholeLab)
-      throw mistake(`Only a lab's single assignment can have the lab's name. Rename ${name}.`);
-    // The hidden tests of a later week may not be written yet.
-    if ((config.labs?.[lab]?.suites ?? []).every((path) => existsSync(resolve(folder, path))))
-      await planWithoutClass(forAssignment(read, assignment), labs);
-  }
+  const { name, lab, config } = assignment;
+  const mistake = (text: string): Error => new BadGrading(locate?.(['assignments', name], text) ?? text);
+  if (brokenLabs.has(lab)) return;
+  if (!ids.includes(lab)) throw mistake(`There is no lab "${lab}". ${suggest(lab, ids)}`);
+  const isWholeLab = name.toLowerCase() === lab && assignments.filter((one) => one.lab === lab).length === 1;
+  if (ids.includes(name.toLowerCase()) && !isWholeLab)
+    throw mistake(`Only a lab's single assignment can have the lab's name. Rename ${name}.`);
+  // The hidden tests of a later week may not be written yet.
+  if ((config.labs?.[lab]?.suites ?? []).every((path) => existsSync(resolve(folder, path))))
+    await planWithoutClass(forAssignment(read, assignment), labs);
 }

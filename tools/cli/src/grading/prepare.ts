@@ -81,7 +81,10 @@ export async function prepareGrading(
   options: GradeOptions,
   expected?: Expected,
 ): Promise<Prepared> {
-  const read = await settingsFor(folder, all, options);
+  const read = settingsFor(folder, all, options);
+  // A students' edition lacks the tests that aren't released.
+  const ofTerm = isStudentEdition() ? [] : await checkAssignments(read, all);
+  ofTerm.push(...refuseLostResults(read, folder.path));
   const assignment = read.assignment?.name ?? options.assignment;
   const labs = all.map((lab) => asGraded(lab, assignment));
   const { config } = read;
@@ -112,9 +115,6 @@ export async function prepareGrading(
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
   const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
-  if (grading.termDays)
-    refuseLostDays(grading, matched ?? matchClass(list.submissions, grading.roster), folder.path);
-  if (matched && options.student === undefined) refuseLostCorrections(grading, matched, folder);
   const unnamed =
     options.config === undefined
       ? notesOnUnnamedConfigs([
@@ -124,6 +124,11 @@ export async function prepareGrading(
       : notesOnUnnamedLists(read);
   const notes = [
     ...grading.notes,
+    ...ofTerm,
+    ...(grading.termDays
+      ? refuseLostDays(grading, matched ?? matchClass(list.submissions, grading.roster), folder.path)
+      : []),
+    ...(matched && options.student === undefined ? refuseLostCorrections(grading, matched, folder) : []),
     ...unnamed,
     ...(isSeenByStudent(list, graded.labs) ? [] : await notesOnHiddenChecks(labs, grading)),
     ...notesOnLabs(config, labs),
@@ -154,11 +159,7 @@ export function withOwnFolder(options: GradeOptions): GradeOptions {
 }
 
 /** A folder's corrections and answers belong to one assignment, so no other may be graded into it. */
-async function settingsFor(
-  folder: ResultsFolder,
-  labs: readonly LabInfo[],
-  options: GradeOptions,
-): Promise<ReadConfig> {
+function settingsFor(folder: ResultsFolder, labs: readonly LabInfo[], options: GradeOptions): ReadConfig {
   if (options.config === undefined && options.assignment !== undefined)
     return settingsOfCourse(labs, options.assignment);
   const whole = readSettings(options);
@@ -171,9 +172,6 @@ async function settingsFor(
     throw new UsageError(`${shortPath(folder.path)} is for the results of ${owner.name}. Leave out --out.`);
   if (read.assignment && options.lab?.some((id) => id !== read.assignment?.lab) === true)
     throw new UsageError('These settings have assignments, so use --assignment instead of --lab.');
-  // A students' edition lacks the tests that aren't released.
-  if (!isStudentEdition()) await checkAssignments(whole, labs);
-  refuseLostResults(read, folder.path);
   return read;
 }
 

@@ -16,6 +16,8 @@ export interface Assignment {
   readonly results: string;
   /** How many of its class lists, from the first on, belong to the whole term. */
   readonly sharedLists: number;
+  /** The absolute paths of the lists that it names itself. */
+  readonly ownLists?: readonly string[];
   readonly config: GradingConfig;
 }
 
@@ -40,7 +42,10 @@ export function assignmentsOf(file: GradingFile, folder: string, locate: Locate)
       if (twin) throw new BadGrading(`${twin.name} already has this name or this folder for its results.`);
       const { dueMs = 0 } = latePolicy(config.late) ?? {};
       const sharedLists = [file.roster?.file ?? []].flat().length;
-      all.push({ name, lab: own.lab, dueMs, isReleased: own.released ?? true, results, sharedLists, config });
+      const lists = [own.roster?.file ?? [], own.roster?.groups ?? [], own.overrides ?? []].flat();
+      const ownLists = lists.map((list) => resolve(folder, list));
+      const { lab, released: isReleased = true } = own;
+      all.push({ name, lab, dueMs, isReleased, results, sharedLists, ownLists, config });
     });
   return all.sort((a, b) => a.dueMs - b.dueMs);
 }

@@ -28,7 +28,7 @@ interface List {
  * @param shared how many of the lists serve all assignments of a term.
  */
 export function readClassLists(
-  { roster: config, encoding }: GradingConfig,
+  { roster: config, encoding, ignoreColumns }: GradingConfig,
   folder: string,
   shared = 0,
   checkLines?: LineCheck,
@@ -44,7 +44,7 @@ export function readClassLists(
   let roster: Roster = [];
   const notes: string[] = [];
   for (const [i, { file, table }] of lists.entries()) {
-    const list = parseRoster(file, table, columns, i === 0);
+    const list = parseRoster(file, table, columns, i === 0, ignoreColumns);
     notes.push(...list.notes);
     const dated = list.roster.find((entry) => (extensionOf(entry) ?? entry.handedIn) !== undefined);
     if (i < shared && dated !== undefined)

@@ -95,7 +95,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
   const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
-  const { roster, overrides, notes } = readLists(read, labs);
+  const { roster, overrides, notes } = readLists(read, labs, before !== undefined);
   const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
   const zone = config.late?.zone === undefined ? {} : { zone: config.late.zone };
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
@@ -308,29 +308,31 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
 function readLists(
   read: ReadConfig,
   labs: readonly LabInfo[],
+  isGraded: boolean,
 ): Pick<Grading, 'roster' | 'overrides' | 'notes'> {
   const { config, folder, assignment } = read;
-  const checkLines = lineCheck(
-    read,
-    labs.map(({ id }) => id),
-  );
+  const notes: string[] = [];
+  const onNote = (note: string): void => void notes.push(note);
+  const ids = labs.map(({ id }) => id);
+  const checkLines = lineCheck(read, ids, isGraded, onNote);
   const { roster, notes: ofRoster } = readClassLists(config, folder, assignment?.sharedLists, checkLines);
-  if (config.overrides === undefined) return { roster, overrides: [], notes: ofRoster };
-  const notes = [...ofRoster];
-  const options = { roster, id: config.roster?.columns?.id, onNote: (note: string) => void notes.push(note) };
+  notes.push(...ofRoster);
+  if (config.overrides === undefined) return { roster, overrides: [], notes };
+  const options = { roster, id: config.roster?.columns?.id, ignored: config.ignoreColumns, onNote };
   // With `--lab`, one file serves all assignments of a term.
-  const others = Object.keys(config.labs ?? {}).filter((id) => !labs.some((lab) => lab.id === id));
+  const others = Object.keys(config.labs ?? {}).filter((id) => !ids.includes(id));
   const counts = (target: string): boolean => !others.includes(target.toLowerCase().split('/')[0] ?? '');
   // With several labs, any other target already says which lab it's for.
   const isOpen = (target: string): boolean => (labs.length > 1 ? target === 'total' : counts(target));
   const file = resolve(folder, config.overrides);
   const overrides = readOverrides(file, config.encoding, {
     ...options,
-    check: (table, targets) =>
+    check: (table, targets, used) =>
       checkLines(
         file,
         table,
         targets.flatMap((one, i) => (isOpen(one) ? i : [])),
+        used,
       ),
   }).filter(({ target }) => counts(target));
   const totals = overrides.filter(({ target }) => others.length > 0 && target.toLowerCase() === 'total');

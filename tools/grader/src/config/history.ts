@@ -1,4 +1,7 @@
-/* Results, corrections and late days are stored under names. These checks stop a grading that would lose them. */
+/*
+ * Results, corrections and late days are stored under names. These checks throw `BadGrading` on evidence
+ * that a grading would lose them. They return warnings if that is only possible, or if the class was already graded so.
+ */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -15,12 +18,13 @@ import { plainKey } from './tables.ts';
 import { isSamePerson, peopleIn, resultsIn, shown, studentsOf } from './term-days.ts';
 import { filesIn } from './unnamed-files.ts';
 
-/** Throws {@link BadGrading} if results that matter to this grading are in a folder that no assignment has. */
+/** Checks for results that matter to this grading, but are in a folder that no assignment has. */
 export function refuseLostResults(
   { assignment, assignments = [], config, folder }: ReadConfig,
   out: string,
-): void {
-  if (assignment === undefined) return;
+): string[] {
+  if (assignment === undefined) return [];
+  const notes: string[] = [];
   const owned = assignments.map(({ results }) => results);
   const places = [...new Set([join(folder, 'results'), ...owned.map(dirname)])].filter(isFolder);
   const taken = [...owned, out].filter(isFolder).map((path) => realpathSync.native(path));
@@ -42,12 +46,16 @@ export function refuseLostResults(
       )
     )
       continue;
-    throw new BadGrading(
+    const note =
       `${shown(path)} has the results of ${results.assignment}, but no assignment uses that folder. To keep its ` +
-        `corrections and late work, add "results: ${relative(folder, path)}" to the assignment that it belongs to. ` +
-        `If it no longer counts, move it out of ${shown(dirname(path))}.`,
-    );
+      `corrections and late work, add "results: ${relative(folder, path)}" to the assignment that it belongs to. ` +
+      `If it no longer counts, move it out of ${shown(dirname(path))}.`;
+    const graded = resultsIn(out);
+    if (!graded || graded.termLateDays?.earlier.some((one) => resolve(out, one) === path))
+      throw new BadGrading(note);
+    notes.push(note);
   }
+  return notes;
 }
 
 /** Lists the assignments of the folder's other settings. An old copy of ours would hide a renaming, so it's skipped. */
@@ -85,8 +93,9 @@ function areAlike(one: Person, other: Person): boolean | undefined {
   return plainKey(one.id) === plainKey(other.id) ? true : undefined;
 }
 
-/** Throws {@link BadGrading} if a student who used late days is gone, and a new student may be the same person. */
-export function refuseLostDays({ termDays, roster }: Grading, matched: MatchedClass, out: string): void {
+/** Checks for a student who used late days and is gone, while a new student may be the same person. */
+export function refuseLostDays({ termDays, roster }: Grading, matched: MatchedClass, out: string): string[] {
+  const notes: string[] = [];
   const people = peopleIn(matched);
   const missingFrom = (all: readonly Person[]) => (one: Person) => !all.some((own) => isSamePerson(one, own));
   for (const [i, earlier] of (termDays?.earlier ?? []).entries()) {
@@ -95,52 +104,60 @@ export function refuseLostDays({ termDays, roster }: Grading, matched: MatchedCl
     if (results === undefined) continue;
     const added = people.filter(missingFrom(studentsOf(results).map(({ student }) => student)));
     for (const old of gone) {
+      const same = added.find((one) => areAlike(old, one));
       // Without a roster, students come and go with their submissions.
-      const now = added.find((one) => areAlike(old, one) ?? roster.some(({ id }) => id === one.id));
-      if (now !== undefined)
-        throw new BadGrading(
-          `${labelOf(old)} used late days or hours in ${shown(resolve(out, earlier))}, but isn't in this class, and ` +
-            `${labelOf(now)} is new. If they are the same student, keep the earlier id and email in the roster, and ` +
-            'put the new one into a column "login". Otherwise, list both students.',
-        );
+      const now = same ?? added.find((one) => areAlike(old, one) ?? roster.some(({ id }) => id === one.id));
+      if (now === undefined) continue;
+      const note =
+        `${labelOf(old)} used late days or hours in ${shown(resolve(out, earlier))}, but isn't in this class, and ` +
+        `${labelOf(now)} is new. If they are the same student, keep the earlier id and email in the roster, and ` +
+        'put the new one into a column "login". Otherwise, list both students.';
+      const graded = resultsIn(out);
+      const wasGraded = graded && studentsOf(graded).some(({ student }) => isSamePerson(student, now));
+      if (same && !wasGraded) throw new BadGrading(note);
+      notes.push(note);
     }
   }
+  return notes;
 }
 
 function labelOf({ id, email = id }: Person): string {
   return email === id ? id : `${id} (${email})`;
 }
 
-/** Throws {@link BadGrading} if a corrected submission is gone, and a new one may be the same under another name. */
+/** Checks for a corrected submission that is gone, while a new one may be the same under another name. */
 export function refuseLostCorrections(
-  { assignment, plans }: Grading,
+  { plans }: Grading,
   { identities }: MatchedClass,
   folder: { readonly replacements: string; readonly results: Results | undefined },
-): void {
+): string[] {
+  const notes: string[] = [];
   const rows = folder.results?.submissions ?? [];
   const hadWork = (name: string): boolean =>
     rows.some(
       (row) => row.name === name && row.labs.some(({ hash, status }) => hash ?? status === 'refused'),
     );
   const added = [...identities].filter(([{ name }]) => !hadWork(name));
-  const isSameClass = assignment !== undefined || added.length * 2 <= identities.size;
-  for (const { name, labs, replaces, folder: own } of readRecords(folder.replacements)) {
+  for (const { name, labs, folder: own } of readRecords(folder.replacements)) {
     const row = rows.find((one) => one.name === name);
     const isFound = [...identities.keys()].some((one) => one.name === name);
     if (row === undefined || isFound || !plans.some(({ lab }) => labs.includes(lab.id))) continue;
-    // A student who sent only a correction never had a submission in the class folder.
-    const mayBeRenamed = isSameClass && (replaces === undefined || Object.keys(replaces).length > 0);
-    const isAuthor = (one: Person): boolean =>
-      (row.students ?? [{ id: name }]).some((old) => areAlike(old, one) ?? mayBeRenamed);
-    const [now] =
+    const authors = row.students ?? [{ id: name }];
+    const find = (answer: true | undefined): string | undefined =>
       added.find(([{ name: id }, { students }]) =>
-        (students.length > 0 ? students : [{ id }]).some(isAuthor),
-      ) ?? [];
-    if (now !== undefined)
-      throw new BadGrading(
-        `The correction in ${shown(join(folder.replacements, own))} is for the submission ${name}, which is gone, ` +
-          `and ${now.name} is new. Move that folder out of the results, and grade the class again. If the ` +
-          'correction still counts, then grade the moved folder with --student.',
-      );
+        (students.length > 0 ? students : [{ id }]).some((one) =>
+          authors.some((old) => areAlike(old, one) === answer),
+        ),
+      )?.[0].name;
+    const same = find(true);
+    const now = same ?? find(undefined);
+    if (now === undefined) continue;
+    const note =
+      `The correction in ${shown(join(folder.replacements, own))} is for the submission ${name}, which is gone, ` +
+      `and ${now} is new. Move that folder out of the results, and grade the class again. If the ` +
+      'correction still counts, then grade the moved folder with --student.';
+    if (same !== undefined) throw new BadGrading(note);
+    notes.push(note);
   }
+  return notes;
 }

@@ -4,6 +4,7 @@ import { EMAIL, headerFor, ID, NAME } from './roster-columns.ts';
 import { BadGrading } from './bad-grading.ts';
 import type { RosterColumns } from './schema.ts';
 import { adviceOnAmount, parseAmount, plainKey, plainNumber, readTable, type Table } from './tables.ts';
+import { unusedColumns } from './unused-columns.ts';
 
 /** Points that a teacher sets by hand. */
 export interface Override {
@@ -34,8 +35,10 @@ export interface OverridesOptions {
   /** The teacher's own header for the students' ids. */
   readonly id?: RosterColumns['id'];
   readonly onNote?: (note: string) => void;
-  /** Checks the whole table before its lines are read. It also gets each row's target, in lowercase. */
-  readonly check?: (table: Table, targets: readonly string[]) => void;
+  /** Checks the whole table first. It also gets each row's target, in lowercase, and the used columns. */
+  readonly check?: (table: Table, targets: readonly string[], used?: readonly string[]) => void;
+  /** Unused columns that need no note. */
+  readonly ignored?: readonly string[] | undefined;
 }
 
 /** True if a table has the columns of a file of overrides, with or without reasons. */
@@ -47,7 +50,7 @@ export function hasOverrides({ headers }: Table): boolean {
 
 /** Reads a file of overrides. Throws {@link BadGrading}. */
 export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
-  const { roster = [], id = [], onNote } = options;
+  const { roster = [], id = [], ignored = [], onNote } = options;
   const known = [...Object.values(COLUMNS), id].flat();
   const table = readTable(file, { known, encoding });
   const { headers, rows, lines } = table;
@@ -63,13 +66,12 @@ export function readOverrides(file: string, encoding?: string, options: Override
   options.check?.(
     table,
     rows.map((row) => row[names.get('test') ?? '']?.toLowerCase() ?? ''),
+    [...names.values(), 'scope'].flatMap((header) => header ?? []),
   );
   const scope = headerFor(headers, ['scope']);
   const further = headers.filter((header) => ![...names.values(), scope].includes(header));
   const people = further.filter((header) => headerFor([header], [...NAME, ...EMAIL]) !== undefined);
-  const unused = further.filter(
-    (header) => !people.includes(header) && rows.some((row) => row[header] !== ''),
-  );
+  const unused = unusedColumns(table, [...people, ...ignored]).filter((header) => further.includes(header));
   if (unused.length > 0) onNote?.(`${file}: unused columns: ${unused.join(', ')}.`);
   const seen = new Set<string>();
   return rows.map((row, i) => {

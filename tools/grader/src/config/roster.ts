@@ -79,10 +79,11 @@ export function parseRoster(
   table: Table,
   columns: RosterColumns,
   isFirst: boolean,
+  ignored?: readonly string[],
 ): ReadRoster {
   const at = placesIn(file, table, columns, isFirst);
   const { keys, ...places } = at;
-  const notes = notesOnUnused(file, table, new Set([...keys, ...Object.values(places)]));
+  const notes = notesOnUnused(file, table, new Set([...keys, ...Object.values(places)]), ignored);
   const entries = new Map<string, RosterEntry>();
   const left: string[] = [];
   for (const [i, row] of withResolvedDates(table.rows, [

@@ -182,6 +182,10 @@ export const gradingSchema = z.strictObject({
     .string()
     .exactOptional()
     .describe('A CSV file with the columns student, test, points and reason.'),
+  ignoreColumns: z
+    .array(z.string())
+    .exactOptional()
+    .describe("Unused columns of any list that the grader shouldn't ask about."),
   encoding: z
     .string()
     .exactOptional()
