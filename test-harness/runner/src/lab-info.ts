@@ -54,6 +54,8 @@ export type LabDescription = z.infer<typeof labDescriptionSchema>;
 
 /** What the students of a course may know about the teacher's settings for a lab. */
 export interface CourseTerms {
+  /** The number of the release whose tests and rules of scoring apply. Absent up to 1.6.0. */
+  readonly release?: number;
   /** The graded tests that students have, with their points. */
   readonly points: Readonly<Record<string, number>>;
   /** The same for each suite that another language has instead of the lab's. */

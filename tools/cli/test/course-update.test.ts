@@ -147,3 +147,15 @@ test("finishing an interrupted update removes its temporary files, but not the t
   finishWrites(course);
   expect(readdirSync(join(course, 'work')).sort()).toEqual(['a.ts', 'notes.1.part']);
 });
+
+test('a starter gains our newer files, but not those that the teacher has deleted', () => {
+  const folder = makeFolder({ 'starter/toy.ts': 'new', 'starter/rpc.ts': '', 'starter/more.ts': 'more' });
+  const [lab, first] = [
+    { ...makeLab([]), folder },
+    { 'toy.ts': 'old', 'rpc.ts': '' },
+  ];
+  const course = makeFolder({ 'lockstep/.keep': '', 'labs/.keep': '', 'work/toy/toy.ts': 'old' });
+  expect(editedStarter(course, lab, first)).toEqual({ 'toy.ts': 'old', 'more.ts': 'more' });
+  writeFiles(course, { 'work/toy/rpc.ts': '' });
+  expect(editedStarter(course, lab, first), 'our earlier starter is no edit').toBeUndefined();
+});

@@ -77,7 +77,9 @@ export {
   notesOnChangedDates,
   notesOnOutdatedTerm,
   notesOnTermDays,
+  resultsIn,
 } from './config/term-days.ts';
+export { askedRelease, gradedRelease } from './config/release.ts';
 export { plainKey } from './config/tables.ts';
 export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';
@@ -103,7 +105,7 @@ export { gradeClass } from './grade-class.ts';
 export { gradeIntoFolder } from './grade-folder.ts';
 export { scoreLab } from './score-lab.ts';
 export type { LabScores, ScoringOptions } from './score-lab.ts';
-export { classBefore, gradedAgain } from './regrade.ts';
+export { classBefore, gradedAgain, isGradedForReal } from './regrade.ts';
 export type { FolderGrade, FolderOptions } from './grade-folder.ts';
 export { readResults, ResultsFolder } from './output/results-folder.ts';
 export type { Graded, GradeOptions, GradeProgress } from './grade-class.ts';

@@ -259,8 +259,12 @@ export function classBefore(
   submissions: readonly Submission[],
 ): Results | undefined {
   if (results === undefined || !submissions.some((one) => hasRow(results, one))) return undefined;
-  // Only a teacher has a secret, so even a single submission was graded for real.
-  return results.hasSecretSeeds || isClass(results) ? results : undefined;
+  return isGradedForReal(results) ? results : undefined;
+}
+
+/** A single submission is only a trial, unless it had secret seeds. Only a teacher has the secret. */
+export function isGradedForReal(results: Results): boolean {
+  return results.hasSecretSeeds || isClass(results);
 }
 
 function areNamedAlone(submissions: readonly Submission[]): boolean {

@@ -139,7 +139,12 @@ function refuseOldPackage(folder: string, tested: ReadonlyMap<string, string>): 
 
 /** Gives a language's own parts the teacher's tests and points. */
 function inCourse({ course }: LabInfo, parts: readonly PartInfo[]): readonly PartInfo[] {
-  const points = course?.otherSuites[suiteKey(parts)];
+  // The suite may have gained tests since the terms were published.
+  const ids = suiteKey(parts).split(' ');
+  const [key = ''] = Object.keys(course?.otherSuites ?? {})
+    .filter((one) => one.split(' ').every((id) => ids.includes(id)))
+    .sort((a, b) => b.length - a.length);
+  const points = course?.otherSuites[key];
   return course && points ? withPoints(parts, withUngraded(points, course)) : parts;
 }
 

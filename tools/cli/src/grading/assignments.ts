@@ -40,7 +40,11 @@ export function settingsOfCourse(labs: readonly LabInfo[], name: string): ReadCo
 }
 
 /** Plans a grading without the class lists, the secret and earlier results, which may not exist yet. */
-export function planWithoutClass(read: ReadConfig, labs: readonly LabInfo[]): Promise<Grading> {
+export function planWithoutClass(
+  read: ReadConfig,
+  labs: readonly LabInfo[],
+  published: Readonly<Record<string, number | undefined>> = {},
+): Promise<Grading> {
   const { secret: _secret, roster: _roster, overrides: _overrides, ...config } = read.config;
   if (config.termLateDays) config.termLateDays = { days: config.termLateDays.days };
   if (config.termLateHours) config.termLateHours = { hours: config.termLateHours.hours };
@@ -48,6 +52,7 @@ export function planWithoutClass(read: ReadConfig, labs: readonly LabInfo[]): Pr
     labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
     read: { ...read, config, assignments: [] },
     seeds: config.seeds ?? GRADER_SEEDS,
+    published,
     withSuites: loadSuites,
   });
 }

@@ -39,7 +39,9 @@ import { GRADER_SEEDS } from '../terminal/options.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { checkAssignments, chooseAssignment, settingsOfCourse } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
+import { findPublished } from './lock-file.ts';
 import { belowFor } from './own-layers.ts';
+import { gradedResults, notesOnPublished, publishedReleases } from './published.ts';
 
 /** The options of `lockstep grade`. */
 export interface GradeOptions {
@@ -97,6 +99,8 @@ export async function prepareGrading(
   );
   const before = gradedAgain(folder, list.submissions, options.student);
   const graded = ids === undefined ? withLabsOf(before, list, labs) : list;
+  const earlier = before ?? classBefore(folder, list.submissions) ?? gradedResults(read.assignment);
+  const published = options.config === undefined ? undefined : await findPublished(options.config, read);
   const grading = await makeGrading({
     labs: graded.labs,
     read,
@@ -106,7 +110,8 @@ export async function prepareGrading(
     suites: suitesOf(options.suite ?? [], graded.labs),
     below: belowFor(graded.labs, options.below),
     env: process.env,
-    before: before ?? classBefore(folder, list.submissions),
+    before: earlier,
+    published: await publishedReleases(read, graded.labs, published),
     expected,
     out: folder.path,
     submissions: list.submissions,
@@ -123,6 +128,7 @@ export async function prepareGrading(
         ])
       : notesOnUnnamedLists(read);
   const notes = [
+    ...notesOnPublished(grading, read, published, earlier),
     ...grading.notes,
     ...ofTerm,
     ...(grading.termDays
@@ -143,8 +149,8 @@ export async function prepareGrading(
 
 /** In a students' edition, a lab also has ungraded tests, and the points of all its assignments together. */
 function asGraded(lab: LabInfo, assignment = ''): LabInfo {
-  if (lab.course === undefined) return lab;
-  return labOfAssignment([lab], assignment) ?? withCourseTerms(lab, { ...lab.course, ungraded: [] });
+  const { course } = labOfAssignment([lab], assignment) ?? lab;
+  return course === undefined ? lab : withCourseTerms(lab, { ...course, ungraded: [] });
 }
 
 function readSettings({ config }: GradeOptions): ReadConfig {

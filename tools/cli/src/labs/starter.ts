@@ -13,6 +13,9 @@ import { withComments } from './comments.ts';
 /** The file in a lab's folder of a students' edition with the teacher's starter, as of the last update. */
 export const COURSE_STARTER = 'course-starter.json';
 
+/** The file beside it with our starter as the course first had it, which shows what the teacher has edited. */
+export const FIRST_STARTER = 'first-starter.json';
+
 /** The files of a lab's starter: the teacher's, or else ours with comments in the user's language. */
 export function starterFiles(io: Speech, lab: LabInfo): Files {
   const own = join(lab.folder, COURSE_STARTER);
@@ -22,23 +25,43 @@ export function starterFiles(io: Speech, lab: LabInfo): Files {
   return translatedFiles(io, starter);
 }
 
-/** Returns the code in a course's `work` folder, unless that is the lab's starter in some language. */
-export function editedStarter(course: string, lab: LabInfo): Files | undefined {
+/**
+ * Returns the code in a course's `work` folder, with the files that our starter has gained since. Returns `undefined`
+ * if that is an unedited starter in some language.
+ *
+ * @param first the starter that the folder began with.
+ */
+export function editedStarter(
+  course: string,
+  lab: LabInfo,
+  first: Files = firstStarterOf(lab),
+): Files | undefined {
   const work = join(course, 'work', lab.id);
   const isCourse = ['lockstep', 'labs'].every((name) => existsSync(join(course, name)));
   if (!isCourse || !existsSync(join(work, lab.entry))) return undefined;
-  const starters = LANGUAGES.map((language) => starterFiles(speech(language), lab));
   const isCode = (path: string): boolean => /\.m?ts$/.test(path) && !/(^|\/)(\.|node_modules\/)/.test(path);
+  const newer = Object.entries(starterFiles({}, lab)).filter(
+    ([path]) => !(path in first) && existsSync(join(lab.folder, 'starter', path)),
+  );
   const codeOf = (files: Files): Files =>
-    Object.fromEntries(Object.entries(files).filter(([path]) => isCode(path)));
+    Object.fromEntries([...newer, ...Object.entries(files)].filter(([path]) => isCode(path)));
+  const starters = LANGUAGES.map(speech).flatMap((io) => [starterFiles(io, lab), translated(io, first)]);
   const code = codeOf(readFiles(work));
   return starters.some((starter) => isDeepStrictEqual(codeOf(starter), code)) ? undefined : code;
 }
 
+function firstStarterOf(lab: LabInfo): Files {
+  const file = join(lab.folder, FIRST_STARTER);
+  return existsSync(file) ? (JSON.parse(readText(file)) as Files) : starterFiles({}, lab);
+}
+
 /** Reads a folder of sources, with comments in the user's language. */
 export function translatedFiles(io: Speech, folder: string): Files {
-  const translated = (source: string): string => withComments(source, (text) => said(io, text));
+  return translated(io, readFiles(folder));
+}
+
+function translated(io: Speech, files: Files): Files {
   return Object.fromEntries(
-    Object.entries(readFiles(folder)).map(([path, source]) => [path, translated(source)]),
+    Object.entries(files).map(([path, source]) => [path, withComments(source, (text) => said(io, text))]),
   );
 }

@@ -15,6 +15,7 @@ import { noteOnMoved } from './needed-parts.ts';
 import { overrideTargets, planAssignment, planLab, type LabPlan } from './plan.ts';
 import { atSetting } from './places.ts';
 import { readSecret, type ReadConfig } from './read.ts';
+import { chooseRelease, noteOnLater } from './release.ts';
 import { suiteFiles } from './suite-files.ts';
 import { readClassLists } from './class-lists.ts';
 import { notesOnDeadlines } from './deadlines.ts';
@@ -70,6 +71,8 @@ export interface GradingInput {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The class's earlier results. The class is graded on the same tests as before. */
   readonly before?: ResultsHeader | undefined;
+  /** The release whose tests the students were given, by lab. */
+  readonly published?: Readonly<Record<string, number | undefined>>;
   /** The expected scores. If they mention a replaced test, that test is graded too. */
   readonly expected?: Expected | undefined;
   /** The folder for this grading's results. */
@@ -123,7 +126,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       namedTests,
       otherSuites: (namesTests && language?.suitesOf?.(lab, goEdition)) || [],
       extraPart: language?.extraPartOf?.(lab, goEdition)?.part,
-      release: releaseOf(lab.id, before),
+      release: chooseRelease(lab.id, config, before, input.published?.[lab.id]),
     };
     const plan = assignment
       ? atSetting(locate, ['assignments', assignment.name], () => planAssignment(planned))
@@ -233,15 +236,6 @@ function notesOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string): 
     });
 }
 
-function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
-  if (laterTests.length === 0) return [];
-  return [
-    `${lab.title} has tests that were added after this class was first graded and don't count for it: ` +
-      `${laterTests.join(', ')}. To count them, list them in grading.yaml under ${key}: tests. ` +
-      'List the tests that count now as well, or they stop counting.',
-  ];
-}
-
 function noteOnRestored({ lab, restoredTests = [] }: LabPlan): string[] {
   if (restoredTests.length === 0) return [];
   return [
@@ -267,12 +261,6 @@ function noteOnLeftOut({ lab, hidden, dropped = [] }: LabPlan, key: string): str
     `${lab.title} has hidden tests that are not graded: ${left.join(', ')}. To grade them, list them in ` +
       `grading.yaml under ${key}: tests.`,
   ];
-}
-
-/** Returns the release of Lockstep that first graded this lab for the class. */
-function releaseOf(lab: string, before: ResultsHeader | undefined): number | undefined {
-  const then = before?.labs.find(({ id }) => id === lab);
-  return then === undefined ? undefined : (then.edition ?? 1);
 }
 
 /** Finds the tests that each private suite file adds, so that editing a file invalidates only its own runs. */

@@ -50,6 +50,12 @@ const labConfig = z.strictObject({
       "The total points of each part, keyed by its letter. The part's tests are scaled in proportion.",
     ),
   tests: z.array(z.string()).exactOptional().describe('Grade only these tests: ids, or patterns with `*`.'),
+  testsFrom: z
+    .string()
+    .exactOptional()
+    .describe(
+      'The version whose tests and points apply, such as `1.6.0`. Default: as first graded or published.',
+    ),
   drop: z.array(z.string()).exactOptional().describe("Tests that don't count: ids, or patterns with `*`."),
   award: z
     .array(z.string())

@@ -57,6 +57,18 @@ export const RELEASES: readonly Release[] = [...FIRST_RELEASES, ...RECORDS];
 /** The number that this version will have when it is released. */
 export const CURRENT_RELEASE = RELEASES.length + 1;
 
+/** Returns a release's version. After 1.0.0, each release has had the next minor number. */
+export function versionOf(release: number): string {
+  return `1.${Math.max(0, release - FIRST_RELEASES.length - 1)}.0`;
+}
+
+/** Returns the last release that has this version. */
+export function releaseNamed(version: string): number | undefined {
+  return Array.from({ length: CURRENT_RELEASE }, (_, i) => i + 1).findLast(
+    (one) => versionOf(one) === version,
+  );
+}
+
 function recordsOf(release: number): LabRecord[] | undefined {
   const record = RECORDS[release - FIRST_RELEASES.length - 1];
   return record && Object.values(record);

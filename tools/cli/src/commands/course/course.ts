@@ -11,12 +11,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { checkAssignments } from '../../grading/assignments.ts';
+import { lockFileOf, publicationsIn, readLock, writeLock } from '../../grading/lock-file.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { findLab } from '../../labs/choose.ts';
 import { importedLabs } from '../../labs/imported-labs.ts';
 import { COURSE_MISTAKES, readMistakes } from '../../labs/mistakes.ts';
 import { chooseParts, releasedDiffs, releasedIn, type ReleasedParts } from '../../labs/solutions.ts';
-import { COURSE_STARTER, editedStarter, starterFiles } from '../../labs/starter.ts';
+import { starterFiles } from '../../labs/starter.ts';
 import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { languageNamed } from '../../language/language.ts';
 import { translate } from '../../language/translate.ts';
@@ -38,7 +39,8 @@ import {
 import { finishWrites, writeTogether } from './journal.ts';
 import { planUpdate, type Texts } from './merge.ts';
 import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
-import { reportCourse, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
+import { reportCourse, reportReleases, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
+import { startersOf } from './starters.ts';
 import { refusePrivateFiles, termsOf } from './terms.ts';
 import { manifestText, projectTexts } from './texts.ts';
 import { withUngradedTests } from './whole-lab.ts';
@@ -66,15 +68,20 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   if (finished !== undefined && finished.length > 0)
     io.out(said(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
   if (finished === undefined || options.update === true) checkFolder(target, options.update === true);
-  const manifest = readManifest(target);
-  const previous = await readPrevious(target, all, manifest.dependencies?.['lockstep']);
+  const previous = await readPrevious(target, all);
   const labs = chooseLabs(all, previous, options, read);
   const given = givenReferences(target, options).map((id) => findLab(all, id));
   const own = labs.filter((lab) => !given.includes(lab));
   const layers = labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)));
   const released = Object.entries(releasedIn(target)).filter(([id]) => labs.some((lab) => lab.id === id));
   const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
-  const terms = new Map([...previous.terms, ...(read === undefined ? [] : await termsOf(read, labs))]);
+  const { config } = options;
+  const published =
+    config === undefined || previous.terms.size > 0 ? publicationsIn(previous.terms) : readLock(config);
+  const terms = new Map([
+    ...previous.terms,
+    ...(read === undefined ? [] : await termsOf(read, labs, published)),
+  ]);
   for (const [id, one] of terms) terms.set(id, withUngradedTests(one, findLab(labs, id), previous));
   const edition = {
     own,
@@ -106,35 +113,17 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     target,
     writes.set('package.json', Buffer.from(newManifest(target, tarball, given, solutions))),
   );
+  if (config !== undefined) writeLock(config, terms);
   for (const work of labs.map(({ id }) => join(target, 'work', id)))
     if (existsSync(work)) refreshTypes(io, work);
   for (const name of previous.tarballs) if (name !== tarball) rmSync(join(target, 'lockstep', name));
   for (const [id, part] of Object.entries(solutions))
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
+  reportReleases(io, terms, config && lockFileOf(config));
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
   else reportCourse(io, target, edition, labs, options.config, read?.assignments?.[0]?.name);
   return EXIT.ok;
-}
-
-/** Returns the teacher's starters for the edition, by path. In a student's copy, `work` holds their solutions. */
-function startersOf(io: Io, target: string, labs: readonly LabInfo[], previous: Previous): Texts {
-  const texts = new Map<string, string>();
-  for (const lab of labs) {
-    const path = `labs/${lab.id}/${COURSE_STARTER}`;
-    const [edited, before] = [editedStarter(target, lab), previous.files.get(path)];
-    const text = existsSync(join(target, 'work', lab.id)) ? edited && toJson(edited) : before;
-    if (text === undefined) continue;
-    texts.set(path, text);
-    if (text !== before)
-      io.out(
-        said(
-          io,
-          `The site and "lockstep new" now give students the code in work/${lab.id} as their starter.`,
-        ),
-      );
-  }
-  return texts;
 }
 
 function readConfig(target: string, { config }: CourseOptions): ReadConfig | undefined {

@@ -3,7 +3,7 @@ import { prebuiltReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { create } from 'tar';
 import { importedLabs } from '../../labs/imported-labs.ts';
 import { TARBALL_NAME } from '../../system/installation.ts';
@@ -185,9 +185,4 @@ function filesBelow(root: string, folder: string): string[] {
 function place(path: string, content: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, content);
-}
-
-/** Reports whether a file is a tarball from {@link packEdition}. */
-export function isEditionFile(path: string): boolean {
-  return /^lockstep-students-.*\.tgz$/.test(basename(path));
 }

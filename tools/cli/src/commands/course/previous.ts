@@ -1,10 +1,8 @@
-import { COURSE_TERMS, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync, readdirSync } from 'node:fs';
+import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { list } from 'tar';
-import { UsageError } from '../../terminal/exit.ts';
-import { shortPath } from '../../terminal/shell.ts';
-import { isEditionFile, referencePath } from './edition.ts';
+import { readEdition, tarballsOf, termsIn } from '../../labs/course-edition.ts';
+import { referencePath } from './edition.ts';
 import { handoutText, isLimitsPage, isOfHandout } from './handouts.ts';
 import type { Texts } from './merge.ts';
 import { projectTexts, SITE_WORKFLOW_PATH } from './texts.ts';
@@ -27,18 +25,9 @@ export interface Previous {
   readonly files: Texts;
 }
 
-/**
- * Reads a course's edition. For a new course, everything is empty.
- *
- * @param current the tarball that the course's package.json names.
- */
-export async function readPrevious(target: string, all: readonly LabInfo[], current = ''): Promise<Previous> {
-  const folder = join(target, 'lockstep');
-  const tarballs = existsSync(folder) ? readdirSync(folder).filter(isEditionFile) : [];
-  const name =
-    tarballs.find((one) => current.endsWith(one)) ??
-    (existsSync(join(target, 'labs')) ? tarballs[0] : undefined);
-  const files = name === undefined ? new Map<string, string>() : await unpack(join(folder, name));
+/** Reads a course's edition. For a new course, everything is empty. */
+export async function readPrevious(target: string, all: readonly LabInfo[]): Promise<Previous> {
+  const files = await readEdition(target);
   const originals = new Map(
     [...files].flatMap(([path, text]) =>
       path.startsWith(ORIGINALS) ? [[path.slice(ORIGINALS.length), text]] : [],
@@ -55,16 +44,12 @@ export async function readPrevious(target: string, all: readonly LabInfo[], curr
   const labs = shipped.filter((lab) => present.some((one) => one === lab || one.layers.includes(lab.id)));
   const removed = shipped.filter((lab) => !labs.includes(lab));
   const texts = originals.size > 0 ? originals : releasedTexts(files, labs);
-  const terms = labs.flatMap(({ id }) => {
-    const text = files.get(`labs/${id}/${COURSE_TERMS}`);
-    return text === undefined ? [] : [[id, JSON.parse(text) as CourseTerms] as const];
-  });
   return {
-    tarballs,
+    tarballs: tarballsOf(target),
     labs,
     removed,
     references: all.filter((lab) => files.has(referencePath(lab))),
-    terms: new Map(terms),
+    terms: new Map([...termsIn(files)].filter(([id]) => labs.some((lab) => lab.id === id))),
     texts: new Map([...texts].filter(([path]) => !removed.some(({ id }) => path.startsWith(`labs/${id}/`)))),
     files,
   };
@@ -88,27 +73,4 @@ function releasedTexts(files: Texts, labs: readonly LabInfo[]): Texts {
       texts.set(path, name.endsWith('.md') ? handoutText(text.replace(QUESTIONS, ''), lab, labs) : text);
   }
   return texts;
-}
-
-async function unpack(file: string): Promise<Map<string, string>> {
-  const files = new Map<string, string>();
-  try {
-    await list({
-      file,
-      strict: true,
-      onReadEntry(entry) {
-        const chunks: Buffer[] = [];
-        entry.on('data', (chunk) => chunks.push(chunk));
-        entry.on('end', () =>
-          files.set(entry.path.replace(/^package\//, ''), Buffer.concat(chunks).toString()),
-        );
-      },
-    });
-  } catch (error) {
-    throw new UsageError(
-      `Can't read ${shortPath(file)}: ${(error as Error).message}. Restore it from Git, because the update needs ` +
-        'it to find your edits.',
-    );
-  }
-  return files;
 }

@@ -1,9 +1,10 @@
 import type { ReadConfig } from '@lockstep/grader';
+import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { visibleLines } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readFiles } from '../../system/read-files.ts';
+import { publicationsIn } from '../../grading/lock-file.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { ownCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import type { Edition } from './edition.ts';
@@ -74,6 +75,28 @@ export function reportTerms(
     say(`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
 }
 
+/** Says which assignments keep an earlier release's tests, and how the grader knows. */
+export function reportReleases(
+  io: Io,
+  terms: ReadonlyMap<string, CourseTerms>,
+  lockFile: string | undefined,
+): void {
+  const say = (text: string): void => io.out(said(io, text));
+  const kept = publicationsIn(terms).filter(({ release }) => release < CURRENT_RELEASE);
+  const names = kept.map(({ lab, assignment = lab }) => assignment).join(', ');
+  if (kept.length > 0)
+    say(
+      `These keep the tests that they were published with, and newer tests are ungraded: ${names}. To grade one ` +
+        `on the newer tests, add "testsFrom: ${versionOf(CURRENT_RELEASE)}" to its settings.`,
+    );
+  if (lockFile !== undefined)
+    say(`${lockFile} records the students' tests for the grader. Keep it beside the settings.`);
+  else if (kept.length > 0)
+    say(
+      'If there is no lock file beside your settings yet, update once with --config. The grader needs that file.',
+    );
+}
+
 /** Says what an update did, and shows its conflicts. */
 export function reportUpdate(
   io: Io,
@@ -98,10 +121,6 @@ export function reportUpdate(
       say(
         `labs/${lab.id}/README.md is deleted, but the course still has that lab, so its site shows our handout.`,
       );
-    else if (hasNewStarter(lab, previous))
-      say(
-        `Our starter of ${lab.id} has changed, but work/${lab.id} is unchanged. "lockstep new" writes the new one.`,
-      );
   }
   for (const { path, theirs, ours } of misstated)
     say(visibleLines(`${path} says "${theirs}", but the grader goes by "${ours}".`));
@@ -125,12 +144,6 @@ export function reportUpdate(
     conflicts.size > 0
       ? 'Resolve the conflicts before you commit.'
       : 'Commit and push the changes. Students then pull and run "npm install".',
-  );
-}
-
-function hasNewStarter({ id, folder }: LabInfo, { files }: Previous): boolean {
-  return Object.entries(readFiles(join(folder, 'starter'))).some(
-    ([path, text]) => files.has(`labs/${id}/lab.ts`) && files.get(`labs/${id}/starter/${path}`) !== text,
   );
 }
 

@@ -1,5 +1,12 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
-import { forAssignment, noteOnMoved, type Grading, type LabPlan, type ReadConfig } from '@lockstep/grader';
+import {
+  forAssignment,
+  gradedRelease,
+  noteOnMoved,
+  type Grading,
+  type LabPlan,
+  type ReadConfig,
+} from '@lockstep/grader';
 import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
 import { toLocal } from '@lockstep/grader/points/zones';
 import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
@@ -8,18 +15,28 @@ import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockst
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { planWithoutClass } from '../../grading/assignments.ts';
+import type { Publication } from '../../grading/lock-file.ts';
+import { gradedResults, publishedReleases } from '../../grading/published.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
 import { addAssignment } from './whole-lab.ts';
 
 /** Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`. */
-export async function termsOf(read: ReadConfig, labs: readonly LabInfo[]): Promise<Map<string, CourseTerms>> {
+export async function termsOf(
+  read: ReadConfig,
+  labs: readonly LabInfo[],
+  published: readonly Publication[] = [],
+): Promise<Map<string, CourseTerms>> {
   const released = read.assignments?.filter(({ isReleased }) => isReleased);
   const language = await otherLanguage();
   const all = new Map<string, CourseTerms>();
   for (const settings of released?.map((one) => forAssignment(read, one)) ?? [read]) {
-    const grading = await planWithoutClass(settings, labs);
+    const grading = await planWithoutClass(
+      settings,
+      labs,
+      await releasesToPublish(settings, labs, published),
+    );
     for (const plan of grading.plans) {
       const extra = language.extraPartOf?.(plan.lab, grading.goEdition)?.part;
       const isGraded = extra !== undefined && plan.choose?.([extra]).length === 1;
@@ -29,6 +46,18 @@ export async function termsOf(read: ReadConfig, labs: readonly LabInfo[]): Promi
     }
   }
   return all;
+}
+
+/** A graded assignment goes back to the release of its gradebook. Only the teacher can move it to a newer one. */
+async function releasesToPublish(
+  read: ReadConfig,
+  labs: readonly LabInfo[],
+  published: readonly Publication[],
+): Promise<Record<string, number | undefined>> {
+  const releases = await publishedReleases(read, labs, published);
+  const { lab = '' } = read.assignment ?? {};
+  const graded = gradedRelease(lab, gradedResults(read.assignment));
+  return graded === undefined ? releases : { [lab]: Math.min(graded, releases[lab] ?? graded) };
 }
 
 function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly PartInfo[])[]): CourseTerms {
@@ -52,6 +81,7 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
   const late = plan.late ?? grading.late;
   const due = late && `${localTime(late.dueMs, late.zone)} (${late.zone.replace(/^(?:Z|(?=[+-]))/i, 'UTC')})`;
   return {
+    release: plan.edition,
     points: pointsIn(plan.lab.parts),
     otherSuites: Object.fromEntries(
       others.map((parts) => [suiteKey(parts), pointsIn(plan.choose?.(parts) ?? parts)]),

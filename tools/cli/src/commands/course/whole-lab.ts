@@ -1,5 +1,6 @@
 /* A lab's terms over several weeks. */
 import { testsOf } from '@lockstep/runs';
+import { CURRENT_RELEASE, RELEASES } from '@lockstep/runs/released';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { partOfTest } from '../../labs/assignments.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
@@ -17,6 +18,7 @@ export function addAssignment(terms: CourseTerms | undefined, last: CourseTerms)
     assignments.every((one) => one.scoring?.awarded?.includes(id) === true || !gradedIn(one).includes(id));
   return {
     assignments,
+    release: Math.min(...assignments.map(({ release = CURRENT_RELEASE }) => release)),
     points: addUp(terms.points, last.points),
     otherSuites: Object.fromEntries(
       Object.keys({ ...terms.otherSuites, ...last.otherSuites }).map((key) => [
@@ -53,7 +55,10 @@ function gradedIn({ points, otherSuites }: CourseTerms): string[] {
   return [points, ...Object.values(otherSuites)].flatMap((one) => Object.keys(one));
 }
 
-/** Keeps the tests that students have had, and adds the parts that a graded part builds on. Neither earns points. */
+/**
+ * Keeps the tests that students have had, and adds the parts that a graded part builds on, and the newer tests that
+ * the handout's steps need. None of them earns points.
+ */
 export function withUngradedTests(
   terms: CourseTerms,
   lab: LabInfo,
@@ -74,6 +79,30 @@ export function withUngradedTests(
   // A part that only another language has, such as Go's R, is outside the order of the letters.
   const ordered = parts.filter((part) => lab.parts.some(({ id }) => id === part));
   const below = all.filter((id) => !parts.includes(needed(id)) && ordered.some((part) => part > needed(id)));
-  const ungraded = [...new Set([...released, ...below])].filter((id) => !graded.includes(id)).sort();
+  const newer = newerTests(lab, terms, [...graded, ...released]);
+  const assignments = terms.assignments?.map((one) => addUngraded(one, newerTests(lab, one, gradedIn(one))));
+  return { ...addUngraded(terms, [...released, ...below, ...newer]), ...(assignments && { assignments }) };
+}
+
+/** Lists the tests that are newer than all that students have of the same part. */
+function newerTests(
+  lab: LabInfo,
+  { release = CURRENT_RELEASE }: CourseTerms,
+  had: readonly string[],
+): string[] {
+  if (release === CURRENT_RELEASE) return [];
+  const age = (id: string): number => RELEASES.filter((labs) => labs[lab.id]?.tests.includes(id)).length;
+  return lab.parts.flatMap(({ tests }) => {
+    const own = tests.map(({ id }) => id);
+    const ages = own.filter((id) => had.includes(id)).map(age);
+    return ages.length === 0 ? [] : own.filter((id) => age(id) < Math.min(...ages));
+  });
+}
+
+function addUngraded(terms: CourseTerms, tests: readonly string[]): CourseTerms {
+  const graded = gradedIn(terms);
+  const ungraded = [...new Set([...(terms.ungraded ?? []), ...tests])]
+    .filter((id) => !graded.includes(id))
+    .sort();
   return ungraded.length === 0 ? terms : { ...terms, ungraded };
 }

@@ -1,0 +1,59 @@
+import { toJson } from '@lockstep/runs';
+import type { Files } from '@lockstep/site/formats';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { COURSE_STARTER, editedStarter, FIRST_STARTER } from '../../labs/starter.ts';
+import { readFiles } from '../../system/read-files.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import type { Texts } from './merge.ts';
+import type { Previous } from './previous.ts';
+
+/** 1.6.0 added these files to its starters, but withheld them from the courses that it updated. */
+const WITHHELD: Readonly<Record<string, readonly string[]>> = {
+  dynamo: ['hash.ts', 'journal.ts'],
+  mapreduce: ['files.ts', 'partition.ts'],
+  'primary-backup': ['server.ts', 'signal.ts'],
+};
+
+/** Returns the teacher's starters for the edition, by path. In a student's copy, `work` holds their solutions. */
+export function startersOf(io: Io, target: string, labs: readonly LabInfo[], previous: Previous): Texts {
+  const texts = new Map<string, string>();
+  for (const lab of labs) {
+    const [path, work] = [`labs/${lab.id}/${COURSE_STARTER}`, join(target, 'work', lab.id)];
+    const [ours, first] = [readFiles(join(lab.folder, 'starter')), firstStarter(lab, previous)];
+    const [edited, before] = [editedStarter(target, lab, first), previous.files.get(path)];
+    const text = existsSync(work) ? edited && toJson(edited) : before;
+    texts.set(`labs/${lab.id}/${FIRST_STARTER}`, toJson(first));
+    if (text !== undefined) texts.set(path, text);
+    if (text !== undefined && text !== before)
+      io.out(
+        said(
+          io,
+          `The site and "lockstep new" now give students the code in work/${lab.id} as their starter.`,
+        ),
+      );
+    const added = Object.keys(ours).filter((name) => !(name in first) && !existsSync(join(work, name)));
+    if (added.length > 0)
+      io.out(
+        said(
+          io,
+          `Students add the starter's newer files with "npx lockstep new ${lab.id}": ${added.join(', ')}.`,
+        ),
+      );
+  }
+  return texts;
+}
+
+function firstStarter(lab: LabInfo, { labs, files }: Previous): Files {
+  const stored = (name: string): Files | undefined =>
+    (JSON.parse(files.get(`labs/${lab.id}/${name}`) ?? 'null') as Files | null) ?? undefined;
+  const folder = `labs/${lab.id}/starter/`;
+  const shipped = [...files].flatMap(([path, text]) =>
+    path.startsWith(folder) ? [[path.slice(folder.length), text] as const] : [],
+  );
+  if (!labs.includes(lab) || shipped.length === 0) return readFiles(join(lab.folder, 'starter'));
+  const [own, newer = []] = [stored(COURSE_STARTER), WITHHELD[lab.id]];
+  const withheld = own !== undefined && newer.every((name) => !(name in own)) ? newer : [];
+  return stored(FIRST_STARTER) ?? Object.fromEntries(shipped.filter(([name]) => !withheld.includes(name)));
+}

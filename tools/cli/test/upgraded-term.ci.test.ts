@@ -1,0 +1,67 @@
+/*
+ * Each sample is a term whose first week a release has graded. Ann's candidate doesn't record its own vote, which only
+ * 1.6.0 tests, and Bob handed in the starter. The teacher has edited MapReduce's starter. To keep the samples small,
+ * their editions have only the terms, starters and original texts. Never regenerate or edit them.
+ */
+import { readResults } from '@lockstep/grader';
+import { graderSeed } from '@lockstep/runs';
+import { chmodSync, cpSync, existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { extract } from 'tar';
+import { expect, test } from 'vitest';
+import { install, lockstep as installed } from '../../editions/test/installed.ts';
+import { lockstep, makeFolder, ROOT } from './run-cli.ts';
+
+async function upgrade(sample: string, points: Record<string, number>): Promise<void> {
+  const cwd = makeFolder();
+  chmodSync(cwd, 0o755);
+  await extract({ file: join(ROOT, `tools/cli/test/fixtures/released-term-${sample}.tgz`), cwd });
+  const home = join(cwd, 'home');
+  const student = (line: string) => installed(home, ...line.split(' '));
+  const teacher = async (line: string) => {
+    const { status, out, err } = await lockstep(line.split(' '), { cwd });
+    expect(status, out + err).toBe(0);
+    return out + err;
+  };
+  await teacher('course course --update --config grading.yaml');
+  cpSync(join(cwd, 'course'), home, { recursive: true });
+  await install(home, '--ignore-scripts', '--prefer-offline');
+
+  expect((await student('new mapreduce fresh')).output).not.toContain('leaves out');
+  expect(existsSync(join(home, 'fresh/files.ts'))).toBe(true);
+  expect(readFileSync(join(home, 'fresh/mapreduce.ts'), 'utf8')).toContain('Office hours');
+
+  const answer = await teacher(
+    'results answer --from results/election --student bob --test raft/A/re-election',
+  );
+  const replayed = await student(/replay raft.*/.exec(answer)?.[0] ?? '');
+  expect(replayed.output).toContain('This is the graded run.');
+
+  cpSync(join(cwd, 'class/ann'), join(home, 'work/raft'), { recursive: true });
+  const step = await student('test log --step 4.1 --seeds 1 --jobs 1');
+  expect(step.status, step.output).toBe(0);
+
+  for (const [name, expected] of Object.entries(points)) {
+    const { output } = await student(`test ${name} --seed ${graderSeed(0)} --jobs 1 --json home.json`);
+    const report = JSON.parse(readFileSync(join(home, 'home.json'), 'utf8')) as {
+      points: { earned: number };
+    };
+    expect(report.points.earned, output).toBeCloseTo(expected);
+    cpSync(join(cwd, 'class/bob'), join(cwd, name, 'bob'), { recursive: true });
+    expect((await student(`submit ${name} --out ../${name}/ann.zip`)).status).toBe(0);
+    expect(await teacher(`grade ${name} --config grading.yaml --assignment ${name}`)).not.toContain(
+      '--update',
+    );
+    const rows = readResults(join(cwd, 'results', name, 'results.json'))?.submissions;
+    expect(rows?.map((row) => row.points)).toEqual([expected, 0]);
+  }
+}
+
+test.each([
+  ['36863eb7-f9bf7f42', { election: 20, log: 40 }],
+  ['f9bf7f42', { election: 12, log: 24 }],
+])('after an upgrade from %s, a student earns the same at home as from the grader', upgrade);
+
+test('so does a student whose course has skipped a release', { tags: 'full' }, () =>
+  upgrade('36863eb7', { election: 20, log: 40 }),
+);
