@@ -75,6 +75,7 @@ export interface CourseTerms {
   readonly assignments?: readonly CourseTerms[];
   /** The name, in the terms of one assignment. */
   readonly assignment?: string;
+  readonly standIns?: LabInfo['standIns'];
 }
 
 /** The settings that decide how runs become points. `lockstep test` and `submit` follow them, as the grader does. */
@@ -99,6 +100,8 @@ export interface LabInfo extends LabDescription {
   readonly folder: string;
   /** Set in a students' edition with the teacher's settings. `parts` then has the teacher's tests and points. */
   readonly course?: CourseTerms;
+  /** The labs that the course assigns in place of lower layers, such as `{ raft: 'paxos' }`. */
+  readonly standIns?: Readonly<Record<string, string>> | undefined;
   /** Set if the lab is adapted to a submission in another language. */
   readonly dialect?: Dialect;
   /** The tests of that submission's own course. */

@@ -7,7 +7,11 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { makeRow, makeTest } from '../../grader/test/helpers.ts';
+import { layersAsReleased } from '../../grader/src/released/index.ts';
+import { courseHandout } from '../src/commands/course/handouts.ts';
 import { termsOf } from '../src/commands/course/terms.ts';
+import { planWithoutClass } from '../src/grading/assignments.ts';
+import { withStandIns } from '../src/grading/own-layers.ts';
 import { findLab } from '../src/labs/choose.ts';
 import { scoringOf, withHidden, withoutHidden } from '../src/labs/course-scoring.ts';
 import { idleRaft, lockstep, makeFolder, writeFiles } from './run-cli.ts';
@@ -20,8 +24,11 @@ afterEach(() => vi.restoreAllMocks());
 
 /** Runs a command as a student of the course with this grading.yaml. */
 async function inCourse(cwd: string, args: string[]) {
-  const terms = await termsOf(readGradingConfig(join(cwd, 'grading.yaml')), labs);
-  const own = labs.map((lab) =>
+  const read = readGradingConfig(join(cwd, 'grading.yaml'));
+  const terms = await termsOf(read, withStandIns(labs, read));
+  // An edition has no Raft if another log stands in for it.
+  const shipped = labs.filter(({ id }) => terms.get('kv')?.standIns?.[id] === undefined);
+  const own = shipped.map((lab) =>
     terms.has(lab.id) ? withCourseTerms(lab, JSON.parse(toJson(terms.get(lab.id)))) : lab,
   );
   const spy = vi.spyOn(engine, 'discoverLabs').mockResolvedValue(own);
@@ -144,6 +151,66 @@ test('the terms that 1.2.0 wrote still give the layers and the ceilings', () => 
     scoringOf({ course: { rules, points: {}, otherSuites: {}, hiddenPoints: 0, summary: [] } }),
   ).toMatchObject({ layers: 'own', safetyCeiling: 62.5 });
   expect(scoringOf({})).toEqual({ layers: 'reference', credit: 'all-seeds' });
+});
+
+describe('"layers: own" means the log that the settings assign', () => {
+  const own = { layers: 'own' };
+  const yaml = (config: object) => JSON.stringify({ version: 'lockstep-grading/1', seeds: 1, ...config });
+  const read = (config: object) => readGradingConfig(join(makeFolder({ 'g.yaml': yaml(config) }), 'g.yaml'));
+  const week = (lab: string, day: number, rest = {}) => ({ lab, due: `2027-03-0${day}T12:00:00Z`, ...rest });
+
+  test.each([
+    [{ labs: { paxos: {}, kv: own } }, 'paxos'],
+    [{ labs: { shardkv: own, zab: {} } }, 'zab'],
+    [{ assignments: { a: week('paxos', 2), b: week('zab', 1), c: week('kv', 3, own) } }, 'zab'],
+    [{ labs: { paxos: {}, raft: {}, kv: own } }, undefined],
+    [{ labs: { dynamo: {}, kv: own } }, undefined],
+    [{ labs: { paxos: {}, kv: {} } }, undefined],
+  ])('%j replaces Raft with %s in both stores', (config, log) => {
+    const all = withStandIns(labs, read(config));
+    expect(['kv', 'shardkv'].map((id) => findLab(all, id).standIns?.['raft'])).toEqual([log, log]);
+  });
+
+  test('the student hands in Paxos, and repeats the graded run on it', { tags: 'ci' }, async () => {
+    const assignments = { a: week('paxos', 1), b: week('kv', 2, { ...own, tests: ['kv/B/basic'] }) };
+    const cwd = makeFolder({
+      'work/kv/kv.ts': WORK['work/kv/kv.ts'],
+      'work/paxos/paxos.ts': idleRaft(),
+      'grading.yaml': yaml({ assignments, unfairSeeds: 'kept' }),
+    });
+    mkdirSync(join(cwd, 'class'));
+    const packed = await inCourse(cwd, ['submit', 'b', '--out', 'class/ann.zip']);
+    expect(packed.out).toContain('work/kv/kv.ts, work/paxos/paxos.ts');
+    await lockstep(['grade', 'class', '--config', 'grading.yaml', '--assignment', 'b'], { cwd });
+    const { out } = await lockstep(['results', 'answer', '--student', 'ann', '--from', 'results/b'], { cwd });
+    const [command = ''] = /replay kv.*/.exec(out) ?? [];
+    expect(command).toContain('--with raft=work/paxos');
+    expect((await inCourse(cwd, command.split(' '))).out).toContain('This is the graded run.');
+  });
+
+  test('the handout of a store with several assignments names that log', async () => {
+    const assignments = { a: week('kv', 1), b: week('zab', 2), c: week('kv', 3, own) };
+    const [config, kv] = [read({ assignments }), findLab(labs, 'kv')];
+    const terms = (await termsOf(config, withStandIns(labs, config))).get('kv');
+    const stock = readFileSync(join(kv.folder, 'README.md'), 'utf8');
+    const text = courseHandout(stock, kv, { labs, references: [], lacks: [], terms, say: String });
+    expect(text).toMatch(/\[the Zab lab\]\(..\/zab\/[^]*own zab, so hand in both[^]*raft=work\/zab/);
+    expect(text).not.toMatch(/work\/raft|own raft/);
+  });
+
+  test('only a class of 1.6.0 or earlier is still graded on a Raft that was handed in', async () => {
+    const config = read({ labs: { paxos: {}, kv: own } });
+    const { plans } = await planWithoutClass(config, [findLab(withStandIns(labs, config), 'kv')]);
+    const logOf = (edition: number, file: string) => {
+      const sources = { name: 'ann', root: '', files: new Map([[file, '']]), unread: new Map() };
+      return plans.map(
+        (plan) => layersAsReleased({ ...plan, edition }, sources, labs).lab.standIns?.['raft'],
+      );
+    };
+    expect(logOf(11, 'raft.ts')).toEqual([undefined]);
+    expect(logOf(11, 'paxos.ts')).toEqual(['paxos']);
+    expect(logOf(12, 'raft.ts')).toEqual(['paxos']);
+  });
 });
 
 describe('submit', () => {

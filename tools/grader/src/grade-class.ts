@@ -30,7 +30,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
-import { DIALECT_RULES, languageAsReleased } from './released/index.ts';
+import { DIALECT_RULES, languageAsReleased, layersAsReleased } from './released/index.ts';
 import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { withRaces } from './grade-races.ts';
@@ -272,9 +272,10 @@ class SubmissionGrader {
       const built = await this.#task.engine.buildSources(sources, lab);
       if (!built.ok) return refusal(lab, lab, sources, built);
       ({ hash } = built.bundle);
-      const layers = await this.#layersOf(plan, read.sources);
+      const applied = layersAsReleased(plan, read.sources, this.#task.allLabs);
+      const layers = await this.#layersOf(applied, read.sources);
       if ('refused' in layers) return { ...layers.refused, hash };
-      const result = await this.#score(plan, built.bundle, layers.loaded);
+      const result = await this.#score(applied, built.bundle, layers.loaded);
       const empty = result.points === 0 ? emptyFileIn(lab, sources) : undefined;
       if (empty !== undefined && empty !== lab.entry)
         this.notes.push(`${show(empty)} is empty. The upload may have failed.`);
@@ -383,6 +384,7 @@ class SubmissionGrader {
       tests,
       ...(advice.length === 0 ? {} : { advice }),
       ...(own.length === 0 ? {} : { below: Object.fromEntries(own) }),
+      ...(own.length > 0 && lab.standIns && { standIns: lab.standIns }),
     };
     return inGo === undefined
       ? result
@@ -408,7 +410,7 @@ class SubmissionGrader {
     if (plan.layers !== 'own') return { loaded: await references.layersOf(plan.lab) };
     const layers: Record<string, LoadedLayer> = {};
     for (const id of plan.lab.layers) {
-      const below = references.lab(id);
+      const below = references.lab(plan.lab.standIns?.[id] ?? id);
       const { sources, folder = '', spelled, missing = '' } = locateEntry(below, everything);
       const doubt =
         sources === undefined

@@ -150,6 +150,10 @@ const labResult = z.strictObject({
       "The hashes of the labs that this one builds on, keyed by lab. Present if the student's own code was " +
         'used for them.',
     ),
+  standIns: z
+    .record(z.string(), z.string())
+    .exactOptional()
+    .describe('The labs that the student wrote in place of those, such as `paxos` for `raft`.'),
   points: z.number(),
   possible: z.number(),
   ceiling: ceilingSchema.exactOptional(),

@@ -89,6 +89,8 @@ export interface LabSummary {
   readonly title: string;
   readonly entry: string;
   readonly layers: readonly string[];
+  /** The labs that the course assigns in place of lower layers. */
+  readonly standIns?: Readonly<Record<string, string>> | undefined;
   /** The course grades the lab on the student's own lower layers. */
   readonly isGradedOnOwn?: boolean;
   /** The steps of the handout, in order. */

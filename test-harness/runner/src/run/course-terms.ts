@@ -30,7 +30,8 @@ export function withCourseTerms<Lab extends LabDescription>(
   });
   const parts = withPoints(whole, withUngraded(course.points, course), (id) => !known.has(id));
   const searches = searchesWithin(stock, Object.keys(course.points));
-  return { ...lab, ...searches, parts, replaced: replaced.filter((test) => !isGraded(test)), course };
+  const own = { course, ...(course.standIns && { standIns: course.standIns }) };
+  return { ...lab, ...searches, parts, replaced: replaced.filter((test) => !isGraded(test)), ...own };
 }
 
 /** Keeps the scenarios and searched tests that need no later part than the graded tests do. */

@@ -35,7 +35,9 @@ export async function discoverLabs(
     const own = loading.get(id) ?? labIn(join(folder, id));
     loading.set(id, own);
     const lab = await own;
-    const below = lab.layers.filter((layer) => wanted !== undefined || ids.includes(layer));
+    const below = [...lab.layers, ...Object.values(lab.standIns ?? {})].filter(
+      (layer) => ids.includes(layer) || (wanted !== undefined && lab.standIns?.[layer] === undefined),
+    );
     return [lab, ...(await Promise.all(below.map(withLayers))).flat()];
   };
   const found = ids
@@ -63,7 +65,7 @@ function placeOf({ place = Number.MAX_SAFE_INTEGER }: LabInfo): number {
  */
 export async function withSuites(lab: LabInfo, suites: readonly string[]): Promise<LabInfo> {
   if (suites.length === 0) return lab;
-  const whole = await labIn(lab.folder, suites);
+  const whole = { ...(await labIn(lab.folder, suites)), ...(lab.standIns && { standIns: lab.standIns }) };
   return lab.course?.assignment === undefined
     ? whole
     : withCourseTerms(whole, lab.course, await labIn(lab.folder));

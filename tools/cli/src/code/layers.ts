@@ -1,4 +1,4 @@
-import { engine, holdsGo, ReferenceShelf, workFolder, type LoadedLayer } from '@lockstep/runs';
+import { engine, findLayer, holdsGo, ReferenceShelf, workFolder, type LoadedLayer } from '@lockstep/runs';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -30,14 +30,10 @@ export async function loadLayers(
   const shelf = new ReferenceShelf(engine, labs);
   const layers: Record<string, LoadedLayer> = {};
   for (const id of lab.layers) {
-    const below = findLab(labs, id);
-    layers[id] = await loadLayer(
-      shelf,
-      below,
-      choiceFor(lab, below, options),
-      standInsFor(labs, below),
-      options,
-    );
+    const layer = await loadLayer(shelf, labs, lab, id, options);
+    // Some tests need optional methods that only the reference may have.
+    const reference = (layer.path ?? layer.lab) === undefined ? undefined : await shelf.bundleIfThere(id);
+    layers[id] = { ...layer, ...(reference && { reference }) };
   }
   return layers;
 }
@@ -45,18 +41,18 @@ export async function loadLayers(
 /** Lists the user's folders that {@link loadLayers} reads, for `--watch`. */
 export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: LayerOptions): string[] {
   if (options.impl !== undefined && holdsGo(withModule(options.impl))) return [];
-  return lab.layers
-    .map((id) => choiceFor(lab, findLab(labs, id), options))
-    .filter((path) => existsSync(path));
+  return lab.layers.map((id) => choiceFor(labs, lab, id, options)).filter((path) => existsSync(path));
 }
 
 /** Returns a folder, a lab or `reference`. */
-function choiceFor(lab: LabInfo, below: LabInfo, { with: choices = [], impl }: LayerOptions): string {
-  const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(below.id);
+function choiceFor(labs: readonly LabInfo[], lab: LabInfo, id: string, options: LayerOptions): string {
+  const { with: choices = [], impl } = options;
+  const below = findLayer(labs, id);
+  const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(id);
   if (chosen === 'reference' && !hasReference(below))
     throw new UsageError(`Your course's edition has no reference for ${below.id}.`);
   const isOwn = !hasReference(below) || (impl !== undefined && scoringOf(lab).layers === 'own');
-  return chosen ?? (isOwn ? ownLayer(below, impl) : 'reference');
+  return chosen ?? (isOwn ? ownLayer(assignedLab(labs, lab, id), impl) : 'reference');
 }
 
 /** Lists the lower layers that belong in a submission: those of `--with`, or all if the course grades on them. */
@@ -68,7 +64,17 @@ export function layersToHandIn(
   const chosen = new Map((options.with ?? []).map((choice) => readChoice(lab, choice)));
   return lab.layers
     .filter((id) => chosen.has(id) || scoringOf(lab).layers === 'own')
-    .map((id) => [findLab(labs, id), chosen.get(id) ?? ownLayer(findLab(labs, id), options.impl)]);
+    .map((id) => {
+      const below = assignedLab(labs, lab, id);
+      const path = chosen.get(id) ?? ownLayer(below, options.impl);
+      // Only a course's terms say which lab the grader expects.
+      return [lab.course === undefined ? labOfLayer(labs, below, path) : below, path];
+    });
+}
+
+/** Returns the lab that students write as one of a lab's layers. */
+export function assignedLab(labs: readonly LabInfo[], { standIns }: LabInfo, id: string): LabInfo {
+  return findLab(labs, standIns?.[id] ?? id);
 }
 
 /** Finds the student's code for a lower layer, where the grader would find it. */
@@ -97,38 +103,31 @@ function readChoice(lab: LabInfo, choice: string): [id: string, path: string] {
   return [id, path];
 }
 
-/** Lists the other labs with the same contract, whose implementations can replace this one's. */
-function standInsFor(labs: readonly LabInfo[], below: LabInfo): LabInfo[] {
-  return labs.filter(({ id, contract }) => id !== below.id && contract === below.contract);
-}
-
 /** Returns the lab that a layer's folder was written for, such as Paxos in place of Raft. */
 export function labOfLayer(labs: readonly LabInfo[], below: LabInfo, path: string): LabInfo {
-  return [below, ...standInsFor(labs, below)].find(({ entry }) => existsSync(join(path, entry))) ?? below;
+  const alike = labs.filter(({ contract }) => contract === below.contract);
+  return [below, ...alike].find(({ entry }) => existsSync(join(path, entry))) ?? below;
 }
 
 async function loadLayer(
   shelf: ReferenceShelf,
-  below: LabInfo,
-  choice: string,
-  standIns: readonly LabInfo[],
+  labs: readonly LabInfo[],
+  lab: LabInfo,
+  id: string,
   options: LayerOptions,
 ): Promise<LoadedLayer> {
+  const [below, choice] = [assignedLab(labs, lab, id), choiceFor(labs, lab, id, options)];
+  const others = labs.filter((one) => one.id !== id && one.contract === below.contract);
   // A folder takes precedence over a lab with the same name.
-  const named = existsSync(resolve(choice)) ? undefined : standIns.find(({ id }) => id === choice);
-  const lab = named ?? below;
-  if (named === undefined && choice !== 'reference')
-    return loadFolder(shelf, below, labOfLayer(standIns, below, choice), choice, options);
-  if (!hasReference(lab)) return loadFolder(shelf, below, lab, ownWork(lab), options);
-  const bundle = await shelf.bundle(lab.id);
-  if (named === undefined) return { bundle };
-  return { bundle, lab: named.id, ...(await referenceOf(shelf, below)) };
+  const named = existsSync(resolve(choice)) ? undefined : others.find((one) => one.id === choice);
+  const ours = choice === 'reference' ? findLayer(labs, id) : named;
+  if (ours === undefined) return loadFolder(labOfLayer(labs, below, choice), choice, options);
+  if (!hasReference(ours)) return loadFolder(ours, ownWork(ours), options);
+  return { bundle: await shelf.bundle(ours.id), ...(ours.id !== id && { lab: ours.id }) };
 }
 
 /** @param written the lab that the folder was written for. */
 async function loadFolder(
-  shelf: ReferenceShelf,
-  below: LabInfo,
   written: LabInfo,
   path: string,
   { debug = false }: LayerOptions,
@@ -136,11 +135,5 @@ async function loadFolder(
   if (holdsGo(path) && !existsSync(join(path, written.entry))) throw mixedLayers();
   const built = await buildWork(resolve(path), written, { debug });
   if (!built.ok) throw new BrokenWork(built.message);
-  return { bundle: built.bundle, path: shortPath(resolve(path)), ...(await referenceOf(shelf, below)) };
-}
-
-/** Loads the layer's reference as a fallback. Some tests need optional methods that a student's layer may not have. */
-async function referenceOf(shelf: ReferenceShelf, below: LabInfo): Promise<Pick<LoadedLayer, 'reference'>> {
-  const reference = await shelf.bundleIfThere(below.id);
-  return reference === undefined ? {} : { reference };
+  return { bundle: built.bundle, path: shortPath(resolve(path)) };
 }

@@ -45,12 +45,13 @@ export async function loadRecorded(
 ): Promise<Loaded> {
   const suites = findSuites(failure, file, testIds(lab)).map((path) => resolve(path));
   const shelf = new ReferenceShelf(engine, labs);
-  const layers = await shelf.layersOf(lab);
+  const layers: Record<string, Loaded['layers'][string]> = {};
   for (const [id, { path, lab: other, hash }] of Object.entries(failure.layers)) {
-    const reference = layers[id]?.bundle;
+    const reference = await shelf.bundleIfThere(id);
     const spare = reference === undefined ? {} : { reference };
     if (path !== undefined) layers[id] = { bundle: readCode(file, hash), path, ...spare };
     else if (other !== undefined) layers[id] = { bundle: await shelf.bundle(other), lab: other, ...spare };
+    else layers[id] = { bundle: await shelf.bundle(id) };
   }
   const bundle = readCode(file, failure.implementation.hash);
   const [whole, { dialect }] = [await loadSuites(lab, suites), failure];

@@ -20,9 +20,10 @@ export function compareWithGraded(
       ),
     );
   for (const [id, { reference }] of below.join() === belowNow.join() ? [] : Object.entries(layers)) {
+    const own = lab.standIns?.[id] ?? id;
     if (below.length > 0)
       reasons.push(
-        said(io, `The grader used the ${id} that you handed in. Name it with --with ${id}=FOLDER`),
+        said(io, `The grader used the ${own} that you handed in. Name it with --with ${id}=FOLDER`),
       );
     else if (reference !== undefined)
       reasons.push(said(io, `The grader used our ${id}. To use it too, add --with ${id}=reference`));

@@ -1,4 +1,4 @@
-import { engine, failureContext, RUN_ID, type Loaded } from '@lockstep/runs';
+import { engine, failureContext, findLayer, RUN_ID, type Loaded } from '@lockstep/runs';
 import { hadFormerReferences, withFormerReferences } from '@lockstep/runs/released';
 import { hasReference, type AskedRun, type LabInfo } from '@lockstep/test-harness/runner';
 import {
@@ -73,7 +73,7 @@ export async function runOfFile(
     });
     // A layer that the file doesn't name was ours, even in a course whose default is the student's own.
     const ours = Object.keys(failure.layers).flatMap((id) =>
-      hasReference(findLab(labs, id)) ? `${id}=reference` : [],
+      hasReference(findLayer(labs, id)) ? `${id}=reference` : [],
     );
     return loadImplementation(labs, lab, {
       ...chosen.options,

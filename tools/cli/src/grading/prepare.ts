@@ -40,7 +40,7 @@ import { shortPath } from '../terminal/shell.ts';
 import { checkAssignments, chooseAssignment, settingsOfCourse } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
 import { findPublished } from './lock-file.ts';
-import { belowFor } from './own-layers.ts';
+import { belowFor, withStandIns } from './own-layers.ts';
 import { gradedResults, notesOnPublished, publishedReleases } from './published.ts';
 
 /** The options of `lockstep grade`. */
@@ -88,7 +88,7 @@ export async function prepareGrading(
   const ofTerm = isStudentEdition() ? [] : await checkAssignments(read, all);
   ofTerm.push(...refuseLostResults(read, folder.path));
   const assignment = read.assignment?.name ?? options.assignment;
-  const labs = all.map((lab) => asGraded(lab, assignment));
+  const labs = withStandIns(all, read, options.below).map((lab) => asGraded(lab, assignment));
   const { config } = read;
   const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
   const list = await findSubmissions(

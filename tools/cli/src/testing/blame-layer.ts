@@ -5,11 +5,11 @@ import { BROKEN_LOG, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { failuresOfCode, type KnownFailure } from '../code/known-failures.ts';
-import { labOfLayer } from '../code/layers.ts';
+import { assignedLab, labOfLayer } from '../code/layers.ts';
 import { outputFolder } from '../code/output-folder.ts';
 import { replayCommand } from '../failures/failure-view.ts';
 import { writeFailures } from '../failures/write-failures.ts';
-import { findLab, usableLabs } from '../labs/choose.ts';
+import { usableLabs } from '../labs/choose.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
@@ -26,7 +26,7 @@ export async function blameLayer(
   for (const [id, { path, bundle }] of Object.entries(loaded.layers)) {
     if (path === undefined || verdict.notImplemented === true || signal.aborted) continue;
     const labs = await usableLabs();
-    const lab = labOfLayer(labs, findLab(labs, id), path);
+    const lab = labOfLayer(labs, assignedLab(labs, loaded.lab, id), path);
     const show = (text: string, command: string): void =>
       io.out(`\n${wrap(text, io.columns).join('\n')}\n  ${io.colors.bold(command)}`);
     if (verdict.explanation?.property === BROKEN_LOG) {

@@ -155,8 +155,9 @@ function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
       return (path ?? other) === undefined
         ? [`This ran on our ${id}. To use yours, add --with ${id}=FOLDER`]
         : [];
+    const own = lab.standIns?.[id] ?? id;
     if (isOwn)
-      return path === undefined ? [`The grader runs this lab on your own ${id}, but this run didn't.`] : [];
+      return path === undefined ? [`The grader runs this lab on your own ${own}, but this run didn't.`] : [];
     return (path ?? other) === undefined
       ? []
       : [`This ran on ${path ?? other}. The grader uses a correct ${id}.`];

@@ -1,4 +1,4 @@
-import { isInOtherLanguage, locateEntry } from '@lockstep/runs';
+import { isInOtherLanguage, locateEntry, ownLayersOf } from '@lockstep/runs';
 import { basename, posix } from 'node:path';
 import { placedOver, Refusal, show, type Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, type Handin, type LabInfo } from '@lockstep/test-harness/runner';
@@ -71,7 +71,7 @@ function isComplete({ lab, layers }: LabPlan, correction: Sources, earlier: Sour
   const { sources } = locateEntry(lab, correction);
   if (sources === undefined) return !hasEntry(lab, earlier);
   const names = [...correction.files.keys()].map((path) => posix.basename(path, '.ts'));
-  const hasLayers = layers === 'reference' || lab.layers.every((id) => names.includes(id));
+  const hasLayers = layers === 'reference' || ownLayersOf(lab).every((id) => names.includes(id));
   return hasLayers && followImports(lab.entry, sources.files).missing.length === 0;
 }
 

@@ -12,9 +12,10 @@ export const OTHER_SEEDS =
   'The grader used other seeds than "lockstep test" does, so a rare bug may show up only here.';
 
 /** The options that name a student's code, in their course's folder or their repository in Go. */
-export function homeOptions({ lab, dialect, below = {} }: LabResult): string {
+export function homeOptions({ lab, dialect, below = {}, standIns }: LabResult): string {
   if (dialect !== undefined) return '--impl .';
-  return [`--impl work/${lab}`, ...Object.keys(below).map((id) => `--with ${id}=work/${id}`)].join(' ');
+  const layers = Object.keys(below).map((id) => `--with ${id}=work/${standIns?.[id] ?? id}`);
+  return [`--impl work/${lab}`, ...layers].join(' ');
 }
 
 /** Returns the command that repeats a graded run, or else says what differs from it. */

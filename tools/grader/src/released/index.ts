@@ -26,3 +26,4 @@ export {
   type Release,
 } from '@lockstep/runs/released';
 export { hasOtherSeeds } from './released-seeds.ts';
+export { layersAsReleased } from './layers.ts';

@@ -2,6 +2,7 @@ import type { BuildOutcome, Bundle, Job, LabInfo, TestInfo } from '@lockstep/tes
 import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
 import type { Engine } from './engine.ts';
 import type { RunsOutcome } from './run-many.ts';
+import { findLayer } from './stand-ins.ts';
 
 /** Where an implementation's code comes from: a folder, or the lab's reference with an optional bug. */
 export type Source = Failure['source'];
@@ -118,9 +119,7 @@ export class ReferenceShelf {
   }
 
   lab(id: string): LabInfo {
-    const lab = this.#labs.find((one) => one.id === id);
-    if (lab === undefined) throw new Error(`another lab builds on the lab ${id}, which does not exist`);
-    return lab;
+    return findLayer(this.#labs, id);
   }
 
   /** The references of all layers that a lab builds on. */

@@ -59,7 +59,7 @@ export async function stackOf(subject: Subject, labs: readonly LabSummary[], nam
   const codeOf = async (id: string, files: Files | undefined): Promise<Code> =>
     files === undefined
       ? loadJson(referenceAsset(id))
-      : (await loadCompiler()).compile(name, files, labOf(id).entry);
+      : (await loadCompiler()).compile(name, files, labOf(labOf(subject.lab).standIns?.[id] ?? id).entry);
   const layers: Record<string, Code> = {};
   const references: Record<string, Code> = {};
   for (const id of labOf(subject.lab).layers) {

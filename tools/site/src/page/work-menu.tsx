@@ -44,7 +44,7 @@ export function Picker(props: {
 /** Offers the work as the archive that `lockstep submit` makes. */
 export async function downloadWork(lab: LabSummary, work: Work): Promise<void> {
   const { archiveOf, withLayers } = await loadFormats();
-  const layers = lab.isGradedOnOwn === true ? lab.layers : [];
+  const layers = lab.isGradedOnOwn === true ? lab.layers.map((id) => lab.standIns?.[id] ?? id) : [];
   const labs = [
     [lab.id, work.files()],
     ...layers.map((id) => [id, VERSIONS.list(id)[0]?.files ?? {}] as const),

@@ -1,5 +1,5 @@
 import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
-import { engine, toJson } from '@lockstep/runs';
+import { engine, ownLayersOf, toJson } from '@lockstep/runs';
 import {
   COURSE_TERMS,
   IS_CHECKOUT,
@@ -12,6 +12,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { checkAssignments } from '../../grading/assignments.ts';
 import { lockFileOf, publicationsIn, readLock, writeLock } from '../../grading/lock-file.ts';
+import { withStandIns } from '../../grading/own-layers.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { findLab } from '../../labs/choose.ts';
 import { importedLabs } from '../../labs/imported-labs.ts';
@@ -61,8 +62,8 @@ export function makeCourse(io: Io, folder: string, options: CourseOptions): Prom
 }
 
 async function writeCourse(io: Io, target: string, options: CourseOptions): Promise<number> {
-  const all = await engine.discoverLabs();
   const read = readConfig(target, options);
+  const all = withStandIns(await engine.discoverLabs(), read);
   if (read !== undefined) await checkAssignments(read, all);
   const finished = finishWrites(target);
   if (finished !== undefined && finished.length > 0)
@@ -72,7 +73,6 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const labs = chooseLabs(all, previous, options, read);
   const given = givenReferences(target, options).map((id) => findLab(all, id));
   const own = labs.filter((lab) => !given.includes(lab));
-  const layers = labs.flatMap((lab) => lab.layers.map((id) => findLab(all, id)));
   const released = Object.entries(releasedIn(target)).filter(([id]) => labs.some((lab) => lab.id === id));
   const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
   const { config } = options;
@@ -83,9 +83,12 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     ...(read === undefined ? [] : await termsOf(read, labs, published)),
   ]);
   for (const [id, one] of terms) terms.set(id, withUngradedTests(one, findLab(labs, id), previous));
+  const layers = labs.flatMap((lab) => ownLayersOf(lab, terms.get(lab.id)?.standIns));
   const edition = {
     own,
-    below: [...new Set([...given, ...layers])].filter((lab) => !own.includes(lab)),
+    below: [...new Set([...given, ...layers.map((id) => findLab(all, id))])].filter(
+      (lab) => !own.includes(lab),
+    ),
     released: releasedDiffs(labs, solutions),
   };
   warnOfReferences(io, edition, given, previous);
@@ -227,7 +230,7 @@ function releasedLabs(
 ): LabInfo[] {
   const released = assignments.flatMap(({ lab, isReleased }) => (isReleased ? findLab(all, lab) : []));
   if (released.length === 0) throw new UsageError('Every assignment has "released: false". Release one.');
-  const below = assignments.filter(({ lab }) => released.some(({ layers }) => layers.includes(lab)));
+  const below = assignments.filter(({ lab }) => released.some((one) => ownLayersOf(one).includes(lab)));
   return [...released, ...below.map(({ lab }) => findLab(all, lab))];
 }
 

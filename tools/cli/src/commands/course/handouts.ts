@@ -61,13 +61,17 @@ const PARTS_TABLE = /(?:^\|.*\n)*^\| A \|.*\n(?:\|.*\n)*/m;
 /** Returns the handout as the students of a course get it. */
 export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetting): string {
   const { labs, references, lacks, terms, say } = setting;
-  const ownLayers = lab.layers.filter((id) => !references.includes(id));
+  const standIns = terms?.standIns ?? {};
+  const ownLayers = lab.layers
+    .flatMap((id) => (references.includes(id) ? [] : (standIns[id] ?? id)))
+    .filter((id) => !references.includes(id));
+  const named = Object.entries(standIns).reduce(withStandIn, stock);
   const lacking = [
     ...lacks,
     ...(ownLayers.length > 0 ? ['our-layers'] : []),
     ...(ownLayers.length > 0 || terms !== undefined ? ['default-grading'] : []),
   ];
-  let text = handoutText(stock, lab, labs).replace(PASSAGE, (_, need: string, passage: string, gap = '') =>
+  let text = handoutText(named, lab, labs).replace(PASSAGE, (_, need: string, passage: string, gap = '') =>
     lacking.includes(need) ? '' : `${passage}${gap}`,
   );
   const graded = terms === undefined ? lab.parts : withCourseTerms(lab, terms).parts;
@@ -76,6 +80,10 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
   if (terms !== undefined)
     text = withTerms(withoutTests(withParts(text, lab, graded, say), dropped), terms, say);
   const notes = [
+    ...Object.entries(standIns).map(
+      ([id, own]) =>
+        `This course uses ${own} wherever the handout or the code says ${id}. The interface is the same.`,
+    ),
     ...ownLayers.map(
       (id) => `Your tests run on your own ${id}, so it also needs any optional methods that a part uses.`,
     ),
@@ -86,6 +94,14 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
   ];
   const list = notes.map((note) => `- ${say(note)}\n`).join('') + assignmentsText(terms, say);
   return list === '' ? text : text.replace(PARTS_TABLE, (table) => `${table}\n${list}`);
+}
+
+/** Renames a layer in the lines that say which lab to write. Its name in `--with` stays. */
+function withStandIn(text: string, [id, own]: readonly [string, string]): string {
+  const title = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
+  return text.replace(RegExp(`^.*(needs our-layers|work/${id}).*`, 'gm'), (line) =>
+    line.replaceAll(`/${id}`, `/${own}`).replaceAll(title(id), title(own)),
+  );
 }
 
 /** Returns the rules that only some assignments have, and then the table of assignments. */

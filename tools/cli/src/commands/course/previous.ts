@@ -1,3 +1,4 @@
+import { ownLayersOf } from '@lockstep/runs';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,7 +42,8 @@ export async function readPrevious(target: string, all: readonly LabInfo[]): Pro
   );
   const present = shipped.filter(({ id }) => has(`labs/${id}`) || has(`work/${id}`));
   // Without a lower layer as a lab, the course would need our solution to it.
-  const labs = shipped.filter((lab) => present.some((one) => one === lab || one.layers.includes(lab.id)));
+  const layers = present.flatMap((lab) => ownLayersOf(lab, termsIn(files).get(lab.id)?.standIns));
+  const labs = shipped.filter((lab) => present.includes(lab) || layers.includes(lab.id));
   const removed = shipped.filter((lab) => !labs.includes(lab));
   const texts = originals.size > 0 ? originals : releasedTexts(files, labs);
   return {

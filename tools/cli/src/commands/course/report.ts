@@ -1,3 +1,4 @@
+import { ownLayersOf } from '@lockstep/runs';
 import type { ReadConfig } from '@lockstep/grader';
 import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
@@ -161,10 +162,10 @@ export function reportCourse(
   assignment?: string,
 ): void {
   const path = shortPath(target);
-  const layered = labs.filter(({ layers }) => own.some(({ id }) => layers.includes(id)));
+  const layered = labs.filter((lab) => own.some(({ id }) => ownLayersOf(lab).includes(id)));
   io.out(said(io, `Wrote the course to ${path}: ${labs.map(({ title }) => said(io, title)).join(', ')}.`));
-  for (const { title, layers } of layered) {
-    io.out(said(io, `${title} runs on the student's own ${layers.join(', ')}.`));
+  for (const lab of layered) {
+    io.out(said(io, `${lab.title} runs on the student's own ${ownLayersOf(lab).join(', ')}.`));
   }
   io.out('');
   io.out(said(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
@@ -174,6 +175,7 @@ export function reportCourse(
   if (layered.length > 0) {
     const [id = 'raft'] = layered[0]?.layers ?? [];
     const command = `${ownCommand()} course ${shellWord(path)} --update --reference ${id}`;
-    io.out(said(io, `After the deadline for ${id}, run "${command}" to add our compiled reference.`));
+    const assigned = layered[0]?.standIns?.[id] ?? id;
+    io.out(said(io, `After the deadline for ${assigned}, run "${command}" to add our compiled reference.`));
   }
 }

@@ -89,6 +89,7 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
     hiddenPoints,
     ...(due === undefined ? {} : { due }),
     ...(assignment !== undefined && { assignment }),
+    ...(plan.lab.standIns && { standIns: plan.lab.standIns }),
     summary: summaryOf(assignment, total, hiddenPoints, due),
     rules: [
       ...lateRules(plan, grading),
@@ -159,7 +160,7 @@ function scoringRules({ lab, layers, safetyCeiling, raceCeiling }: LabPlan, { cr
       : [`Code in Go that has a data race earns at most ${raceCeiling} % of the points.`]),
     ...lab.layers.map((id) =>
       layers === 'own'
-        ? `The grader runs this lab on your own ${id}, so hand in both.`
+        ? `The grader runs this lab on your own ${lab.standIns?.[id] ?? id}, so hand in both.`
         : `The grader runs this lab on a correct ${id}, so a bug in yours costs no points here.`,
     ),
   ];

@@ -19,6 +19,7 @@ export function addAssignment(terms: CourseTerms | undefined, last: CourseTerms)
   return {
     assignments,
     release: Math.min(...assignments.map(({ release = CURRENT_RELEASE }) => release)),
+    ...(last.standIns && { standIns: last.standIns }),
     points: addUp(terms.points, last.points),
     otherSuites: Object.fromEntries(
       Object.keys({ ...terms.otherSuites, ...last.otherSuites }).map((key) => [

@@ -72,7 +72,7 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   if (failure === undefined)
     say('Only the version of Lockstep that graded this run can repeat it, so there is no page.');
   else {
-    const shown = forStudent(failure, isHidden);
+    const shown = forStudent(failure, chosen);
     const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
     writeWhole(pageOf(file), await renderRunPage(speechOf(io).speech?.sayRun(view) ?? view));
     if (needsFile) writeWhole(file, toJson(shown));
@@ -170,11 +170,11 @@ async function runOf(
 }
 
 /** Removes the teacher's paths, and a hidden test's description and lines. */
-function forStudent(failure: Failure, isHidden: boolean): Failure {
+function forStudent(failure: Failure, { lab, isHidden }: Failed): Failure {
   const { stack: _, ...verdict } = failure.verdict;
   const layers = Object.entries(failure.layers).map(([id, layer]) => [
     id,
-    layer.path === undefined ? layer : { ...layer, path: `work/${id}` },
+    layer.path === undefined ? layer : { ...layer, path: `work/${lab.standIns?.[id] ?? id}` },
   ]);
   return {
     ...failure,

@@ -1,4 +1,4 @@
-import { engine, ReferenceShelf } from '@lockstep/runs';
+import { engine, ownLayersOf, ReferenceShelf } from '@lockstep/runs';
 import {
   assembleSite,
   lessonAsset,
@@ -33,9 +33,8 @@ import { testTypes } from './test-types.ts';
 export async function buildSite(ids: readonly string[]): Promise<Map<string, string>> {
   const all = await engine.discoverLabs();
   const named = ids.map((id) => findLab(all, id));
-  const labs = all.filter(
-    (lab) => ids.length === 0 || named.some((one) => one === lab || one.layers.includes(lab.id)),
-  );
+  const needed = named.flatMap((lab) => [lab.id, ...lab.layers, ...ownLayersOf(lab)]);
+  const labs = all.filter(({ id }) => ids.length === 0 || needed.includes(id));
   const shelf = new ReferenceShelf(engine, all);
   const shown = new ShownRuns(labs);
   const help = new Map(labs.flatMap(helpFor));

@@ -77,6 +77,7 @@ export function textsIn(
       title: say(lab.title),
       entry: lab.entry,
       layers: lab.layers,
+      standIns: lab.standIns,
       ...(scoringOf(lab).layers === 'own' && { isGradedOnOwn: true }),
       assignments: lab.course?.assignments?.map(summarize),
       steps: stepSummaries(contents.get(lab.id)),

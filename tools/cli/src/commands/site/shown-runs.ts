@@ -94,7 +94,7 @@ export class ShownRuns {
 
   #of(lab: LabInfo, bug: string | undefined, runs: readonly AskedRun[]): ShownRun | undefined {
     const needed = this.#labs.filter((one) => one === lab || lab.layers.includes(one.id));
-    if (!needed.every(hasReference)) return undefined;
+    if (needed.length <= lab.layers.length || !needed.every(hasReference)) return undefined;
     if (bug === undefined) return { lab: lab.id, runs };
     if (!existsSync(bugFile(lab, bug))) return undefined;
     this.#bugs.set(`${lab.id}/${bug}`, [lab, bug]);

@@ -44,7 +44,7 @@ export function Controls(): VNode {
             checked={choice.isOnOwn || !hasChoice}
             onChange={({ currentTarget }) => trials.choose({ isOnOwn: currentTarget.checked })}
           />{' '}
-          {say('On my own {1}', lab.layers.join(', '))}
+          {say('On my own {1}', lab.layers.map((id) => lab.standIns?.[id] ?? id).join(', '))}
         </label>
       )}
       <kbd class="last soft">{shortcut('Enter')}</kbd>

@@ -29,7 +29,8 @@ export function closeLab(root: Element): void {
 function Lab({ lab, anchor }: { readonly lab: LabSummary; readonly anchor: string | undefined }): VNode {
   const { language } = useSite();
   const load = (id: string): Promise<LabContent> => loadJson(`${language}/${id}.json`);
-  const { value, error } = useLoaded(() => Promise.all([load(lab.id), ...lab.layers.map(load)]), []);
+  const layers = lab.layers.map((id) => lab.standIns?.[id] ?? id);
+  const { value, error } = useLoaded(() => Promise.all([load(lab.id), ...layers.map(load)]), []);
   if (value === undefined) return <Waiting error={error} />;
   const [content, ...below] = value;
   return <Workbench lab={lab} anchor={anchor} content={content} below={below} />;

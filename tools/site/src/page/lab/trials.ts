@@ -187,7 +187,9 @@ function subjectWith(
   { isOnOwn }: Choice,
 ): Subject {
   const own = lab.layers
-    .map((id, i) => [id, VERSIONS.list(id)[0]?.files ?? below[i]?.starter ?? {}] as const)
+    .map(
+      (id, i) => [id, VERSIONS.list(lab.standIns?.[id] ?? id)[0]?.files ?? below[i]?.starter ?? {}] as const,
+    )
     .filter(([id]) => isOnOwn || lab.isGradedOnOwn === true || !hasAsset(referenceAsset(id)));
   return { lab: lab.id, files, layers: own.length === 0 ? undefined : Object.fromEntries(own) };
 }

@@ -159,12 +159,16 @@ function Player({
   );
 }
 
-function setupOf({ lab, guide, challenge }: Place, { layers }: LabSummary, files: Files | undefined): Setup {
+function setupOf(
+  { lab, guide, challenge }: Place,
+  { layers, standIns }: LabSummary,
+  files: Files | undefined,
+): Setup {
   // We can patch only our own code.
   const bug =
     files === undefined && hasAsset(referenceAsset(lab, challenge?.bug ?? '')) ? challenge?.bug : undefined;
   const below = layers.flatMap((id) => {
-    const own = hasAsset(referenceAsset(id)) ? undefined : VERSIONS.list(id)[0]?.files;
+    const own = hasAsset(referenceAsset(id)) ? undefined : VERSIONS.list(standIns?.[id] ?? id)[0]?.files;
     return own === undefined ? [] : [[id, own] as const];
   });
   return {
