@@ -65,8 +65,12 @@ async function releaseOf({ release, points }: Publication, read: ReadConfig, lab
   const parts = Object.keys(points).map(partOfTest);
   let covered: number | undefined;
   for (const candidate of UNRECORDED.filter((one) => one <= release)) {
-    const { plans } = await planWithoutClass(read, [lab], { [lab.id]: candidate });
-    const changed = plans.flatMap((plan) => changedTests(plan, points));
+    const grading = await planWithoutClass(read, [lab], { [lab.id]: candidate }).catch((error: unknown) => {
+      if (error instanceof BadGrading) return undefined;
+      throw error;
+    });
+    if (grading === undefined) continue;
+    const changed = grading.plans.flatMap((plan) => changedTests(plan, points));
     if (changed.length === 0) return candidate;
     // If the teacher has changed the settings since, it's enough that students have the tests.
     if (changed.every((id) => id in points || !parts.includes(partOfTest(id)))) covered ??= candidate;
