@@ -105,8 +105,20 @@ const FLOORS = {
     'language|system',
     'terminal',
   ],
+  'tools/grader/src': [
+    'export|output',
+    'report',
+    'points|runs|similarity',
+    'class|stored-runs',
+    'config',
+    'released|time',
+    'formats',
+  ],
   'tools/runs/src': ['failures', 'released', 'running', 'points|seeds|sources', 'count\\.ts|files\\.ts'],
 };
+
+/** Entry points that keep released import paths working. Like an index, they stand above all floors. */
+const RELEASED_PATHS = '/released/paths/';
 
 const floors = Object.entries(FLOORS).flatMap(([folder, all]) =>
   // A folder that isn't listed has nothing below it.
@@ -114,7 +126,7 @@ const floors = Object.entries(FLOORS).flatMap(([folder, all]) =>
     name: 'floors',
     comment: `Inside ${folder}, import only from a lower floor; see FLOORS. Move what both need down.`,
     severity: 'error',
-    from: { path: `^${folder}/(${floor})(?:/|$)`, pathNot: TEST },
+    from: { path: `^${folder}/(${floor})(?:/|$)`, pathNot: [TEST, RELEASED_PATHS] },
     to: { path: `^${folder}/`, pathNot: `^${folder}/(?:${['$1', ...all.slice(i + 1)].join('|')})(?:/|$)` },
   })),
 );

@@ -2,13 +2,13 @@ import type { Engine } from '@lockstep/runs';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import type { Submission } from './class/submissions.ts';
-import { BadGrading } from './config/bad-grading.ts';
+import { BadGrading } from './formats/bad-grading.ts';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { gradeClass } from './grade-class.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { Regrade } from './regrade.ts';
-import type { LabResult, Times } from './results.ts';
+import type { LabResult, Times } from './formats/results.ts';
 import type { BuildWorked } from './runs/seed-check.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 

@@ -36,8 +36,8 @@ import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
-import { TIMES_VERSION } from './results.ts';
-import type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
+import { type Graded, TIMES_VERSION } from './formats/results.ts';
+import type { LabResult, SubmissionResult, TestResult, Times } from './formats/results.ts';
 import { anyPolicy, checkLists, refuseUnknownStudents } from './points/check-lists.ts';
 import { settle } from './points/settle.ts';
 import { runningExtension } from './class/evidence.ts';
@@ -54,6 +54,8 @@ import { allowanceOf, describeOutOfTime, ranOutOfTime } from './config/allowance
 import { SeedCheck, type BuildWorked } from './runs/seed-check.ts';
 import { emptyFileIn, forReview, nothing, refusal, resultOf, unscored } from './unscored.ts';
 import { isAtStake, withAward } from './points/remedies.ts';
+
+export type { Graded };
 
 const NO_TESTS = 'None of the graded tests applies.';
 
@@ -101,14 +103,6 @@ export interface GradeOptions {
   readonly hasUnknownOthers?: boolean;
   /** The rows of an earlier grading that stay. They tell us the class's edition. */
   readonly kept?: readonly SubmissionResult[];
-}
-
-/** A graded class: the contents of `results.json` and `times.json`. */
-export interface Graded {
-  readonly results: Results;
-  readonly times: Times;
-  /** The failure files by their paths in the output folder. Empty if `onFailure` received them. */
-  readonly failures: ReadonlyMap<string, Failure>;
 }
 
 /**

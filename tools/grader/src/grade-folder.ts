@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
-import { BadGrading } from './config/bad-grading.ts';
+import { BadGrading } from './formats/bad-grading.ts';
 import {
   describeGrading,
   gradeClass,
@@ -12,12 +12,12 @@ import {
   type GradeProgress,
 } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
-import { hasWork, lostRows, mergeRows } from './output/merge-rows.ts';
+import { hasWork, lostRows, mergeRows } from './formats/merge-rows.ts';
 import { checkHiddenTests } from './runs/hidden-tests.ts';
 import { withSpareCores } from './runs/spare-cores.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { isClass, Regrade } from './regrade.ts';
-import type { Results, SubmissionResult } from './results.ts';
+import type { Results, SubmissionResult } from './formats/results.ts';
 import type { ClassCode } from './similarity/compare-class.ts';
 import { ownCode, readWithJavaScript } from './similarity/own-code.ts';
 import type { Baseline, Similarity } from './similarity/similarity.ts';

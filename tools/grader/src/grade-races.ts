@@ -4,7 +4,7 @@ import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/run
 import { isShown } from './config/grading.ts';
 import { refuseFault, type LabTask } from './grade-lab.ts';
 import { withRaceCheck } from './points/apply-ceiling.ts';
-import type { LabResult } from './results.ts';
+import type { LabResult } from './formats/results.ts';
 
 /**
  * Adds the check for data races to the result of a submission in Go. If races cost points, every test is checked, as

@@ -61,33 +61,32 @@ export { hadFormerReferences, hasEarlierRules, withFormerReferences } from './re
 export { MARKED_LATE } from './points/settle.ts';
 export { isRoutineNote } from './class/routine-notes.ts';
 export { withControlRuns } from './runs/control-runs.ts';
-export { comparePoints, groupChanges } from './points/compare.ts';
-export type { PointsChange } from './points/compare.ts';
-export { copySources } from './class/copy-sources.ts';
-export { makeGrading, NO_CONFIG } from './config/grading.ts';
-export type { Grading, GradingInput } from './config/grading.ts';
+export { comparePoints, groupChanges } from './report/compare.ts';
+export type { PointsChange } from './report/compare.ts';
+export { copySources } from './export/copy-sources.ts';
+export { makeGrading, NO_CONFIG, type GradingInput } from './make-grading.ts';
+export type { Grading } from './config/grading.ts';
 export type { Override } from './config/overrides.ts';
 export { noteOnMoved } from './config/needed-parts.ts';
 export type { LabPlan } from './config/plan.ts';
 export { findAssignment, forAssignment, type Assignment } from './config/assignments.ts';
 export { readGradingConfig } from './config/read.ts';
-export { refuseLostCorrections, refuseLostDays, refuseLostResults } from './config/history.ts';
 export {
-  checkTermDays,
-  notesOnChangedDates,
-  notesOnOutdatedTerm,
   notesOnTermDays,
-  resultsIn,
-} from './config/term-days.ts';
+  refuseLostCorrections,
+  refuseLostDays,
+  refuseLostResults,
+} from './class/history.ts';
+export { checkTermDays, notesOnChangedDates, notesOnOutdatedTerm, resultsIn } from './config/term-days.ts';
 export { askedRelease, gradedRelease } from './config/release.ts';
-export { plainKey } from './config/tables.ts';
+export { plainKey } from './formats/tables.ts';
 export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';
 export type { ReadConfig } from './config/read.ts';
 export type { Roster, RosterEntry } from './config/roster.ts';
-export { GRADING_VERSION, gradingSchema } from './config/schema.ts';
-export type { GradingConfig, LabConfig, RosterColumns } from './config/schema.ts';
-export { BadGrading } from './config/bad-grading.ts';
+export { GRADING_VERSION, gradingSchema } from './formats/schema.ts';
+export type { GradingConfig, LabConfig, RosterColumns } from './formats/schema.ts';
+export { BadGrading } from './formats/bad-grading.ts';
 export { findSubmissions, NothingToGrade } from './class/submissions.ts';
 export type { ClassList, Person, Submission } from './class/submissions.ts';
 export { matchClass, meantPerhaps } from './class/match.ts';
@@ -109,8 +108,8 @@ export { classBefore, gradedAgain, isGradedForReal } from './regrade.ts';
 export type { FolderGrade, FolderOptions } from './grade-folder.ts';
 export { readResults, ResultsFolder } from './output/results-folder.ts';
 export type { Graded, GradeOptions, GradeProgress } from './grade-class.ts';
-export { lateness } from './points/late.ts';
-export type { Lateness, LatePolicy } from './points/late.ts';
+export { lateness } from './time/late.ts';
+export type { Lateness, LatePolicy } from './time/late.ts';
 export { previewClass } from './preview.ts';
 export type { Preview } from './preview.ts';
 export { renderComparisonPage } from './report/comparison-page.tsx';
@@ -120,8 +119,8 @@ export { renderFailurePage } from './report/failure-page.tsx';
 export { renderAnswers, renderSheet } from './report/oral-pages.tsx';
 export type { Question, Sheet } from './report/oral-pages.tsx';
 export { renderReport } from './report/page.tsx';
-export { RESULTS_VERSION, resultsSchema, TIMES_VERSION, timesSchema } from './results.ts';
-export type { LabResult, Results, SubmissionResult, TestResult, Times } from './results.ts';
+export { RESULTS_VERSION, resultsSchema, TIMES_VERSION, timesSchema } from './formats/results.ts';
+export type { LabResult, Results, SubmissionResult, TestResult, Times } from './formats/results.ts';
 export { withStoredRuns } from './stored-runs/stored-runs.ts';
 export { ownCode } from './similarity/own-code.ts';
 export type { Baseline, KnownCode, Similarity } from './similarity/similarity.ts';

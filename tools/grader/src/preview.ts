@@ -8,7 +8,7 @@ import { searchOf } from './config/search-plan.ts';
 import { gradeClass, type GradeOptions, type GradeProgress } from './grade-class.ts';
 import { checkHiddenTests } from './runs/hidden-tests.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
-import type { SubmissionResult } from './results.ts';
+import type { SubmissionResult } from './formats/results.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 import { UNMEASURED } from './stored-runs/without-runs.ts';
 import { allowanceOf } from './config/allowance.ts';

@@ -4,7 +4,7 @@ import { matchClass, type MatchedClass } from './class/match.ts';
 import { placeOf, Replacements } from './class/replacements.ts';
 import { meantBy, selectStudents } from './class/select-students.ts';
 import type { Submission } from './class/submissions.ts';
-import { BadGrading } from './config/bad-grading.ts';
+import { BadGrading } from './formats/bad-grading.ts';
 import type { Grading } from './config/grading.ts';
 import { isSearch } from './config/search-plan.ts';
 import { describeGrading } from './grade-class.ts';
@@ -16,9 +16,9 @@ import {
   testIdsOf,
   type ResultsHeader,
   type RowKey,
-} from './output/merge-rows.ts';
+} from './formats/merge-rows.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
-import type { Results, SubmissionResult } from './results.ts';
+import type { Results, SubmissionResult } from './formats/results.ts';
 import { hasEarlierRules, hasOtherSeeds } from './released/index.ts';
 import { refuseShiftedOverrides } from './points/override-worth.ts';
 

@@ -6,7 +6,7 @@ import { runningExtension } from './class/evidence.ts';
 import type { Absent } from './class/match.ts';
 import { followImports } from './class/plain-code.ts';
 import type { Grading } from './config/grading.ts';
-import type { LabResult, SubmissionResult } from './results.ts';
+import type { LabResult, SubmissionResult } from './formats/results.ts';
 
 /** Code that doesn't build earns 0, unless one of its files is empty. That usually means that the upload failed. */
 export function refusal(

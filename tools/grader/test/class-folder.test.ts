@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { makeTgz, makeZip } from '../../../test-harness/runner/test/submission/make-archive.ts';
-import { readExportNames } from '../src/class/export-names.ts';
+import { readExportNames } from '../src/formats/export-names.ts';
 import { findSubmissions, type Submission } from '../src/index.ts';
 import { makeLab, makeTest, ScriptedEngine, ToyClass } from './helpers.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readOverrides } from '../src/config/overrides.ts';
 import { readRoster, type ReadRoster } from '../src/config/roster.ts';
-import { readTable } from '../src/config/tables.ts';
+import { readTable } from '../src/formats/tables.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-lists-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

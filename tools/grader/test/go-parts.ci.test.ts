@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { needGo, planted } from '../../go/test/example.ts';
 import { planLab } from '../src/config/plan.ts';
-import type { LabConfig } from '../src/config/schema.ts';
+import type { LabConfig } from '../src/formats/schema.ts';
 import { reportedTests } from '../src/export/one-row.ts';
 import { languageAsReleased } from '../src/released/index.ts';
 import { bySuite } from '../src/report/by-suite.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lateness } from '../src/index.ts';
-import { needOf, spendDays } from '../src/points/term-needs.ts';
+import { needOf, spendDays } from '../src/time/term-needs.ts';
 
 const HOUR = 3_600_000;
 const POLICY = { dueMs: 0, zone: 'Z', graceMinutes: 10, freeDays: 2, penaltyPerDay: 25, lastDay: 5 };

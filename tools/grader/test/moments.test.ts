@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseExtension, parseMoment, withPlainDates } from '../src/points/moments.ts';
+import { parseExtension, parseMoment, withPlainDates } from '../src/time/moments.ts';
 
 const iso = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : new Date(ms).toISOString();

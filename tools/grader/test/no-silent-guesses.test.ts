@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { parseAmount } from '../src/config/tables.ts';
+import { parseAmount } from '../src/formats/tables.ts';
 import {
   adjustmentsOf,
   exportResults,

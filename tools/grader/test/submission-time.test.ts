@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readRoster } from '../src/config/roster.ts';
 import type { GradingConfig } from '../src/index.ts';
-import { fromLocal, toLocal } from '../src/points/zones.ts';
+import { fromLocal, toLocal } from '../src/time/zones.ts';
 import { rowOf, ToyClass } from './helpers.ts';
 
 type Late = NonNullable<GradingConfig['late']>;

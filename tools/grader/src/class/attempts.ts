@@ -3,9 +3,9 @@ import { ARCHIVE_NAME, decodeText, isIgnored } from '@lockstep/test-harness/load
 import { isOtherSource } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
-import { parseMoment } from '../points/moments.ts';
-import { exportNameOf, type ExportName } from './export-names.ts';
-import type { Person } from './submission.ts';
+import { parseMoment } from '../time/moments.ts';
+import { exportNameOf, type ExportName } from '../formats/export-names.ts';
+import type { Person } from '../formats/submission.ts';
 
 /*
  * Blackboard and Brightspace export every attempt of a student. The last attempt that contains code counts. Students

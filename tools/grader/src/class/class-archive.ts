@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
-import { readExportNames } from './export-names.ts';
+import { readExportNames } from '../formats/export-names.ts';
 import { METADATA } from './gradescope.ts';
 
 /** If the archive is the export of a whole class, returns the platform that made it. */

@@ -5,12 +5,12 @@ import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
 import { noteOnIgnored } from './evidence.ts';
-import { exportNameOf, readExportNames, type ExportName } from './export-names.ts';
+import { exportNameOf, readExportNames, type ExportName } from '../formats/export-names.ts';
 import { METADATA, readGradescope, type GradescopeEntry } from './gradescope.ts';
 import { looseFiles, type LooseFile } from './loose-files.ts';
 import { ownNames, withLowerExtension } from './renamed-files.ts';
 import { ROUTINE_NOTES } from './routine-notes.ts';
-import type { Person, Submission } from './submission.ts';
+import type { Person, Submission } from '../formats/submission.ts';
 import { isUnpacked } from './class-archive.ts';
 
 /** One student's files and folders in the class folder, as absolute paths. */

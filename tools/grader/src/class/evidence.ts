@@ -1,9 +1,9 @@
 import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../config/roster.ts';
-import { deadlineOf, type LatePolicy } from '../points/late.ts';
-import { parseExtension } from '../points/moments.ts';
-import { DAY_MS } from '../points/zones.ts';
+import { deadlineOf, type LatePolicy } from '../time/late.ts';
+import { parseExtension } from '../time/moments.ts';
+import { DAY_MS } from '../time/zones.ts';
 
 export { UNREADABLE_WORK } from '@lockstep/runs';
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, dirname } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import * as z from 'zod';
-import type { Person } from './submission.ts';
+import type { Person } from '../formats/submission.ts';
 
 const text = z.union([z.string(), z.number()]).nullish();
 

@@ -1,7 +1,7 @@
 import { squeeze, UNREADABLE_WORK, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
-import { plainKey } from '../config/tables.ts';
+import { plainKey } from '../formats/tables.ts';
 import { evidenceInList, mentions, noteOnIgnored } from './evidence.ts';
 import type { Person, Submission } from './submissions.ts';
 import { isNamedIn, ownerInBrightspace, ownerOfName } from './typed-names.ts';

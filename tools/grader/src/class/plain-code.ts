@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import type { Results, SubmissionResult, Times } from '../results.ts';
+import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 
 /** Matches strings and comments. It also accepts unterminated ones, so that matching takes linear time. */
 const STRING_OR_COMMENT = new RegExp(

@@ -11,13 +11,13 @@ import { basename, dirname, join, posix } from 'node:path';
 import { ARCHIVE_NAME, show, type Sources } from '@lockstep/test-harness/load';
 import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
-import { BadGrading } from '../config/bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { LabPlan } from '../config/plan.ts';
-import type { SubmissionResult, Times } from '../results.ts';
+import type { SubmissionResult, Times } from '../formats/results.ts';
 import { ClassFolder } from './class-folder.ts';
 import { hasEntry, mergeCorrection, withHelperNames } from './merge-correction.ts';
 import { followImports, hashOfCode, hashOfFiles } from './plain-code.ts';
-import type { Submission } from './submission.ts';
+import type { Submission } from '../formats/submission.ts';
 
 /*
  * A correction still counts when the class is graded again, until the student hands in new code. Its sources are

@@ -1,7 +1,7 @@
 /* How commands take and print the students of a graded class. */
 import { withoutZeros } from '@lockstep/runs';
-import { plainKey } from '../config/tables.ts';
-import type { SubmissionResult } from '../results.ts';
+import { plainKey } from '../formats/tables.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 
 type Named = Pick<SubmissionResult, 'name' | 'students' | 'aliases'>;
 

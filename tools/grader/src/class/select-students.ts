@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
-import { BadGrading } from '../config/bad-grading.ts';
-import { plainKey } from '../config/tables.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import { plainKey } from '../formats/tables.ts';
 import { findInRoster, type Roster } from '../config/roster.ts';
-import type { RowKey } from '../output/merge-rows.ts';
-import type { SubmissionResult } from '../results.ts';
+import type { RowKey } from '../formats/merge-rows.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import { matchClass, meantPerhaps, personOf, type Identity, type MatchedClass } from './match.ts';
 import type { Submission } from './submissions.ts';
 

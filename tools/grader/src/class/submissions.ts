@@ -5,10 +5,10 @@ import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import { platformOfArchive } from './class-archive.ts';
 import { classItems, archiveWithin, ClassFolder, type ClassItem } from './class-folder.ts';
-import { exportNameOf, readExportNames, type ExportName } from './export-names.ts';
+import { exportNameOf, readExportNames, type ExportName } from '../formats/export-names.ts';
 import { METADATA, readGradescope, readAutograder } from './gradescope.ts';
 import { importsOf } from './renamed-files.ts';
-import type { Person, Submission } from './submission.ts';
+import type { Person, Submission } from '../formats/submission.ts';
 
 export type { Person, Submission };
 

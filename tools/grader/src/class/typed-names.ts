@@ -1,6 +1,6 @@
 import { wordsOf } from '@lockstep/runs';
 import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
-import { plainKey } from '../config/tables.ts';
+import { plainKey } from '../formats/tables.ts';
 
 /** An id of this length is unlikely to be an ordinary word or number in the middle of a name. */
 const DISTINCTIVE = 5;

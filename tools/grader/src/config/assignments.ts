@@ -1,10 +1,10 @@
 /* Turns each assignment of a term into the settings that a file for it alone would have. */
 import { resolve } from 'node:path';
-import { latePolicy } from '../points/late.ts';
-import { BadGrading } from './bad-grading.ts';
+import { latePolicy } from '../time/late.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import { atSetting, type Locate } from './places.ts';
 import type { ReadConfig } from './read.ts';
-import type { AssignmentConfig, GradingConfig, GradingFile, LabConfig } from './schema.ts';
+import type { AssignmentConfig, GradingConfig, GradingFile, LabConfig } from '../formats/schema.ts';
 
 /** One assignment of a term. */
 export interface Assignment {

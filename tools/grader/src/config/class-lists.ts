@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { BadGrading } from './bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { LineCheck } from './other-assignments.ts';
 import {
   extensionOf,
@@ -14,8 +14,8 @@ import {
   type RosterEntry,
 } from './roster.ts';
 import { GITHUB, headerFor, REPOSITORY, STATUS, SUBMISSION_TAG } from './roster-columns.ts';
-import type { GradingConfig, RosterColumns } from './schema.ts';
-import { plainHeader, plainKey, type Table } from './tables.ts';
+import type { GradingConfig, RosterColumns } from '../formats/schema.ts';
+import { plainHeader, plainKey, type Table } from '../formats/tables.ts';
 
 interface List {
   readonly file: string;

@@ -1,4 +1,4 @@
-import { endsBeforeDue, type LatePolicy } from '../points/late.ts';
+import { endsBeforeDue, type LatePolicy } from '../time/late.ts';
 import { extensionOf, type Roster } from './roster.ts';
 
 /**

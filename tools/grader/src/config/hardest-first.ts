@@ -1,4 +1,4 @@
-import type { Results } from '../results.ts';
+import type { Results } from '../formats/results.ts';
 import type { LabPlan } from './plan.ts';
 
 /**

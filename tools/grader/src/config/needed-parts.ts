@@ -1,6 +1,6 @@
 /* A test that needs a later part's steps counts with that part. */
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { fitsPattern } from './patterns.ts';
+import { fitsPattern } from '../formats/patterns.ts';
 
 /** A test that is graded with a later part than its id says. */
 export interface MovedTest {

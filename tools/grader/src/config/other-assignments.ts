@@ -1,9 +1,9 @@
 /* Every line of a list counts for the work that is being graded, so a list may not have lines for other work. */
 import { squeeze } from '@lockstep/runs';
-import { BadGrading } from './bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { ReadConfig } from './read.ts';
 import { GROUP, headerFor, LATENESS, ROSTER_HEADERS } from './roster-columns.ts';
-import type { Table } from './tables.ts';
+import type { Table } from '../formats/tables.ts';
 import { columnTitle, unusedColumns } from './unused-columns.ts';
 
 /** Checks the rows of a list that affect a grade, given by index. Throws {@link BadGrading}. */

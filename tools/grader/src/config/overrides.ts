@@ -1,9 +1,16 @@
 import { refuseOtherStudent } from './class-lists.ts';
 import { findInRoster, ownHeader, type Roster } from './roster.ts';
 import { EMAIL, headerFor, ID, NAME } from './roster-columns.ts';
-import { BadGrading } from './bad-grading.ts';
-import type { RosterColumns } from './schema.ts';
-import { adviceOnAmount, parseAmount, plainKey, plainNumber, readTable, type Table } from './tables.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import type { RosterColumns } from '../formats/schema.ts';
+import {
+  adviceOnAmount,
+  parseAmount,
+  plainKey,
+  plainNumber,
+  readTable,
+  type Table,
+} from '../formats/tables.ts';
 import { unusedColumns } from './unused-columns.ts';
 
 /** Points that a teacher sets by hand. */

@@ -1,6 +1,6 @@
 /* Finds the line of a mistake in `grading.yaml`. */
 import { isMap, isNode, LineCounter, parseDocument, visit } from 'yaml';
-import { BadGrading } from './bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 
 /** Puts the file and the line before a message about the setting at this path. */
 export type Locate = (path: readonly PropertyKey[], message: string) => string;

@@ -1,13 +1,13 @@
 import { graderSeed, secretSeed, sum, testsOf } from '@lockstep/runs';
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { latePolicy, type LatePolicy } from '../points/late.ts';
+import { latePolicy, type LatePolicy } from '../time/late.ts';
 import { partsAsReleased } from '../released/dialect-rules.ts';
 import { classTests, CURRENT_RELEASE } from '../released/index.ts';
 import { movedTests, type MovedTest } from './needed-parts.ts';
-import { fitsPattern, patternsOf } from './patterns.ts';
-import type { GradingConfig, LabConfig } from './schema.ts';
+import { fitsPattern, patternsOf } from '../formats/patterns.ts';
+import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 import { isSearch, narrowSearch, planSearch, searchPart, type SearchPlan } from './search-plan.ts';
-import { BadGrading } from './bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 
 /** Which tests of a lab are graded, and how. */
 export interface LabPlan {

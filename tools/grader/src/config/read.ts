@@ -3,12 +3,12 @@ import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
 import type { ZodType } from 'zod';
 import type { $ZodIssue } from 'zod/v4/core';
-import { latePolicy } from '../points/late.ts';
+import { latePolicy } from '../time/late.ts';
 import { assignmentsOf, type Assignment } from './assignments.ts';
 import { atSetting, locator, type Locate } from './places.ts';
-import { gradingFileSchema, gradingSchema, type GradingConfig } from './schema.ts';
-import { BadGrading } from './bad-grading.ts';
-import { readBytes, readText } from './tables.ts';
+import { gradingFileSchema, gradingSchema, type GradingConfig } from '../formats/schema.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import { readBytes, readText } from '../formats/tables.ts';
 
 /** A parsed `grading.yaml`, and the folder that its paths are relative to. */
 export interface ReadConfig {

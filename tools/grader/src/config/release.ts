@@ -1,9 +1,9 @@
 /* Decides which release's tests, points and rules of scoring apply, for both `lockstep course` and the grader. */
 import { CURRENT_RELEASE, releaseNamed, versionOf } from '@lockstep/runs/released';
-import type { Results } from '../results.ts';
-import { BadGrading } from './bad-grading.ts';
+import type { Results } from '../formats/results.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { LabPlan } from './plan.ts';
-import type { GradingConfig } from './schema.ts';
+import type { GradingConfig } from '../formats/schema.ts';
 
 /** Returns the release that these results have for a lab. */
 export function gradedRelease(lab: string, results: Pick<Results, 'labs'> | undefined): number | undefined {

@@ -1,4 +1,4 @@
-import { plainHeader } from './tables.ts';
+import { plainHeader } from '../formats/tables.ts';
 
 /*
  * Column headers used by Canvas, Moodle, Blackboard, Brightspace, Gradescope, GitHub Classroom, Classroom 50 and

@@ -1,6 +1,6 @@
 import { searchesWithin, type LabInfo, type PartInfo, type TestInfo } from '@lockstep/test-harness/runner';
-import { BadGrading } from './bad-grading.ts';
-import type { LabConfig } from './schema.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import type { LabConfig } from '../formats/schema.ts';
 
 /** The name of the part that holds a search's row in the results. */
 export const SEARCH_PART = 'search';

@@ -1,5 +1,5 @@
 import { listSuites } from '@lockstep/runs';
-import { BadGrading } from './bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 
 /** Expands files and folders into absolute paths of suite files, in a stable order. */
 export function suiteFiles(paths: readonly string[], folder: string): string[] {

@@ -5,16 +5,15 @@
 import { sum } from '@lockstep/runs';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import type { MatchedClass } from '../class/match.ts';
-import type { Person } from '../class/submission.ts';
-import { testIdsOf } from '../output/merge-rows.ts';
-import { latePolicy, textOfPolicy } from '../points/late.ts';
-import { needsOf, spendDays } from '../points/term-needs.ts';
-import { resultsSchema, type Results, type SubmissionResult } from '../results.ts';
-import { BadGrading } from './bad-grading.ts';
+import type { Person } from '../formats/submission.ts';
+import { testIdsOf } from '../formats/merge-rows.ts';
+import { latePolicy, textOfPolicy } from '../time/late.ts';
+import { needsOf, spendDays } from '../time/term-needs.ts';
+import { resultsSchema, type Results, type SubmissionResult } from '../formats/results.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { ReadConfig } from './read.ts';
 import { findInRoster, type Roster } from './roster.ts';
-import { plainKey } from './tables.ts';
+import { plainKey } from '../formats/tables.ts';
 
 type Days = Person & { readonly days: number };
 
@@ -287,33 +286,5 @@ export function checkTermDays(results: Results, folder: string): string[] {
   return [
     ...notesOnRepeats([...paths, resolve(folder)]),
     ...(left.length > 0 ? [outdatedNote(folder, results, left)] : []),
-  ];
-}
-
-/** Lists a class's students, with or without a submission. */
-export function peopleIn({ identities, absent }: MatchedClass): Person[] {
-  return [
-    ...[...identities].flatMap(([{ name }, { students }]) =>
-      students.length > 0 ? students : [{ id: name }],
-    ),
-    ...absent.flatMap(({ identity }) => identity.students),
-  ];
-}
-
-/** Names the students who used or were given late days, but aren't in the class. Their id may have changed. */
-export function notesOnTermDays(term: TermDays | undefined, matched: MatchedClass): string[] {
-  const people = peopleIn(matched);
-  const unknown = (some: readonly Days[] = []): string =>
-    [...new Set(some.flatMap((one) => (people.some((own) => isSamePerson(one, own)) ? [] : one.id)))].join(
-      ', ',
-    );
-  const [users, favored] = [unknown(term?.used.flat()), unknown(term?.extra)];
-  return [
-    ...(users === ''
-      ? []
-      : [`These students used late days earlier, but nobody in this class has their id or email: ${users}.`]),
-    ...(favored === ''
-      ? []
-      : [`termLateDays gives extra days to students who aren't in this class: ${favored}.`]),
   ];
 }

@@ -1,11 +1,11 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { BadGrading } from './bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import { hasOverrides } from './overrides.ts';
 import type { ReadConfig } from './read.ts';
 import { readRosterTable } from './roster.ts';
 import * as usual from './roster-columns.ts';
-import type { Table } from './tables.ts';
+import type { Table } from '../formats/tables.ts';
 
 const LIST = /\.(csv|tsv|txt|xlsx?|ods)$/i;
 /** A class list is much smaller than this. */

@@ -1,5 +1,5 @@
 import { EMAIL, FIRST, GRADE, headerFor, LAST, MAXIMUM, NAME, REPOSITORY } from './roster-columns.ts';
-import type { Table } from './tables.ts';
+import type { Table } from '../formats/tables.ts';
 
 /** Columns in the platforms' own lists that never affect a grade. */
 const HARMLESS = [

@@ -1,6 +1,6 @@
 import { toJson } from '@lockstep/runs';
-import { BadGrading } from '../config/bad-grading.ts';
-import type { Results } from '../results.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import type { Results } from '../formats/results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { explain, onlyRow, refuseUngraded, reportedTests } from './one-row.ts';
 

@@ -1,6 +1,6 @@
 import { squeeze, sum, tokensOf } from '@lockstep/runs';
-import { BadGrading } from '../config/bad-grading.ts';
-import type { Results } from '../results.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import type { Results } from '../formats/results.ts';
 
 type Lab = Results['labs'][number];
 

@@ -1,6 +1,6 @@
 import { toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
-import type { SubmissionResult } from '../results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import type { ExportInput } from './export-input.ts';
 import { explain, reportedTests, type ReportedTest } from './one-row.ts';
 

@@ -1,5 +1,5 @@
 import type { PageSpeech } from '../report/language.ts';
-import type { Results, Times } from '../results.ts';
+import type { Results, Times } from '../formats/results.ts';
 
 /** The input of `exportResults`. */
 export interface ExportInput {

@@ -2,9 +2,9 @@ import { shortPoints } from '@lockstep/runs';
 import { stringify } from 'csv-stringify/sync';
 import { byMember } from '../points/members.ts';
 import { hasScore } from '../points/settle.ts';
-import type { SubmissionResult } from '../results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import type { ExportInput } from './export-input.ts';
-import { spreadsheetText } from './spreadsheet-text.ts';
+import { spreadsheetText } from '../formats/spreadsheet-text.ts';
 
 /** Without a byte order mark, Excel reads UTF-8 as a legacy code page. */
 const MARK = '\ufeff';

@@ -1,8 +1,8 @@
 import { count, describeCeiling, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
-import { describeDaysLeft } from '../points/term-needs.ts';
-import type { SubmissionResult } from '../results.ts';
+import { describeDaysLeft } from '../time/term-needs.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import type { ExportInput } from './export-input.ts';
 import { explain, onlyRow, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 import { homeCommand } from './home-commands.ts';

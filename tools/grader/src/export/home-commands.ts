@@ -1,7 +1,7 @@
 /* The commands that show a graded failure on the student's own machine. */
 import { runId } from '@lockstep/runs';
 import { isSearch } from '../config/search-plan.ts';
-import type { LabResult, SubmissionResult } from '../results.ts';
+import type { LabResult, SubmissionResult } from '../formats/results.ts';
 import type { ReportedTest } from './one-row.ts';
 
 /** A failure may be much rarer than it was in grading, so the limit is generous. */

@@ -1,5 +1,5 @@
 import { junitXml, type JUnitCase } from '@lockstep/test-harness/text';
-import type { SubmissionResult } from '../results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import { outcomeOf } from './ctrf.ts';
 import type { ExportInput } from './export-input.ts';
 import { explain, reportedTests, type ReportedTest } from './one-row.ts';

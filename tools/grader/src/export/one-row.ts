@@ -9,12 +9,12 @@ import {
 } from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { describeFailure, headline } from '@lockstep/test-harness/trace';
-import { BadGrading } from '../config/bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
 import type { ExportInput } from './export-input.ts';
 import { say } from '../report/language.ts';
-import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
+import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { fullName } from '../class/row-names.ts';
 
 /**

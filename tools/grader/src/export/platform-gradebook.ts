@@ -4,15 +4,15 @@ import { stringify } from 'csv-stringify/sync';
 import { evidenceInList } from '../class/evidence.ts';
 import { findInRoster, readRoster, type Roster } from '../config/roster.ts';
 import { GRADE, headerFor, ID, MAXIMUM, ROSTER_HEADERS } from '../config/roster-columns.ts';
-import { BadGrading } from '../config/bad-grading.ts';
-import { adviceOnAmount, parseAmount, plainHeader, readTable, type Table } from '../config/tables.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import { adviceOnAmount, parseAmount, plainHeader, readTable, type Table } from '../formats/tables.ts';
 import { byMember } from '../points/members.ts';
-import type { Results, SubmissionResult } from '../results.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
 import { labOfColumn, namesLab, type Column } from './column-lab.ts';
 import type { Exported, ExportInput, GradebookChange } from './export-input.ts';
 import { notesOnUngraded } from './one-row.ts';
 import { selectLabs } from './select-labs.ts';
-import { spreadsheetText } from './spreadsheet-text.ts';
+import { spreadsheetText } from '../formats/spreadsheet-text.ts';
 
 /*
  * A platform imports the same list that it exported, with the points filled in. We leave out students without a

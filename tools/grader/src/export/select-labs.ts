@@ -1,7 +1,7 @@
 import { roundPoints, sum } from '@lockstep/runs';
-import { BadGrading } from '../config/bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import { hasScore } from '../points/settle.ts';
-import type { LabResult, Results, SubmissionResult } from '../results.ts';
+import type { LabResult, Results, SubmissionResult } from '../formats/results.ts';
 
 /** The value of `--lab` that asks for the total. */
 const ALL = 'all';

@@ -2,7 +2,7 @@ import { safeFolderName } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
-import { readExportNames } from '../class/export-names.ts';
+import { readExportNames } from '../formats/export-names.ts';
 import { renderDocument } from '../report/document.tsx';
 import {
   describeDue,
@@ -15,7 +15,7 @@ import {
   type PageSpeech,
 } from '../report/language.ts';
 import { LabRemarks } from '../report/lab-remarks.tsx';
-import type { Results, SubmissionResult, Times } from '../results.ts';
+import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { summaryOf } from './gradescope.ts';

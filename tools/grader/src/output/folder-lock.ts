@@ -12,7 +12,7 @@ import {
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { BadGrading } from '../config/bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 
 /*
  * Only one grading at a time may update a results folder. To take the lock, a process creates a file with a unique

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import type { PageSpeech } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
-import type { Results } from '../results.ts';
+import type { Results } from '../formats/results.ts';
 import { pageOf, REPORT, writeFailure } from './failure-pages.ts';
 
 /**

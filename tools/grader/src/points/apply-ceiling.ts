@@ -1,5 +1,5 @@
 import { DATA_RACE, roundPoints, shortPoints, type Ceiling, type RaceCheck } from '@lockstep/runs';
-import type { LabResult } from '../results.ts';
+import type { LabResult } from '../formats/results.ts';
 
 /** Adds the outcome of the check for data races to a result. Of two ceilings, the lower one applies. */
 export function withRaceCheck(lab: LabResult, raceCheck: RaceCheck, percent: number | undefined): LabResult {

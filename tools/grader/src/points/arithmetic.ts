@@ -1,6 +1,6 @@
 import { sum } from '@lockstep/runs';
-import type { LabResult, SubmissionResult } from '../results.ts';
-import { timeLate } from './late.ts';
+import type { LabResult, SubmissionResult } from '../formats/results.ts';
+import { timeLate } from '../time/late.ts';
 
 /** One thing besides the tests that changed a score. */
 export interface Adjustment {

@@ -1,13 +1,13 @@
 import { meantPerhaps, type Identity, type MatchedClass } from '../class/match.ts';
-import { BadGrading } from '../config/bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { overrideTargets } from '../config/plan.ts';
 import { extensionOf } from '../config/roster.ts';
-import { plainKey } from '../config/tables.ts';
-import type { LatePolicy } from './late.ts';
+import { plainKey } from '../formats/tables.ts';
+import type { LatePolicy } from '../time/late.ts';
 import { divideOverrides } from './members.ts';
-import { parseExtension, parseMoment } from './moments.ts';
+import { parseExtension, parseMoment } from '../time/moments.ts';
 
 /**
  * Checks the roster and the overrides before anything runs. Throws {@link BadGrading} for an override of an unknown

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { LabResult, Results } from '../results.ts';
+import type { LabResult, Results } from '../formats/results.ts';
 
 /** The version of a file of expected scores. */
 export const EXPECTED_VERSION = 'lockstep-expected/1';

@@ -1,10 +1,10 @@
 /* The members of a group share their tests' points, but can have their own overrides and late days. */
 import type { Identity } from '../class/match.ts';
-import type { Person } from '../class/submission.ts';
-import { BadGrading } from '../config/bad-grading.ts';
+import type { Person } from '../formats/submission.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { Override } from '../config/overrides.ts';
-import { plainKey } from '../config/tables.ts';
-import type { Results, SubmissionResult } from '../results.ts';
+import { plainKey } from '../formats/tables.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
 
 /** The overrides of a submission. */
 export interface GroupOverrides {

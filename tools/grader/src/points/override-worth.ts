@@ -1,11 +1,11 @@
 /* An override is a number of points, so its meaning depends on the maximum that it was written for. */
 import { roundPoints, shortPoints, sum, testsOf } from '@lockstep/runs';
 import { rowsOfStudent } from '../class/row-names.ts';
-import { BadGrading } from '../config/bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { overrideTargets, type LabPlan } from '../config/plan.ts';
-import type { Results, SubmissionResult, TestResult } from '../results.ts';
+import type { Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { isAtStake, supersededNote } from './remedies.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { AWARDED, testsOf, type TestScore } from '@lockstep/runs';
 import type { Override } from '../config/overrides.ts';
 import type { LabPlan } from '../config/plan.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../formats/results.ts';
 
 /** True unless the test is dropped or awarded. Only then can its runs cost points or trigger a ceiling. */
 export function isAtStake({ dropped = [], awarded = [] }: LabPlan, test: string): boolean {

@@ -5,9 +5,9 @@ import type { Identity } from '../class/match.ts';
 import type { Person, Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
-import { plainKey } from '../config/tables.ts';
+import { plainKey } from '../formats/tables.ts';
 import { daysLeft } from '../config/term-days.ts';
-import type { LabResult, SubmissionResult, TestResult } from '../results.ts';
+import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
@@ -18,11 +18,11 @@ import {
   withClockChange,
   type Lateness,
   type LatePolicy,
-} from './late.ts';
+} from '../time/late.ts';
 import { divideOverrides } from './members.ts';
-import { parseMoment } from './moments.ts';
-import { needOf, spendDays, type Need } from './term-needs.ts';
-import { DAY_MS } from './zones.ts';
+import { parseMoment } from '../time/moments.ts';
+import { needOf, spendDays, type Need } from '../time/term-needs.ts';
+import { DAY_MS } from '../time/zones.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';

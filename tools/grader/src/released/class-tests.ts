@@ -11,8 +11,8 @@ import {
   type ReleasedTest,
 } from '@lockstep/runs/released';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { fitsPattern, patternsOf } from '../config/patterns.ts';
-import type { LabConfig } from '../config/schema.ts';
+import { fitsPattern, patternsOf } from '../formats/patterns.ts';
+import type { LabConfig } from '../formats/schema.ts';
 import { costsAsReleased } from './former-costs.ts';
 
 /** How the tests of one class differ from the current ones. */

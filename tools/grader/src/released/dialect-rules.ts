@@ -1,5 +1,5 @@
 import type { LabInfo, Language, PartInfo } from '@lockstep/test-harness/runner';
-import type { Results } from '../results.ts';
+import type { Results } from '../formats/results.ts';
 
 /**
  * The version of the rules by which Go is graded. Go's stored runs don't outlast a release, so a regrade applies the

@@ -1,7 +1,7 @@
 import { RELEASES } from '@lockstep/runs/released';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import type { LabResult, Results } from '../results.ts';
-import { Shelf } from '../stored-runs/shelf.ts';
+import type { LabResult, Results } from '../formats/results.ts';
+import { Shelf } from '../formats/shelf.ts';
 
 /** The part of a lab's plan that determines its seeds. */
 interface LabSeeds {

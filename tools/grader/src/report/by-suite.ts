@@ -1,4 +1,4 @@
-import type { Results, SubmissionResult } from '../results.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
 
 type Lab = Results['labs'][number];
 

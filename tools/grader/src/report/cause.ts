@@ -1,5 +1,5 @@
 import { describeFailure } from '@lockstep/test-harness/trace';
-import type { TestResult } from '../results.ts';
+import type { TestResult } from '../formats/results.ts';
 
 type TestFailure = NonNullable<TestResult['failure']>;
 

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { LabResult, Results } from '../results.ts';
+import type { LabResult, Results } from '../formats/results.ts';
 import { outOf, say } from './language.ts';
 import { causeOf } from './cause.ts';
 

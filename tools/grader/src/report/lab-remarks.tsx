@@ -8,7 +8,7 @@ import {
 } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
-import type { LabResult } from '../results.ts';
+import type { LabResult } from '../formats/results.ts';
 import { say } from './language.ts';
 
 /** The facts about a submission in another language besides its tests. */

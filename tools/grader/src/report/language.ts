@@ -2,10 +2,10 @@ import type { Sentence } from '@lockstep/test-harness/trace';
 import type { RunView } from '@lockstep/viewer';
 import { visibleText } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
-import { dueInText } from '../points/late.ts';
-import { toLocal } from '../points/zones.ts';
-import type { SubmissionResult, TestResult } from '../results.ts';
-import type { Results } from '../results.ts';
+import { dueInText } from '../time/late.ts';
+import { toLocal } from '../time/zones.ts';
+import type { SubmissionResult, TestResult } from '../formats/results.ts';
+import type { Results } from '../formats/results.ts';
 
 /** A language for pages other than English. */
 export interface PageSpeech {

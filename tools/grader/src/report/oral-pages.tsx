@@ -1,6 +1,6 @@
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
-import type { SubmissionResult } from '../results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import { renderDocument } from './document.tsx';
 import { peopleOf, say, speaking, type PageSpeech } from './language.ts';
 

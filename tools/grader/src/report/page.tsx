@@ -1,8 +1,8 @@
 import { count } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
-import { hasWork } from '../output/merge-rows.ts';
-import type { Results, SubmissionResult, Times } from '../results.ts';
+import { hasWork } from '../formats/merge-rows.ts';
+import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 import type { Similarity } from '../similarity/similarity.ts';
 import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';

@@ -1,7 +1,7 @@
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { ComponentChildren, VNode } from 'preact';
 import { fullName } from '../class/row-names.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../formats/results.ts';
 import { describeCoverage, describeGroup, type Wording } from '../similarity/describe.ts';
 import type { Excerpt } from '../similarity/passages.ts';
 import { groupsOf } from '../similarity/rings.ts';

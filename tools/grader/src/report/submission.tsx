@@ -5,9 +5,9 @@ import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
-import { describeDaysLeft } from '../points/term-needs.ts';
-import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
-import { timeLate } from '../points/late.ts';
+import { describeDaysLeft } from '../time/term-needs.ts';
+import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
+import { timeLate } from '../time/late.ts';
 import { FailureText } from './failure-text.tsx';
 import { LabRemarks } from './lab-remarks.tsx';
 import {

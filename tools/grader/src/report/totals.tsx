@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { adjustmentsOfTotal, formatArithmetic } from '../points/arithmetic.ts';
 import { hasScore } from '../points/settle.ts';
-import type { Results, SubmissionResult } from '../results.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
 import { formatPoints, say } from './language.ts';
 import { StudentName } from './matrix.tsx';
 

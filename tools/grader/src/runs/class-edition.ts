@@ -3,7 +3,7 @@ import type { Engine } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Dialect, LabInfo, Language } from '@lockstep/test-harness/runner';
 import type { Submission } from '../class/submissions.ts';
-import type { SubmissionResult } from '../results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 
 /** The setting that grades each student by the edition of their own code. */
 export const ANY_EDITION = 'any';

@@ -1,6 +1,6 @@
 import { jobBase, ReferenceShelf, runMany, testsOf, type Engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { BadGrading } from '../config/bad-grading.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../config/grading.ts';
 
 /** Runs the hidden tests on the references. Throws {@link BadGrading} if one fails, because nobody could pass it. */

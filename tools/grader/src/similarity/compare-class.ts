@@ -1,7 +1,7 @@
 import { sum } from '@lockstep/runs';
 import { findInRoster, type Roster } from '../config/roster.ts';
-import { isSameRow } from '../output/merge-rows.ts';
-import type { Coverage, Results, SubmissionResult } from '../results.ts';
+import { isSameRow } from '../formats/merge-rows.ts';
+import type { Coverage, Results, SubmissionResult } from '../formats/results.ts';
 import { findMatches, LEAST_FINGERPRINTS, MATCH_SHARE, type Match, type Prints } from './matches.ts';
 import { passagesOf } from './passages.ts';
 import { groupsOf, Rings } from './rings.ts';

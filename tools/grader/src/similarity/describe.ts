@@ -1,5 +1,5 @@
 import { count } from '@lockstep/runs';
-import type { Coverage } from '../results.ts';
+import type { Coverage } from '../formats/results.ts';
 import type { SimilarPair } from './similarity.ts';
 
 const GAPS: Readonly<Record<Coverage['gaps'][number]['reason'], string>> = {

@@ -2,7 +2,7 @@ import { safeFolderName, writeWhole } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import type { LabResult } from '../results.ts';
+import type { LabResult } from '../formats/results.ts';
 import type { Files } from './tokens.ts';
 
 const storedSchema = z.object({ hash: z.string(), files: z.array(z.tuple([z.string(), z.string()])) });

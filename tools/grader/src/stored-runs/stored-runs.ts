@@ -3,7 +3,7 @@ import type { ReleasedRow } from '@lockstep/runs/released';
 import type { Job, Row, Searched } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
 import { isCorrected, RELEASES, type Release } from '../released/index.ts';
-import { digest, Shelf } from './shelf.ts';
+import { digest, Shelf } from '../formats/shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
 
 export { isOfRelease } from '@lockstep/runs/released';

@@ -1,5 +1,5 @@
 import { adviceSchema, ceilingSchema, CREDIT_POLICIES, raceCheckSchema } from '@lockstep/runs';
-import { explanationSchema, phraseSchema } from '@lockstep/test-harness/trace';
+import { explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 
 export { raceCheckSchema };
@@ -385,3 +385,11 @@ export const timesSchema = z.strictObject({
 
 /** See {@link timesSchema}. */
 export type Times = z.infer<typeof timesSchema>;
+
+/** A graded class: the contents of `results.json` and `times.json`. */
+export interface Graded {
+  readonly results: Results;
+  readonly times: Times;
+  /** The failure files by their paths in the output folder. Empty if `onFailure` received them. */
+  readonly failures: ReadonlyMap<string, Failure>;
+}

@@ -5,18 +5,18 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { MatchedClass } from '../class/match.ts';
-import { readRecords } from '../class/replacements.ts';
-import type { Person } from '../class/submission.ts';
-import { dueInText } from '../points/late.ts';
-import type { Results } from '../results.ts';
-import { findAssignment, type Assignment } from './assignments.ts';
-import { BadGrading } from './bad-grading.ts';
-import type { Grading } from './grading.ts';
-import { readGradingConfig, type ReadConfig } from './read.ts';
-import { plainKey } from './tables.ts';
-import { isSamePerson, peopleIn, resultsIn, shown, studentsOf } from './term-days.ts';
-import { filesIn } from './unnamed-files.ts';
+import type { MatchedClass } from './match.ts';
+import { readRecords } from './replacements.ts';
+import type { Person } from '../formats/submission.ts';
+import { dueInText } from '../time/late.ts';
+import type { Results } from '../formats/results.ts';
+import { findAssignment, type Assignment } from '../config/assignments.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import type { Grading } from '../config/grading.ts';
+import { readGradingConfig, type ReadConfig } from '../config/read.ts';
+import { plainKey } from '../formats/tables.ts';
+import { isSamePerson, resultsIn, shown, studentsOf, type TermDays } from '../config/term-days.ts';
+import { filesIn } from '../config/unnamed-files.ts';
 
 /** Checks for results that matter to this grading, but are in a folder that no assignment has. */
 export function refuseLostResults(
@@ -160,4 +160,32 @@ export function refuseLostCorrections(
     notes.push(note);
   }
   return notes;
+}
+
+/** Lists a class's students, with or without a submission. */
+function peopleIn({ identities, absent }: MatchedClass): Person[] {
+  return [
+    ...[...identities].flatMap(([{ name }, { students }]) =>
+      students.length > 0 ? students : [{ id: name }],
+    ),
+    ...absent.flatMap(({ identity }) => identity.students),
+  ];
+}
+
+/** Names the students who used or were given late days, but aren't in the class. Their id may have changed. */
+export function notesOnTermDays(term: TermDays | undefined, matched: MatchedClass): string[] {
+  const people = peopleIn(matched);
+  const unknown = (some: readonly Person[] = []): string =>
+    [...new Set(some.flatMap((one) => (people.some((own) => isSamePerson(one, own)) ? [] : one.id)))].join(
+      ', ',
+    );
+  const [users, favored] = [unknown(term?.used.flat()), unknown(term?.extra)];
+  return [
+    ...(users === ''
+      ? []
+      : [`These students used late days earlier, but nobody in this class has their id or email: ${users}.`]),
+    ...(favored === ''
+      ? []
+      : [`termLateDays gives extra days to students who aren't in this class: ${favored}.`]),
+  ];
 }

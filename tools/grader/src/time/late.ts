@@ -1,7 +1,7 @@
 import { count } from '@lockstep/runs';
-import type { GradingConfig } from '../config/schema.ts';
-import { BadGrading } from '../config/bad-grading.ts';
-import type { RosterEntry } from '../config/roster.ts';
+import type { GradingConfig } from '../formats/schema.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
 import { localOffsetIn, parseExtension, parseMoment } from './moments.ts';
 import { addDays, DAY_MS, isZone, zoneWithChange } from './zones.ts';
 

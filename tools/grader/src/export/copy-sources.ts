@@ -2,14 +2,14 @@ import { languageOf, locateEntry, safeFolderName, writeWhole, type Engine } from
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
-import { spreadsheetText } from '../export/spreadsheet-text.ts';
+import { spreadsheetText } from '../formats/spreadsheet-text.ts';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
-import { matchClass } from './match.ts';
+import { matchClass } from '../class/match.ts';
 import type { Grading } from '../config/grading.ts';
 import { handedInMs } from '../points/settle.ts';
 import type { Baseline } from '../similarity/similarity.ts';
-import { plainCode } from './plain-code.ts';
-import type { Submission } from './submissions.ts';
+import { plainCode } from '../class/plain-code.ts';
+import type { Submission } from '../class/submissions.ts';
 
 /** Dolos requires a time for each file. */
 const NO_TIME = new Date(0).toISOString();

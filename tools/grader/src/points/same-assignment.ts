@@ -1,10 +1,10 @@
 import { testsOf } from '@lockstep/runs';
 import { matchClass } from '../class/match.ts';
 import type { Submission } from '../class/submissions.ts';
-import { isSameRow, testIdsOf } from '../output/merge-rows.ts';
-import { handedInMs } from '../points/settle.ts';
-import type { Results } from '../results.ts';
-import type { Grading } from './grading.ts';
+import { isSameRow, testIdsOf } from '../formats/merge-rows.ts';
+import { handedInMs } from './settle.ts';
+import type { Results } from '../formats/results.ts';
+import type { Grading } from '../config/grading.ts';
 
 /**
  * Reports whether results are for the assignment that is being graded. Points and dates may have changed since, and

@@ -1,9 +1,9 @@
 import { byName, DATA_RACE, shortPoints } from '@lockstep/runs';
 import { headline } from '@lockstep/test-harness/trace';
-import { isSameRow } from '../output/merge-rows.ts';
-import type { LabResult, Results, SubmissionResult, TestResult } from '../results.ts';
-import { lateLabel } from './late.ts';
-import { formatPoints } from '../report/language.ts';
+import { isSameRow } from '../formats/merge-rows.ts';
+import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
+import { lateLabel } from '../time/late.ts';
+import { formatPoints } from './language.ts';
 
 /** A student whose points changed. */
 export interface PointsChange {

@@ -1,4 +1,4 @@
-import type { SubmissionResult } from '../results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import type { Lateness, LatePolicy } from './late.ts';
 
 /** The term's late days that would save points in one lab: more than `above`, and at most `upTo`. */

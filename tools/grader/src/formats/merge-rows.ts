@@ -1,5 +1,5 @@
 import { byName } from '@lockstep/runs';
-import type { Results, SubmissionResult } from '../results.ts';
+import type { Results, SubmissionResult } from './results.ts';
 
 /* Merges a regrade of some students into their class's results. */
 

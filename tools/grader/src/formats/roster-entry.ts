@@ -1,0 +1,32 @@
+import type { Person } from './submission.ts';
+
+/** A student on the class list. */
+export interface RosterEntry extends Person {
+  /** The ids, logins, emails and name that a submission may use for the student, in lowercase. */
+  readonly keys: ReadonlySet<string>;
+  /** When the work was handed in, exactly as the list has it. */
+  readonly handedIn?: string;
+  readonly extraDays?: number;
+  /** The student's own due date, exactly as the list has it. */
+  readonly extendedTo?: string;
+  /** The group or team that submits together. */
+  readonly group?: string;
+  /** The name of the repository that the student works in. */
+  readonly repository?: string;
+  /** The platform's tag for the submission. Teammates have the same tag. */
+  readonly submissionTag?: string;
+  /** The submission's status, exactly as the list has it. */
+  readonly status?: string;
+  /** The platform doesn't consider the submission late. */
+  readonly isOnTime?: true;
+  /** A teacher entered a score for the student in Classroom 50. */
+  readonly hasTypedScore?: true;
+  /** The GitHub account, in lowercase. Repository names end with it. */
+  readonly github?: string;
+  /** The file and line that the student is on. If several lists name the student, this is the last of them. */
+  readonly place?: string;
+  /** Set if the student is missing from the first list. A `supplement` only adds times, extensions or groups. */
+  readonly onlyIn?: 'class list' | 'supplement';
+  /** The indexes of the student's rows, counted from 0 below the header. */
+  readonly rows: readonly number[];
+}
