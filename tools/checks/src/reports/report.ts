@@ -1,0 +1,101 @@
+import { showFailure } from '@lockstep/cli/failures/failure-view';
+import { processIo } from '@lockstep/cli/terminal/io';
+import { engine, jobBase, recordFailures, type Loaded } from '@lockstep/runs';
+import type { Phrase, Value } from '@lockstep/sentences';
+import { ChildKeeper } from '@lockstep/test-harness/runner';
+import { describeFailure, type Failure } from '@lockstep/test-harness/trace';
+import { citedPlaces, isNear } from './places.ts';
+import type { Subject } from './subjects.ts';
+import type { TableRow } from './table.ts';
+
+/** Recording a flood takes minutes, so a run with more events is stopped, and the next one is tried. */
+const MAX_EVENTS = 40_000;
+
+/** These sentences only wrap another. */
+const WRAPPERS = ['explain/summary', 'explain/sentences', 'explain/with a line'];
+
+/** What a learner is told about one mistake or bug. */
+export interface Report {
+  readonly row: TableRow;
+  /** The terminal's output, followed by the changed lines and the ids of the verdict's sentences. */
+  readonly text: string;
+}
+
+/** A child that records starts with other options, so one keeper would start two children for each row. */
+export class Children {
+  readonly plain = new ChildKeeper();
+  readonly recording = new ChildKeeper();
+
+  async close(): Promise<void> {
+    await Promise.all([this.plain.close(), this.recording.close()]);
+  }
+}
+
+/**
+ * Finds a failing run, and records and prints it as `lockstep test` does.
+ *
+ * @param stored its run is tried first, which saves the search, and keeps a row about the same run.
+ */
+export async function reportOn(subject: Subject, children: Children, stored?: TableRow): Promise<Report> {
+  const { id, runs } = subject;
+  const { loaded, changed } = await subject.load();
+  const known = runs.filter(({ test, seed }) => test.id === stored?.test && seed === stored.seed);
+  const failure = await firstFailure(loaded, [...new Set([...known, ...runs])], children);
+  if (failure === undefined) {
+    const sentence = `(No run fails within ${MAX_EVENTS} events.)`;
+    return { row: { id, test: '-', seed: '-', near: '-', places: '-', rule: '-', sentence }, text: sentence };
+  }
+  const printed = print(failure);
+  const cited = citedPlaces(printed);
+  const row: TableRow = {
+    id,
+    test: failure.test.id,
+    seed: failure.seed,
+    near: isNear(cited, changed) ? 'yes' : 'no',
+    places: String(cited.length),
+    // If each sentence is translated to its id, the report opens with the id of its first sentence.
+    rule: describeFailure(failure, ruleOf).summary.replace(/\.$/, ''),
+    sentence: describeFailure(failure).summary,
+  };
+  const { explanation } = failure.verdict;
+  const ids = [failure.verdict, explanation, ...(explanation?.details ?? [])].flatMap((told) =>
+    idsIn(told?.phrase ?? []),
+  );
+  const lines = changed.map(({ file, line }) => `${file}:${line}`);
+  return { row, text: `${printed}\nchanged: ${lines.join(' ')}\nsentences: ${[...new Set(ids)].join('|')}` };
+}
+
+async function firstFailure(
+  loaded: Loaded,
+  runs: Subject['runs'],
+  { plain, recording }: Children,
+): Promise<Failure | undefined> {
+  for (const { test, seed } of runs) {
+    const job = { ...jobBase(loaded), runs: [{ test: test.id, seed, maxEvents: MAX_EVENTS }] };
+    const { rows, internalError } = await engine.runJob(job, () => undefined, { keeper: plain });
+    const [row] = rows;
+    if (row === undefined) throw new Error(internalError ?? `${test.id} gave no result`);
+    if (row.verdict.status === 'pass' || row.counters.events >= MAX_EVENTS) continue;
+    const { failures, defect } = await recordFailures(engine, loaded, [test], [row], { keeper: recording });
+    if (defect !== undefined) throw new Error(defect);
+    return failures[0];
+  }
+  return undefined;
+}
+
+function print(failure: Failure): string {
+  let text = '';
+  const screen = { write: (more: string): string => (text += more) };
+  // With a page, the terminal leaves out the minor evidence.
+  showFailure(processIo({ env: {}, stdout: screen, stderr: screen }), failure, { page: 'failure.html' });
+  return text;
+}
+
+function ruleOf(text: string | Phrase): string {
+  return idsIn(text).find((id) => !WRAPPERS.includes(id)) ?? '-';
+}
+
+function idsIn(value: Value): string[] {
+  if (typeof value !== 'object') return [];
+  return 'id' in value ? [value.id, ...idsIn(Object.values(value.values))] : value.flatMap(idsIn);
+}

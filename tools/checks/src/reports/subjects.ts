@@ -1,0 +1,65 @@
+import { readCatalogue } from '@lockstep/cli/labs/catalogue';
+import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
+import { engine, homeSeed, ReferenceShelf, type Loaded } from '@lockstep/runs';
+import { applyBug, type Bug } from '@lockstep/test-harness/load';
+import { readReference, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
+import { everyTestOf } from '@lockstep/test-harness/vitest';
+import { readLessons, withMistake } from '../solutions/lessons.ts';
+import { Trials } from '../solutions/trials.ts';
+import { changedLines, type Place } from './places.ts';
+
+/** A general test may need as many seeds to catch a bug as it gets in grading. */
+const BUG_SEEDS = 10;
+
+/** A stored mistake or bug. */
+export interface Subject {
+  /** `STEP/ID` for a mistake, and `bugs/ID` for a bug. */
+  readonly id: string;
+  /** The runs that may catch it, in the order in which to try them. */
+  readonly runs: readonly { readonly test: TestInfo; readonly seed: string }[];
+  readonly load: () => Promise<{ readonly loaded: Loaded; readonly changed: readonly Place[] }>;
+}
+
+/** Lists a lab's mistakes in the order of its steps, and then its bugs. Nothing is built until it's loaded. */
+export function subjectsOf(labs: readonly LabInfo[], lab: LabInfo): Subject[] {
+  const trials = new Trials(engine, labs, lab);
+  const references = new ReferenceShelf(engine, labs);
+  const mistakes = readLessons(lab).lessons.flatMap((lesson) =>
+    lesson.mistakes.map((mistake): Subject => ({
+      id: `${lesson.id}/${mistake.id}`,
+      runs: runsFor(mistake, lesson.tests, DEFAULT_SEEDS),
+      load: async () => {
+        const files = withMistake(lesson, mistake);
+        return { loaded: await trials.load(files), changed: changedLines(lesson.after, files) };
+      },
+    })),
+  );
+  const bugs = readCatalogue(lab).map(({ bug }): Subject => ({
+    id: `bugs/${bug.id}`,
+    runs: runsFor(bug, everyTestOf(lab), BUG_SEEDS),
+    load: () => loadBug(references, lab, bug),
+  }));
+  return [...mistakes, ...bugs];
+}
+
+function runsFor({ caughtBy }: Bug, tests: readonly TestInfo[], seeds: number): Subject['runs'] {
+  const catching = tests.filter(({ id }) => id === (caughtBy ?? id));
+  return Array.from({ length: seeds }, (_, i) =>
+    catching.map((test) => ({ test, seed: homeSeed(i) })),
+  ).flat();
+}
+
+async function loadBug(references: ReferenceShelf, lab: LabInfo, bug: Bug): ReturnType<Subject['load']> {
+  const sources = readReference(references.lab(bug.layer ?? lab.id));
+  const files = applyBug(bug, sources.files);
+  const built = await sources.bundleWith(`reference + ${bug.id}`, files);
+  if (!built.ok) throw new Error(built.message);
+  const { bundle } = built;
+  const correct = await references.load(lab);
+  const patched =
+    bug.layer === undefined ? { bundle } : { layers: { ...correct.layers, [bug.layer]: { bundle } } };
+  return {
+    loaded: { ...correct, ...patched },
+    changed: changedLines(Object.fromEntries(sources.files), Object.fromEntries(files)),
+  };
+}
