@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
+import type { CodeNote } from '../trace/change-log.ts';
 import type { Line, RunRecord, Stamp } from '../trace/record.ts';
 import type { SourceLines } from '../trace/source-lines.ts';
 import type { StateChange } from '../trace/states.ts';
@@ -20,6 +21,8 @@ export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
   readonly replicationScopes?: readonly string[];
   /** The student's lines behind the events of the trace. */
   readonly lines?: SourceLines | undefined;
+  /** What those lines changed, and the conditions at which they left, in order. */
+  readonly notes?: readonly CodeNote[] | undefined;
   /** The changes of the nodes' visible state, such as the fields of a Go server. */
   readonly states?: readonly StateChange[] | undefined;
   /** The test's `settings`, or an empty object. */

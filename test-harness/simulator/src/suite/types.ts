@@ -2,6 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
+import type { CodeReporter } from '../trace/change-log.ts';
 import type { Blocked } from '../trace/record.ts';
 import type { SourcePlace } from '../trace/source-lines.ts';
 import type { TraceHints } from '../trace/hints.ts';
@@ -155,6 +156,8 @@ export interface BootContext<Seen extends Observation = Observation> {
    * their waits instead of the node's timers. It is present if the run records lines.
    */
   readonly switched?: ((woken: readonly Blocked[], stopped: readonly Blocked[]) => void) | undefined;
+  /** For code in another language: records its changes of state. It is present if the run records lines. */
+  readonly code?: CodeReporter | undefined;
 }
 
 /** A fact that a lab's judges may need. `kind` names it, and `text` is its optional line in the timeline. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-stack.ts';
+import { ChangeLog, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
 import type { Line, Origin, Received, Returned, Wait } from './record.ts';
 import {
@@ -47,10 +48,13 @@ interface Entry {
 /** A request whose handler has started. */
 export interface HandledRequest extends Handling {
   readonly delivery: Entry | undefined;
+  /** Where a handler in another language returned. */
+  returnLines?: readonly number[];
 }
 
 /** Records which of the student's lines are behind each event. It only watches, so the run doesn't change. */
 export class LineRecorder {
+  readonly changes = new ChangeLog();
   readonly #stack: CallStack;
   /** Most steps repeat an earlier one, so equal steps are stored once. */
   readonly #known = new Map<string, Step>();
@@ -66,6 +70,7 @@ export class LineRecorder {
   #next: Action | undefined = undefined;
   /** The delivery that the next message answers. */
   #answered: Entry | undefined = undefined;
+  #request: HandledRequest | undefined = undefined;
   #hasEvents = false;
   #given: readonly number[] | undefined = undefined;
 
@@ -79,6 +84,7 @@ export class LineRecorder {
     this.#suspended.set(node, this.#stack.suspended);
     this.#stack.nowMs = nowMs;
     this.#node = node;
+    this.changes.step = { node, atMs: nowMs };
     this.#hasEvents = false;
     this.#slot = { step: { ran: new Set(), actions: [] } };
     this.#stack.top = this.#stack.message = undefined;
@@ -93,6 +99,7 @@ export class LineRecorder {
   end(): void {
     if (this.#slot !== undefined && this.#hasEvents) this.#slot.step = this.#shared(this.#slot.step);
     this.#slot = this.#next = this.#stack.ran = this.#stack.expected = undefined;
+    this.#request = this.changes.step = undefined;
   }
 
   /** The trace has a new event. */
@@ -187,14 +194,17 @@ export class LineRecorder {
   handlerStarts(): HandledRequest {
     const last = this.#entries.at(-1);
     const request = { ran: new Set<number>(), delivery: last?.slot === this.#slot ? last : undefined };
-    this.#stack.expected = request;
+    this.#stack.expected = this.#request = request;
     return request;
   }
 
   /** Call this before a reply is sent. Its step and the request's both get all of the handler's lines. */
-  handlerEnded({ frame, ran, delivery }: HandledRequest, hasReturned: boolean): void {
-    if (frame === undefined || this.#slot === undefined) return;
-    this.#next = hasReturned ? { kind: 'reply', stack: [...new Set(frame.returnLines())] } : undefined;
+  handlerEnded(
+    { frame, ran, delivery, returnLines = frame?.returnLines() }: HandledRequest,
+    hasReturned: boolean,
+  ): void {
+    if (returnLines === undefined || this.#slot === undefined) return;
+    this.#next = hasReturned ? { kind: 'reply', stack: [...new Set(returnLines)] } : undefined;
     for (const statement of ran) this.#slot.step.ran.add(statement);
     if (delivery === undefined) return;
     const { slot } = delivery;
@@ -216,6 +226,28 @@ export class LineRecorder {
       this.#given = undefined;
     }
   };
+
+  /** See `BootContext.code`. */
+  readonly code: CodeReporter = {
+    changed: (places, name, before, after) => {
+      if (before === undefined || before !== after)
+        this.changes.add({ kind: 'changed', stack: this.#ran(places), name, before, after });
+    },
+    left: (places) => this.changes.add({ kind: 'left', stack: this.#ran(places) }),
+    handler: () => {
+      const request = this.#request;
+      return (places) => {
+        const stack = this.#ran(places);
+        if (request !== undefined && stack.length > 0) request.returnLines = stack;
+      };
+    },
+  };
+
+  #ran(places: readonly SourcePlace[]): number[] {
+    const lines = this.linesAt(places);
+    if (lines[0] !== undefined) this.reached(lines[0]);
+    return lines.map(({ id }) => id);
+  }
 
   /** A goroutine has woken or stopped at this line, so it ran in the current step. */
   reached({ id }: Line): void {

@@ -92,6 +92,7 @@ export function failedRunOf(
     test: test.id,
     facts,
     lines,
+    notes: world.recorder?.lines?.changes.notes.filter(({ atMs }) => atMs <= verdict.atMs),
     states,
     replicationScopes: options.lab.traceHints?.replicationScopes ?? options.lab.layers,
     violation: reported?.property === verdict.property ? reported : verdict,
