@@ -2,6 +2,7 @@ import type { FailureReport, Reported, Told } from '@lockstep/simulator/failure'
 import type { Film } from '@lockstep/simulator/picture';
 import type {
   PhraseOfText,
+  Prints,
   Role,
   SourceLines,
   StateChange,
@@ -61,6 +62,7 @@ export interface WordedFailure {
 /** The violated property, and where the violation was detected. */
 export interface FailureView extends Told, WordedFailure {
   readonly headline: string;
+  readonly prints?: Prints;
   /** Absent if the process died, because then the time is unknown. */
   readonly atMs?: number;
   readonly node?: string;

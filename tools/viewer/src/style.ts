@@ -44,6 +44,7 @@ input[type=search] { background: var(--page); border: 1px solid var(--line); bor
 .opening { font-size: 15px; font-weight: 600; line-height: 1.4; overflow-wrap: anywhere; }
 .evidence { display: grid; grid-template-columns: max-content 1fr; gap: .1rem .7rem; margin: .3rem 0; padding: 0;
   font-size: 13.5px; line-height: 1.35; }
+.prints { margin: .3rem 0; font-size: 13px; } .prints pre { max-height: 13em; margin: .2rem 0; overflow: auto; }
 .evidence li { display: contents; } .evidence span { overflow-wrap: anywhere; }
 .evidence time { color: var(--soft); font-variant-numeric: tabular-nums; text-align: right; }
 .evidence .violation span { color: var(--bad); } .rule { color: var(--soft); font-size: 13px; }

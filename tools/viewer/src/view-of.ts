@@ -58,7 +58,7 @@ export function viewOfFailure(failure: Failure, commands: RunView['commands']): 
 export type ViewFacts = Pick<RunView, 'lab' | 'test' | 'seed' | 'implementation' | 'commands' | 'layers'>;
 
 /** The parts of a failure that a page shows. */
-type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' | 'phrases'> &
+type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' | 'phrases' | 'prints'> &
   Partial<Pick<Failure, 'traceHash'>>;
 
 /** Makes the page of a run. */
@@ -118,7 +118,7 @@ function reportedPart({ stack, explanation, ...verdict }: Failure['verdict']): R
 }
 
 function failureView(
-  { verdict, threw, circumstances = [], traceHash }: ShownFailure,
+  { verdict, threw, circumstances = [], traceHash, prints }: ShownFailure,
   seed: string,
   empty: Sentence | undefined,
 ): FailureView {
@@ -137,6 +137,7 @@ function failureView(
     report,
     reported,
     headline: report.name,
+    ...(prints && { prints: allWithShortNames(prints, seed) }),
     message,
     ...(phrase === undefined ? {} : { phrase }),
     ...(traceHash === '' && node === undefined ? {} : { atMs }),

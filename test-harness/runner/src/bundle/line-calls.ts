@@ -1,6 +1,7 @@
 import type { Statement } from '@lockstep/simulator/trace';
 import { parse, type AnyNode, type Function as FunctionNode } from 'acorn';
 import { ENTER_NAME, LINE_MARKS, unusedName } from '../compartment/inserted-text.ts';
+import { catchWrappings } from './catch-calls.ts';
 
 /** Returns the id of the student's line for a position in the code, if it has one. The column starts at 0. */
 export type LineAt = (position: { readonly line: number; readonly column: number }) => number | undefined;
@@ -69,6 +70,7 @@ class Walker {
     if (node.type === 'IfStatement')
       for (const branch of [node.consequent, node.alternate])
         this.#branches.add(branch?.type === 'BlockStatement' ? branch.body[0] : branch);
+    if (hasFrame) wrappings.unshift(...catchWrappings(node, parent, this.#frame, this.#lineAt));
     for (const [before] of wrappings) this.#insert(node.start, before);
     if ('params' in node) this.#function(node, parent);
     else for (const child of Object.values(node).flat()) if (isNode(child)) this.visit(child, node, hasFrame);

@@ -14,6 +14,8 @@ const FORMS = [
   '{ for (const x of (function* () {\n@; yield;\nyield @;\n})())\n$\n}',
   'switch (@) { default:\n$\n}',
   'try {\n$\nawait Promise.reject(@);\n} catch {\n@;\n} finally {\n@;\n}',
+  'try {\n$\nthrow [@];\n} catch ([a]) {\n@;\n}',
+  'await Promise.allSettled([Promise.reject(@).then(null, async () => {\n$\n}).catch(null)]);',
   'await (async () => {\n$\n})();',
   '{ void (async function () {\n$\n})();\n@; }',
   '{ (() => { a: for (const x in [1]) {\n@; continue a; } })();\n$\n}',

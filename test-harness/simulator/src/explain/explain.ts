@@ -20,6 +20,7 @@ import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
 import { isOnChain } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
+import { swallowedError } from './swallowed.ts';
 import { lockedUp, stuckInBoot } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
@@ -151,7 +152,7 @@ function minorRows(rows: readonly Evidence[], lead: Finding | undefined): Eviden
   // The evidence for a stall is the list of waits.
   if (lead === undefined || lead.stall !== undefined) return [];
   const kept = [...evidenceOf(lead), rows.find(({ line }) => line !== undefined)];
-  return rows.slice(MAIN_ROWS).filter((row) => !kept.includes(row));
+  return rows.slice(MAIN_ROWS).filter((row) => !kept.includes(row) && row.sentence.id !== 'explain/caught');
 }
 
 function byTime({ at: a }: Evidence, { at: b }: Evidence): number {
@@ -220,6 +221,7 @@ function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): F
   const isExplained = own.some(({ wrong }) => wrong !== undefined);
   return [
     ...thrown,
+    ...ask(swallowedError),
     ...[() => profileCount(run, layers), profileSpace].flatMap(ask),
     ...(isExplained || thrown.length > 0 ? [] : ask(() => profileStall(stalled, layers))),
     // A lab knows better which calls and which copies matter.

@@ -16,6 +16,7 @@ import { condensedStates } from '../trace/condensed-states.ts';
 import { clearingEvents } from '../trace/empty-replies.ts';
 import { packetOf } from '../trace/packets.ts';
 import { Phrases, violationText } from '../trace/phrases.ts';
+import { lastPrints, printsIn } from '../trace/prints.ts';
 import { shownTexts } from '../trace/shown-texts.ts';
 import { whyPath } from '../explain/path/path.ts';
 
@@ -178,6 +179,13 @@ export const failureSchema = z.strictObject({
   threw: thrownSchema
     .exactOptional()
     .describe('The handlers that threw before the failure. Their callers got an error.'),
+  prints: z
+    .strictObject({
+      total: z.int(),
+      last: z.array(z.strictObject({ atMs: z.number(), node: z.string(), text: z.string() })),
+    })
+    .exactOptional()
+    .describe('How many lines the submission printed, and the last of them.'),
   circumstances: z
     .array(told)
     .exactOptional()
@@ -252,6 +260,8 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
   const { trace } = run;
   const phrases = new Phrases(run.phrases);
   const circumstances = circumstancesOf(run);
+  const layers = context.dialect === undefined ? Object.keys(context.layers) : [];
+  const prints = context.source.kind === 'folder' ? printsIn(trace ?? [], layers) : [];
   const why = whyPath(trace ?? [], run.states ?? [], noteOf(run.verdict.explanation), phrases, run.hints);
   return {
     version: FAILURE_VERSION,
@@ -275,6 +285,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
     events: run.counters.events,
     reached: [...run.reached].sort(),
     ...thrownIn(trace ?? []),
+    ...(prints.length === 0 ? {} : { prints: lastPrints(prints) }),
     ...(circumstances.length === 0 ? {} : { circumstances }),
     why,
     ...recordingOf(run, why, phrases),

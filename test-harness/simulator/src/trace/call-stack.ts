@@ -1,3 +1,4 @@
+import { Catches } from './catches.ts';
 import type { Received, Returned } from './record.ts';
 import type { SourceFile } from './source-lines.ts';
 
@@ -96,6 +97,10 @@ export class Frame {
     if (caller !== undefined && name !== undefined && table.statements[caller.#statement]?.returns === name)
       caller.#delegate = this;
     this.at(statement);
+  }
+
+  get catches(): Catches {
+    return Catches.of(this.#stack);
   }
 
   /** A statement begins. */

@@ -28,6 +28,7 @@ export type { Role } from './roles.ts';
 export type { Rpc } from './rpc.ts';
 export { readMessage, withMessageText, withoutMessageText } from './message-event.ts';
 export type { MessagePart } from './message-event.ts';
+export { printsIn, type Print, type Prints } from './prints.ts';
 export { CallStack, type LineTable, type Statement } from './call-stack.ts';
 export type { CodeNote, CodeReporter } from './change-log.ts';
 export { LineIndex, LINES_PER_FILE, MAX_SOURCE_CHARS } from './source-lines.ts';

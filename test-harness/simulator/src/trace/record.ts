@@ -152,6 +152,12 @@ export interface Threw extends Stamp {
   readonly stack: () => string;
 }
 
+/** A node's code catches a programming error, such as a `TypeError`. */
+export interface Caught extends Stamp, Pick<Threw, 'error' | 'stack'> {
+  /** The id of the line that caught it. */
+  readonly line: number;
+}
+
 /** A node boots, crashes, is paused or resumes. A crash also ends a pause. */
 export interface Changed extends Stamp {
   readonly kind: 'boot' | 'crash' | 'pause' | 'resume';
@@ -289,6 +295,8 @@ export interface RunRecord<Seen = Observation> {
   readonly timers: readonly PendingTimer[];
   /** The latest waits in the order in which they ended, followed by those that never did. */
   readonly waits?: readonly Wait[];
+  /** The first occurrence of each error, if the code reports its lines. */
+  readonly caught?: readonly Caught[];
   /** Each node's durable keys at the end. */
   readonly disks: ReadonlyMap<NodeId, ReadonlyMap<string, unknown>>;
 }

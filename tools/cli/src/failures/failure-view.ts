@@ -22,6 +22,7 @@ import { nextCommand, shellWord } from '../terminal/shell.ts';
 import { renderTable, type Column } from '../terminal/table.ts';
 import { codeRow, showCodeFrame } from './code-frame.ts';
 import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
+import { showPrints } from './prints.ts';
 import { showStateTable } from './state-table.ts';
 
 /** Options for printing a failure. */
@@ -90,6 +91,7 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
       showStateTable(io, failure);
     showTimeline(io, failure, options);
   }
+  if (failure.prints !== undefined) showPrints(io, failure.prints);
   io.out('');
   if (report.rule !== undefined) paragraph(io, report.rule, padded(io, 'The rule'));
   // A known mistake often has nothing to do with what the test is about, and neither does a random plan's story.

@@ -139,8 +139,8 @@ function view(
     nodeMajor: 0,
     runIdentity: '',
     implementation: { name, hash: '' },
-    source: { kind: 'folder' },
-    layers: {},
+    source: { kind: row.lines === undefined ? 'reference' : 'folder' },
+    layers: Object.fromEntries(layers.map((id) => [id, { name: id, hash: '' }])),
     suites: [],
     overrides: {},
   });

@@ -1,7 +1,9 @@
 import { formatMs, visibleText } from '@lockstep/simulator/text';
+import { printsIn } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { FailureView } from '../run-view.ts';
+import { PrintedLines } from './prints.tsx';
 import type { Marking } from './profile.tsx';
 import { Report } from './report.tsx';
 import type { Run } from './run.ts';
@@ -10,6 +12,7 @@ import { say } from './words.ts';
 /** Shows the test, the code that ran and the property that was violated. */
 export function Head({ run: { view }, marking }: { readonly run: Run; readonly marking?: Marking }): VNode {
   const { test, seed, implementation, failure, notes, links = [] } = view;
+  const printed = useMemo(() => printsIn(view.trace, view.layers), [view]);
   return (
     <header>
       {links.length > 0 && (
@@ -27,6 +30,13 @@ export function Head({ run: { view }, marking }: { readonly run: Run; readonly m
         <h1 class="verdict good">{say('This run passes.')}</h1>
       ) : (
         <Verdict failure={failure} marking={marking} />
+      )}
+      {failure?.prints && (
+        <PrintedLines
+          prints={failure.prints}
+          known={printed}
+          elsewhere={say('To see all, replay the run with --logs.')}
+        />
       )}
     </header>
   );

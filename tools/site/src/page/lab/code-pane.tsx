@@ -75,7 +75,7 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
 }
 
 /** The types for a student's own tests are large, so only work that has such tests loads them. */
-async function loadTypes(language: string, hasTests: boolean): Promise<Types> {
+export async function loadTypes(language: string, hasTests: boolean): Promise<Types> {
   const types = await loadJson<Types>(`${language}/types.json`);
   if (!hasTests) return types;
   const more = await loadJson<Types>('test-types.json');

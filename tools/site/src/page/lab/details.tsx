@@ -1,5 +1,5 @@
 import type { BoundResult } from '@lockstep/simulator/suite';
-import { Report } from '@lockstep/viewer/page/system';
+import { PrintedLines, Report } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
@@ -31,6 +31,9 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
         />
       ) : (
         failure !== undefined && <p>{translator.verdict(failure)}</p>
+      )}
+      {failure?.prints && (
+        <PrintedLines prints={failure.prints} elsewhere={say('To see all, show the timeline.')} />
       )}
       {failure === undefined && unreached !== undefined && (
         <p class="some">

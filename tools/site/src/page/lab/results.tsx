@@ -12,6 +12,7 @@ import { isOwnScope, partsIn, STEP, stepOfTest } from './outline.ts';
 import { RareFailures } from './rare-failures.tsx';
 import { COUNTING_SEEDS } from './scores.ts';
 import type { Trials } from './trials.ts';
+import { TypeErrors } from './type-errors.tsx';
 
 /** The state of a test, or `undefined` if it has never run. */
 export function stateOfTest({ run, results }: Trials, test: string): State | undefined {
@@ -42,6 +43,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
           <WithPlaces text={error} />
         </p>
       )}
+      {failed.length > 0 && <TypeErrors />}
       <ul>
         {[...failed, ...tests.filter((test) => !failed.includes(test))].map((test) => {
           const isOpen = toggled[test.id] ?? test === failed[0];

@@ -26,7 +26,7 @@ export interface Result {
   readonly hashes: readonly string[];
   /** The results of earlier releases have no report. */
   readonly failure?: Pick<FailureView, 'headline' | 'message' | 'phrase'> &
-    Partial<WordedFailure & Pick<FailureView, 'summary' | 'earlier' | 'hints' | 'stack'>>;
+    Partial<WordedFailure & Pick<FailureView, 'summary' | 'earlier' | 'hints' | 'stack' | 'prints'>>;
   /** True if the failure is about one of the lab's limits. */
   readonly breaksLimit?: boolean;
   /** A situation that a run didn't reach. */

@@ -194,6 +194,7 @@ const CODE = `
 .results ul { list-style: none; margin: 0; padding: 0; } .results .notice { margin-inline: 0; }
 .results .rare p { display: flex; align-items: center; flex-wrap: wrap; gap: 0 .6rem; margin: .2rem 0; }
 .results .summary { display: flex; flex-wrap: wrap; align-items: center; gap: 0 .6rem; margin: .45rem 0 .2rem; }
+.results .type-errors { margin-block: .2rem; padding-block: .2rem; overflow-wrap: anywhere; }
 .results progress { width: 9rem; accent-color: var(--link); }
 .results .row { display: flex; align-items: center; gap: .55rem; width: 100%; padding: .25rem 0; border: 0;
   background: none; text-align: left; white-space: nowrap; }
