@@ -249,8 +249,10 @@ describe('a test that fails', () => {
   });
 
   test('warns about type errors, but still runs the tests', () => {
-    expect(outcome.err).toContain('1 type error in . (the tests run anyway):');
-    expect(outcome.err).toMatch(/raft\.ts:8:7: Type 'string' is not assignable to type 'number'/);
+    expect(outcome.err).toContain('Check 1 type error in . first:');
+    expect(outcome.err).toMatch(
+      /raft\.ts:8:7: Type 'string' is not assignable to type 'number'.*\n +8 │ const /,
+    );
   });
 
   test('replays as the same run, and reports if the code has changed', async () => {

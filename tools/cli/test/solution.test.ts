@@ -45,7 +45,7 @@ test('with --bail, a run of the whole lab names the first unwritten step', { tag
   const cwd = makeFolder();
   await lockstep(['new', 'mapreduce', 'mine', '--step', '3'], { cwd });
   const { out } = await lockstep(['test', 'mapreduce', '--impl', 'mine', '--bail', '--jobs', '1'], { cwd });
-  expect(out).toMatch(/Work on step 3[^]*solution mapreduce --step 3/);
+  expect(out).toMatch(/Work on step 3[^]*mistakes mapreduce --step 3/);
   expect(out).not.toContain('limits.md');
 });
 

@@ -110,7 +110,9 @@ test('a loop that fills the heap is reported with its line', { tags: 'full' }, a
 test("a step's mistakes are listed without code, and with Chinese titles", async () => {
   const list = async (...more: string[]) =>
     (await lockstep(['mistakes', 'raft', '--step', '1', ...more], { cwd: makeFolder() })).out;
-  expect(await list()).toMatch(/may be a different one[^]*leaves the old one running/);
+  expect(await list()).toMatch(
+    /may be a different one[^]*leaves the old one running[^]*solution raft --step 1/,
+  );
   expect(await list()).not.toContain('this.');
   expect(await list('--lang', 'zh-CN')).not.toContain('leaves the old one running');
 });
@@ -137,10 +139,30 @@ test("a full score points to the questions and to the reference's argument", { t
   expect(await work.run('--part A')).not.toContain('questions');
 });
 
-test("a step's report comes once, before the table, and its cause is repeated at the end", async () => {
+test("a step's report comes once, and is followed by one summary and one command", async () => {
   const work = await workAt('raft', '1');
   work.edit(STATUS, "$& throw new Error('oops');");
   const out = await work.run('--step 1');
-  expect(out).toMatch(/Replay it .* test seeds points result .* is above the table: .*oops/);
+  expect(out).toMatch(/Replay it .*oops.* Not passed either: raft.* tests passed.* mistakes raft --step 1 $/);
+  expect(out).not.toMatch(/seeds points|What went wrong|solution/);
   expect(out.split('Replay it')).toHaveLength(2);
+});
+
+test("a report has the code's last prints as text, but not the log of the layer below", async () => {
+  const work = await workAt('kv', '10');
+  expect(await work.run('--test D/index-costs')).not.toContain('printed');
+  work.edit(/$/, "for (let i = 0; i < 20; i++) console.log('\\x1b[2Jline', i);");
+  const out = await work.run('--test D/index-costs');
+  expect(out).toMatch(
+    /last 8 of \d+0 printed lines \(--logs shows all\): \S+ ms \w+ \S+line 12 .*line 19 The/,
+  );
+  expect(out).not.toContain('\x1b');
+});
+
+test('a swallowed error opens the report on a stall, with the line that threw it', async () => {
+  const work = await workAt('raft', '2');
+  work.edit('await peer.appendEntries(args)', 'await (async () => peer.appendEntries(args.no.field))()');
+  expect(await work.run('--step 1')).toMatch(
+    /threw TypeError.* your code caught it.* > \d+ │ .*args\.no\.field/,
+  );
 });

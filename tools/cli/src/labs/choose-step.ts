@@ -2,9 +2,10 @@ import { workedSteps, type WorkedStep } from '@lockstep/site/worked-solution';
 import { findSteps, type Step } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
-import type { Io } from '../terminal/io.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { nextCommand } from '../terminal/shell.ts';
 import { readSteps } from './handout-order.ts';
-import { readSolution } from './stored.ts';
+import { readSolution, storedSteps } from './stored.ts';
 
 /** A step and its neighbours in the handout. */
 export interface ChosenStep {
@@ -39,4 +40,10 @@ export function solutionTo(lab: LabInfo, step: Step): WorkedStep {
   throw new UsageError(
     `This edition doesn't have the solution to step ${step.id}. In a course, your teacher decides when to release it.`,
   );
+}
+
+/** Prints the command that shows a step's solution, if this installation has it. */
+export function offerSolution(io: Io, lab: LabInfo, step: string): void {
+  if (storedSteps(lab.folder).some((id) => `${id}.`.startsWith(`${step}.`)))
+    io.out(said(io, `If you're stuck: ${nextCommand(io, `solution ${lab.id} --step ${step}`)}`));
 }

@@ -1,11 +1,9 @@
 import { describeCeiling, testsOf } from '@lockstep/runs';
 import { findSteps } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { visibleText } from '@lockstep/test-harness/text';
-import { describeFailure, wrap } from '@lockstep/test-harness/trace';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
-import { notePassed, REMEMBERED_SEED } from '../code/passed-tests.ts';
+import { notePassed, passedBy } from '../code/passed-tests.ts';
 import { replayCommand } from '../failures/failure-view.ts';
 import { commandName } from '../labs/assignments.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
@@ -16,6 +14,7 @@ import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
 import { suggestSearch } from './advice.ts';
+import { updatePassed } from './finished-steps.ts';
 import { showAchievement, showAfterwards } from './milestones.ts';
 import { showNextStep } from './next-step.ts';
 import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './prepare.ts';
@@ -26,9 +25,9 @@ import type { SuiteReport } from './suite-report.ts';
 import { summaryLine } from './suite-table.ts';
 
 /** Prints a lab's score. */
-export function showTotals(io: Io, { suite, status, report, isPartial }: Tested): void {
+export function showTotals(io: Io, { suite, status, report, isPartial, isExplained }: Tested): void {
   const { unrun = [] } = report;
-  io.out('');
+  if (isExplained !== true) io.out('');
   if (isPartial) return io.out(io.colors.bold(said(io, 'Stopped early, so there is no score.')));
   const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
   for (const note of [...notesOf(report), ...notesOnLayers(suite), ...capped]) io.out(said(io, note));
@@ -49,15 +48,11 @@ export async function showEnd(
   start: Tested | undefined,
 ): Promise<void> {
   showRaceChecks(io, labs);
-  for (const { suite, report } of labs) {
-    const passed = report.tests.filter(
-      ({ status, runs }) => status === 'pass' && runs.some(({ seed }) => seed === REMEMBERED_SEED),
-    );
-    notePassed(
-      suite.loaded,
-      passed.map(({ id }) => id),
-    );
-  }
+  for (const {
+    suite: { lab, loaded },
+    report,
+  } of labs)
+    notePassed(loaded, updatePassed(readSteps(lab), passedBy(loaded), report.tests));
   if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
   if (signal.aborted) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
   const failed =
@@ -74,7 +69,7 @@ export async function showEnd(
     failed.suite.options.impl !== undefined &&
     !failed.suite.loaded.lab.dialect &&
     (await showNextStep(io, failed, signal));
-  if (start !== undefined && (start.isExplained === true || !isStepFirst)) showStart(io, start);
+  if (start !== undefined && !isStepFirst) showStart(io, start);
   const [only] = labs;
   if (only === undefined || only.suite.base.together !== undefined) return;
   const { lab, loaded, options } = only.suite;
@@ -88,19 +83,10 @@ export async function showEnd(
 }
 
 /** Names the failure whose report was printed, and repeats its command. */
-function showStart(io: Io, { failures: [first], isExplained }: Tested): void {
+function showStart(io: Io, { failures: [first] }: Tested): void {
   if (first === undefined) return;
   const { id } = first.failure.test;
-  const title =
-    isExplained === true
-      ? said(io, `The report on ${id} is above the table:`)
-      : said(io, `Start with ${id}. Its report is above.`);
-  io.out(io.colors.bold(title));
-  if (isExplained === true) {
-    // The table came after the report, and may have pushed it off the screen.
-    const { summary } = describeFailure(first.failure, (text) => said(io, text));
-    for (const line of wrap(visibleText(summary), io.columns - 2)) io.out(`  ${line}`);
-  }
+  io.out(io.colors.bold(said(io, `Start with ${id}. Its report is above.`)));
   if (first.file !== undefined) io.out(`  ${replayCommand(io, first.file)}`);
 }
 

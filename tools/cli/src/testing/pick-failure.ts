@@ -41,7 +41,7 @@ export function scriptedFirst(
 }
 
 /** True if the run failed because the code threw `NotImplemented`. */
-export function isNotImplemented({ verdict }: Row): boolean {
+export function isNotImplemented({ verdict }: Pick<Row, 'verdict'>): boolean {
   return verdict.status === 'fail' && verdict.notImplemented === true;
 }
 

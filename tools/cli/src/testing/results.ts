@@ -23,6 +23,7 @@ import { scriptedFirst, shortestFailures } from './pick-failure.ts';
 import { choiceOf, namesTests, type SuiteRun, type TestRequest } from './prepare.ts';
 import { findRaces, showRaces, type HeadStart } from './races.ts';
 import { runSuite, type AwaitRuns } from './run-suite.ts';
+import { showStepSummary } from './step-summary.ts';
 import { makeReport, type SuiteReport, type TestReport } from './suite-report.ts';
 import { showSuite } from './suite-table.ts';
 import { showUnexecuted } from './unexecuted.ts';
@@ -86,11 +87,13 @@ export async function testOnce(
   const isPartial =
     (options.bail || signal.aborted) && report.tests.some(({ runs }) => runs.length < seeds.length);
   const listed = isPartial ? report.tests.map(withoutPoints) : report.tests;
-  showSuite(io, loaded.lab, listed.filter(isShown), failing, {
-    isFolded,
-    isNamed: namesTests(options),
-    named,
-  });
+  if (explained !== undefined) showStepSummary(io, explained.failure, report.tests);
+  else
+    showSuite(io, loaded.lab, listed.filter(isShown), failing, {
+      isFolded,
+      isNamed: namesTests(options),
+      named,
+    });
   if (!isPartial) showCostlyFailures(io, suite, rows);
   await showAdvice(io, suite, rows);
   if (!signal.aborted) await showHiddenChecks(io, suite, report);

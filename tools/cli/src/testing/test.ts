@@ -78,7 +78,7 @@ async function testWith(
       });
     const built = buildAhead(suite);
     const ran = await testOnce(io, { ...suite, keepers, recorder }, awaitRuns, signal);
-    showCauses(io, ran?.failures ?? []);
+    if (ran?.isExplained !== true) showCauses(io, ran?.failures ?? []);
     if (ran !== undefined) await explainFirst(io, ran, signal);
     const tested = ran && (await withRaces(io, ran, signal, { keepers, built }));
     if (tested === undefined || signal.reason === CODE_CHANGED) {
@@ -90,10 +90,10 @@ async function testWith(
     const whole = await withKnownFailures(io, tested, signal);
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
     if (whole.status === EXIT.ok && options.seed === undefined) passed = suite;
-    const start = tested.failures.length > 1 || tested.isExplained === true ? tested : undefined;
+    const start = tested.failures.length > 1 && tested.isExplained !== true ? tested : undefined;
     await showEnd(io, [whole], range, signal, start);
     showIfOurs(io, [lab], options);
-    await showTypeErrors();
+    await showTypeErrors(whole.status === EXIT.failed);
     return signal.aborted ? EXIT.interrupted : whole.status;
   };
   if (!options.watch) return interruptible(once);

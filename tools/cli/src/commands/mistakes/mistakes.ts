@@ -1,6 +1,6 @@
 import { wrap } from '@lockstep/test-harness/trace';
 import { findLab, usableLabs } from '../../labs/choose.ts';
-import { chooseStep } from '../../labs/choose-step.ts';
+import { chooseStep, offerSolution } from '../../labs/choose-step.ts';
 import { readMistakes } from '../../labs/mistakes.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
@@ -21,5 +21,7 @@ export async function showMistakes(io: Io, labId: string, typed: string): Promis
     const text = `${why} ${test && `(${test})`}`.trim();
     if (text) for (const line of wrap(text, io.columns - 2)) io.out(`  ${line}`);
   }
+  io.out('');
+  offerSolution(io, lab, id);
   return EXIT.ok;
 }

@@ -149,7 +149,7 @@ async function showStep(
   }
   const showTypeErrors = startTypeCheck(io, step.suite, signal);
   const tested = await testOnce(io, step.suite, step.awaitRuns, signal);
-  await showTypeErrors();
+  await showTypeErrors(tested?.status === EXIT.failed);
   if (tested === undefined) return undefined;
   const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);
   showCauses(io, tested.failures, isFirstToFail);
