@@ -32,7 +32,7 @@ type Raft struct {
 	r.more.dead.Store(-7)`,
 };
 
-describe("the fields of a solution's Raft, and the lines of its calls and saves", () => {
+describe("the fields of a solution's Raft, and the lines of its calls, saves and replies", () => {
   beforeEach(needGo);
 
   it("are recorded for the page, and looking at them doesn't change the run", async () => {
@@ -64,6 +64,10 @@ describe("the fields of a solution's Raft, and the lines of its calls and saves"
     });
     expect(call?.[0]).toContain('r.peers[peer].Call(');
     expect(save?.slice(0, 2)).toEqual(['r.disk.Save(state.Bytes(), r.snapshot)', 'r.save()']);
+    const delivery = looked?.trace?.find(({ kind }) => kind === 'deliver');
+    expect(index.textOf(index.lineOf(delivery?.sequence ?? 0) ?? 0).trim()).toBe(
+      'reply.Term = r.currentTerm',
+    );
     const changes = (looked?.states ?? []).filter((change) => change[2] === 's1');
     const last = Object.fromEntries(changes.map((change) => [change[3], change[4]]));
     expect(last).toMatchObject({

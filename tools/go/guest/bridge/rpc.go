@@ -153,6 +153,8 @@ func handle(request Input) {
 	if err != nil {
 		panic(fmt.Sprintf("can't send the reply of %s: %v", name, err))
 	}
+	// The mark tells the host which goroutine replies.
+	Marks[0] = Mark
 	Emit(OutReply, request.A, 0, 0, shape, data)
 	buffer = data
 }

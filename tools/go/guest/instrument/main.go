@@ -4,22 +4,34 @@
 // on an in-memory file system; see src/build/instrument.ts.
 package main
 
-import "os"
+import (
+	"os"
+	"strings"
+)
 
 func main() {}
 
 // rewriteAll expects files that are named after their number. Those of libraries have a name that starts with "v".
+// It also writes a copy of each with marks, and the list of their sites.
 //
 //go:wasmexport step
 func rewriteAll() {
 	entries, err := os.ReadDir(".")
 	must(err)
 	var p pass
+	var m marker
 	for _, entry := range entries {
-		source, err := os.ReadFile(entry.Name())
+		name := entry.Name()
+		source, err := os.ReadFile(name)
 		must(err)
-		must(os.WriteFile(entry.Name(), []byte(p.rewrite(string(source), entry.Name()[0] == 'v')), 0o644))
+		text := p.rewrite(string(source), name[0] == 'v')
+		must(os.WriteFile(name, []byte(text), 0o644))
+		if name[0] != 'v' {
+			text = m.mark(name, text)
+		}
+		must(os.WriteFile(name+".marked", []byte(text), 0o644))
 	}
+	must(os.WriteFile("sites", []byte(strings.Join(m.sites, "\n")), 0o644))
 }
 
 func must(err error) {

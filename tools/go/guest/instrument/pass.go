@@ -47,12 +47,16 @@ func (p *pass) rewrite(source string, isLibrary bool) string {
 	if strings.Contains(source, "LoadLocation") {
 		p.insert(file.Name.End(), `; import _ "time/tzdata"`)
 	}
+	return p.edited(source)
+}
+
+func (p *pass) edited(source string) string {
 	slices.SortStableFunc(p.edits, func(a, b edit) int { return int(a.from - b.from) })
 	var result strings.Builder
 	done := token.Pos(0)
 	for _, e := range p.edits {
-		result.WriteString(source[done:e.from-file.FileStart] + e.text)
-		done = e.to - file.FileStart
+		result.WriteString(source[done:e.from-p.file.FileStart] + e.text)
+		done = e.to - p.file.FileStart
 	}
 	return result.String() + source[done:]
 }
@@ -79,7 +83,6 @@ func (p *pass) walk(root ast.Node, newLoop func() string) {
 	// The end of the latest assignment to a global variable.
 	var globalUntil token.Pos
 	ast.Inspect(root, func(node ast.Node) bool {
-		var list []ast.Stmt
 		switch n := node.(type) {
 		case *ast.FuncDecl:
 			p.function(n.Body)
@@ -93,14 +96,8 @@ func (p *pass) walk(root ast.Node, newLoop func() string) {
 			}
 		case *ast.CallExpr:
 			p.seed(n, n.Pos() < globalUntil)
-		case *ast.BlockStmt:
-			list = n.List
-		case *ast.CaseClause:
-			list = n.Body
-		case *ast.CommClause:
-			list = n.Body
 		}
-		for _, statement := range list {
+		for _, statement := range statementsOf(node) {
 			p.statement(statement, newLoop)
 		}
 		return true
@@ -128,9 +125,7 @@ func (p *pass) function(body *ast.BlockStmt) {
 func (p *pass) statement(statement ast.Stmt, newLoop func() string) {
 	// A label must stay next to its loop, switch or select.
 	beforeLabels := statement.Pos()
-	for labelled, ok := statement.(*ast.LabeledStmt); ok; labelled, ok = statement.(*ast.LabeledStmt) {
-		statement = labelled.Stmt
-	}
+	statement = withoutLabels(statement)
 	switch s := statement.(type) {
 	case *ast.CaseClause, *ast.CommClause:
 		return

@@ -42,11 +42,15 @@ var statements = []string{
 	"for ok {@}", "for m.Lock(); ok; m.Lock() {@}", "#: for m.Encode(m) {@; continue #}", "#: for {@; goto #}",
 	"goto #; @; #: for range []T{{}} {@}", "#: switch m.Encode(ok) {case m.Encode(1):@; fallthrough; default:@; break #}",
 	"select {default:@}", "{var (\n_ = m.Encode(1)\n_ = m.Encode(2)\n)}", "_ = []bool{\nm.Encode(1),\n}",
-	"for func() bool {for {@}}() {}", "#:m.Lock(); goto #", "@\n@",
+	"for func() (b bool) {for {@}}() {}", "#:m.Lock(); goto #", "@\n@",
+	"m.n++", "#: m.n = 1; goto #", "m.c <- 1", "select {case m.c <- 1:@; case m.n = <-m.c:}", "if ok {@; return}",
+	"#: for m.n = 0; ok; m.n++ {@; if ok {continue #}}", "if m.n++; ok {@} else if m.n--; ok {@} else {return}",
+	"_ = func() (n int) {@; panic(&m.n)}", "_ = func() (n int) {for ; ; m.n++ {@}}", "m.Lock = func() {@}",
+	"_ = func() (n int) {if m.Encode(&m.n) {return 1} else {@; return 2}}",
 }
 
 const bridge = `package bridge; type Loop struct{}; func (*Loop) Enter() {}; func (*Loop) Turn() {}
-var (Turn, Spawning, Recovering func(); Gap func(int); Encoding func(...string))`
+var (Turn, Spawning, Recovering func(); Gap func(int); Encoding func(...string); Marks [256]uint64); const Mark = 1`
 
 type checker struct{}
 
@@ -64,13 +68,13 @@ func (c checker) check(source string) (*types.Package, error) {
 func TestAnyProgramStillCompilesAndKeepsItsLines(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 1000 {
-		source := "package p\ntype T struct{ Lock func(); Encode func(interface{}) bool }\nfunc f(m T, ok bool) {@;@}"
+		source := "package p\ntype T struct{ Lock func(); Encode func(interface{}) bool; n int; c chan int }\nfunc (T) F(m T, ok bool) {@;@}"
 		for i := range 8 {
 			next := strings.ReplaceAll(statements[random.IntN(len(statements))], "#", "L"+strconv.Itoa(i))
 			source = strings.Replace(source, "@", next, 1)
 		}
 		source = strings.ReplaceAll(source, "@", "")
-		got := new(pass).rewrite(source, false)
+		got := new(marker).mark("0", new(pass).rewrite(source, false))
 		if _, err := (checker{}).check(got); err != nil || strings.Count(got, "\n") != strings.Count(source, "\n") {
 			t.Fatalf("%v in\n%s", err, got)
 		}

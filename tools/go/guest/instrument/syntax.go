@@ -89,3 +89,46 @@ func nameOf(expression ast.Expr) string {
 	}
 	return "value"
 }
+
+func is[T ast.Node](node ast.Node) bool {
+	_, ok := node.(T)
+	return ok
+}
+
+// contains reports whether a node has a part that matches, outside its function literals. The node may be nil.
+func contains(root ast.Node, matches func(ast.Node) bool) (isFound bool) {
+	if root != nil {
+		ast.Inspect(root, func(node ast.Node) bool {
+			isFound = isFound || matches(node)
+			return !isFound && !is[*ast.FuncLit](node)
+		})
+	}
+	return isFound
+}
+
+// statementsOf returns the statements of a block or a case.
+func statementsOf(node ast.Node) []ast.Stmt {
+	switch n := node.(type) {
+	case *ast.BlockStmt:
+		return n.List
+	case *ast.CaseClause:
+		return n.Body
+	case *ast.CommClause:
+		return n.Body
+	}
+	return nil
+}
+
+func lastOf(block ast.Node) ast.Stmt {
+	if list := statementsOf(block); len(list) > 0 {
+		return list[len(list)-1]
+	}
+	return nil
+}
+
+func withoutLabels(statement ast.Stmt) ast.Stmt {
+	if labelled, ok := statement.(*ast.LabeledStmt); ok {
+		return withoutLabels(labelled.Stmt)
+	}
+	return statement
+}

@@ -49,6 +49,8 @@ func Tell(id int, topic, subject string, data []byte, function uintptr) {
 	defer mu.Unlock()
 	clear(callers[:])
 	callers[0] = function
+	// The mark tells the host which goroutine replies.
+	bridge.Marks[0] = bridge.Mark
 	emit(id, topic, subject, data)
 }
 

@@ -5,9 +5,10 @@ import { join, posix } from 'node:path';
 import { standardFiles, START } from '../files/descriptors.ts';
 import { contentsOf } from '../files/file-system.ts';
 import { Machine } from '../run/machine.ts';
+import type { Site } from '../run/program.ts';
 import { compile, CompilerStopped } from './compile.ts';
 import { writeWhole } from './kept.ts';
-import { withMemoryLimit } from './memory.ts';
+import { withMemoryLimit } from './wasm.ts';
 import type { Toolchain } from './toolchain.ts';
 
 type Workspace = ReadonlyMap<string, string>;
@@ -17,26 +18,42 @@ const PASS_MIB = 512;
 /** The build for races needs the same hooks as the one before it. */
 let latest: { readonly digest: string; readonly copies: Workspace } | undefined;
 
-/** Returns a workspace with the hooks of guest/bridge in the solution's files. guest/instrument does the work. */
-export async function instrument(workspace: Workspace, go: Toolchain): Promise<Workspace> {
+/** A workspace with the hooks of guest/bridge in the solution's files, and one that also has marks. */
+interface Instrumented {
+  readonly hooked: Workspace;
+  readonly marked: Workspace;
+  readonly sites: readonly Site[];
+}
+
+/** Adds the hooks and the marks. guest/instrument does the work. */
+export async function instrument(workspace: Workspace, go: Toolchain): Promise<Instrumented> {
   const own = [...workspace]
     .filter(([path]) => /^solution\/.*\.go$/.test(path))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([path, text], i) => ({ path, text, copy: `${isLibrary(path) ? 'v' : ''}${i}` }));
   const texts = new Map(own.map(({ copy, text }) => [copy, text]));
   const digest = digestSources(texts);
+  const added = ['sites', ...own.map(({ copy }) => `${copy}.marked`)];
   if (latest?.digest !== digest)
-    latest = { digest, copies: await runPass('instrument', texts, workspace, go) };
+    latest = { digest, copies: await runPass('instrument', texts, workspace, go, added) };
   const { copies } = latest;
-  return new Map([...workspace, ...own.map(({ path, copy }) => [path, copies.get(copy) ?? ''] as const)]);
+  const withCopies = (suffix: string): Workspace =>
+    new Map([...workspace, ...own.map(({ path, copy }) => [path, copies.get(copy + suffix) ?? ''] as const)]);
+  const sites = (copies.get('sites')?.match(/.+/g) ?? []).map((site): Site => {
+    const [copy, line, kind, channel = ''] = site.split(' ');
+    const file = own[Number(copy)]?.path.slice('solution/'.length) ?? '';
+    return { kind: kind as Site['kind'], channel, stack: [{ file, line: Number(line) }] };
+  });
+  return { hooked: withCopies(''), marked: withCopies('.marked'), sites };
 }
 
-/** Runs the source pass in one of the guest's folders, and returns the files as it has rewritten them. */
+/** Runs the source pass in one of the guest's folders, and returns the files that it has rewritten or added. */
 export async function runPass(
   folder: string,
   sources: Workspace,
   workspace: Workspace,
   go: Toolchain,
+  added: readonly string[] = [],
 ): Promise<Workspace> {
   const files = standardFiles();
   const owner = { files, output: () => undefined, random: () => 1 << 24 };
@@ -54,7 +71,7 @@ export async function runPass(
     );
   }
   return new Map(
-    [...sources.keys()].map((path) => [path, contentsOf(files.get(`${START}/${path}`)).toString()]),
+    [...sources.keys(), ...added].map((path) => [path, contentsOf(files.get(`${START}/${path}`)).toString()]),
   );
 }
 

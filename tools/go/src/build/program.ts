@@ -8,7 +8,7 @@ import { withoutDirectives } from './directives.ts';
 import { hasNativeOrder, OTHER_ORDER } from './goroutine-order.ts';
 import { instrument } from './instrument.ts';
 import { KeptProgram } from './kept.ts';
-import { withMemoryLimit } from './memory.ts';
+import { withMarkCalls, withMemoryLimit } from './wasm.ts';
 import { withOverlay } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -54,15 +54,17 @@ export async function buildProgram(
 }
 
 async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
-  return compile(await instrument(workspace, go), go).catch(async (error: unknown) => {
+  const { marked, sites } = await instrument(workspace, go);
+  const wasm = await compile(marked, go).catch(async (error: unknown) => {
     if (!(error instanceof Unbuildable)) throw error;
     // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.
     await compile(workspace, go);
     throw new CompilerStopped(`Lockstep couldn't add its hooks to the code: ${error.message}`);
   });
+  return withMarkCalls(wasm, sites);
 }
 
 /** The hooks for races come second, because they would hide the statements that the other hooks look for. */
 async function compileForRaces(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
-  return compile(await withRaceHooks(await instrument(workspace, go), go), go);
+  return compile(await withRaceHooks((await instrument(workspace, go)).hooked, go), go);
 }

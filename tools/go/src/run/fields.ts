@@ -1,8 +1,9 @@
+import { compare, copyOf, type Changed, type Copy } from './copies.ts';
 import type { Machine } from './machine.ts';
 import type { OutputOf } from './protocol.ts';
 import type { Reads } from './reads.ts';
 import { symbolsOf, type Layout, type LayoutOf } from './symbols.ts';
-import { Values } from './values.ts';
+import { Values, type Variable } from './values.ts';
 
 /** Puts a named value on the page of a run. `undefined` removes it. */
 export type Show = (name: string, value: string | undefined) => void;
@@ -13,12 +14,14 @@ type Memory = Pick<Machine, 'bytes' | 'words'>;
 type Row = readonly [name: string, text: string];
 
 /** One field of the struct. A slice of structs has several rows. */
-interface Field {
+interface Field extends Variable {
   readonly format: (values: Values, view: DataView) => Row[];
   readonly isLog?: true;
   rows: readonly Row[];
   /** What the rows were made from. */
   reads?: Reads;
+  /** The value at the latest mark. */
+  copy?: Copy | undefined;
 }
 
 /** Shows the fields of a solution's struct. It only reads the instance's memory, so it can't change the run. */
@@ -28,6 +31,8 @@ export class Fields {
   #fields: readonly Field[] = [];
   /** The pointers that led to the fields. */
   #pointers: Reads | undefined;
+  /** The rows of fields that have been replaced since the last call of `show`. */
+  readonly #outdated: Row[] = [];
   #services: readonly number[][] = [];
   #struct: readonly [address: number, type: number] = [0, 0];
 
@@ -61,15 +66,37 @@ export class Fields {
     for (const [name, text] of now) if (old.get(name) !== text) this.#show(name, text);
   }
 
+  /** Reports what has changed since the last call. */
+  compare({ bytes, words }: Memory, changed: Changed): void {
+    if (this.#struct[0] === 0) return;
+    try {
+      this.#followPointers(bytes, words);
+      for (const field of this.#fields) {
+        const { name, at, layout, copy } = field;
+        if (layout.Name === 'sync.Mutex' || (copy?.at === at && copy.reads.areUnchanged(words))) continue;
+        field.copy = copyOf(new Values(bytes, symbolsOf(this.#program).layoutOf), words, field, copy);
+        if (copy !== undefined) compare(name, copy, field.copy, changed);
+      }
+    } catch {
+      // As in `show`. An error here would end the program.
+    }
+  }
+
+  #followPointers(memory: Buffer, view: DataView): void {
+    if (this.#pointers?.areUnchanged(view) === true) return;
+    const { layoutOf } = symbolsOf(this.#program);
+    const [old, values] = [this.#fields, new Values(memory, layoutOf)];
+    this.#fields = this.#find(values, layoutOf);
+    this.#pointers = values.reads;
+    this.#outdated.push(...old.flatMap(({ rows }) => rows));
+    for (const field of this.#fields) field.copy = old.find(({ name }) => name === field.name)?.copy;
+  }
+
   /** Returns the rows of the fields whose memory has changed, and adds their earlier rows to `before`. */
   #update({ bytes: memory, words: view }: Memory, before: Row[], skipsLogs: boolean): Row[] {
     const { layoutOf } = symbolsOf(this.#program);
-    if (this.#pointers?.areUnchanged(view) !== true) {
-      before.push(...this.#fields.flatMap(({ rows }) => rows));
-      const values = new Values(memory, layoutOf);
-      this.#fields = this.#find(values, layoutOf);
-      this.#pointers = values.reads;
-    }
+    this.#followPointers(memory, view);
+    before.push(...this.#outdated.splice(0));
     const after: Row[] = [];
     for (const field of this.#fields) {
       if (field.reads !== undefined && ((skipsLogs && field.isLog) || field.reads.areUnchanged(view)))
@@ -93,13 +120,26 @@ export class Fields {
     const visit = (name: string, at: number, layout: Layout, depth: number): void => {
       if (!values.isShown(layout) || ++count > MOST_FIELDS) return;
       if (layout.Kind === 'slice' && isOwnStruct(layoutOf(layout.Element))) {
-        fields.push({ rows: [], isLog: true, format: entriesOf(name, at, layoutOf(layout.Element)) });
+        fields.push({
+          name,
+          at,
+          layout,
+          rows: [],
+          isLog: true,
+          format: entriesOf(name, at, layoutOf(layout.Element)),
+        });
       } else if (
         !isOwnStruct(layout) ||
         depth > MOST_DEPTH ||
         (layout.Kind === 'ptr' && values.word(at) === 0)
       ) {
-        fields.push({ rows: [], format: (now) => [[`fields/${name}`, now.text(at, layout)]] });
+        fields.push({
+          name,
+          at,
+          layout,
+          rows: [],
+          format: (now) => [[`fields/${name}`, now.text(at, layout)]],
+        });
       } else if (layout.Kind === 'struct') {
         for (const { Name, Offset, Type } of layout.Fields)
           visit(name === '' ? Name : `${name}.${Name}`, at + Offset, layoutOf(Type), depth + 1);

@@ -7,11 +7,12 @@ import { crashOf } from './crash.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
+import { Marks } from './marks.ts';
 import { fromBytes, INPUT, type Output, type Packet } from './protocol.ts';
 import { callersAt } from './symbols.ts';
 
 /** What a recorded run wants to know about a program. */
-export type Recording = Pick<BootContext, 'show' | 'fromLines' | 'switched'>;
+export type Recording = Pick<BootContext, 'show' | 'fromLines' | 'switched' | 'code'>;
 
 /** The server or process that an {@link Instance} belongs to. */
 export interface InstanceOwner extends Omit<Owner, 'random'> {
@@ -35,6 +36,7 @@ const IDLE_LOGS_NS = 50e6;
 export class Instance {
   readonly machine: Machine;
   readonly races: RaceWatcher;
+  readonly marks: Marks | undefined;
   /** True once the program can have no more effects. */
   isStopped = false;
   hasStarted = false;
@@ -58,11 +60,15 @@ export class Instance {
     this.#recording = recording;
     this.#owner = owner;
     this.#fields = recording.show && new Fields(program, recording.show);
+    this.marks = recording.code && this.#fields && new Marks(recording.code, this.#fields);
     this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
     this.races = watchRaces(program, host.id, () => this.isStopped || this.#sendLast(INPUT.kill()));
     this.machine = Machine.for(program, host.id, {
       ...owner,
       races: this.races,
+      passed:
+        this.marks &&
+        ((mark, goroutine) => this.isStopped || this.marks?.passed(this.machine, mark, goroutine)),
       output: (output) => this.#output(output),
       random: () => (seed = (Math.imul(seed, 747796405) + 2891336453) | 0),
     });
@@ -143,6 +149,7 @@ export class Instance {
     if (machine.isInside || this.isStopped) return;
     const worldNs = this.#worldNs;
     machine.nowNs = Math.max(machine.nowNs, worldNs);
+    this.marks?.beginStep();
     this.#guarded(() => {
       try {
         machine.step();

@@ -3,7 +3,7 @@ import { Descriptors, HOME, IDLE, START } from '../files/descriptors.ts';
 import { ERRNO, type FileSystem } from '../files/file-system.ts';
 import type { Gate } from '../files/gate.ts';
 import { fileCalls } from '../files/wasi.ts';
-import { unpackProgram, type Program } from './program.ts';
+import { SITES, unpackProgram, type Program, type Site } from './program.ts';
 import { decodeOutput, type Output, type Packet } from './protocol.ts';
 
 /** These make the program emit the layout of a type, the line of a return address, and the layout of its frame. */
@@ -17,7 +17,11 @@ interface Exports extends Record<Lookup, (address: number) => void> {
 }
 
 declare const WebAssembly: {
-  readonly Module: { new (bytes: Uint8Array): object; imports(module: object): { readonly name: string }[] };
+  readonly Module: {
+    new (bytes: Uint8Array): object;
+    imports(module: object): { readonly name: string }[];
+    customSections(module: object, name: string): ArrayBuffer[];
+  };
   readonly Instance: new (module: object, imports: object) => { readonly exports: Exports };
 };
 
@@ -43,6 +47,8 @@ export interface Owner {
   output(output: Output): void;
   /** Returns true if the program should call `GetState` before the step ends. */
   wantsLook?(): boolean;
+  /** A goroutine has passed a mark; see guest/bridge/marks.go. */
+  readonly passed?: ((mark: number, goroutine: number) => void) | undefined;
   /** Returns 32 random bits. */
   random(): number;
   /** How often the newest ready goroutine runs next. The default is 100, as in native Go. */
@@ -77,6 +83,7 @@ const MOST_REUSED_BYTES = 24 << 20;
 
 interface Compiled {
   readonly module: object;
+  readonly sites: readonly Site[];
   readonly env: readonly string[];
 }
 
@@ -89,7 +96,11 @@ function compiled({ wasm, env }: Program, tieringBudget = TIERING_BUDGET.inRuns)
   setFlagsFromString(`--wasm-tiering-budget=${tieringBudget}`);
   // Most of a program's functions never run. V8 still validates each of the others before its first call.
   setFlagsFromString('--wasm-lazy-validation');
-  return { module: new Module(wasm), env: [...FIXED_ENV, ...env, `HOME=${HOME}`] };
+  const module = new Module(wasm);
+  const sites = Module.customSections(module, SITES).flatMap(
+    (list) => JSON.parse(Buffer.from(list).toString()) as Site[],
+  );
+  return { module, sites, env: [...FIXED_ENV, ...env, `HOME=${HOME}`] };
 }
 
 /** A WebAssembly instance of a Go program, with a system interface (WASI) that has no real files and no real time. */
@@ -103,6 +114,7 @@ export class Machine {
   /** Stays true if the program ends inside a step. The instance is then unusable. */
   isInside = false;
   readonly inputs: Packet[] = [];
+  readonly sites: readonly Site[];
   readonly #go: Exports;
   #owner: Owner;
   #descriptors: Descriptors | undefined;
@@ -137,7 +149,8 @@ export class Machine {
     return new Machine(compiled(program, TIERING_BUDGET.alone), owner);
   }
 
-  private constructor({ module, env }: Compiled, owner: Owner) {
+  private constructor({ module, sites, env }: Compiled, owner: Owner) {
+    this.sites = sites;
     this.#owner = owner;
     const missing = Module.imports(module).map(({ name }) => [name, () => ERRNO.ENOSYS] as const);
     const wasi = { ...Object.fromEntries(missing), ...this.#runtime(env), ...this.#files() };
@@ -236,6 +249,10 @@ export class Machine {
         this.#owner.races?.taking(input);
         const { name = '', data = '' } = input;
         this.bytes.write(name + data, at, 'latin1');
+      },
+      passed: (mark: number, goroutine: number) => {
+        this.#owner.passed?.(mark, goroutine);
+        return 0;
       },
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
       callsOvertake: () => Number(this.#owner.callsOvertake === true),

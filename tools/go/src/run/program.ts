@@ -1,3 +1,4 @@
+import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
 /** A compiled Go program. */
@@ -6,6 +7,16 @@ export interface Program {
   /** The user's environment variables, as `NAME=value`. */
   readonly env: readonly string[];
 }
+
+/** What the code has done when it passes a mark; see guest/instrument/marks.go. */
+export interface Site {
+  readonly kind: 'write' | 'send' | 'leave' | 'return';
+  readonly channel: string;
+  readonly stack: readonly SourcePlace[];
+}
+
+/** The custom section of a module that lists its sites, as JSON. */
+export const SITES = 'lockstep.sites';
 
 /** Returns a module as text, for a bundle. */
 export function packModule(wasm: Buffer): string {

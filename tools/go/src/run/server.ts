@@ -87,7 +87,10 @@ export class GoServer {
   readonly #go: Instance;
   readonly #services = new Map<Host, Service>();
   /** The requests that have no reply yet, oldest first. */
-  readonly #requests = new Map<number, { readonly sinceMs: number; reply(value: Encoded): void }>();
+  readonly #requests = new Map<
+    number,
+    { readonly sinceMs: number; reply(value: Encoded, lines: readonly SourcePlace[]): void }
+  >();
   readonly #returns = new Map<number, (json: string) => void>();
   /** Output commit: whatever the program emits after a save waits until that save is durable. */
   readonly #held: { readonly save: number; readonly act: () => void }[] = [];
@@ -192,11 +195,13 @@ export class GoServer {
         const lines = this.#go.linesOf(output, CALLERS);
         return this.hold(() => this.#call(output, lines));
       }
-      case 'reply':
+      case 'reply': {
+        const lines = this.#go.marks?.takeReturn() ?? [];
         return this.hold(() => {
-          this.#requests.get(output.id)?.reply(output);
+          this.#requests.get(output.id)?.reply(output, lines);
           this.#requests.delete(output.id);
         });
+      }
       case 'return':
         this.#returns.get(output.id)?.(output.json);
         return void this.#returns.delete(output.id);
@@ -259,8 +264,11 @@ export class GoServer {
     this.#services.set(host, service);
     service[withoutService(method)] = (args) =>
       new Promise((resolve) => {
-        const reply = ({ data, shape }: Encoded): void =>
+        const returned = this.#listener.recording.code?.handler();
+        const reply = ({ data, shape }: Encoded, lines: readonly SourcePlace[]): void => {
+          returned?.(lines);
           resolve(toPayload(data, shape, signature.replyShape));
+        };
         this.#requests.set(++this.#lastId, { sinceMs: clock.now(), reply });
         this.#go.races.serving(this.#lastId, withoutService(method), args);
         this.send(INPUT.request(this.#lastId, method, fromPayload(args, signature.argsShape)));

@@ -3,6 +3,8 @@ import type { Layout, LayoutOf } from './symbols.ts';
 
 const WORD = 8;
 const MOST_ITEMS = 16;
+const MOST_PARTS = 100;
+const SLOTS_IN_GROUP = 8;
 const MOST_CHARACTERS = 60;
 const MOST_DEPTH = 4;
 /** A type's own description is followed by those of a map's key, element and group of slots. */
@@ -10,6 +12,13 @@ const GROUP_OF_MAP = 64;
 /** `time.Time` counts from 1885 or from the year 1. Our clock starts one millisecond after 2025 begins. */
 const [SECONDS_FROM_1885, SECONDS_FROM_1] = [4_417_977_600, 63_871_286_400];
 const SHOWN_OF_LIBRARY = /^(?:time\.(?:Time|Duration)|sync\.Mutex|atomic\.(?:Bool|U?[iI]nt\d+))$/;
+
+/** A place in a program's memory. */
+export interface Variable {
+  readonly name: string;
+  readonly at: number;
+  readonly layout: Layout;
+}
 
 /** Formats the values in the memory of a Go program. */
 export class Values {
@@ -60,6 +69,41 @@ export class Values {
       default:
         return this.#scalar(at, layout);
     }
+  }
+
+  /** Like {@link text}, but keeps the end of a long string, where an append changes it. */
+  ending(at: number, layout: Layout): string {
+    if (layout.Kind !== 'string' || this.word(at + WORD) <= MOST_CHARACTERS) return this.text(at, layout);
+    const size = MOST_CHARACTERS / 2;
+    const from = this.word(at) + this.word(at + WORD) - size;
+    return JSON.stringify(`…${this.#read(from, size).toString('utf8', from, from + size)}`);
+  }
+
+  /** Lists a value's fields, entries or last elements, with names such as `.Term` and `[3]`. */
+  partsOf(at: number, layout: Layout): { variables?: Variable[] | undefined; length?: number } {
+    const { Kind, Element, Fields, Name } = layout;
+    const part = (name: string, place: number, type: number): Variable => ({
+      name,
+      at: place,
+      layout: this.#layoutOf(type),
+    });
+    if (Kind === 'ptr' && this.word(at) !== 0) return this.partsOf(this.word(at), this.#layoutOf(Element));
+    if (Kind === 'map') {
+      const entries = this.#entries(this.word(at), layout, MOST_PARTS, (key, type) =>
+        this.text(key, this.#layoutOf(type)),
+      );
+      return { variables: entries?.map(([key, ...value]) => part(`[${key}]`, ...value)) };
+    }
+    if (Kind === 'struct' && !SHOWN_OF_LIBRARY.test(Name)) {
+      const all = Fields.map((field) => part(`.${field.Name}`, at + field.Offset, field.Type));
+      return { variables: all.filter((field) => this.isShown(field.layout)) };
+    }
+    if ((Kind !== 'slice' && Kind !== 'array') || this.#layoutOf(Element).Kind === 'uint8') return {};
+    const [first, length] = Kind === 'slice' ? [this.word(at), this.word(at + WORD)] : [at, layout.Length];
+    const variables: Variable[] = [];
+    for (let i = Math.max(0, length - MOST_PARTS); i < length; i++)
+      variables.push(part(`[${i}]`, first + i * this.#layoutOf(Element).Size, Element));
+    return { variables, length };
   }
 
   /** Returns the memory, for reading these bytes. */
@@ -125,29 +169,39 @@ export class Values {
     return inner(/ptr|map/.test(layout.Kind) ? at + WORD : this.word(at + WORD), type);
   }
 
-  /** A map with at most eight entries is one group of slots. Of a larger map, we show only the size. */
-  #map(header: number, { Element: type }: Layout, inner: Inner): string {
-    const size = header === 0 ? 0 : this.word(header);
-    if (size === 0) return 'map[]';
-    const slots = this.#layoutOf(this.word(type + GROUP_OF_MAP)).Fields[1];
+  /** Of a large map, we show only the size. */
+  #map(header: number, layout: Layout, inner: Inner): string {
+    const pairs = this.#entries(header, layout, SLOTS_IN_GROUP, inner)?.map(
+      ([key, ...value]) => `${key}: ${inner(...value)}`,
+    );
+    return `map[${pairs?.sort().join(', ') ?? `… (${this.word(header)})`}]`;
+  }
+
+  /** A small map is one group of slots. A larger one has tables of groups, and we read it if it has only one. */
+  #entries(
+    header: number,
+    { Element: type }: Layout,
+    most: number,
+    inner: Inner,
+  ): [key: string, at: number, type: number][] | undefined {
+    if (header === 0 || this.word(header) === 0) return [];
+    const { Size, Fields } = this.#layoutOf(this.word(type + GROUP_OF_MAP));
+    const slots = Fields[1];
     const slot = slots && this.#layoutOf(this.#layoutOf(slots.Type).Element);
     const [key, value] = slot?.Fields ?? [];
-    if (
-      slots?.Name.toLowerCase() !== 'slots' ||
-      !slot ||
-      !key ||
-      !value ||
-      this.word(header + 3 * WORD) !== 0
-    )
-      return `map[… (${size})]`;
-    const group = this.word(header + 2 * WORD);
-    const pairs = [...this.#read(group, WORD).subarray(group, group + WORD)].flatMap((control, i) => {
-      const at = group + slots.Offset + i * slot.Size;
-      return control < 128
-        ? [`${inner(at + key.Offset, key.Type)}: ${inner(at + value.Offset, value.Type)}`]
-        : [];
-    });
-    return `map[${pairs.sort().join(', ')}]`;
+    const [directory, tables] = [this.word(header + 2 * WORD), this.word(header + 3 * WORD)];
+    if (slots?.Name.toLowerCase() !== 'slots' || !slot || !key || !value) return undefined;
+    if (tables > 1 || this.word(header) > most) return undefined;
+    const first = tables === 0 ? directory : this.word(this.word(directory) + 2 * WORD);
+    const length = tables === 0 ? 1 : this.word(this.word(directory) + 3 * WORD) + 1;
+    return Array.from({ length }, (_, i) => first + i * Size).flatMap((group) =>
+      [...this.#read(group, WORD).subarray(group, group + WORD)].flatMap(
+        (control, i): [string, number, number][] => {
+          const at = group + slots.Offset + i * slot.Size;
+          return control < 128 ? [[inner(at + key.Offset, key.Type), at + value.Offset, value.Type]] : [];
+        },
+      ),
+    );
   }
 }
 

@@ -105,8 +105,13 @@ export class Calls {
     const signature = signatureOf(data);
     this.#handlers.set(name, signature);
     this.#service[name] = (payload) =>
-      new Promise((reply) => {
-        if (!this.#process.isRunning) return reply({ [ERROR]: CLOSED });
+      new Promise((resolve) => {
+        if (!this.#process.isRunning) return resolve({ [ERROR]: CLOSED });
+        const returned = this.#process.context.code?.handler();
+        const reply = (result: unknown): void => {
+          if (this.#process.isRunning) returned?.(this.#process.go.marks?.takeReturn() ?? []);
+          resolve(result);
+        };
         const id = ++this.#requests;
         this.#process.go.races.serving(id, name, payload);
         const request = INPUT.processRequest(id, name, fromPayload(payload, signature.argsShape));

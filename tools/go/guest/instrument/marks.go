@@ -1,0 +1,155 @@
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"slices"
+	"strings"
+)
+
+// marker adds the marks that tell a recorded run what the code does; see bridge.Marks. Like pass, it moves no line.
+type marker struct {
+	pass
+	name      string
+	positions *token.FileSet
+	// The file, line, kind and channel of each mark that has a number, separated by spaces.
+	sites []string
+}
+
+const marks = "lockstepMarks"
+
+// The built-in functions, methods and packages that can change a variable without being given its address.
+var mutators = strings.Fields("delete clear copy Store Swap CompareAndSwap Add And Or atomic sort slices maps")
+
+func (m *marker) mark(name, source string) string {
+	m.name, m.positions, m.edits = name, token.NewFileSet(), nil
+	file, err := parser.ParseFile(m.positions, "", source, parser.SkipObjectResolution)
+	if m.file = file; err != nil {
+		return source
+	}
+	for node := range ast.Preorder(file) {
+		if f, ok := node.(*ast.FuncLit); ok {
+			m.markFunction(f.Type, f.Body, false)
+		} else if f, ok := node.(*ast.FuncDecl); ok && f.Body != nil {
+			m.markFunction(f.Type, f.Body, f.Recv != nil && f.Name.IsExported() && f.Type.Params.NumFields() == 2)
+		}
+	}
+	if m.edits != nil {
+		m.insert(file.Name.End(), `; import %s "lockstep/bridge"`, marks)
+	}
+	return m.edited(source)
+}
+
+// add inserts a mark that stands for the line of a node.
+func (m *marker) add(at token.Pos, kind string, node ast.Node) {
+	m.sites = append(m.sites, fmt.Sprint(m.name, " ", m.positions.PositionFor(node.Pos(), false).Line, " ", kind))
+	m.store(at, len(m.sites))
+}
+
+func (m *marker) store(at token.Pos, number int) {
+	m.insert(at, "; %s.Marks[%d] = %[1]s.Mark + %[3]d; ", marks, len(m.edits)%256, number)
+}
+
+func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayBeHandler bool) {
+	// If a function only computes a value or prints, an early return leaves nothing undone.
+	acts := mayBeHandler || contains(body, isAction) && !contains(signature, is[*ast.Ellipsis])
+	ast.Inspect(body, func(node ast.Node) bool {
+		switch n := node.(type) {
+		case *ast.ReturnStmt:
+			if mayBeHandler {
+				m.add(n.Pos(), "return", n)
+			}
+		case *ast.IfStmt:
+			for _, branch := range []ast.Stmt{n.Body, n.Else} {
+				if last := lastOf(branch); acts && (is[*ast.ReturnStmt](last) || is[*ast.BranchStmt](last)) {
+					m.add(last.Pos(), "leave", n.Cond)
+				}
+			}
+		case *ast.CommClause:
+			m.after(n.Comm, n.Colon+1)
+		}
+		for _, statement := range statementsOf(node) {
+			m.markStatement(statement)
+		}
+		return !is[*ast.FuncLit](node)
+	})
+	if last := lastOf(body); mayBeHandler && signature.Results.NumFields() == 0 && last != nil {
+		m.add(body.Rbrace, "return", last)
+	}
+}
+
+// markStatement puts marks around a statement that may write. The one before it keeps earlier changes off its line.
+func (m *marker) markStatement(statement ast.Stmt) {
+	around := func(part ast.Node, ends ...token.Pos) {
+		if contains(part, mayWrite) {
+			m.store(statement.Pos(), 0)
+		}
+		for _, end := range ends {
+			m.after(part, end)
+		}
+	}
+	// A function with results must still end in a terminating statement, so no mark may follow one.
+	switch s := withoutLabels(statement).(type) {
+	case *ast.AssignStmt, *ast.IncDecStmt, *ast.SendStmt:
+		around(s, s.End())
+	case *ast.ExprStmt:
+		if calledName(s.X) != "panic" {
+			around(s, s.End())
+		}
+	case *ast.ForStmt:
+		ends := []token.Pos{s.Body.Lbrace + 1}
+		if s.Cond != nil {
+			ends = append(ends, s.End())
+		}
+		around(s.Init, ends...)
+		around(s.Post, ends...)
+	case *ast.IfStmt:
+		ends := []token.Pos{s.Body.Lbrace + 1}
+		if s.Else == nil {
+			ends = append(ends, s.End())
+		} else if is[*ast.BlockStmt](s.Else) {
+			ends = append(ends, s.Else.Pos()+1)
+		}
+		around(s.Init, ends...)
+		around(s.Cond, ends...)
+	}
+}
+
+// after marks a place at which a send or a write is complete.
+func (m *marker) after(node ast.Node, at token.Pos) {
+	if send, ok := node.(*ast.SendStmt); ok {
+		m.add(at, "send "+nameOf(send.Chan), send)
+	} else if contains(node, mayWrite) {
+		m.add(at, "write", node)
+	}
+}
+
+// mayWrite reports whether a node may change a field, an element or an entry. The host finds out if it did.
+func mayWrite(node ast.Node) bool {
+	switch n := node.(type) {
+	case *ast.AssignStmt:
+		return slices.ContainsFunc(n.Lhs, func(target ast.Expr) bool { return !is[*ast.Ident](target) })
+	case *ast.IncDecStmt:
+		return !is[*ast.Ident](n.X)
+	case *ast.CallExpr:
+		name := nameOf(n.Fun)
+		method, ok := n.Fun.(*ast.SelectorExpr)
+		isKnown := slices.Contains(mutators, name) || ok && slices.Contains(mutators, nameOf(method.X))
+		return !strings.HasPrefix(name, "Load") && (isKnown || slices.ContainsFunc(n.Args, isAddressOfField))
+	}
+	return false
+}
+
+func isAddressOfField(expression ast.Expr) bool {
+	unary, ok := expression.(*ast.UnaryExpr)
+	return ok && unary.Op == token.AND && (is[*ast.SelectorExpr](unary.X) || is[*ast.IndexExpr](unary.X))
+}
+
+func isAction(node ast.Node) bool {
+	if s, ok := node.(*ast.ExprStmt); ok {
+		return !slices.Contains([]string{"panic", "Turn", "Enter", "Gap", "Lock", "RLock"}, calledName(s.X))
+	}
+	return is[*ast.SendStmt](node) || mayWrite(node)
+}

@@ -1,0 +1,55 @@
+import type { Reads } from './reads.ts';
+import type { Values, Variable } from './values.ts';
+
+/** Receives a change. `undefined` stands for an element or entry that doesn't exist. */
+export type Changed = (name: string, before: string | undefined, after: string | undefined) => void;
+
+/** What a variable held at one moment. */
+export interface Copy {
+  readonly at: number;
+  readonly reads: Reads;
+  readonly text: string;
+  /** The length of a slice or an array. */
+  readonly length: number | undefined;
+  /** By what follows the variable's name, such as `[3]` or `.Term`. */
+  readonly parts: ReadonlyMap<string, Copy> | undefined;
+}
+
+const MOST_DEPTH = 3;
+/** A struct with a longer text is compared field by field. */
+const MOST_CHARACTERS = 40;
+
+/** Copies a variable, and reuses the parts of an older copy that are still right. */
+export function copyOf(outer: Values, view: DataView, { at, layout }: Variable, old?: Copy, depth = 0): Copy {
+  if (old?.at === at && old.reads.areUnchanged(view)) return old;
+  const values = outer.fresh();
+  const { variables, length } = depth < MOST_DEPTH ? values.partsOf(at, layout) : {};
+  const parts =
+    variables &&
+    new Map(
+      variables.map((one) => [one.name, copyOf(values, view, one, old?.parts?.get(one.name), depth + 1)]),
+    );
+  for (const { reads } of parts?.values() ?? []) values.reads.include(reads);
+  // Formatting a whole log after each append would be slow.
+  const text = depth === 0 && length !== undefined ? `[… (${length})]` : values.ending(at, layout);
+  return { at, reads: values.reads, text, length, parts };
+}
+
+/** Reports the elements, entries and fields in which two copies of a variable differ. */
+export function compare(name: string, old: Copy | undefined, now: Copy | undefined, changed: Changed): void {
+  if (old === now) return;
+  if (!old?.parts || !now?.parts || (now.text.startsWith('{') && now.text.length <= MOST_CHARACTERS)) {
+    if (old?.text !== now?.text) changed(name, old?.text, now?.text);
+    return;
+  }
+  if (old.length !== now.length) changed(`len(${name})`, String(old.length), String(now.length));
+  for (const [suffix, part] of now.parts) {
+    const before = old.parts.get(suffix);
+    // A copy has only the end of a long slice.
+    const isUnknown = !before && old.length !== undefined && Number(suffix.slice(1, -1)) < old.length;
+    if (!isUnknown) compare(name + suffix, before, part, changed);
+  }
+  if (now.length !== undefined) return;
+  for (const [suffix, { text }] of old.parts)
+    if (!now.parts.has(suffix)) changed(name + suffix, text, undefined);
+}
