@@ -115,8 +115,7 @@ function describeLink(run: LogRun, node: NodeId, sent: readonly Sent[], sinceMs:
   const last = sent.at(-1);
   if (last === undefined) return {};
   const isLate = ({ atMs }: Sent): boolean => 2 * atMs >= sinceMs + run.endMs;
-  if (!isLate(last))
-    return { evidence: [describeRepeats([last]), say('nothing since', { node: last.node, to: last.to })] };
+  if (!isLate(last)) return { evidence: [describeRepeats([last])] };
   const settled = sent.filter(
     ({ atMs, returned }) => atMs >= sinceMs && (returned || atMs < run.endMs - IN_FLIGHT_MS),
   );

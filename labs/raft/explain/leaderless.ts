@@ -90,7 +90,7 @@ function describeNewTerm(run: LogRun, { node, atMs }: Pick<Role, 'node' | 'atMs'
   if (message !== undefined) return { evidence: [message] };
   if (before?.isLeader === true) return { evidence: [say('no message', { node })], events };
   const last = factsOf(run, 'received').findLast((one) => one.node === node && one.atMs < atMs);
-  if (last === undefined) return { evidence: [say('no request ever', { node })], events };
+  if (last === undefined) return { events };
   const { node: from, atMs: sentMs } = last.call;
   const { length: count } = factsOf(run, 'sent').filter(
     (call) => call.node === from && call.to === node && call.atMs > sentMs && call.atMs < atMs,
@@ -114,11 +114,7 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
   };
   const calls = factsOf(run, 'sent').filter(({ node, atMs }) => atMs >= sinceMs && nodes.includes(node));
   const silent = nodes.filter((node) => run.servers.length > 1 && !calls.some((call) => call.node === node));
-  const lastMs = calls.at(-1)?.atMs ?? Infinity;
-  const why =
-    (silent.length === nodes.length && say('why/silent', {})) ||
-    (lastMs < run.endMs - ELECTIONS_MS && say('why/gave up', { at: formatMs(lastMs) })) ||
-    describeSplitVotes(run, calls);
+  const why = silent.length === nodes.length ? say('why/silent', {}) : describeSplitVotes(run, calls);
   // The candidates that have committed most come first, because the others may be rightly rejected.
   const logs = new Map(observationsOf(run, 'inspected').map(({ node, seen }) => [node, seen.commitIndex]));
   const candidates = groupBy(

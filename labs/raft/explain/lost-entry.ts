@@ -4,7 +4,6 @@ import {
   deliveriesOf,
   describeHolders,
   describeMove,
-  factsOf,
   fieldsOf,
   groupBy,
   holdersAt,
@@ -14,7 +13,6 @@ import {
   methodOf,
   movesOf,
   observationsOf,
-  restartAfter,
   restartOf,
   roleAt,
 } from '@lockstep/test-harness/explain';
@@ -155,18 +153,5 @@ function unstored(
   // Without a restart, the disk can't be the reason why the failing server lacks the entry.
   const isIgnored = node === run.violation.node && restartOf(run, node, atMs) === undefined;
   const summary = say(isIgnored ? 'not taken' : 'never stored', { node, value });
-  // The reply to another request may have acknowledged the entry.
-  const endMs = restartAfter(run, last)?.atMs ?? 0;
-  const answer = factsOf(run, 'returned').findLast(
-    ({ reply, call, isInTime }) =>
-      isInTime &&
-      reply.node === node &&
-      call.node === last.call.node &&
-      reply.atMs >= atMs &&
-      reply.atMs < endMs,
-  );
-  const other = last.call.reply === undefined && answer && handling(run, answer.node, answer.atMs);
-  return [
-    { summary, evidence: [handling(run, node, atMs), other], events: [last, last.call.returned ?? last] },
-  ];
+  return [{ summary, evidence: [handling(run, node, atMs)], events: [last, last.call.returned ?? last] }];
 }

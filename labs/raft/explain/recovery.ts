@@ -52,14 +52,12 @@ function gapInLog(run: LogRun, { crash, boot, disk, lost }: Restart): Finding[] 
       const isLater = ([other]: readonly [string, Wrote]): boolean =>
         numbered(other)[0] === family && numbered(other)[1] > index;
       const kept = value === undefined || disk.has(key) ? undefined : [...disk].find(isLater);
-      // A server may drop whatever follows a gap.
-      if (kept === undefined || (after !== undefined && after.seen.lastIndex <= index)) continue;
+      // A server may drop whatever follows a gap, and only `inspect()` shows that it didn't.
+      if (kept === undefined || after === undefined || after.seen.lastIndex <= index) continue;
       const summary = say('left a gap', { node, lost: quote(key), kept: quote(kept[0]) });
       const evidence = [write, kept[1]].map((at) => ({ at, sentence: describeWrite(at) }));
-      const wrong = after && { title: 'overlapping writes leave a gap', at: crash };
-      return [
-        wrong ? { summary, evidence, rule: say('rule of writes', {}), wrong } : { evidence: [summary] },
-      ];
+      const wrong = { title: 'overlapping writes leave a gap', at: crash };
+      return [{ summary, evidence, rule: say('rule of writes', {}), wrong }];
     }
   return [];
 }

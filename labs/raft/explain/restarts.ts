@@ -38,7 +38,6 @@ export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = In
       .map(([at]) => ({ at, sentence: describeWrite(at) })),
     { at: boot, sentence: say(changes.length === 0 ? 'booted' : 'booted with changes', { node, changes }) },
     ...(isReady || toMs === Infinity ? [] : [{ at: { atMs: toMs }, sentence: say('booting', { node }) }]),
-    ...(writes.length === 0 ? [{ sentence: say('wrote nothing', { node }) }] : []),
   ];
 }
 

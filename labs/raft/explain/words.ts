@@ -6,7 +6,6 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   leaderless: 'A connected majority elected no leader for {time}{why}.',
   'why/silent': ', and sent no request at all',
   'never ran': '{nodes, } sent no request in that time.',
-  'why/gave up': ', and has sent no request since {at}',
   'why/split votes': ', and in {count} of {all} terms its elections started within {ms} ms of each other',
   'term stayed': 'The highest term on {nodes, } stayed at {last}.',
   'term rose': 'The highest term on {nodes, } rose from {first} to {last}.',
@@ -20,9 +19,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'requests missed': "Later requests from {from} that hadn't arrived by then: {count}.",
   'no requests missed': '{from} sent it nothing else in that time.',
   'sent in turn': '{node} sent {method} to {to} only once its call to {other} had failed, after {time}.',
-  'no request ever': '{node} had received no request by then.',
   'backed both': '{nodes, } gave both winners of the same term the same kind of reply.',
-  miscounted: '{node} acted as if it had a majority as soon as it got {reply} from {from}.',
   // A server that is behind.
   state: "{node}'s log ends at index {lastIndex}{snapshot}, and its commit index is {commitIndex}.",
   snapshot: ' (with a snapshot up to {index})',
@@ -43,7 +40,6 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   ],
   'not applied': "{node}'s commit index reached {commitIndex}, but its service never got index {index}.",
   'on disks': 'The entry for index {index} is on disk on {nodes, }.',
-  'nothing since': '{node} has sent {to} nothing since.',
   // A lost entry.
   'lost/elected': '{node} became leader without {value}, although {nodes, } had it on disk.',
   'lost/in the replies':
@@ -60,8 +56,6 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'snapshot/compacted': '{node} took a snapshot up to index {index}.',
   'snapshot/restored': '{node} restored a snapshot up to index {index}.',
   'with its reply': '{handling} It replied {reply}.',
-  brought: '{node} last received {value} in {method} from {from}{times}.',
-  'several times': ', the last of {count} deliveries',
   // Restarts.
   booted: '{node} restarted.',
   'booted with changes': '{node} restarted with {changes, }.',
@@ -70,9 +64,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
     '{node} crashed with several writes in flight, and kept {kept} but lost {lost}, so its log has a gap.',
   'rule of writes': 'Writes that overlap can survive a crash in any combination.',
   unread: '{node} restarted with {keys, } on its disk, but never read that back.',
-  'heard nothing': 'No request or reply has reached {node} since then.',
   booting: "{node} hadn't finished booting yet.",
-  'wrote nothing': '{node} had written nothing to its disk before that restart.',
   // Reads.
   unconfirmed:
     'The last calls from {node} that a majority had answered were sent {time} before the read began.',

@@ -130,8 +130,13 @@ describe('a cluster without a leader', () => {
     expect(explain(STALL, ...reigns)).toMatch(
       /^\[no lasting leader\] 3 leaders .* after only 20.0 ms.* n1 stopped leading term 5/,
     );
-    const others = [status('n3', 900, 9), crash('n3', 950), status('n2', 5_010, 6)];
-    expect(explain(STALL, ...reigns, ...others)).toContain('n2 had received no request');
+    const others = [
+      status('n3', 900, 9),
+      crash('n3', 950),
+      ask('n1', 'n2', 5_001, {}, {}),
+      status('n2', 5_010, 6),
+    ];
+    expect(explain(STALL, ...reigns, ...others)).toContain('n2 started a new term 8.0 ms after');
   });
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { ruledOutFor } from '../explain/causes.ts';
 import { figure2 } from '../explain/figure-2/index.ts';
 import { LogTree, START } from '../explain/figure-2/log-tree.ts';
 import { readRequest } from '../explain/figure-2/messages.ts';
@@ -60,26 +61,29 @@ class Run {
     return this;
   }
 
-  report(kind = 'liveness', lead?: object): string | undefined {
+  /** Returns the first breach that can cause such a violation. */
+  report(kind = 'liveness', more: object = {}): string | undefined {
     const run = {
       facts: this.#facts,
       servers: ['a', 'b', 'c'],
       settings: {},
       endMs: this.#atMs,
-      violation: { kind, lead },
+      violation: { kind, ...more },
     };
-    return figure2(run as never).map(textOfFinding)[0];
+    const breaches = figure2(run as never);
+    const ruledOut = ruledOutFor(run as never, breaches);
+    return breaches.filter(({ wrong }) => !ruledOut.includes(wrong?.title ?? '')).map(textOfFinding)[0];
   }
 }
 
 const elected = () => new Run().vote('ab', 1).status('a', 1, true);
 /** a leads term 1, and b has acknowledged its two entries. */
 const replicated = () => elected().append('ab', 1, [0, 0], [1, 1]);
+const ELECTION = { property: 'election safety' };
 const no = { success: false };
 
 describe('the check against Figure 2', () => {
   test.each([
-    ['b voted for both a and c in term 1', elected().vote('cb', 1)],
     ['leader without a majority', new Run().vote('ab', 1, [0, 0], false).status('a', 1, true)],
     ['vote for an outdated log', replicated().vote('cb', 2)],
     ['but its log goes no further than index 2', replicated().vote('bc', 2, [3, 1])],
@@ -96,6 +100,11 @@ describe('the check against Figure 2', () => {
     ],
     ['request differs from the log', replicated().append('ac', 1, [2, 0], [], no)],
     ['b up to index 2, c up to index 0', replicated().append('ac', 1, [2, 1], [1], { ...no, commit: 3 })],
+  ])('reports "%s" as unsafe', (text, run) => {
+    expect(run.report('safety')).toContain(text);
+  });
+
+  test.each([
     ['vote wrongly denied', new Run().wait(2000).vote('ab', 1, [0, 0], false).wait(600)],
     ['election too soon', replicated().vote('bc', 2, [2, 1])],
     ['c started no election', new Run().vote('ab', 1).wait(3900)],
@@ -108,7 +117,7 @@ describe('the check against Figure 2', () => {
         .wait(2100),
     ],
     [
-      'later term ignored',
+      "old leader doesn't step down",
       elected()
         .call('ab', 'appendEntries', { term: 1 }, { term: 2, ...no })
         .wait(600),
@@ -119,8 +128,9 @@ describe('the check against Figure 2', () => {
       replicated().repeat((run) => run.append('ac', 1, [2, 1], [], { ...no, commit: 2 })),
     ],
     ['nothing beyond index 0', replicated().repeat((run) => run.append('ac', 1, [0, 0], [], { commit: 2 }))],
-  ])('reports "%s"', (text, run) => {
+  ])('reports "%s", but not for a damaged log', (text, run) => {
     expect(run.report()).toContain(text);
+    expect(run.report('safety')).toBeUndefined();
   });
 
   test('reports a leader that counts the replicas of an entry from an earlier term', () => {
@@ -133,7 +143,9 @@ describe('the check against Figure 2', () => {
   test('mentions a crash between two votes', () => {
     const run = elected();
     for (const kind of ['crash', 'boot']) run.add('b', kind);
-    expect(run.vote('cb', 1).report()).toContain('b voted for a in term 1. b crashed. b voted for c');
+    expect(run.vote('cb', 1).report('safety', ELECTION)).toContain(
+      'b voted for a in term 1. b crashed. b voted for c',
+    );
   });
 
   test.each([
@@ -155,7 +167,11 @@ describe('the check against Figure 2', () => {
     ],
     ['a repeated vote after the log has grown', replicated().vote('ab', 1)],
     ['a step that did no harm', replicated().append('ac', 1, [2, 1], []).append('ac', 1, [0, 0], [1, 1])],
-    ['a run with an unknown message', elected().call('ab', 'step', { term: 1 }, { term: 1 }).vote('cb', 1)],
+    [
+      'a run with an unknown message',
+      elected().call('ab', 'step', { term: 1 }, { term: 1 }).status('c', 2, true),
+    ],
+    ['a leader that ignores its own request', elected().append('aa', 1, [0, 0], [], no)],
     [
       'logs that start at index 0',
       new Run().vote('ab', 1, [-1, -1]).append('ab', 1, [-1, -1], [1]).append('ab', 1, [0, 1], []),
@@ -171,8 +187,8 @@ describe('the check against Figure 2', () => {
   });
 
   test("doesn't blame a needless election on a later breach", () => {
-    const run = elected().vote('cb', 1);
-    expect(run.report('liveness', { kind: 'unprovoked', node: 'c', atMs: 1 })).toBeUndefined();
+    const run = elected().status('c', 2, true);
+    expect(run.report('liveness', { lead: { kind: 'unprovoked', node: 'c', atMs: 1 } })).toBeUndefined();
   });
 
   test('reports a rejection that hides the later term', () => {
@@ -181,8 +197,25 @@ describe('the check against Figure 2', () => {
     );
   });
 
-  test("doesn't blame a safety violation on a delay", () => {
-    expect(replicated().vote('bc', 2, [2, 1]).report('safety')).toBeUndefined();
+  test('blames a delay on a refusal, and a lost entry on the vote that followed it', () => {
+    const run = replicated().append('ac', 1, [0, 0], [], no).wait(200).vote('cb', 2);
+    expect(run.report()).toContain('matching request rejected');
+    expect(run.report('safety')).toContain('vote for an outdated log');
+  });
+
+  test('blames two leaders on a second vote, and not on an earlier breach about logs', () => {
+    const run = replicated().vote('cb', 2).vote('ab', 2, [2, 1]);
+    expect(run.report('safety', ELECTION)).toContain('b voted for both c and a in term 2');
+    expect(run.report('safety')).toContain('vote for an outdated log');
+  });
+
+  test('blames a missing majority on a voter that kept its term', () => {
+    const run = new Run()
+      .call('ab', 'requestVote', { term: 1 }, { term: 0, voteGranted: true })
+      .status('a', 1, true);
+    expect(run.report('safety', { property: 'election needs a majority' })).toContain(
+      'b got a message of term 1 from a, but stayed in term 0',
+    );
   });
 });
 

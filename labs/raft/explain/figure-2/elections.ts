@@ -4,6 +4,7 @@ import { MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS } from '../../suite/shared/limits.ts';
 import { isAhead, START } from './log-tree.ts';
 import type { Reply, Request } from './messages.ts';
 import type { Handling, Leadership, Model, Server, Step } from './model.ts';
+import { checkTerm } from './progress.ts';
 import { brokenPromise, countedReplies } from './promises.ts';
 import { say } from './words.ts';
 
@@ -73,6 +74,8 @@ export function grants(model: Model, server: Server, handling: Handling, at: Rep
     model.report({ title: 'vote for an outdated log', at, ...promise });
   }
   castVote(model, server, term, candidate, at);
+  // A vote counts as soon as it arrives, so the voter must be in that term already.
+  checkTerm(model, server, term, at, 0);
   server.restartTimer(at);
 }
 
@@ -101,7 +104,6 @@ export function denies(model: Model, server: Server, handling: Handling, reply: 
     rule: say('rule/denied', {}),
     steps: [[...server.votes.values()].at(-1)?.at],
     remark: say('own log', { ...values, logs: ends }),
-    onlyDelays: true,
     isOver,
     graceMs: MAX_HEARTBEAT_MS,
   });

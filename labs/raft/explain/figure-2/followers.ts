@@ -32,9 +32,11 @@ export function accepts(model: Model, server: Server, handling: Handling, at: Re
     const summary = say('wrong/accepted', { node: server.id, prev: model.show(prev), own });
     // Some solutions don't check heartbeats, and don't act on them either.
     const isOver = (): boolean => model.mayHave(server, prev);
-    const wrong = { title: 'consistency check skipped', at, summary, rule: say('rule/accepted', {}) };
     return model.report({
-      ...wrong,
+      title: 'consistency check skipped',
+      at,
+      summary,
+      rule: say('rule/accepted', {}),
       steps: [server.acknowledged],
       ...(last.index === prev.index && { isOver }),
     });
@@ -56,6 +58,8 @@ export function rejects(model: Model, server: Server, handling: Handling, at: Re
   const { tree } = model;
   const { kind, term, prev } = handling.request;
   if (kind !== 'append' || prev === undefined || server.offeredTerm > term) return;
+  // A leader may call all servers, and ignore its own request.
+  if (at.call.node === server.id) return;
   // Some solutions reject a request that a newer one has overtaken.
   if (prev.index < server.settled || (server.accepted?.call.event ?? 0) >= at.call.event) return;
   if (!tree.has(handling.atLeast, prev) || !tree.has(server.atLeast, prev)) return;
@@ -67,5 +71,13 @@ export function rejects(model: Model, server: Server, handling: Handling, at: Re
           say('wrong/rejected', { ...values, entry }),
         );
   const isOver = (): boolean => server.shorter === undefined && (server.accepted?.atMs ?? 0) > at.atMs;
-  model.report({ title: 'matching request rejected', at, ...promise, isOver });
+  // A rejection does no damage, but after a crash or a shorter request it can reveal some.
+  const isLoss =
+    prev.index > (server.crashSince(server.acknowledged) ? 0 : (server.shorter?.index ?? Infinity));
+  model.report({
+    title: isLoss ? 'acknowledged entries lost' : 'matching request rejected',
+    at,
+    ...promise,
+    isOver,
+  });
 }

@@ -4,20 +4,13 @@ import type { Fact, FailedRun, Finding, Observed } from '@lockstep/test-harness/
 import type { Received, Replied, Returned, Sent } from '@lockstep/test-harness/explain';
 import type { Unprovoked } from '../../src/leads.ts';
 import type { RaftSeen } from '../../src/seen.ts';
+import { canCause } from '../causes.ts';
 import { campaigns, denies, grants, leads } from './elections.ts';
 import { accepts, mayAccept, rejects } from './followers.ts';
 import { appends, commits, counts, replicates } from './leaders.ts';
 import { readReply, readRequest, type Request } from './messages.ts';
 import { Model, type Breach, type Server } from './model.ts';
-import {
-  checkHaste,
-  checkRejection,
-  checkReply,
-  checkSilence,
-  checkTerm,
-  noteRequest,
-  TOO_SOON,
-} from './progress.ts';
+import { checkHaste, checkRejection, checkReply, checkSilence, checkTerm, noteRequest } from './progress.ts';
 import { describeStep } from './steps.ts';
 import { say } from './words.ts';
 
@@ -25,8 +18,8 @@ import { say } from './words.ts';
 const SLOW_WRITE_MS = 50;
 
 /**
- * Reports the first step that Figure 2 of the Raft paper doesn't allow, unless the cluster has recovered from it. The
- * check ends at the first message that it doesn't recognize.
+ * Reports the steps that Figure 2 of the Raft paper doesn't allow, oldest first, unless the cluster has recovered from
+ * them. The check ends at the first message that it doesn't recognize.
  */
 export function figure2(run: FailedRun<RaftSeen>): Finding[] {
   // A single server sends no messages.
@@ -34,40 +27,28 @@ export function figure2(run: FailedRun<RaftSeen>): Finding[] {
   const check = new Check(run);
   const { model } = check;
   const stop = run.facts.find((fact) => !check.follow(fact) || model.isStopped);
-  const isLost = stop !== undefined && !model.isStopped && stop.kind !== 'gap';
-  if (isLost) return [];
   // If even the first election fails although voters reply, those replies matter more than the missing retry.
   const isRefused = model.leaderships.size === 0 && run.facts.some(({ kind }) => kind === 'returned');
   for (const server of stop === undefined ? model.servers.values() : [])
     if (!isRefused || server.candidacies.size === 0) checkSilence(model, server, run.endMs);
-  const [first, ...later] = possibleCauses(run, model.breachesAt(stop?.atMs ?? run.endMs));
-  if (first === undefined) return [];
-  const { title, at, blame, summary, rule, steps = [], remark } = first;
-  const evidence = [...new Set([...steps, at])].map((step) => step && describeStep(model, step));
-  const unsafe = first.onlyDelays && later.find(({ onlyDelays }) => !onlyDelays);
-  const sequel = unsafe && { at: unsafe.at, sentence: unsafe.summary };
-  return [{ summary, rule, wrong: { title, at, blame }, evidence: [...evidence, remark, sequel] }];
+  // After an unknown message, we can't tell whether the cluster has recovered.
+  const isLost = stop !== undefined && !model.isStopped && stop.kind !== 'gap';
+  return model
+    .breachesAt(stop?.atMs ?? run.endMs)
+    .filter((breach) => (!isLost || breach.isOver === undefined) && isInTime(run, breach))
+    .map(({ title, at, blame, summary, rule, steps = [], remark }) => {
+      const evidence = [...new Set([...steps, at])].map((step) => step && describeStep(model, step));
+      return { summary, rule, wrong: { title, at, blame }, evidence: [...evidence, remark] };
+    });
 }
 
-/** Keeps the breaches that can have led to this failure. */
-function possibleCauses(run: FailedRun<RaftSeen>, breaches: readonly Breach[]): Breach[] {
-  const isHasty = ({ title }: Breach): boolean => title === TOO_SOON;
+/** A test notices a needless election late. Its cause lies in the term that it ended, or is still at work. */
+function isInTime(run: FailedRun<RaftSeen>, { title, at, isOver }: Breach): boolean {
   const election = leadOf<Unprovoked>(run, 'unprovoked');
-  if (election !== undefined) {
-    // A test notices a needless election late. Its cause lies in the term that it ended, or is still at work.
-    const { node, atMs } = election;
-    const sinceMs =
-      rolesOf(run)
-        .get(node)
-        ?.findLast((role) => role.atMs < atMs)?.atMs ?? 0;
-    return breaches.filter(
-      (one) => isHasty(one) || (one.at.atMs <= atMs && (one.onlyDelays === true || one.at.atMs >= sinceMs)),
-    );
-  }
-  const isDelay = run.violation.kind === 'liveness' || run.violation.kind === 'budget';
-  // Broken timers on several servers cause races that unfinished code isn't meant to survive yet.
-  const isStorm = breaches.filter(isHasty).length > 1;
-  return breaches.filter((one) => isDelay || !one.onlyDelays || (isStorm && isHasty(one)));
+  if (election === undefined || title === 'election too soon') return true;
+  const roles = rolesOf(run).get(election.node) ?? [];
+  const sinceMs = roles.findLast(({ atMs }) => atMs < election.atMs)?.atMs ?? 0;
+  return at.atMs <= election.atMs && (at.atMs >= sinceMs || isOver !== undefined || !canCause(title, 'log'));
 }
 
 class Check {
@@ -153,7 +134,7 @@ class Check {
       if (model.knowsLogs) (reply.isYes ? accepts : rejects)(model, server, handling, at);
       if (reply.isYes) server.accepted = at.received;
     }
-    if (kind !== 'vote' || reply.isYes) checkTerm(model, server, term, at.call.node, at);
+    if (kind !== 'vote') checkTerm(model, server, term, at);
     return true;
   }
 
@@ -170,7 +151,7 @@ class Check {
       if (reply.isYes) server.candidacies.get(request.term)?.voters.add(from);
       return;
     }
-    if (request.term === server.term && server.isLeader) checkTerm(model, server, reply.term, from, at);
+    if (request.term === server.term && server.isLeader) checkTerm(model, server, reply.term, at);
     const led = model.leaderships.get(request.term);
     if (led === undefined || !model.knowsLogs || (reply.term > request.term && !reply.isYes)) return;
     counts(model, led, request, reply, at);
@@ -183,6 +164,7 @@ class Check {
     if (seen.kind === 'status') {
       if (server.isLeader && !seen.isLeader) server.restartTimer(at);
       [server.term, server.isLeader] = [seen.term, seen.isLeader];
+      server.highestTerm = Math.max(server.highestTerm, seen.term);
     }
     if (seen.kind === 'compacted') server.settled = Math.max(server.settled, seen.index);
     if (

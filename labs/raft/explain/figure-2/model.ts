@@ -3,6 +3,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Fact, Received } from '@lockstep/test-harness/explain';
 import type { RaftSeen } from '../../src/seen.ts';
+import { canCause, type Title } from '../causes.ts';
 import { LogTree, START, type EntryId } from './log-tree.ts';
 import type { Request } from './messages.ts';
 import { say } from './words.ts';
@@ -12,7 +13,7 @@ export type Step = Fact<RaftSeen>;
 
 /** A step that Figure 2 doesn't allow. */
 export interface Breach {
-  readonly title: string;
+  readonly title: Title;
   /** True if the mistake lies in a request itself. */
   readonly blame?: boolean | undefined;
   readonly at: Step;
@@ -21,9 +22,7 @@ export interface Breach {
   /** The other steps that show why it was wrong. */
   readonly steps?: readonly (Step | undefined)[];
   readonly remark?: Sentence | false;
-  /** The step can delay the cluster, but can't explain a safety violation. */
-  readonly onlyDelays?: true;
-  /** Whether the cluster has recovered from the step. A step without this ends the check. */
+  /** Whether the cluster has recovered from the step. Without this, the damage is permanent. */
   readonly isOver?: () => boolean;
   /** The step counts only if the server has run for this long afterwards. */
   readonly graceMs?: number;
@@ -64,6 +63,8 @@ export interface Leadership {
 export class Server {
   /** A lower bound on its term. */
   term = 0;
+  /** The highest term that it has ever reported. Faulty code may go back from it. */
+  highestTerm = 0;
   /** The highest term of a leader that has reached it. */
   offeredTerm = 0;
   isLeader = false;
@@ -127,7 +128,7 @@ export class Model {
   readonly leaderships = new Map<number, Leadership>();
   /** The last entry that a leader has had the right to commit. */
   committed = START;
-  /** False once a request has left out its log positions. Only the rules about terms and timers apply then. */
+  /** False once a request has left out its log positions, or a breach has damaged a log. The other rules go on. */
   knowsLogs = true;
   /** The index that stands for an empty log in messages: 0, or -1. */
   origin = 0;
@@ -135,6 +136,7 @@ export class Model {
   commitOrigin: number | undefined;
   /** The time of the latest fact. */
   nowMs = 0;
+  /** Every rule relies on terms or on logs, so the check ends once a breach has damaged both. */
   isStopped = false;
   readonly #breaches = new Map<string, Breach>();
 
@@ -147,7 +149,8 @@ export class Model {
     return [...this.#breaches.values()]
       .filter(({ isOver }) => isOver?.() !== true)
       .filter(
-        ({ at, graceMs }) => !graceMs || (this.servers.get(at.node)?.steadyMs(at.atMs, endMs) ?? 0) > graceMs,
+        ({ at, graceMs }) =>
+          graceMs === undefined || (this.servers.get(at.node)?.steadyMs(at.atMs, endMs) ?? 0) > graceMs,
       )
       .sort((a, b) => a.at.atMs - b.at.atMs);
   }
@@ -156,7 +159,9 @@ export class Model {
     const key = `${breach.at.node} ${breach.title}`;
     const known = this.#breaches.get(key);
     if (known === undefined || known.isOver?.() === true) this.#breaches.set(key, breach);
-    if (breach.isOver === undefined) this.isStopped = true;
+    if (breach.isOver !== undefined || !canCause(breach.title, 'log')) return;
+    this.knowsLogs = false;
+    this.isStopped ||= canCause(breach.title, 'terms');
   }
 
   isMajority(count: number): boolean {

@@ -14,9 +14,6 @@ const SILENCE_MS = 2 * MAX_TIMEOUT_MS;
 /** This many equal replies are a loop, however quickly they come. */
 const LOOP_REPLIES = 200;
 
-/** The title of the breach that {@link checkHaste} reports. */
-export const TOO_SOON = 'election too soon';
-
 /** Checks that a new candidate has waited for its election timeout. */
 export function checkHaste(model: Model, server: Server, { term }: Request, at: Sent): void {
   const { accepted, id: node } = server;
@@ -25,30 +22,35 @@ export function checkHaste(model: Model, server: Server, { term }: Request, at: 
   if (gap >= SHORTEST_TIMEOUT_MS || server.steadyMs(0, at.atMs) < SHORTEST_TIMEOUT_MS) return;
   const isOver = (): boolean => model.committed.term >= term || model.nowMs > at.atMs + SILENCE_MS;
   model.report({
-    title: TOO_SOON,
+    title: 'election too soon',
     blame: true,
     at,
     summary: say('wrong/hasty', { node, gap: formatMs(gap), leader: accepted.call.node }),
     rule: say('rule/hasty', {}),
     steps: [accepted],
-    onlyDelays: true,
     isOver,
   });
 }
 
-/** Checks that a server adopts the term of a message. */
-export function checkTerm(model: Model, server: Server, term: number, from: string, at: Step): void {
+/** Checks that a server adopts the term of a message within `graceMs`. */
+export function checkTerm(
+  model: Model,
+  server: Server,
+  term: number,
+  at: Replied | Returned,
+  graceMs = MAX_HEARTBEAT_MS,
+): void {
   if (term <= server.term) return;
   const { crash, id: node } = server;
-  const isOver = (): boolean => server.term >= term || server.crash !== crash;
+  const from = at.kind === 'replied' ? at.call.node : at.call.to;
+  const isOver = (): boolean => server.highestTerm >= term || server.crash !== crash;
   model.report({
-    title: 'later term ignored',
+    title: at.kind === 'replied' ? 'later term ignored' : "old leader doesn't step down",
     at,
     summary: say('wrong/kept term', { node, from, term, own: server.term }),
     rule: say('rule/kept term', {}),
-    onlyDelays: true,
     isOver,
-    graceMs: MAX_HEARTBEAT_MS,
+    graceMs,
   });
 }
 
@@ -67,7 +69,6 @@ export function checkRejection(
     at,
     summary: say('wrong/reply term', { node: at.node, from, term, own }),
     rule: say('rule/reply term', {}),
-    onlyDelays: true,
     isOver: () => sender?.isLeader !== true || sender.term > request.term,
   });
 }
@@ -106,7 +107,6 @@ export function checkReply(
       summary: say('wrong/not committed', { node, index: due.index + model.origin, commit }),
       rule: say('rule/not committed', {}),
       steps: [at.call],
-      onlyDelays: true,
       isOver,
     });
   }
@@ -132,7 +132,6 @@ export function checkReply(
     rule: say(`rule/${id}`, {}),
     steps: [repeated.at],
     remark: !reply.isYes && say('the reply', { to, reply: quote(at.reply.value) }),
-    onlyDelays: true,
     isOver,
   });
 }
@@ -149,13 +148,7 @@ export function checkSilence(model: Model, server: Server, endMs: number): void 
         term: led.term,
         time: formatMs(endMs - sent.atMs),
       });
-      model.report({
-        title: 'no heartbeats',
-        at: sent,
-        summary,
-        rule: say('rule/no heartbeats', {}),
-        onlyDelays: true,
-      });
+      model.report({ title: 'no heartbeats', at: sent, summary, rule: say('rule/no heartbeats', {}) });
     }
   } else if (timer && server.handling.size === 0 && server.steadyMs(timer.since.atMs, endMs) > SILENCE_MS) {
     const { since, rejected } = timer;
@@ -168,7 +161,6 @@ export function checkSilence(model: Model, server: Server, endMs: number): void 
       rule: say('rule/timer', {}),
       steps: [since, rejected.at(-1)],
       remark: rejected.length > 0 && say('rejections', { node, count: rejected.length }),
-      onlyDelays: true,
     });
   }
 }

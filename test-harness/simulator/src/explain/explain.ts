@@ -1,16 +1,12 @@
-import { inVocabulary, worded, type Sentence } from '@lockstep/sentences';
+import { inVocabulary, type Sentence } from '@lockstep/sentences';
 import type { Evidence, Explainer, FailedRun, Finding } from '../suite/explainer.ts';
-import { propertyOf } from '../suite/properties.ts';
 import type { RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
-import { unbegunIn, withDeclaration, type Explanation, type Property, type Told } from '../suite/verdict.ts';
-import { textOf } from '../suite/words.ts';
+import { unbegunIn, withDeclaration, type Told } from '../suite/verdict.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
 import { LineIndex } from '../trace/source-lines.ts';
 import { formatMs } from '../text/index.ts';
-import { describeMessage } from './calls.ts';
-import { messageAt } from './facts.ts';
 import { firstException } from './follow/crash.ts';
 import { stalledCalls } from './follow/handover.ts';
 import { lostValue } from './follow/history.ts';
@@ -18,6 +14,7 @@ import { relevantRestart } from './follow/restart.ts';
 import { stateOfTheWorld } from './outages.ts';
 import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
+import { aside, byRelevance, mistakesIn, otherMistakes, type Mistake } from './mistakes.ts';
 import { isOnChain } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
 import { swallowedError } from './swallowed.ts';
@@ -34,27 +31,16 @@ const MAIN_ROWS = 6;
 /** The facts for which no single line stands. The step of a reply has the lines of whatever the node did next. */
 const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned'];
 
-/** A finding about a wrong step, or an advisory judge's violation. */
-interface Mistake {
-  readonly finding: Finding;
-  readonly summary: Sentence;
-  readonly head: Omit<Explanation, 'message'>;
-  readonly declared: Partial<Property>;
-}
-
 /**
- * Adds an explanation to the result of a failed run. It opens with the first mistake on the failure's chain of causes,
+ * Adds an explanation to the result of a failed run. It opens with the first mistake that can have caused it,
  * which is a finding or an advisory judge's violation. `describeFailure` reads it back.
  */
 export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult {
   const { verdict, trace = [] } = result;
   if (verdict.status === 'pass' || verdict.notImplemented === true) return result;
   const { kind, property, atMs, explanation: judged } = verdict;
-  const own = labFindings(run, lab);
-  const isAside = judged !== undefined && unbegunIn(verdict) === undefined && !mayExplain(run, own, judged);
-  const advisory = isAside ? undefined : judged;
+  const { own, advisory, unrelated } = byRelevance(run, labFindings(run, lab), judged);
   const found = findingsOf(run, lab, own);
-  if (isAside) found.push(aside(textOf(worded(judged.message, judged.phrase)), judged));
   // Whatever else went wrong follows from the missing work, so no step, rule or cost is to blame.
   const findings: readonly Finding[] =
     unbegunIn(verdict) === undefined
@@ -67,6 +53,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const lead = first?.finding ?? findings.find(({ summary }) => summary !== undefined);
   const evidence = chooseEvidence(run, [...new Set([...(lead ? [lead] : []), ...findings])], mistakes);
   const minor = minorRows(evidence, lead);
+  if (unbegunIn(verdict) === undefined) evidence.push(...otherMistakes(mistakes, unrelated));
   const lines = new LineIndex(result.lines, trace);
   const summary = first?.summary ?? lead?.summary;
   const isMistake = first !== undefined && (first.head.property !== property || first.head.atMs !== atMs);
@@ -92,49 +79,14 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   return { ...result, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
 }
 
-/** A broken invariant doesn't say what used up a limit. The profile does. */
-function mayExplain(run: FailedRun, own: readonly Finding[], { kind, node }: Explanation): boolean {
-  const isCost = run.violation.kind === 'budget' && kind === 'safety';
-  return !isCost && isOnChain(run, own, node);
-}
-
-/** Makes a row for a mistake that isn't on the chain. It has no node, so the timeline doesn't follow it. */
-function aside(what: Sentence, { atMs }: Pick<Explanation, 'atMs'>): Finding {
-  return { evidence: [{ at: { atMs }, sentence: say('aside', { what }) }] };
-}
-
-function mistakesIn(
-  run: FailedRun,
-  findings: readonly Finding[],
-  advisory: Explanation | undefined,
-): Mistake[] {
-  const mistakes = findings.flatMap((finding): Mistake[] => {
-    const { wrong, sentence, summary = sentence } = finding;
-    if (wrong === undefined || summary === undefined) return [];
-    const { node, atMs, event } = wrong.at;
-    const place = node === '' ? {} : { node, event };
-    const head = { kind: run.violation.kind, property: wrong.title, ...place, atMs };
-    return [{ finding, summary, head, declared: { blame: wrong.blame } }];
-  });
-  if (advisory !== undefined) {
-    const { message, phrase, ...head } = advisory;
-    // An advisory judge sees only a node's state, and not the message that changed it.
-    const at = head.atMs < run.endMs ? messageAt(run, head.node ?? '', head.atMs) : undefined;
-    const finding = { evidence: [at && { at, sentence: describeMessage(at) }] };
-    const summary = textOf(worded(message, phrase));
-    mistakes.push({ finding, summary, head, declared: propertyOf(advisory) });
-  }
-  return mistakes.sort((a, b) => a.head.atMs - b.head.atMs);
-}
-
 /** Picks the rows of a report. Earlier findings get their places first. */
 function chooseEvidence(
   { endMs }: FailedRun,
   findings: readonly Finding[],
   [first, next, ...later]: readonly Mistake[],
 ): Evidence[] {
-  // The first mistake may have been harmless. Any after the second are most likely consequences.
-  const second = next !== undefined && next.head.atMs < endMs ? next : undefined;
+  // The first mistake may have been harmless, so the second keeps its evidence.
+  const second = next && (next.head.atMs < endMs || next.finding.evidence === undefined) ? next : undefined;
   const rows = findings.flatMap((finding) => {
     if (later.some((mistake) => mistake.finding === finding)) return [];
     const all = evidenceOf(finding);
@@ -226,7 +178,7 @@ function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): F
     ...(isExplained || thrown.length > 0 ? [] : ask(() => profileStall(stalled, layers))),
     // A lab knows better which calls and which copies matter.
     ...(own.length > 0 ? own : general.flatMap(ask)),
-    ...(isAside ? [aside(summary, threw.at)] : []),
+    ...(isAside ? [{ evidence: [aside(summary, threw.at)] }] : []),
     ...(isExplained ? [] : ask(() => relevantRestart(run, own))),
     ...ask(stateOfTheWorld),
     ...ask(() => longestWaits(stalled, layers, isExplained || thrown.length > 0)),

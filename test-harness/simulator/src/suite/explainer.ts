@@ -43,7 +43,7 @@ export interface Evidence {
 export interface Finding {
   /**
    * One sentence of at most thirty words that a student could repeat to a friend. A report opens with the summary of
-   * the earliest finding that is `wrong`, or else with the first summary, or else with the violation.
+   * the earliest `wrong` finding that isn't ruled out, or else with the first summary, or else with the violation.
    */
   readonly summary?: Sentence | undefined;
   /** The report merges the evidence of all findings in the order of time. A plain sentence has no time. */
@@ -60,6 +60,11 @@ export interface Finding {
   readonly wrong?:
     | { readonly title: string; readonly at: Stamp; readonly blame?: boolean | undefined }
     | undefined;
+  /**
+   * The mistakes that can't cause this violation, by `wrong.title` or by an advisory judge's property. The report lists
+   * them as possibly unrelated. Return this in a finding of its own.
+   */
+  readonly ruledOut?: readonly string[];
   /** Set this if the finding is about something that never happened. The report then lists the waits of that period. */
   readonly stall?: Stall;
   /** If a server is stuck on a lock or has a broken log, the report drops a lab's findings, unless they set this. */

@@ -274,6 +274,7 @@ it("opens with the earliest of a lab's mistakes, and keeps its background in ord
   expect([...before, ...after].map(String)).toEqual([
     'First, at 0.1 ms: first: first',
     '0.2 ms: second',
+    '0.3 ms: third',
     'a',
     'b',
   ]);

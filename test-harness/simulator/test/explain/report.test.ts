@@ -69,6 +69,28 @@ describe('a report', () => {
     expect(rowsOf(report)).toEqual(['5 The second.', '9 The count went down.']);
   });
 
+  test('skips the mistakes that a lab rules out, and gives each other kind one row', () => {
+    const mistake = (title: string, atMs: number): Finding => ({
+      summary: textOf(title),
+      wrong: { ...wrongAt(atMs), title },
+      evidence: [row(atMs, `${title} in detail`)],
+    });
+    const explanation = { kind: 'safety', property: 'odd', message: 'Odd.', node: 'n1', atMs: 1 } as const;
+    const mistakes = ['Harmless', 'Cause', 'Second', 'Third'].map((title, i) => mistake(title, i + 2));
+    const report = reportOn({ explanation }, [...mistakes, { ruledOut: ['odd', 'Harmless'] }]);
+    expect(report.summary).toBe('Cause.');
+    expect(rowsOf(report)).toEqual([
+      '1 Possibly unrelated: Odd.',
+      '2 Possibly unrelated: Harmless.',
+      '3 Cause in detail.',
+      '4 Second.',
+      '4 Second in detail.',
+      '5 Third.',
+      '9 The count went down.',
+      '- Counts only grow.',
+    ]);
+  });
+
   test('merges the evidence of all findings by time, and says each fact once', () => {
     const report = reportWith(
       {
