@@ -1,7 +1,8 @@
 import type { Statement } from '@lockstep/simulator/trace';
-import { parse, type AnyNode, type Function as FunctionNode } from 'acorn';
+import { parse, type AnyNode, type Function as FunctionNode, type IfStatement } from 'acorn';
 import { ENTER_NAME, LINE_MARKS, unusedName } from '../compartment/inserted-text.ts';
 import { catchWrappings } from './catch-calls.ts';
+import { changesBy, nameOf, probeOf, scratchOf, type Change } from './changes.ts';
 
 /** Returns the id of the student's line for a position in the code, if it has one. The column starts at 0. */
 export type LineAt = (position: { readonly line: number; readonly column: number }) => number | undefined;
@@ -14,9 +15,9 @@ export interface TracedCode {
 }
 
 /**
- * Makes each function report its statements to a `Frame`. Line numbers don't change. Calls stay as they are, because
- * engines quote them in error messages, and those can become part of a run. Code that can't be parsed is returned
- * unchanged.
+ * Makes each function report its statements and its changes of state to a `Frame`. Line numbers don't change. Callees
+ * stay as they are, because engines quote them in error messages, and those can become part of a run. Code that can't
+ * be parsed is returned unchanged.
  *
  * @param statements receives the statements that the code refers to. Several modules can share the list.
  */
@@ -27,7 +28,7 @@ export function instrumentLines(
   sourceType: 'script' | 'module' = 'script',
 ): TracedCode {
   const enterName = unusedName(ENTER_NAME, js);
-  const walker = new Walker(enterName, lineAt, statements);
+  const walker = new Walker(js, enterName, lineAt, statements);
   try {
     const tree = parse(js, { ecmaVersion: 2025, sourceType, locations: true, preserveParens: true });
     walker.visit(tree, tree, false);
@@ -51,13 +52,19 @@ const LOOPS: ReadonlySet<string> = new Set(['ForStatement', 'WhileStatement', 'D
 
 class Walker {
   readonly insertions: (readonly [at: number, text: string])[] = [];
+  readonly #js: string;
   readonly #enter: string;
   readonly #frame: string;
   readonly #lineAt: LineAt;
   readonly #statements: Statement[];
   readonly #branches = new Set<AnyNode | null | undefined>();
+  /** Maps each statement that jumps out of an `if` to the line of the condition. */
+  readonly #guards = new Map<AnyNode, number | undefined>();
+  readonly #operands = new Map<AnyNode, Wrapping[]>();
+  #isScratch: (change: Change) => boolean = () => false;
 
-  constructor(enterName: string, lineAt: LineAt, statements: Statement[]) {
+  constructor(js: string, enterName: string, lineAt: LineAt, statements: Statement[]) {
+    this.#js = js;
     this.#enter = enterName;
     this.#frame = `${enterName}Frame`;
     this.#lineAt = lineAt;
@@ -67,10 +74,9 @@ class Walker {
   /** @param hasFrame false at the top level, and in the bundler's own helpers. */
   visit(node: AnyNode, parent: AnyNode, hasFrame: boolean): void {
     const wrappings = hasFrame ? [...this.#pauses(node, parent), ...this.#reports(node, parent)] : [];
-    if (node.type === 'IfStatement')
-      for (const branch of [node.consequent, node.alternate])
-        this.#branches.add(branch?.type === 'BlockStatement' ? branch.body[0] : branch);
     if (hasFrame) wrappings.unshift(...catchWrappings(node, parent, this.#frame, this.#lineAt));
+    if (hasFrame) wrappings.push(...(this.#operands.get(node) ?? []), ...this.#watches(node));
+    if (node.type === 'IfStatement') this.#noteBranches(node);
     for (const [before] of wrappings) this.#insert(node.start, before);
     if ('params' in node) this.#function(node, parent);
     else for (const child of Object.values(node).flat()) if (isNode(child)) this.visit(child, node, hasFrame);
@@ -92,8 +98,37 @@ class Walker {
     const open = `const ${this.#frame}=${this.#enter}(${index});try{`;
     const close = `}finally{${this.#frame}.exit()}`;
     this.#insert(isBlock ? body.start + 1 : body.start, isBlock ? open : `{${open}return `);
+    const outer = this.#isScratch;
+    this.#isScratch = scratchOf(node);
     this.visit(body, node, true);
+    this.#isScratch = outer;
     this.#insert(isBlock ? body.end - 1 : body.end, isBlock ? close : `${close}}`);
+  }
+
+  #noteBranches({ test, consequent, alternate }: IfStatement): void {
+    for (const branch of [consequent, alternate].map(statementsOf)) {
+      this.#branches.add(branch[0]);
+      const jump = branch.find(isJump);
+      if (jump !== undefined) this.#guards.set(jump, this.#lineOf(test));
+    }
+  }
+
+  /** Announces an expression's changes as late as possible, because its operands may await, or change the target. */
+  #watches(node: AnyNode): Wrapping[] {
+    const changes = changesBy(node).filter((change) => !this.#isScratch(change));
+    if (changes[0] === undefined) return [];
+    const [{ operand, key }] = changes;
+    const held = `${this.#frame}.held.at${node.end}`;
+    const sites = changes.map((change) => {
+      const { name, probe } = probeOf(change, this.#js, held);
+      return `[${this.#add(node, { change: { name, how: change.how } }) ?? -1},${probe}]`;
+    });
+    const [open, close] = [`${this.#frame}.watch(`, `,${sites.join()})`];
+    if (key !== undefined) this.#operands.set(key, [[`${held}=(`, ')']]);
+    if (operand !== undefined) this.#operands.set(operand, [[open, close], ...(this.#operands.get(operand) ?? [])]);
+    else if (node.type === 'CallExpression' && node.arguments.length === 0) this.#insert(node.end - 1, `${open}void 0${close}`);
+    else return [[`(${open}0${close},`, ')']];
+    return [];
   }
 
   /** Takes the frame off the stack wherever the function is suspended. */
@@ -121,7 +156,11 @@ class Walker {
     if (!isStatement && !LOOPS.has(parent.type)) return [];
     // Source maps have no entry for the `if` of an `else if`.
     const mapped = node.type === 'IfStatement' && parent.type === 'IfStatement' ? node.test : node;
+    const guard = this.#guards.get(node);
+    const work = node.type === 'IfStatement' && !node.alternate ? statementsOf(node.consequent) : [];
     const index = this.#add(mapped, {
+      ...(guard === undefined ? {} : { guard }),
+      ...(work.length === 0 || work.some(isJump) ? {} : { isOptional: true }),
       ...(this.#branches.has(node) ? { isBranch: true } : {}),
       ...(node.type === 'ReturnStatement' ? { returns: calleeOf(node.argument) } : {}),
     });
@@ -131,8 +170,12 @@ class Walker {
     return [LISTS.has(parent.type) ? [`${call};`, ''] : [`{${call};`, '}']];
   }
 
-  #add({ loc }: AnyNode, facts: Omit<Statement, 'line'>): number | undefined {
-    const line = loc === null || loc === undefined ? undefined : this.#lineAt(loc.start);
+  #lineOf({ loc }: AnyNode): number | undefined {
+    return loc === null || loc === undefined ? undefined : this.#lineAt(loc.start);
+  }
+
+  #add(node: AnyNode, facts: Omit<Statement, 'line'>): number | undefined {
+    const line = this.#lineOf(node);
     return line === undefined ? undefined : this.#statements.push({ line, ...facts }) - 1;
   }
 }
@@ -141,9 +184,12 @@ function isNode(value: unknown): value is AnyNode {
   return typeof value === 'object' && value !== null && 'type' in value;
 }
 
-function nameOf(node: AnyNode | null | undefined): string {
-  if (node?.type === 'MemberExpression') return nameOf(node.property);
-  return node?.type === 'Identifier' || node?.type === 'PrivateIdentifier' ? node.name : '';
+function isJump({ type }: AnyNode): boolean {
+  return /^(?:Return|Continue|Break|Throw)Statement/.test(type);
+}
+
+function statementsOf(branch: AnyNode | null | undefined): readonly AnyNode[] {
+  return branch?.type === 'BlockStatement' ? branch.body : branch ? [branch] : [];
 }
 
 /** Returns the name of the function that an expression calls last, or an empty string if it isn't a call. */

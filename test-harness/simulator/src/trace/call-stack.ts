@@ -1,6 +1,7 @@
 import { Catches } from './catches.ts';
 import type { Received, Returned } from './record.ts';
 import type { SourceFile } from './source-lines.ts';
+import { Watcher, type ChangeSite, type Probe } from './watcher.ts';
 
 /*
  * Instrumented code keeps its own call stack here. The engine's stack traces wouldn't do: they are slow, they differ
@@ -17,6 +18,12 @@ export interface Statement {
   readonly returns?: string;
   /** For the start of a function: its name. */
   readonly name?: string;
+  /** For a statement that jumps out of an `if`: the line of that condition. */
+  readonly guard?: number;
+  /** Set for an `if` that has only one branch, which doesn't jump. */
+  readonly isOptional?: true;
+  /** Set if this isn't a statement, but a change inside one. */
+  readonly change?: ChangeSite;
 }
 
 /** The sources of instrumented code. The code refers to a statement by its index. */
@@ -55,13 +62,27 @@ export class CallStack {
   nowMs = 0;
   /** The message that the current step handles. */
   message: Received | Returned | undefined = undefined;
+  readonly #watcher = watcherOf(this);
 
   constructor(table: LineTable) {
     this.table = table;
   }
 
   /** Instrumented code calls this at the start of each function. */
-  readonly enter = (statement: number): Frame => new Frame(this, statement);
+  readonly enter = (statement: number): Frame => {
+    if (this.#watcher.isReading) throw new Error('the code must not run while its state is read');
+    this.#watcher.settle();
+    return new WatchedFrame(this, statement, this.#watcher);
+  };
+}
+
+const watchers = new WeakMap<CallStack, Watcher>();
+
+/** Returns the watcher to which a stack's frames report. */
+export function watcherOf(stack: CallStack): Watcher {
+  const watcher = watchers.get(stack) ?? new Watcher();
+  watchers.set(stack, watcher);
+  return watcher;
 }
 
 /** One call of a function. Instrumented code calls `at`, `pause` and `exit`. */
@@ -96,7 +117,7 @@ export class Frame {
     const name = table.statements[statement]?.name;
     if (caller !== undefined && name !== undefined && table.statements[caller.#statement]?.returns === name)
       caller.#delegate = this;
-    this.at(statement);
+    this.#begin(statement);
   }
 
   get catches(): Catches {
@@ -105,6 +126,10 @@ export class Frame {
 
   /** A statement begins. */
   at(statement: number): void {
+    this.#begin(statement);
+  }
+
+  #begin(statement: number): void {
     const stack = this.#stack;
     if (this.#isPaused) this.#resume();
     stack.top = this;
@@ -172,5 +197,52 @@ export class Frame {
     this.#stack.suspended?.delete(this);
     this.#caller = this.#stack.top;
     this.#stack.ran?.add(this.#statement);
+  }
+}
+
+/** A frame that also reports changes and decisions. Instrumented code calls `watch`, and keeps keys in `held`. */
+class WatchedFrame extends Frame {
+  readonly held: Record<string, unknown> = {};
+  readonly #watcher: Watcher;
+  readonly #statements: LineTable['statements'];
+  #last: Statement | undefined = undefined;
+
+  constructor(stack: CallStack, statement: number, watcher: Watcher) {
+    super(stack, statement);
+    this.#watcher = watcher;
+    this.#statements = stack.table.statements;
+  }
+
+  override at(statement: number): void {
+    super.at(statement);
+    this.#moveOn(this.#statements[statement]);
+  }
+
+  override pause<T>(value: T): T {
+    this.#watcher.settle();
+    return super.pause(value);
+  }
+
+  override exit(): void {
+    this.#moveOn();
+    super.exit();
+  }
+
+  /** An expression has evaluated its last operand, and is about to make these changes. */
+  watch<T>(operand: T, ...changes: readonly (readonly [site: number, probe: Probe | undefined])[]): T {
+    this.#watcher.settle();
+    for (const [site, probe] of changes) {
+      const { line = 0, change } = this.#statements[site] ?? {};
+      if (change !== undefined) this.#watcher.watch(this, line, change, probe);
+    }
+    return operand;
+  }
+
+  #moveOn(next?: Statement): void {
+    this.#watcher.settle();
+    const last = this.#last;
+    if (last?.isOptional && !next?.isBranch) this.#watcher.decided(this, 'skipped', last.line);
+    if (next?.guard !== undefined) this.#watcher.decided(this, 'left', next.guard);
+    this.#last = next;
   }
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-stack.ts';
+import { MAX_DEPTH, watcherOf, type CallStack, type Frame, type Handling } from './call-stack.ts';
 import { ChangeLog, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
 import type { Line, Origin, Received, Returned, Wait } from './record.ts';
@@ -85,6 +85,7 @@ export class LineRecorder {
     this.#stack.nowMs = nowMs;
     this.#node = node;
     this.changes.step = { node, atMs: nowMs };
+    watcherOf(this.#stack).begin(this.changes);
     this.#hasEvents = false;
     this.#slot = { step: { ran: new Set(), actions: [] } };
     this.#stack.top = this.#stack.message = undefined;
@@ -93,13 +94,13 @@ export class LineRecorder {
 
   /** The lab is about to call `status()` and `inspect()`, whose lines aren't part of the step. */
   look(): void {
-    this.#stack.ran = undefined;
+    this.#stack.ran = watcherOf(this.#stack).log = undefined;
   }
 
   end(): void {
     if (this.#slot !== undefined && this.#hasEvents) this.#slot.step = this.#shared(this.#slot.step);
     this.#slot = this.#next = this.#stack.ran = this.#stack.expected = undefined;
-    this.#request = this.changes.step = undefined;
+    this.#request = this.changes.step = watcherOf(this.#stack).log = undefined;
   }
 
   /** The trace has a new event. */

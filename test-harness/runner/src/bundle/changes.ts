@@ -1,0 +1,116 @@
+/* Finds the expressions that change state, and writes the code that reads what they change. */
+import type { ChangeSite } from '@lockstep/simulator/trace';
+import type { AnyNode, CallExpression, Function as FunctionNode } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+
+/** An expression's change of one variable, field or collection. */
+export interface Change {
+  readonly how: ChangeSite['how'];
+  readonly target: AnyNode;
+  /** The last operand that is evaluated before the change. */
+  readonly operand?: AnyNode | undefined;
+  /** An operand that says which entry or element changes. */
+  readonly key?: AnyNode | undefined;
+}
+
+const ENTRY_METHODS = ['set', 'add', 'delete'];
+const SIZE_METHODS = ['pop', 'shift', 'unshift', 'splice', 'clear'];
+const READ_METHODS = ['get', 'at'];
+
+/** Returns what an expression changes itself, apart from the expressions inside it. */
+export function changesBy(node: AnyNode): Change[] {
+  if (node.type === 'UpdateExpression' || (node.type === 'UnaryExpression' && node.operator === 'delete'))
+    return [{ how: 'value', target: node.argument }];
+  if (node.type === 'CallExpression') return changesByCall(node);
+  // A function gets its name from the assignment, and would lose it inside a call.
+  if (node.type !== 'AssignmentExpression' || 'body' in node.right) return [];
+  const { left, right } = node;
+  const key = left.type === 'MemberExpression' && left.computed ? left.property : undefined;
+  // Engines quote what they can't destructure, so that text has to stay as it is.
+  const operand = left.type.endsWith('Pattern') && isRepeatable(right) ? undefined : right;
+  return targetsIn(left).map((target) => ({ how: 'value', target, operand, key }));
+}
+
+function changesByCall({ callee, arguments: operands }: CallExpression): Change[] {
+  if (callee.type !== 'MemberExpression' || callee.computed) return [];
+  const [method, target, first, last] = [nameOf(callee), callee.object, operands[0], operands.at(-1)];
+  const spread = last?.type === 'SpreadElement' ? last.argument : undefined;
+  const operand = spread !== undefined && isRepeatable(spread) ? undefined : (spread ?? last);
+  if (method === 'push') return [{ how: 'push', target, operand }];
+  if (SIZE_METHODS.includes(method)) return [{ how: 'size', target, operand }];
+  if (first === undefined || operands.some(({ type }) => type === 'SpreadElement')) return [];
+  if (method === 'assign' && nameOf(target) === 'Object') return [{ how: 'value', target: first, operand }];
+  return ENTRY_METHODS.includes(method) ? [{ how: 'entry', target, operand, key: first }] : [];
+}
+
+function targetsIn(node: AnyNode | null): AnyNode[] {
+  if (node?.type === 'ArrayPattern') return node.elements.flatMap(targetsIn);
+  if (node?.type === 'ObjectPattern') return node.properties.flatMap(targetsIn);
+  if (node?.type === 'Property') return targetsIn(node.value);
+  if (node?.type === 'AssignmentPattern') return targetsIn(node.left);
+  return node === null ? [] : [node.type === 'RestElement' ? node.argument : node];
+}
+
+/** True if a copy of an expression fits on one line, and evaluating it changes nothing. */
+function isRepeatable(node: AnyNode): boolean {
+  if (node.loc?.start.line !== node.loc?.end.line) return false;
+  if (node.type === 'MemberExpression') return [node.object, node.property].every(isRepeatable);
+  if (node.type === 'BinaryExpression') return [node.left, node.right].every(isRepeatable);
+  if (node.type === 'UnaryExpression') return node.operator === '-' && isRepeatable(node.argument);
+  if (node.type === 'CallExpression')
+    return READ_METHODS.includes(nameOf(node.callee)) && [node.callee, ...node.arguments].every(isRepeatable);
+  return ['Identifier', 'PrivateIdentifier', 'ThisExpression', 'Literal'].includes(node.type);
+}
+
+/**
+ * Returns a target's name, and the text of a `Probe` that reads it.
+ *
+ * @param held the variable that will hold the change's key.
+ */
+export function probeOf({ how, target, key }: Change, js: string, held: string): { name: string; probe: string } {
+  const textOf = (node: AnyNode): string => (node === key ? held : js.slice(node.start, node.end));
+  const keys: string[] = [];
+  const pathOf = (node: AnyNode): string => {
+    if (node.type === 'MemberExpression' && !node.computed) return `${pathOf(node.object)}.${nameOf(node)}`;
+    if (node.type !== 'MemberExpression' && node.type !== 'CallExpression') return nameOf(node);
+    const isCall = node.type === 'CallExpression';
+    const outer = pathOf(isCall ? node.callee : node.object);
+    const inner = isCall ? node.arguments[0] : node.property;
+    if (inner === undefined) return `${outer}()`;
+    keys.push(textOf(inner));
+    return isCall ? `${outer}(…)` : `${outer}[…]`;
+  };
+  const name = pathOf(target).replace(/^\./, '') || 'this';
+  const base = target.type === 'MemberExpression' && target.property === key ? target.object : target;
+  const read = base === target ? textOf(base) : `${textOf(base)}[${held}]`;
+  const values = [read, ...keys, ...(how === 'entry' ? [held] : [])];
+  return { name, probe: isRepeatable(base) ? `()=>[${values.join()}]` : 'void 0' };
+}
+
+/**
+ * Returns a test for the changes that only concern one call of a function: those of its own variables, and of the
+ * objects that it has just made. A variable that an inner function uses is a closure's state.
+ */
+export function scratchOf(owner: AnyNode & FunctionNode): (change: Change) => boolean {
+  const own = new Map(owner.params.flatMap(targetsIn).map((one) => [nameOf(one), 'alias']));
+  const shared = new Set<string>();
+  fullAncestor(owner.body, (node, _, ancestors) => {
+    if (ancestors.some((one) => 'params' in one)) {
+      if (node.type === 'Identifier') shared.add(node.name);
+    } else if (node.type === 'VariableDeclarator') {
+      const isMade = node.id.type === 'Identifier' && /^(?:New|Array|Object)Expression/.test(node.init?.type ?? '');
+      for (const one of targetsIn(node.id)) own.set(nameOf(one), isMade ? 'made' : 'alias');
+    }
+  });
+  return ({ how, target }) => {
+    const root = target.type === 'MemberExpression' ? target.object : target;
+    if (root.type !== 'Identifier' || shared.has(root.name)) return false;
+    return own.get(root.name) === 'made' || (own.has(root.name) && root === target && how === 'value');
+  };
+}
+
+/** Returns the name of a variable or a member, or else an empty string. */
+export function nameOf(node: AnyNode | null | undefined): string {
+  if (node?.type === 'MemberExpression') return nameOf(node.property);
+  return node?.type === 'Identifier' || node?.type === 'PrivateIdentifier' ? node.name : '';
+}
