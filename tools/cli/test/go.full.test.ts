@@ -58,7 +58,7 @@ describe('a student who writes Go', () => {
     expect(err).not.toContain('The code has changed');
   });
 
-  test('sees the line that sent a request if its handler neither saves nor sends', async () => {
+  test("sees a handler's own line for a request, and never the sender's", async () => {
     const cwd = makeFolder(repository({ 'isUpToDate &&': '(isUpToDate || r.me >= 0) &&' }));
     const lines = readFileSync(join(cwd, 'mit/src/raft1/raft.go'), 'utf8').split('\n');
     const call = lines.findIndex((line) => line.includes('.Call(')) + 1;
@@ -66,11 +66,12 @@ describe('a student who writes Go', () => {
     const file = readFileSync(join(cwd, '.lockstep/failures/raft-B-rejoin-2.json'), 'utf8');
     const failure = parseFailure(file);
     const events = failure.trace?.events ?? [];
-    const index = new LineIndex(failure.lines, events);
+    const index = new LineIndex(failure.lines);
     const shown = events
       .filter(({ kind, text }) => kind === 'deliver' && text.includes('AppendEntries {'))
       .map(({ sequence }) => index.placeOf(index.lineOf(sequence) ?? 0).line);
-    expect(shown).toContain(call);
+    expect(shown.filter((line) => line > 0)).not.toEqual([]);
+    expect(shown).not.toContain(call);
   });
 
   test('sees a compile error and then a pass while watching', async () => {

@@ -66,6 +66,24 @@ test('--watch prints one failure before the table', async () => {
   expect(err.match(/^✗ .*, seed \d/gm)).toEqual(['✗ raft/A/initial-election, seed 1']);
 });
 
+test('a value on the page leads to the step and the line that set it', async (context) => {
+  context.skip(whyNot() !== '', whyNot());
+  const code = RAFT.replace(
+    '  host.clock',
+    "  let mood = 'calm';\n  host.clock.after(2, () => (mood = '<i>'));\n  host.clock",
+  );
+  const cwd = makeFolder({ 'raft.ts': code });
+  expect((await lockstep(TEST, { cwd })).out).toMatch(/mood "calm" (→|->) "<i>" \(raft\.ts:8\)/);
+  const browser = await startBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  await page.goto(pathToFileURL(join(cwd, `${FILE}.html`)).href);
+  expect(await textOf(page, '.node dl > div:has(.writer)')).toMatch(/mood\s*"<i>"\s*raft\.ts:8/);
+  await page.click('.node .writer');
+  expect(await textOf(page, '.listing [aria-current]', 'mood')).toContain('after(2');
+  expect(await textOf(page, '#states')).toMatch(/at 2(\.0+)? ms/);
+});
+
 test("the page marks a step's lines, and a line's number leads to its steps", async (context) => {
   context.skip(whyNot() !== '', whyNot());
   const cwd = makeFolder({ 'raft.ts': RAFT });

@@ -129,6 +129,8 @@ summary { cursor: pointer; color: var(--soft); }
 .long > summary { cursor: pointer; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .long > pre { margin: .2rem 0; white-space: pre-wrap; overflow-wrap: anywhere; max-height: 24rem; overflow: auto; }
 .node dl > div:has(.long[open]) { display: block; } .node dt { max-width: 60%; overflow-wrap: anywhere; }
+.node .writer { flex: none; margin-left: auto; align-self: start; font-size: .9em; }
+.node dl > .changed:has(.writer) { flex-wrap: wrap; row-gap: 0; }
 .node ul { margin: 0; padding: 0; list-style: none; font-size: .88em; }
 .node .link { display: block; max-width: 100%; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .changed { background: var(--news); }

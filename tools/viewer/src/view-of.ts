@@ -64,12 +64,13 @@ type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' 
 /** Makes the page of a run. */
 export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownFailure): RunView {
   const { lines } = recorded;
-  const { trace, states, phrases, film, why } = allWithShortNames(
+  const { trace, states, phrases, film, why, changes } = allWithShortNames(
     {
       trace: recorded.trace ?? [],
       states: recorded.states ?? [],
       phrases: [...(recorded.phrases ?? []), ...(failure?.phrases ?? [])],
       film: recorded.film,
+      changes: lines?.changes ?? [],
       why: failure?.why ?? [],
     },
     facts.seed,
@@ -80,13 +81,15 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
   const roles = new Set(states.flatMap(([, , , name, value]) => (isRoleState(name) ? (value ?? []) : [])));
   return {
     ...facts,
-    ...(failure === undefined ? {} : { failure: failureView(failure, facts.seed, empty) }),
+    ...(failure === undefined ? {} : { failure: failureView(failure, facts.seed, empty, lines?.cited) }),
     nodes: nodesOf(trace),
     trace,
     states,
     phrases: known.entries(),
     roles: Object.fromEntries([...roles].map((text) => [text, roleOf(known.of(text))])),
-    ...(lines === undefined ? {} : { lines }),
+    ...(lines === undefined
+      ? {}
+      : { lines: { files: lines.files, steps: lines.steps, events: lines.events, changes } }),
     ...(film === undefined || film.frames.length === 0 ? {} : { film }),
     why,
     notes: [
@@ -121,6 +124,7 @@ function failureView(
   { verdict, threw, circumstances = [], traceHash, prints }: ShownFailure,
   seed: string,
   empty: Sentence | undefined,
+  cited: SourceLines['cited'],
 ): FailureView {
   const { message, phrase, atMs, node, explanation } = verdict;
   const reported = {
@@ -128,6 +132,7 @@ function failureView(
     seed,
     circumstances: empty === undefined ? circumstances : [...circumstances, toldBy(empty)],
     ...(threw && { threw }),
+    ...(cited && { lines: { cited } }),
     ...(traceHash !== undefined && { traceHash }),
   };
   const report = describeFailure(reported);

@@ -20,7 +20,12 @@ const READ_METHODS = ['get', 'at'];
 /** Returns what an expression changes itself, apart from the expressions inside it. */
 export function changesBy(node: AnyNode): Change[] {
   if (node.type === 'UpdateExpression' || (node.type === 'UnaryExpression' && node.operator === 'delete'))
-    return [{ how: 'value', target: node.argument }];
+    return [
+      {
+        how: 'value',
+        target: node.argument.type === 'ChainExpression' ? node.argument.expression : node.argument,
+      },
+    ];
   if (node.type === 'CallExpression') return changesByCall(node);
   // A function gets its name from the assignment, and would lose it inside a call.
   if (node.type !== 'AssignmentExpression' || 'body' in node.right) return [];
@@ -67,7 +72,11 @@ function isRepeatable(node: AnyNode): boolean {
  *
  * @param held the variable that will hold the change's key.
  */
-export function probeOf({ how, target, key }: Change, js: string, held: string): { name: string; probe: string } {
+export function probeOf(
+  { how, target, key }: Change,
+  js: string,
+  held: string,
+): { name: string; probe: string } {
   const textOf = (node: AnyNode): string => (node === key ? held : js.slice(node.start, node.end));
   const keys: string[] = [];
   const pathOf = (node: AnyNode): string => {
@@ -89,20 +98,28 @@ export function probeOf({ how, target, key }: Change, js: string, held: string):
 
 /**
  * Returns a test for the changes that only concern one call of a function: those of its own variables, and of the
- * objects that it has just made. A variable that an inner function uses is a closure's state.
+ * objects that it has just made. A variable that an inner function uses is a closure's state. A constructor that
+ * keeps its arguments doesn't count either.
  */
-export function scratchOf(owner: AnyNode & FunctionNode): (change: Change) => boolean {
+export function scratchOf(owner: AnyNode & FunctionNode, name: string): (change: Change) => boolean {
   const own = new Map(owner.params.flatMap(targetsIn).map((one) => [nameOf(one), 'alias']));
   const shared = new Set<string>();
   fullAncestor(owner.body, (node, _, ancestors) => {
     if (ancestors.some((one) => 'params' in one)) {
       if (node.type === 'Identifier') shared.add(node.name);
     } else if (node.type === 'VariableDeclarator') {
-      const isMade = node.id.type === 'Identifier' && /^(?:New|Array|Object)Expression/.test(node.init?.type ?? '');
+      const isMade =
+        node.id.type === 'Identifier' && /^(?:New|Array|Object)Expression/.test(node.init?.type ?? '');
       for (const one of targetsIn(node.id)) own.set(nameOf(one), isMade ? 'made' : 'alias');
     }
   });
-  return ({ how, target }) => {
+  return ({ how, target, operand }) => {
+    if (
+      name === 'constructor' &&
+      operand?.type === 'Identifier' &&
+      owner.params.map(nameOf).includes(operand.name)
+    )
+      return true;
     const root = target.type === 'MemberExpression' ? target.object : target;
     if (root.type !== 'Identifier' || shared.has(root.name)) return false;
     return own.get(root.name) === 'made' || (own.has(root.name) && root === target && how === 'value');

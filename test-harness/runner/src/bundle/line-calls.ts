@@ -99,7 +99,7 @@ class Walker {
     const close = `}finally{${this.#frame}.exit()}`;
     this.#insert(isBlock ? body.start + 1 : body.start, isBlock ? open : `{${open}return `);
     const outer = this.#isScratch;
-    this.#isScratch = scratchOf(node);
+    this.#isScratch = scratchOf(node, name);
     this.visit(body, node, true);
     this.#isScratch = outer;
     this.#insert(isBlock ? body.end - 1 : body.end, isBlock ? close : `${close}}`);
@@ -125,8 +125,10 @@ class Walker {
     });
     const [open, close] = [`${this.#frame}.watch(`, `,${sites.join()})`];
     if (key !== undefined) this.#operands.set(key, [[`${held}=(`, ')']]);
-    if (operand !== undefined) this.#operands.set(operand, [[open, close], ...(this.#operands.get(operand) ?? [])]);
-    else if (node.type === 'CallExpression' && node.arguments.length === 0) this.#insert(node.end - 1, `${open}void 0${close}`);
+    if (operand !== undefined)
+      this.#operands.set(operand, [[open, close], ...(this.#operands.get(operand) ?? [])]);
+    else if (node.type === 'CallExpression' && node.arguments.length === 0)
+      this.#insert(node.end - 1, `${open}void 0${close}`);
     else return [[`(${open}0${close},`, ')']];
     return [];
   }

@@ -1,4 +1,4 @@
-import { LINES_PER_FILE, type Statement } from '@lockstep/simulator/trace';
+import { LineIndex, LINES_PER_FILE, type Statement } from '@lockstep/simulator/trace';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import type { CodeRequest } from '../protocol/wire.ts';
 import type { Bundle } from './build-request.ts';
@@ -19,5 +19,17 @@ export function traceBundle({ js, map }: Bundle): Pick<CodeRequest, 'js' | 'line
   };
   const statements: Statement[] = [];
   const traced = instrumentLines(js, lineAt, statements);
-  return { js: traced.js, lines: { enterName: traced.enterName, files, statements } };
+  const index = new LineIndex({ files, steps: [], events: [] });
+  const named = statements.map((one) => withOwnName(one, index.textOf(one.line)));
+  return { js: traced.js, lines: { enterName: traced.enterName, files, statements: named } };
+}
+
+/** The bundler numbers the variables that share a name, as in `log2`. */
+function withOwnName(statement: Statement, source: string): Statement {
+  const { change } = statement;
+  if (change === undefined) return statement;
+  const name = change.name.replace(/^(\w+?)\d+\b/, (whole, own: string) =>
+    source.includes(whole) ? whole : own,
+  );
+  return { ...statement, change: { ...change, name } };
 }

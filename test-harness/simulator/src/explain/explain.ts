@@ -10,7 +10,9 @@ import { formatMs } from '../text/index.ts';
 import { firstException } from './follow/crash.ts';
 import { stalledCalls } from './follow/handover.ts';
 import { lostValue } from './follow/history.ts';
+import { citing } from './follow/notes.ts';
 import { relevantRestart } from './follow/restart.ts';
+import { notesBehind } from './follow/writers.ts';
 import { stateOfTheWorld } from './outages.ts';
 import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
@@ -54,7 +56,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   const evidence = chooseEvidence(run, [...new Set([...(lead ? [lead] : []), ...findings])], mistakes);
   const minor = minorRows(evidence, lead);
   if (unbegunIn(verdict) === undefined) evidence.push(...otherMistakes(mistakes, unrelated));
-  const lines = new LineIndex(result.lines, trace);
+  const lines = new LineIndex(result.lines);
   const summary = first?.summary ?? lead?.summary;
   const isMistake = first !== undefined && (first.head.property !== property || first.head.atMs !== atMs);
   const { vocabulary } = lab.traceHints ?? {};
@@ -66,7 +68,10 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
     return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
   });
-  if (opening === undefined) return result;
+  const text = `${String(summary ?? '')} ${verdict.message}`;
+  const story = { text, wrong: first?.finding.wrong?.at ?? first?.head, evidence };
+  const cited = citing(result, unbegunIn(verdict) === undefined ? notesBehind(run, story) : [], lines);
+  if (opening === undefined) return cited;
   const explanation = {
     kind,
     property,
@@ -76,7 +81,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     ...(opening.phrase && { phrase: withDeclaration(opening.phrase, first?.declared ?? {}) }),
     ...(details.length > 0 && { details }),
   };
-  return { ...result, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
+  return { ...cited, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
 }
 
 /** Picks the rows of a report. Earlier findings get their places first. */

@@ -1,6 +1,10 @@
 import * as z from 'zod';
+import { MAX_TEXT } from '../trace/bounded.ts';
 import { MAX_DEPTH } from '../trace/call-stack.ts';
 import { ACTION_KINDS, MAX_SOURCE_CHARS, type SourceLines } from '../trace/source-lines.ts';
+import { phraseSchema } from './phrase-schema.ts';
+
+const text = z.string().max(MAX_TEXT);
 
 const ids = z.array(z.int().min(0));
 
@@ -26,4 +30,12 @@ export const linesSchema: z.ZodType<SourceLines> = z.strictObject({
     .describe(
       'For each event: its sequence number, the index of its step, and the index of its action or -1.',
     ),
+  changes: z
+    .array(z.tuple([z.number(), text, z.int().min(0), text, text.nullable()]))
+    .exactOptional()
+    .describe('Changes of state: the time in µs, the node, the line, the name, and the new value or null.'),
+  cited: z
+    .array(z.strictObject({ atMs: z.number(), message: text, phrase: phraseSchema }))
+    .exactOptional()
+    .describe('What a few lines did on the way to the failure.'),
 });

@@ -3,6 +3,7 @@ import { unbegunIn, type Explanation, type Labeled, type Told } from '../suite/v
 import { say as sayWorld } from '../suite/words.ts';
 import { firstSentence, visibleText } from '../text/index.ts';
 import { isPhrase } from '../trace/bounded.ts';
+import type { SourceLines } from '../trace/source-lines.ts';
 import { expectationOf, headline } from '../suite/properties.ts';
 import type { Failure } from './failure-file.ts';
 import { isProfile, profileIn, type Profile } from './profile.ts';
@@ -24,6 +25,7 @@ export interface ReportedVerdict extends Labeled {
 /** What a report is made from. A failure file will do. */
 export interface Reported extends Partial<Pick<Failure, 'threw' | 'circumstances' | 'traceHash'>> {
   readonly verdict: ReportedVerdict;
+  readonly lines?: Pick<SourceLines, 'cited'> | undefined;
   /** Without the seed, tokens don't get their numbers. */
   readonly seed?: string | undefined;
 }
@@ -48,6 +50,8 @@ export interface FailureReport {
   readonly profile?: Profile | undefined;
   /** The evidence in the order of time, followed by the facts without a time. */
   readonly rows: readonly ReportRow[];
+  /** What a few of the student's lines did, starting with the most direct. Show them in the order of time. */
+  readonly ran?: readonly ReportRow[];
   /** The rule that the code broke. */
   readonly rule: string | undefined;
   /** The verdict's stack, unless the rows say the same. */
@@ -81,7 +85,7 @@ export function firstMistake({ property, atMs, explanation }: Explained): Explan
  * @param say translates a text.
  */
 export function describeFailure(
-  { verdict, seed, threw, circumstances = [], traceHash }: Reported,
+  { verdict, seed, threw, circumstances = [], traceHash, lines }: Reported,
   say: (text: string | Sentence) => string = String,
 ): FailureReport {
   const show = (text: string | Sentence): string => withShortNames(visibleText(say(text)), seed);
@@ -134,6 +138,7 @@ export function describeFailure(
     summary,
     profile: profileIn(explanation, show),
     rows: [...remark, ...dated, ...rows.filter(({ atMs }) => atMs === undefined)],
+    ...(lines?.cited && { ran: lines.cited.map((one) => ({ ...rowOf(one, show), atMs: one.atMs })) }),
     rule: demand === undefined ? undefined : asSentence(show(demand).replace(/^[a-z]+ /, capitalized)),
     stack: isListed ? undefined : verdict.stack,
     isComplete:

@@ -1,7 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from './bounded.ts';
-import type { Origin } from './record.ts';
-import type { SourcePlace } from './source-lines.ts';
+import type { LineChange, SourcePlace } from './source-lines.ts';
 
 /** Lets code in another language report what it does in the current step. Stacks start with the innermost line. */
 export interface CodeReporter {
@@ -14,7 +13,7 @@ export interface CodeReporter {
 }
 
 /** Something that one line did. A node's steps have different times, so the node and the time identify the step. */
-export interface CodeNote extends Pick<Origin, 'within'> {
+export interface CodeNote {
   readonly node: NodeId;
   readonly atMs: number;
   /** At a condition, the code either `left` early or `skipped` the only branch. */
@@ -29,10 +28,13 @@ export interface CodeNote extends Pick<Origin, 'within'> {
 }
 
 /** The most characters in a name or a value. */
-export const MAX_NOTE_TEXT = 160;
+const MAX_NOTE_TEXT = 160;
 
 /** When the log has twice this many notes, it drops the older half. */
 const CAPACITY = 50_000;
+
+/** How many changes a page can look up. */
+const MAX_SHOWN = 5_000;
 
 /** Collects what the student's lines did, in any language. */
 export class ChangeLog {
@@ -40,7 +42,7 @@ export class ChangeLog {
   /** The current step. */
   step: Pick<CodeNote, 'node' | 'atMs'> | undefined = undefined;
 
-  add({ kind, stack, within, name, before, after }: Omit<CodeNote, 'node' | 'atMs'>): void {
+  add({ kind, stack, name, before, after }: Omit<CodeNote, 'node' | 'atMs'>): void {
     if (this.step === undefined || stack.length === 0) return;
     const { node, atMs } = this.step;
     this.notes.push({
@@ -48,13 +50,22 @@ export class ChangeLog {
       atMs,
       kind,
       stack,
-      within,
       name: short(name),
       before: short(before),
       after: short(after),
     });
     if (this.notes.length > 2 * CAPACITY) this.notes = this.notes.slice(CAPACITY);
   }
+}
+
+/** Returns the latest changes, for a page. */
+export function changesIn(notes: readonly CodeNote[]): LineChange[] {
+  return notes
+    .filter(({ kind }) => kind === 'changed')
+    .slice(-MAX_SHOWN)
+    .map(({ atMs, node, stack: [line = 0], name = '', before, after }) => {
+      return [Math.round(atMs * 1000), node, line, name, after ?? (before === undefined ? '…' : null)];
+    });
 }
 
 function short(text: string | undefined): string | undefined {

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { MAX_DEPTH, watcherOf, type CallStack, type Frame, type Handling } from './call-stack.ts';
-import { ChangeLog, type CodeReporter } from './change-log.ts';
+import { ChangeLog, changesIn, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
 import type { Line, Origin, Received, Returned, Wait } from './record.ts';
 import {
@@ -288,7 +288,12 @@ export class LineRecorder {
     const branches = new Map<number, number>();
     for (const { line, isBranch } of statements)
       if (isBranch) branches.set(line, (branches.get(line) ?? 0) + 1);
-    return { files, steps: [...indexes.keys()].map((step) => this.#linesOf(step, branches)), events };
+    return {
+      files,
+      steps: [...indexes.keys()].map((step) => this.#linesOf(step, branches)),
+      events,
+      changes: changesIn(this.changes.notes),
+    };
   }
 
   /** @param branches the number of branches on each line. */

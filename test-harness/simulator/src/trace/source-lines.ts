@@ -1,3 +1,4 @@
+import type { Phrase } from '@lockstep/sentences';
 import type { TraceEvent } from './event.ts';
 
 /** One of the student's files, as it was during the run. */
@@ -44,25 +45,54 @@ export interface SourceLines {
   readonly steps: readonly StepLines[];
   /** Each event has an index into `steps`, and an index into that step's `actions` or -1. */
   readonly events: readonly (readonly [sequence: number, step: number, action: number])[];
+  /** The latest changes of the nodes' state, in order. */
+  readonly changes?: readonly LineChange[];
+  /** What a few lines did on the way to the failure, starting with the most direct. */
+  readonly cited?: readonly CitedLine[];
 }
 
-/** Maps each delivery to the event that sent its message. */
-function sendsOf(trace: readonly TraceEvent[]): Map<number, number> {
-  return new Map(
-    trace.filter(({ kind }) => kind === 'deliver').map(({ sequence, parent = 0 }) => [sequence, parent]),
-  );
+/** A line sets a value. Null removes it. */
+export type LineChange = readonly [
+  atUs: number,
+  node: string,
+  line: number,
+  name: string,
+  value: string | null,
+];
+
+/** A sentence about what a line did. */
+export interface CitedLine {
+  readonly atMs: number;
+  readonly message: string;
+  readonly phrase: Phrase;
 }
 
-/** Keeps only the lines of these events, and of the sends that they deliver. */
+/** How many changes a failure file keeps. A class's results hold thousands of these files. */
+const MAX_STORED_CHANGES = 600;
+
+/** Keeps the latest changes that are still in effect at one of these events. */
+function changesAt(changes: readonly LineChange[], trace: readonly TraceEvent[]): LineChange[] {
+  const latest = new Map<string, LineChange>();
+  let next = 0;
+  for (const change of changes) {
+    const [atUs, node, , name] = change;
+    while ((trace[next]?.atUs ?? Infinity) < atUs) next++;
+    latest.set(`${next} ${node} ${name}`, change);
+  }
+  return [...latest.values()].sort(([a], [b]) => a - b).slice(-MAX_STORED_CHANGES);
+}
+
+/** Keeps only the lines of these events. */
 export function linesOfEvents(
-  { files, steps, events }: SourceLines,
+  { steps, events, changes, ...rest }: SourceLines,
   trace: readonly TraceEvent[],
 ): SourceLines {
-  const chosen = new Set([...trace.map(({ sequence }) => sequence), ...sendsOf(trace).values()]);
+  const chosen = new Set(trace.map(({ sequence }) => sequence));
   const kept = events.filter(([sequence, step]) => chosen.has(sequence) && step < steps.length);
   const used = [...new Set(kept.map(([, step]) => step))];
   return {
-    files,
+    ...rest,
+    ...(changes && { changes: changesAt(changes, trace) }),
     steps: used.flatMap((step) => steps[step] ?? []),
     events: kept.map(([sequence, step, action]) => [sequence, used.indexOf(step), action]),
   };
@@ -76,14 +106,12 @@ export class LineIndex {
   /** The different stacks of all writes. */
   readonly #writes: readonly Action['stack'][];
   readonly #events: ReadonlyMap<number, SourceLines['events'][number]>;
-  readonly #sends: ReadonlyMap<number, number>;
 
-  /** @param trace lets a delivery without lines lead to the line that sent it. In Go, many handlers have none. */
+  /** @param _trace is ignored. Earlier releases took it. */
   constructor(
     { files, steps, events }: SourceLines = { files: [], steps: [], events: [] },
-    trace: readonly TraceEvent[] = [],
+    _trace?: readonly TraceEvent[],
   ) {
-    this.#sends = sendsOf(trace);
     this.files = files.map(({ path, text }) => ({ path, lines: text.split(/\r\n|[\n\r\u2028\u2029]/) }));
     this.#steps = steps;
     const writes = steps.flatMap(({ actions }) => actions.filter(({ kind }) => kind === 'write'));
@@ -112,8 +140,7 @@ export class LineIndex {
   /** Returns the one line that stands for an event. Without an action, it's where the step began. */
   lineOf(sequence: number): number | undefined {
     const action = this.mainActionOf(sequence);
-    if (action === undefined)
-      return this.stepOf(sequence)?.ran[0] ?? this.actionOf(this.#sends.get(sequence) ?? 0)?.stack[0];
+    if (action === undefined) return this.stepOf(sequence)?.ran[0];
     return action.kind === 'write' ? this.#outsideHelpers(action.stack) : action.stack[0];
   }
 

@@ -24,7 +24,10 @@ interface Reading {
 const MAX_REPEATS = 12;
 
 /** How many lines of its stack a note keeps. */
-const MAX_LINES = 3;
+const MAX_LINES = 2;
+
+/** The text of a timer, a promise or a callback. Its change would tell the reader nothing. */
+const OPAQUE = /^(?:…|\{(?:\w+: …(?:, )?)+\})$/;
 
 /** Writes the notes of instrumented code. */
 export class Watcher {
@@ -42,7 +45,7 @@ export class Watcher {
 
   /** The code has left at the condition on this line, or has skipped its branch. */
   decided(frame: Frame, kind: CodeNote['kind'], line: number): void {
-    if (this.#count(-line) === 1) this.log?.add({ kind, stack: stackAt(frame, line), within: frame.within });
+    if (this.#count(-line) === 1) this.log?.add({ kind, stack: stackAt(frame, line) });
   }
 
   /** A change is about to happen. Without a probe, we know only its name. */
@@ -51,16 +54,17 @@ export class Watcher {
     if (log === undefined || this.#count(line) > MAX_REPEATS) return;
     const stack = stackAt(frame, line);
     const note = (name: string, before?: string, after?: string): void =>
-      log.add({ kind: 'changed', stack, within: frame.within, name, before, after });
+      log.add({ kind: 'changed', stack, name, before, after });
     if (probe === undefined) return note(site.name);
     const old = this.#read(site, probe);
     if (old === undefined) return;
     this.#pending.push(() => {
       const now = this.#read(site, probe, old);
-      if (now === undefined) return;
+      if (now === undefined || OPAQUE.test(now.text ?? old.text ?? '')) return;
       if (now.name !== old.name) note(now.name, undefined, now.text);
       else if (now.text !== old.text) note(now.name, old.text, now.text);
-      else if (!Object.is(now.value, old.value) && /…|items]/.test(now.text ?? '')) note(now.name, undefined, now.text);
+      else if (!Object.is(now.value, old.value) && /…|items]/.test(now.text ?? ''))
+        note(now.name, undefined, now.text);
     });
   }
 
@@ -110,7 +114,9 @@ function partOf(
   }
   if (!(target instanceof Map || target instanceof Set)) return undefined;
   if (how !== 'entry') return ['.size', target.size];
-  return target instanceof Map ? [`[${textOf(key, 1)}]`, target.get(key)] : [`.has(${textOf(key, 1)})`, target.has(key)];
+  return target instanceof Map
+    ? [`[${textOf(key, 1)}]`, target.get(key)]
+    : [`.has(${textOf(key, 1)})`, target.has(key)];
 }
 
 /** Formats a value. Unlike `preview`, it copes with all that code may hold, such as maps, timers and large buffers. */

@@ -142,15 +142,19 @@ describe('a crash', () => {
     expect(rows).toEqual([expect.stringMatching(/^n1 was handling n2's reply [^(]*$/)]);
   });
 
-  it('leads to the step in which a visible list got shorter', async () => {
+  it('leads to the line that made a list shorter', async () => {
     const rows = await rowsOf(async (stage) => {
-      for (const length of ['7', '3', '4']) {
+      for (const [before, after] of [
+        ['0', '7'],
+        ['7', '3'],
+        ['3', '4'],
+      ]) {
         await stage.ask();
-        stage.context.show?.('fields/len(log)', length);
+        stage.context.code?.changed([{ file: 'a.ts', line: 1 }], 'len(log)', before, after);
       }
       await crash(stage);
     });
-    expect(rows).toEqual(["n1's len(log) changed from 7 to 3, on n2's next reply."]);
+    expect(rows).toEqual(["n1's len(log) changed from 7 to 3, on n2's next reply (a.ts:1)."]);
   });
 });
 

@@ -33,7 +33,7 @@ export function culpritOf(failure: Failure, index = new LineIndex(failure.lines)
 }
 
 /** Prints the line that did the wrong thing, with its surroundings and callers. Prints nothing if it isn't known. */
-export function showCodeFrame(io: Io, failure: Failure): void {
+export function showCodeFrame(io: Io, failure: Failure, admits?: (place: string) => boolean): void {
   if (showTestLine(io, failure)) return;
   const index = new LineIndex(failure.lines);
   const culprit = culpritOf(failure, index);
@@ -43,6 +43,7 @@ export function showCodeFrame(io: Io, failure: Failure): void {
   io.out(`  ${said(io, heading)} ${io.colors.cyan(visibleText(index.nameOf(line)))}`);
   showAround(io, index, line);
   for (const id of callers.slice(0, MAX_CALLERS)) {
+    if (admits?.(index.nameOf(id)) === false) break;
     const row = `${said(io, `called from ${index.nameOf(id)}`)}  ${index.textOf(id).trim()}`;
     io.out(`    ${fit(visibleText(row), rowColumns(io) - 4)}`);
   }

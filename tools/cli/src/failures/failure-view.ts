@@ -20,7 +20,8 @@ import { shortFailure } from '../code/output-folder.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
 import { renderTable, type Column } from '../terminal/table.ts';
-import { codeRow, showCodeFrame } from './code-frame.ts';
+import { codeRow, culpritOf, showCodeFrame } from './code-frame.ts';
+import { PlaceLimit } from './few-places.ts';
 import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
 import { showPrints } from './prints.ts';
 import { showStateTable } from './state-table.ts';
@@ -66,7 +67,15 @@ const ROWS = 40;
 /** Prints a failure: one sentence, the evidence, the code, and how to reproduce it. */
 export function showFailure(given: Io, failure: Failure, options: FailureViewOptions): void {
   const { verdict, test, seed } = failure;
-  const report = describeFailure(failure, (text) => said(given, text));
+  const whole = describeFailure(failure, (text) => said(given, text));
+  const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
+  const index = new LineIndex(failure.lines);
+  const limit = isAsked || options.page === undefined ? undefined : new PlaceLimit();
+  const culprit = culpritOf(failure, index);
+  for (const line of culprit ? [culprit.line, ...culprit.callers.slice(0, 1)] : [])
+    limit?.admits(index.nameOf(line));
+  const main = whole.rows.filter(({ isMinor }) => isMinor !== true);
+  const report = limit?.shorten(given, { ...whole, rows: main }, index) ?? whole;
   const io = withNames(given, seed);
   const title = `${said(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
   for (const [i, line] of wrap(title, io.columns - 2).entries())
@@ -79,17 +88,18 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
     options.recorded?.trace ?? failure.trace?.events,
     failure.lines?.files,
   );
-  const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
-  const rows = report.rows.filter(({ isMinor }) => isAsked || options.page === undefined || isMinor !== true);
-  if (rows.length < report.rows.length) rows.push({ text: said(io, 'The page has more evidence.') });
-  showRows(io, [...rows, ...(empty ? [{ text: said(io, empty) }] : [])], new LineIndex(failure.lines));
+  const more = report.rows.length < whole.rows.length ? ['The page has more evidence.'] : [];
+  const remarks = [...more, ...(empty ? [empty] : [])].map((text) => ({ text: said(io, text) }));
+  showRows(io, [...report.rows, ...remarks], index);
   for (const line of report.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
-  showCodeFrame(io, failure);
+  showCodeFrame(io, failure, limit?.admits);
+  const ran = report.ran?.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)) ?? [];
+  showRows(io, ran, index, `\n${INDENT}${said(io, 'Some of your lines that ran:')}`);
   if (!report.isComplete || isAsked) {
     // The states show what is stuck, but rarely why something was wrong.
     if (isAsked || (verdict.kind !== 'safety' && firstMistake(verdict) === undefined))
       showStateTable(io, failure);
-    showTimeline(io, failure, options);
+    showTimeline(io, failure, options, limit && whole.ran ? new LineIndex() : index);
   }
   if (failure.prints !== undefined) showPrints(io, failure.prints);
   io.out('');
@@ -122,8 +132,8 @@ function showProfile(io: Io, { heads, rows }: Profile): void {
   }
 }
 
-function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex): void {
-  if (rows.length > 0) io.out('');
+function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex, heading = ''): void {
+  if (rows.length > 0) io.out(heading);
   const times = rows.map(({ atMs }) => (atMs === undefined ? '-' : formatMs(atMs)));
   const width = Math.max(...times.map((time) => time.length));
   const quoted = new Set<number>();
@@ -135,7 +145,12 @@ function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex): void {
   }
 }
 
-function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: FailureViewOptions): void {
+function showTimeline(
+  io: Io,
+  failure: Failure,
+  { rows, recorded, window }: FailureViewOptions,
+  lines: LineIndex,
+): void {
   const events = recorded?.trace ?? failure.trace?.events ?? [];
   if (events.length === 0) {
     if (window !== undefined)
@@ -147,8 +162,7 @@ function showTimeline(io: Io, failure: Failure, { rows, recorded, window }: Fail
   const { why = [] } = failure;
   const phrases = new Phrases([...(recorded?.phrases ?? []), ...(failure.phrases ?? [])]);
   if (window !== undefined) showWindow(io, events, window, { nodes, phrases });
-  else if (rows === undefined && why.length > 1)
-    showWhy(io, failure, { nodes, phrases, lines: new LineIndex(failure.lines, events) });
+  else if (rows === undefined && why.length > 1) showWhy(io, failure, { nodes, phrases, lines });
   else showListing(io, events, { nodes, phrases, rows: rows ?? ROWS, toEnd: rows !== undefined });
 }
 

@@ -1,4 +1,4 @@
-import type { SourcePlace } from '@lockstep/simulator/trace';
+import type { LineChange, SourcePlace } from '@lockstep/simulator/trace';
 import type { Ref, VNode } from 'preact';
 import { useCallback, useEffect, useImperativeHandle, useMemo, useState } from 'preact/hooks';
 import type { Rerunner } from '../what-if.ts';
@@ -42,6 +42,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
   const goTo = useCallback((step: number) => setCursor(cursorAtStep(run, step)), [run]);
   useKeys(run, path, setCursor);
   const { marking, marked } = useMarking(run, goTo);
+  const { change, onChange } = useChange(run, setCursor);
   const show = (next: Run, parting: number | undefined): void => {
     setShown({ run: next, partsAtUs: parting });
     setCursor(cursorAtTime(next, parting ?? cursor.atUs));
@@ -79,7 +80,14 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
       <aside>
         {film && <System run={run} film={film} cursor={cursor} />}
         {hasSource && (
-          <Source run={run} step={cursor.step} line={marking.row?.line} editor={editor} onLine={goToLine} />
+          <Source
+            run={run}
+            step={cursor.step}
+            line={marking.row?.line}
+            change={change}
+            editor={editor}
+            onLine={goToLine}
+          />
         )}
       </aside>
       <main class="panels">
@@ -91,10 +99,26 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
           <Moment run={run} cursor={cursor} onPick={goTo} />
           <About run={run} />
         </div>
-        <States run={run} cursor={cursor} onPick={goTo} />
+        <States run={run} cursor={cursor} onPick={goTo} onChange={onChange} />
       </main>
     </div>
   );
+}
+
+/** Tracks the change that the user has clicked. If a saved page lacks its step, the cursor goes to its time. */
+function useChange(
+  run: Run,
+  move: (cursor: Cursor) => void,
+): { change: LineChange | undefined; onChange: (change: LineChange) => void } {
+  const [change, setChange] = useState<LineChange>();
+  const onChange = (next: LineChange): void => {
+    const [atUs, node] = next;
+    const step = run.steps.findIndex((one) => one.node === node && one.opener.atUs === atUs);
+    move(step < 0 ? cursorAtTime(run, atUs) : cursorAtStep(run, step));
+    // With a copy, a second click opens the line again.
+    setChange([...next]);
+  };
+  return { change, onChange };
 }
 
 /** Tracks the marked row of the profile, and finds the steps that sent and received its messages. */

@@ -16,7 +16,7 @@ interface Props {
 
 /** Shows a failure's first sentence, its evidence and the rule that it broke. */
 export function Report({ report, render = (text) => text, marking }: Props): VNode {
-  const { summary, profile, rows, rule, stack } = report;
+  const { summary, profile, rows, ran = [], rule, stack } = report;
   const list = (some: readonly ReportRow[]): VNode => (
     <ul class="evidence">
       {some.map(({ atMs, text, isViolation }) => (
@@ -39,6 +39,8 @@ export function Report({ report, render = (text) => text, marking }: Props): VNo
           {list(folded)}
         </details>
       )}
+      {ran.length > 0 && <p class="soft">{say('What some of your lines did')}</p>}
+      {ran.length > 0 && list(ran.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)))}
       {stack !== undefined && stack !== '' && <pre>{render(visibleLines(stack))}</pre>}
       {rule !== undefined && <p class="rule">{rule}</p>}
     </>

@@ -81,7 +81,7 @@ export class Run {
       if (effects === undefined) this.#effects.set(cause, [i]);
       else effects.push(i);
     }
-    this.lines = new LineIndex(view.lines, view.trace);
+    this.lines = new LineIndex(view.lines);
     this.history = new History(view.states);
     this.messages = [...this.#findMessages(), ...this.#findPackets()];
     this.roles = this.#spansOf(isRoleState);

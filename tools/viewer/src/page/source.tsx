@@ -1,4 +1,4 @@
-import { visibleText, type Action } from '@lockstep/simulator/trace';
+import { visibleText, type Action, type LineChange } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Run } from './run.ts';
@@ -10,6 +10,8 @@ interface Props {
   readonly step: number;
   /** The line of the profile's marked row. */
   readonly line?: number | undefined;
+  /** The change whose line the user has asked for. */
+  readonly change?: LineChange | undefined;
   readonly editor: Editor | undefined;
   /** Goes to the next step that ran a line, and returns the number of such steps. */
   readonly onLine: (id: number) => number;
@@ -23,7 +25,7 @@ interface Picked {
 }
 
 /** Shows the student's code, and marks the lines of the step at the cursor. */
-export function Source({ run, step, line: marked, editor, onLine }: Props): VNode {
+export function Source({ run, step, line: marked, change, editor, onLine }: Props): VNode {
   const { lines } = run;
   const code = useMemo(() => codeOf(run, step), [run, step]);
   const [picked, setPicked] = useState<Picked>();
@@ -42,6 +44,7 @@ export function Source({ run, step, line: marked, editor, onLine }: Props): VNod
     editor?.onOpen?.(lines.placeOf(line));
   };
   useEffect(() => void (marked && open(marked)), [marked]);
+  useEffect(() => change && open(change[2]), [change]);
   const link = (line: number): VNode => (
     <button type="button" class="link" onClick={() => open(line)}>
       <code>{visibleText(lines.nameOf(line))}</code>

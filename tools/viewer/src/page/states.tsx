@@ -1,6 +1,7 @@
 import { messageOf, RECEIVED, visibleText, type Work } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import { Changes, lastChanges, Writer, type Writers } from './changes.tsx';
 import type { Cursor } from './cursor.ts';
 import { formatTime, roleColour } from './drawing.ts';
 import { firstStep } from './first-step.ts';
@@ -74,7 +75,7 @@ interface Props {
 }
 
 /** Shows each node's state at the cursor, and highlights what the last step changed. */
-export function States({ run, cursor, onPick }: Props): VNode {
+export function States({ run, cursor, onPick, onChange }: Props & Pick<Writers, 'onChange'>): VNode {
   const { now, before } = useMemo(() => {
     const step = run.steps[cursor.step];
     const sequence = step?.events.at(-1)?.sequence ?? 0;
@@ -101,6 +102,11 @@ export function States({ run, cursor, onPick }: Props): VNode {
           held={now.get(node) ?? EMPTY}
           before={before.get(node) ?? EMPTY}
           atUs={cursor.atUs}
+          writers={{
+            run,
+            onChange,
+            changes: run.isDown(node, cursor.atUs) ? [] : lastChanges(run, node, cursor.atUs),
+          }}
           isActive={node === active}
           isDown={run.isDown(node, cursor.atUs)}
         >
@@ -180,12 +186,13 @@ interface CardProps {
   readonly held: Held;
   readonly before: Held;
   readonly atUs: number;
+  readonly writers: Writers;
   readonly isActive: boolean;
   readonly isDown: boolean;
   readonly children: VNode;
 }
 
-function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }: CardProps): VNode {
+function NodeCard({ run, node, held, before, atUs, writers, isActive, isDown, children }: CardProps): VNode {
   const groups = groupsOf(held, before);
   const role = [...held].find(([name]) => isRoleState(name))?.[1];
   const isRival = [...run.rivals].some(
@@ -204,9 +211,18 @@ function NodeCard({ run, node, held, before, atUs, isActive, isDown, children }:
         )}
       </h3>
       {[...groups].map(([group, names]) => (
-        <Group key={group} group={group} names={names} held={held} before={before} atUs={atUs} />
+        <Group
+          key={group}
+          group={group}
+          names={names}
+          held={held}
+          before={before}
+          atUs={atUs}
+          writers={writers}
+        />
       ))}
-      {groups.size === 0 && <p class="soft">{say('No state to show')}</p>}
+      <Changes writers={writers} atUs={atUs} />
+      {groups.size + writers.changes.length === 0 && <p class="soft">{say('No state to show')}</p>}
       {children}
     </article>
   );
@@ -226,12 +242,12 @@ function groupsOf(held: Held, before: Held): Map<string, string[]> {
   return new Map([...groups].sort(([a], [b]) => rank(a) - rank(b)));
 }
 
-interface GroupProps extends Pick<CardProps, 'held' | 'before' | 'atUs'> {
+interface GroupProps extends Pick<CardProps, 'held' | 'before' | 'atUs' | 'writers'> {
   readonly group: string;
   readonly names: readonly string[];
 }
 
-function Group({ group, names, held, before, atUs }: GroupProps): VNode {
+function Group({ group, names, held, before, atUs, writers }: GroupProps): VNode {
   const sorted = [...names].sort(byNumber);
   const [showsAll, setShowsAll] = useState(false);
   const hidden = showsAll || group === 'fields' ? 0 : Math.max(0, sorted.length - MAX_VALUES);
@@ -253,6 +269,7 @@ function Group({ group, names, held, before, atUs }: GroupProps): VNode {
             before={before.get(name)}
             atUs={atUs}
             held={held}
+            writers={writers}
           />
         ))}
       </dl>
@@ -260,7 +277,7 @@ function Group({ group, names, held, before, atUs }: GroupProps): VNode {
   );
 }
 
-interface ValueProps {
+interface ValueProps extends Pick<CardProps, 'writers'> {
   readonly name: string;
   readonly now: string | undefined;
   readonly before: string | undefined;
@@ -268,7 +285,7 @@ interface ValueProps {
   readonly held: Held;
 }
 
-function Value({ name, now, before, atUs, held }: ValueProps): VNode {
+function Value({ name, now, before, atUs, held, writers }: ValueProps): VNode {
   const [group = '', ...rest] = name.split('/');
   const shown = (value: string): string =>
     group === 'timers' ? describeTimer(Number(value), atUs) : visibleText(say(value));
@@ -295,6 +312,7 @@ function Value({ name, now, before, atUs, held }: ValueProps): VNode {
           </span>
         )}
       </dd>
+      {group !== 'disk' && <Writer writers={writers} name={rest.join('/')} value={now} />}
     </div>
   );
 }

@@ -3,15 +3,14 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import { cut, MAX_NAME } from '../../trace/bounded.ts';
-import { groupBy } from '../../trace/group-by.ts';
 import type { Stamp, Threw } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
 import { describeMessage, fateOf, methodOf } from '../calls.ts';
 import { factsOf, messageAt, restartOf } from '../facts.ts';
 import { isNested, quoteBriefly } from '../values.ts';
 import { say } from '../words.ts';
-import { fieldsReadAt } from './fields.ts';
+import { fieldOf, fieldsReadAt } from './fields.ts';
+import { describeNote } from './notes.ts';
 import { noteAt, stepOf } from './step.ts';
 import { FOLLOW } from './words.ts';
 
@@ -62,33 +61,45 @@ function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[]
     index.idOf({ file, line: Number(line) }),
   );
   const names = [...new Set(frames.slice(0, 2).flatMap((line) => fieldsReadAt(index, line)))];
-  const changes = names.flatMap((name) => shownChanges(run, at, name));
+  const changes = names.flatMap((name) => lastChange(run, at, name, index) ?? []);
   return [{ evidence: [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)] }];
 }
 
-/** Reads a field's last change from the node's visible state. For a list, that is the last time it got shorter. */
-function shownChanges(
+/** Shows a field's last change. For a list or a number, that is the last time it got smaller. */
+function lastChange(
   run: FailedRun<unknown>,
   { node, atMs }: Moment,
-  name: string,
-): (Evidence | Sentence)[] {
+  field: string,
+  index: LineIndex,
+): Evidence | Sentence | undefined {
   const bootMs = restartOf(run, node, 0, atMs)?.atMs ?? 0;
-  const pattern = new RegExp(`^(?:fields|inspect)/(?:len\\()?(?:[\\w.]+\\.)?${name}\\)?$`);
-  const own = (run.states ?? []).filter(
-    ([, atUs, where, state, value]) =>
-      where === node && value !== null && atUs / 1000 >= bootMs && atUs / 1000 <= atMs && pattern.test(state),
+  const isSinceBoot = (where: NodeId, ms: number): boolean => where === node && ms >= bootMs && ms <= atMs;
+  const own = (run.notes ?? []).filter(
+    (one) =>
+      isSinceBoot(one.node, one.atMs) && one.name?.includes(field) === true && fieldOf(one.name) === field,
   );
-  return groupBy(own, ([, , , state]) => state).flatMap((all): (Evidence | Sentence)[] => {
-    const field = all[0][3].slice(all[0][3].indexOf('/') + 1);
-    const shrunk = all.findLastIndex(([, , , , value], i) => Number(value) < Number(all[i - 1]?.[4]));
-    const position = shrunk > 0 ? shrunk : all.length - 1;
-    const [event, atUs, , , value] = all[position] ?? all[0];
-    const [before, after] = [all[position - 1]?.[4], value].map((text) => cut(text ?? '', MAX_NAME));
-    const values = { node, name: field, before: before ?? '', after: after ?? '' };
-    if (position === 0) return value === 'nil' ? [FOLLOW.say('still nil', values)] : [];
-    const at = { node, event, atMs: atUs / 1000, during: messageAt(run, node, atUs / 1000) };
-    return [stepOf(run, at, FOLLOW.say('changed to', values))];
-  });
+  const note = own.findLast(({ before, after }) => Number(after) < Number(before)) ?? own.at(-1);
+  if (note !== undefined) {
+    const { name = '', before, after } = note;
+    const lines = note.stack.slice(0, 1).map((id) => ({ id, name: index.nameOf(id) }));
+    const during = messageAt(run, node, note.atMs);
+    if (before === undefined || after === undefined) return noteAt(note, describeNote(note, index));
+    const { sentence } = stepOf(
+      run,
+      { ...note, event: 0, lines, during },
+      FOLLOW.say('changed to', { node, name, before, after }),
+    );
+    return { at: during ?? note, sentence };
+  }
+  const [first, second] = (run.states ?? []).filter(
+    ([, atUs, where, state, value]) =>
+      isSinceBoot(where, atUs / 1000) &&
+      value !== null &&
+      state.startsWith('fields/') &&
+      fieldOf(state) === field,
+  );
+  if (first?.[4] !== 'nil' || second !== undefined) return undefined;
+  return FOLLOW.say('still nil', { node, name: first[3].slice('fields/'.length) });
 }
 
 /** The Host's errors have none of the student's frames, so this finds the call that has just failed. */

@@ -31,3 +31,8 @@ export function fieldsReadAt(index: Pick<LineIndex, 'textOf'>, line: number): st
 }
 
 const KEYWORDS = ['for', 'if', 'const', 'let', '_'];
+
+/** Returns the field that a change is about: `log` for `state.log[3]`, `log.length` and `len(log)`. */
+export function fieldOf(name: string): string {
+  return /(\w+)\)?$/.exec(name.replaceAll(/\[.*?\]|\.has\(.*|\.(?:length|size)$/g, ''))?.[1] ?? '';
+}

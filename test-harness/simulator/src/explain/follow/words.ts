@@ -41,6 +41,12 @@ export const FOLLOW = sentences('follow', {
   overwrote: '{node} dropped {value} from its disk by overwriting "{key}" with {content}',
   wrote: '{node} wrote {what, }',
   'write lost': '{node} began to write {what, }, but a crash at {lost} discarded that write',
+  // What a line did.
+  'code/changed': '{node}: {what}{place}.',
+  'code/written': '{name} was changed',
+  'code/removed': '{name} was removed',
+  'code/left': '{node} left at `{what}`{place}.',
+  'code/skipped': '{node} skipped `{what}`{place}.',
   // Crashes.
   'later write kept': "{node}'s later write of {key} survived that crash.",
   restarted: '{node} restarted.',

@@ -1,0 +1,75 @@
+import { CallStack, type Statement } from '@lockstep/simulator/trace';
+import fc from 'fast-check';
+import { compileFunction } from 'node:vm';
+import { expect, test } from 'vitest';
+import { LineRecorder } from '../../../simulator/src/trace/line-recorder.ts';
+import { instrumentLines } from '../../src/bundle/line-calls.ts';
+
+function programOf(body: string): string {
+  return `return (() => { let term = 1, reads = 0; const log = [7], map = new Map([['a', {n: 1}]]);
+    const set = new Set(), next = () => 0, box = { get inner() { reads++; return log; } };
+    return new (class { #vote = 'n1'; state = { n: 1 }; async step() { let error; try {
+      ${body}
+    } catch (thrown) { error = thrown.message; }
+    return [error, term, reads, log, map, set, this.#vote, this.state]; } })().step(); })()`;
+}
+
+async function run(body: string): Promise<{ result: unknown; notes: string[] }> {
+  const statements: Statement[] = [];
+  const { js, enterName } = instrumentLines(
+    programOf(body).slice('return '.length),
+    ({ line }) => line,
+    statements,
+  );
+  const stack = new CallStack({ files: [], statements });
+  const recorder = new LineRecorder(stack);
+  recorder.begin('n1');
+  const result: unknown = await compileFunction(`return ${js}`, [enterName])(stack.enter);
+  const own = recorder.changes.notes.filter(({ stack: [line] }) => line === 4);
+  return {
+    result,
+    notes: own.map(({ kind, name, before, after }) => (name ? `${name} ${before} ${after}` : kind)),
+  };
+}
+
+const CASES: [code: string, ...notes: string[]][] = [
+  ['term = 0;', 'term 1 0'],
+  ['term = 1; term ??= 2;'],
+  ['this.#vote = await "n2";', 'vote "n1" "n2"'],
+  ['this.state.n++;', 'state.n 1 2'],
+  ['delete this.state.n;', 'state.n 1 undefined'],
+  ['term = this.state.n += 2;', 'state.n 1 3', 'term 1 3'],
+  ['[term, this.state.n] = [2, 3];', 'term 1 2', 'state.n 1 3'],
+  ['Object.assign(this.state, { n: 2 });', 'state {n: 1} {n: 2}'],
+  ['log[next()] = 8;', 'log[0] 7 8'],
+  ['log.push({ term });', 'log[1] undefined {term: 1}'],
+  ['log.push(...[1, 2].map((n) => n));', 'log.length 1 3'],
+  ['log.push(...log);', 'log[1] undefined 7'],
+  ['log.pop().missing();', 'log.length 1 0'],
+  ['map.set(`k${next()}`, 2);', 'map["k0"] undefined 2'],
+  ['map.get("a").n = 2;', 'map.get("a").n 1 2'],
+  ['{ const one = map.get("a"); one.n--; }', 'one.n 1 0'],
+  ['map.delete("a");', 'map["a"] {n: 1} undefined'],
+  ['set.add(term); set.clear();', 'set.has(1) false true', 'set.size 1 0'],
+  ['{ const own = []; for (let i = 0; i < 2; i++) own.push(i); }'],
+  ['box.inner.push(1);'],
+  ['set.push(1);'],
+  ['log.push(...this.missing);'],
+  ['({ term } = this.missing);'],
+  ['this.missing?.add(1); delete this.missing?.n;'],
+  ['for (const n of [1]) if (n) continue;', 'left'],
+  ['if (term > 5) term = 0;', 'skipped'],
+  ['if (term < 5) term = 0;', 'term 1 0'],
+];
+
+test.each(CASES)('notes what `%s` does', async (code, ...notes) => {
+  expect(await run(code)).toEqual({ notes, result: await compileFunction(programOf(code))() });
+});
+
+test('watching changes no state and no error message, and runs no getter', async () => {
+  const property = fc.asyncProperty(fc.shuffledSubarray(CASES, { maxLength: 6 }), async (cases) => {
+    const body = cases.map(([code]) => code).join('\n');
+    expect((await run(body)).result).toEqual(await compileFunction(programOf(body))());
+  });
+  await fc.assert(property, { seed: 1, numRuns: 40 });
+});

@@ -1,0 +1,48 @@
+import type { Sentence } from '@lockstep/sentences';
+import type { RunResult } from '../../suite/run.ts';
+import { cut, cutPhrase } from '../../trace/bounded.ts';
+import type { CodeNote } from '../../trace/change-log.ts';
+import type { CitedLine, LineIndex } from '../../trace/source-lines.ts';
+import { placeOf } from '../calls.ts';
+import { say } from './words.ts';
+
+/** With a value or a condition of this length, a row fits on one line. */
+const MAX_QUOTED = 56;
+
+/** Adds these notes to a result's lines, in words. */
+export function citing(result: RunResult, notes: readonly CodeNote[], index: LineIndex): RunResult {
+  if (result.lines === undefined || notes.length === 0) return result;
+  const cited = notes.map((note): CitedLine => {
+    const sentence = describeNote(note, index);
+    return { atMs: note.atMs, message: cut(String(sentence)), phrase: cutPhrase(sentence) };
+  });
+  return { ...result, lines: { ...result.lines, cited } };
+}
+
+/** Says what a line did. */
+export function describeNote(note: CodeNote, index: LineIndex): Sentence {
+  const { node, kind, stack } = note;
+  const place = placeOf(stack.map((id) => ({ id, name: index.nameOf(id) })));
+  const what = kind === 'changed' ? describeChange(note) : conditionAt(index, stack[0] ?? 0);
+  return say(`code/${kind}`, { node, what, place });
+}
+
+function describeChange({ name = '', before, after }: CodeNote): string | Sentence {
+  if (after === undefined) return say(before === undefined ? 'code/written' : 'code/removed', { name });
+  if (name.endsWith('<-')) return `${name} ${shortened(after)}`;
+  const isShort = before !== undefined && before.length + after.length <= MAX_QUOTED;
+  return isShort ? `${name} ${before} → ${after}` : `${name} = ${shortened(after)}`;
+}
+
+/** A formatter may put a long condition below its `if (`. */
+function conditionAt(index: LineIndex, line: number): string {
+  const first = index.textOf(line).trim();
+  const text = first.endsWith('(') ? first + index.textOf(line + 1).trim() : first;
+  return shortened(text.replaceAll(/^.*?(?=\bif\b)|(?: \{)?(?: \/\/ .*)?$/g, ''));
+}
+
+/** Cuts between words, so that a token stays whole and gets its short name. */
+function shortened(text: string): string {
+  const end = text.lastIndexOf(' ', MAX_QUOTED);
+  return text.length > MAX_QUOTED && end > MAX_QUOTED / 2 ? `${text.slice(0, end)} …` : cut(text, MAX_QUOTED);
+}
