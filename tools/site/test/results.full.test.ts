@@ -85,6 +85,18 @@ test('an exception in a handler is shown with a link to its line', async ({ open
   await tab.text('.cm-activeLine', 'JSON.parse');
 });
 
+test('a failure comes with its type error, its swallowed error and its prints', async ({ openLab }) => {
+  const tab = await openLab('#/lab/raft/start');
+  await pasteAll(tab);
+  await write(tab, RAFT_STEPS['0.2']);
+  const slip = "console.log('<b>asked</b>'); try { args.no.field; } catch {} const voteGranted = false;";
+  await write(tab, [['raft.ts', 'const voteGranted =', `${slip} const unused =`]]);
+  await tab.run('raft/0/three-servers');
+  await tab.text('.type-errors', 'does not exist');
+  await tab.text('.results .evidence', 'caught TypeError');
+  await tab.text('.results .prints', '<b>asked</b>');
+});
+
 test('failed tests run and are listed first, under a count of all runs, until "Stop"', async ({
   openLab,
 }) => {

@@ -112,11 +112,11 @@ export class Runner {
   }
 
   /** Records a run with the student's lines, unless the run hangs or the inserted calls change it. */
-  async recordWithLines(asked: AskedRun): Promise<Outcome> {
+  async recordWithLines(asked: AskedRun, unrecorded?: Outcome): Promise<Outcome> {
     const { name, files, entry } = this.#stack.implementation;
     if (files === undefined) return this.run(asked, true);
     this.#traced ??= loadCompiler().then((loaded) => loaded.compile(name, files, entry, true));
-    const [plain, code] = await Promise.all([this.run(asked, false), this.#traced]);
+    const [plain, code] = await Promise.all([unrecorded ?? this.run(asked, false), this.#traced]);
     const traced = plain.isFatal === true ? undefined : await this.run(asked, true, code);
     return traced?.traceHash === plain.traceHash ? traced : this.run(asked, true);
   }

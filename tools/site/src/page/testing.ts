@@ -90,7 +90,7 @@ export function useTesting(labs: readonly LabSummary[]): Testing {
           // The other runs would probably end in the same way, and each would take seconds.
           if (outcome.isFatal === true) throw new Error(say('The remaining runs were skipped.'));
           if (firstFailure(outcomes.get(test)) !== i || explanations.size >= MAX_EXPLAINED) continue;
-          const failure = (await runner.run(one, true)).view?.failure;
+          const failure = (await runner.recordWithLines(one, outcome)).view?.failure;
           if (failure !== undefined) explanations.set(test, failure);
         }
     };
