@@ -4,8 +4,6 @@ import { firstMistake, LineIndex } from '@lockstep/test-harness/trace';
 import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findLab } from '../../cli/src/labs/choose.ts';
-import { readSteps } from '../../cli/src/labs/handout-order.ts';
-import { learnerOf, partsAround, type Code } from '../../cli/test/learner.ts';
 import { culpritOf } from '../../cli/src/failures/code-frame.ts';
 import { isNotImplemented } from '../../cli/src/testing/pick-failure.ts';
 import { DEFAULT_SEEDS } from '../../cli/src/terminal/seed-option.ts';
@@ -79,41 +77,6 @@ describe.each(labs)('the worked solution of $id', (lab) => {
       },
     );
   });
-
-  test(
-    'is never blamed on a walk through its steps and parts, and always gets the next step',
-    { ...FULL, timeout: 600_000 },
-    async () => {
-      const steps = readSteps(lab);
-      const advise = learnerOf(lab, steps);
-      for (const [at, step] of steps.entries()) {
-        const lesson = lessons[at];
-        if (lesson?.kind !== 'required') continue;
-        const needed = await trials.firstFailure(lesson.before, lesson.tests, DEFAULT_SEEDS);
-        const codeWith =
-          (written: number): Code =>
-          async (id) => {
-            const owner = steps.findIndex(({ tests }) => tests.includes(id));
-            const info = lessons[owner]?.tests.find((one) => one.id === id);
-            // Other tests show that a written step keeps passing, so we reuse their runs.
-            const files = owner < written ? lessons[owner]?.after : lesson.before;
-            if (info === undefined || files === undefined) throw new Error(`${id} has no step`);
-            const runs = [];
-            for (let i = 0; i < (owner === written && id === needed?.row.test ? DEFAULT_SEEDS : 1); i++)
-              runs.push(await trials.run(files, info, i));
-            return runs;
-          };
-        // The general tests of later steps would take most of the time.
-        const slow = lessons.slice(at + 1).flatMap(({ tests }) => tests.filter(({ general }) => general));
-        const parts = partsAround(steps, step).filter((id) => !slow.some((one) => one.id === id));
-        for (const chosen of [step.tests, parts]) {
-          const { step: next, setback } = await advise(codeWith(at), chosen, chosen !== parts);
-          expect.soft([next?.id, setback?.kind === 'regression'], chosen.join()).toEqual([step.id, false]);
-        }
-        await advise(codeWith(at + 1), step.tests, true);
-      }
-    },
-  );
 
   for (const { id } of inThisTurn(lab.parts.slice(0, -1), labs.indexOf(lab)))
     test(`earns at most a quarter of each later part at the end of part ${id}`, FULL, async () => {

@@ -150,9 +150,10 @@ test("a step's report comes once, and is followed by one summary and one command
 
 test("a report has the code's last prints as text, but not the log of the layer below", async () => {
   const work = await workAt('kv', '10');
-  expect(await work.run('--test D/index-costs')).not.toContain('printed');
+  work.edit(/return version;/g, 'return -version;');
+  expect(await work.run('--test B/basic')).toMatch(/^(?!.*printed).*Replay it/);
   work.edit(/$/, "for (let i = 0; i < 20; i++) console.log('\\x1b[2Jline', i);");
-  const out = await work.run('--test D/index-costs');
+  const out = await work.run('--test B/basic');
   expect(out).toMatch(
     /last 8 of \d+0 printed lines \(--logs shows all\): \S+ ms \w+ \S+line 12 .*line 19 The/,
   );
