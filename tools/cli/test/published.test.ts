@@ -7,7 +7,7 @@ import manifest from '../../../package.json';
 import { termsOf } from '../src/commands/course/terms.ts';
 import { publicationsIn, writeLock, type Publication } from '../src/grading/lock-file.ts';
 import { writeFiles } from './run-cli.ts';
-import { cwd, grade, labs, TERM, useTerm } from './small-term.ts';
+import { cwd, grade, labs, run, TERM, useTerm } from './small-term.ts';
 
 useTerm();
 
@@ -34,7 +34,7 @@ test('an assignment keeps its release until the teacher asks for another', async
   expect((await grade('lab3a')).err).not.toContain('--update');
   expect(releaseOf('lab3a')).toBe(10);
   writeFiles(cwd, { 'grading.yaml': from('1.6.0') });
-  expect((await grade('lab3a')).err).toContain('their course differs in raft/A/');
+  expect((await grade('lab3a')).err).toContain('their course differs (raft/A/');
   expect(releaseOf('lab3a')).toBe(11);
 });
 
@@ -42,6 +42,18 @@ test("terms inside a later version's edition are recognized, even after their po
   const wrapped = (await publish(from('1.5.0'))).map((one) => ({ ...one, release: 11 }));
   const again = await publish(TERM.replace('points: 10', 'points: 15'), wrapped);
   expect(again.map(({ release }) => release)).toEqual([10, 11]);
+});
+
+test('a renamed assignment keeps its release, and a later week follows its lab', async () => {
+  const first = await publish(from('1.5.0').replace('B: 4 },', 'B: 4 }, testsFrom: 1.6.0,'));
+  const releases = async (settings: string) => (await publish(settings, first)).map(({ release }) => release);
+  expect(await releases(TERM.replace('lab3a', 'week1'))).toEqual([10, 11]);
+  expect(await releases(TERM.replace(', released: false', ''))).toEqual([10, 11, 11]);
+});
+
+test('a class without assignments is warned too if its tests are unknown', async () => {
+  writeFiles(cwd, { 'grading.yaml': 'version: lockstep-grading/1\nlabs: { raft: { tests: [raft/A/*] } }' });
+  expect((await run('grade class --config grading.yaml --dry-run')).err).toContain('There is no record');
 });
 
 test('a grading on newer tests changes nothing for students, and names the way back', async () => {

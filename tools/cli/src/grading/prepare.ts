@@ -128,7 +128,9 @@ export async function prepareGrading(
         ])
       : notesOnUnnamedLists(read);
   const notes = [
-    ...notesOnPublished(grading, read, published, earlier),
+    ...(options.config !== undefined && (isClass || published)
+      ? notesOnPublished(grading, read, published, earlier)
+      : []),
     ...grading.notes,
     ...ofTerm,
     ...(grading.termDays

@@ -2,6 +2,8 @@
 import {
   askedRelease,
   BadGrading,
+  findAssignment,
+  forAssignment,
   gradedRelease,
   isGradedForReal,
   resultsIn,
@@ -44,18 +46,38 @@ export async function publishedReleases(
   published: readonly Publication[] | undefined,
 ): Promise<Record<string, number | undefined>> {
   const releases: Record<string, number | undefined> = {};
-  for (const lab of labs.filter(({ id }) => read.config.labs === undefined || id in read.config.labs)) {
-    const own = publicationOf(published ?? [], lab.id, read.assignment?.name);
-    releases[lab.id] = published === undefined ? lastGraded(read) : own && (await releaseOf(own, read, lab));
-  }
+  for (const lab of labs.filter(({ id }) => read.config.labs === undefined || id in read.config.labs))
+    releases[lab.id] =
+      published === undefined ? oldestGraded(read) : await releaseOfLab(published, read, lab);
   return releases;
 }
 
-function lastGraded({ assignments = [] }: ReadConfig): number | undefined {
-  return assignments.flatMap((one) => gradedRelease(one.lab, gradedResults(one)) ?? []).at(-1);
+/** Students have the tests of the term's oldest results, whether or not their course was updated since. */
+function oldestGraded({ assignments = [] }: ReadConfig): number {
+  return Math.min(
+    CURRENT_RELEASE,
+    ...assignments.flatMap(({ lab, results }) => gradedRelease(lab, resultsIn(results)) ?? []),
+  );
 }
 
-/** An update used to put a newer version around the same terms. So look for the release that gives those terms. */
+/** A renamed or added assignment follows its lab, because releases can divide a lab's tests in different ways. */
+async function releaseOfLab(
+  published: readonly Publication[],
+  read: ReadConfig,
+  lab: LabInfo,
+): Promise<number | undefined> {
+  const settingsOf = ({ assignment = '' }: Publication): ReadConfig['assignment'] =>
+    findAssignment(read.assignments ?? [], assignment);
+  const ofLab = published.filter((one) => one.lab === lab.id);
+  const own =
+    publicationOf(ofLab, lab.id, read.assignment?.name) ??
+    ofLab.findLast((one) => !settingsOf(one)) ??
+    ofLab.at(-1);
+  const settings = own && settingsOf(own);
+  return own && releaseOf(own, settings ? forAssignment(read, settings) : read, lab);
+}
+
+/** Terms without a record may be older than their edition. So look for the release that gives those terms. */
 async function releaseOf({ release, points }: Publication, read: ReadConfig, lab: LabInfo): Promise<number> {
   if (release > CURRENT_RELEASE)
     throw new BadGrading(
@@ -99,7 +121,7 @@ export function notesOnPublished(
     const own = publicationOf(published ?? [], id, assignment);
     if (own === undefined) {
       const isDecided = (askedRelease(id, config) ?? gradedRelease(id, before)) !== undefined;
-      if (isDecided || (assignment ?? published) === undefined) return [];
+      if (isDecided) return [];
       return (
         `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +
         `Run "lockstep course" with --update and --config. Without a course, add "testsFrom: ${version}" to ${name}.`
@@ -115,9 +137,10 @@ export function notesOnPublished(
         `To grade it on theirs, add "testsFrom: ${versionOf(own.release)}" to ${name}.`
       );
     if (changed.length === 0 && own.release >= plan.edition) return [];
+    const listed = changed.length > 3 ? [...changed.slice(0, 3), '…'] : changed;
     return (
-      `Students' own runs of ${name} may give other points, because their course differs in ` +
-      `${changed.slice(0, 3).join(', ') || 'testsFrom'}. Run "lockstep course" with --update and --config.`
+      `Students' own runs of ${name} may give other points, because their course differs ` +
+      `(${listed.join(', ') || 'testsFrom'}). Run "lockstep course" with --update and --config.`
     );
   });
 }

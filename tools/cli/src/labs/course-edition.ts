@@ -25,12 +25,17 @@ export async function readEdition(course: string): Promise<Map<string, string>> 
   return name === undefined ? new Map() : unpack(join(course, 'lockstep', name));
 }
 
+/** Returns the release that wrote an edition. */
+export function releaseIn(files: ReadonlyMap<string, string>): number {
+  const { version = '' } = JSON.parse(files.get('package.json') ?? '{}') as { version?: string };
+  return releaseNamed(version) ?? CURRENT_RELEASE;
+}
+
 /** Returns an edition's terms by lab. Terms that record no release get the edition's. */
 export function termsIn(files: ReadonlyMap<string, string>): Map<string, CourseTerms> {
-  const { version = '' } = JSON.parse(files.get('package.json') ?? '{}') as { version?: string };
   const dated = (terms: CourseTerms): CourseTerms => ({
     ...terms,
-    release: terms.release ?? releaseNamed(version) ?? CURRENT_RELEASE,
+    release: terms.release ?? releaseIn(files),
     ...(terms.assignments && { assignments: terms.assignments.map(dated) }),
   });
   return new Map(

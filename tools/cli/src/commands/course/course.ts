@@ -11,7 +11,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { checkAssignments } from '../../grading/assignments.ts';
-import { lockFileOf, publicationsIn, readLock, writeLock } from '../../grading/lock-file.ts';
+import { lockFileOf, readLock, writeLock } from '../../grading/lock-file.ts';
 import { withStandIns } from '../../grading/own-layers.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { findLab } from '../../labs/choose.ts';
@@ -39,7 +39,7 @@ import {
 } from './handouts.ts';
 import { finishWrites, writeTogether } from './journal.ts';
 import { planUpdate, type Texts } from './merge.ts';
-import { ORIGINALS, readPrevious, type Previous } from './previous.ts';
+import { ORIGINALS, publishedIn, readPrevious, type Previous } from './previous.ts';
 import { reportCourse, reportReleases, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
 import { startersOf } from './starters.ts';
 import { refusePrivateFiles, termsOf } from './terms.ts';
@@ -77,7 +77,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
   const { config } = options;
   const published =
-    config === undefined || previous.terms.size > 0 ? publicationsIn(previous.terms) : readLock(config);
+    config === undefined || previous.labs.length > 0 ? publishedIn(previous) : readLock(config);
   const terms = new Map([
     ...previous.terms,
     ...(read === undefined ? [] : await termsOf(read, labs, published)),
@@ -123,7 +123,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   for (const [id, part] of Object.entries(solutions))
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
-  reportReleases(io, terms, config && lockFileOf(config));
+  reportReleases(io, terms, previous, config && lockFileOf(config));
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
   else reportCourse(io, target, edition, labs, options.config, read?.assignments?.[0]?.name);
   return EXIT.ok;

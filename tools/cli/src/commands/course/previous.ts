@@ -2,7 +2,8 @@ import { ownLayersOf } from '@lockstep/runs';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readEdition, tarballsOf, termsIn } from '../../labs/course-edition.ts';
+import { publicationsIn, type Publication } from '../../grading/lock-file.ts';
+import { readEdition, releaseIn, tarballsOf, termsIn } from '../../labs/course-edition.ts';
 import { referencePath } from './edition.ts';
 import { handoutText, isLimitsPage, isOfHandout } from './handouts.ts';
 import type { Texts } from './merge.ts';
@@ -55,6 +56,19 @@ export async function readPrevious(target: string, all: readonly LabInfo[]): Pro
     texts: new Map([...texts].filter(([path]) => !removed.some(({ id }) => path.startsWith(`labs/${id}/`)))),
     files,
   };
+}
+
+/** Lists what a course has published. A lab without terms has the tests of its edition. */
+export function publishedIn({ labs, terms, files }: Previous): Publication[] {
+  const stock = {
+    release: releaseIn(files),
+    points: {},
+    otherSuites: {},
+    hiddenPoints: 0,
+    summary: [],
+    rules: [],
+  };
+  return publicationsIn(new Map(labs.map(({ id }) => [id, terms.get(id) ?? stock])));
 }
 
 /** Earlier releases left out the end of a handout from this heading on. */

@@ -6,6 +6,7 @@ import { visibleLines } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicationsIn } from '../../grading/lock-file.ts';
+import { releaseIn } from '../../labs/course-edition.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { ownCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import type { Edition } from './edition.ts';
@@ -80,6 +81,7 @@ export function reportTerms(
 export function reportReleases(
   io: Io,
   terms: ReadonlyMap<string, CourseTerms>,
+  previous: Previous,
   lockFile: string | undefined,
 ): void {
   const say = (text: string): void => io.out(said(io, text));
@@ -90,6 +92,17 @@ export function reportReleases(
       `These keep the tests that they were published with, and newer tests are ungraded: ${names}. To grade one ` +
         `on the newer tests, add "testsFrom: ${versionOf(CURRENT_RELEASE)}" to its settings.`,
     );
+  const before = releaseIn(previous.files);
+  for (const { id } of previous.labs.filter((lab) => before < CURRENT_RELEASE && !terms.has(lab.id)))
+    say(
+      `${id} has no settings, so it now has this version's tests and points. To keep the earlier ones, give it ` +
+        `"testsFrom: ${versionOf(before)}" and use --config.`,
+    );
+  for (const [id, { assignments = [] }] of terms)
+    if (new Set(assignments.map(({ release }) => release)).size > 1)
+      say(
+        `The assignments of ${id} use different versions. A test that has changed its part may count twice, or never.`,
+      );
   if (lockFile !== undefined)
     say(`${lockFile} records the students' tests for the grader. Keep it beside the settings.`);
   else if (kept.length > 0)

@@ -1,4 +1,4 @@
-import { engine } from '@lockstep/runs';
+import { engine, ownLayersOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
 import { findLab, usableLabs } from '../../labs/choose.ts';
@@ -75,7 +75,7 @@ function describe(all: readonly LabInfo[]): z.infer<typeof labsSchema> {
 function showLab(io: Io, lab: LabInfo): void {
   const tests = lab.parts.flatMap((part) => part.tests);
   const points = tests.reduce((total, test) => total + test.points, 0);
-  const below = lab.layers.length === 0 ? '' : `, on ${lab.layers.join(', ')}`;
+  const below = lab.layers.length === 0 ? '' : `, on ${ownLayersOf(lab).join(', ')}`;
   const size = `${count(tests.length, 'test')}, ${formatPoints(points)} points`;
   const head = `${lab.entry} (contract ${lab.contract}${below}), ${size}`;
   io.out(`${io.colors.bold(lab.id)}  ${said(io, lab.title)}: ${said(io, head)}`);
