@@ -3,13 +3,14 @@ import {
   contains,
   detailOf,
   factsOf,
+  findPart,
   namedIn,
   noteAt,
   observationsOf,
   quote,
   restartOf,
 } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Stamp } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { DynamoSeen } from '../src/seen.ts';
 import type { Lost } from './leads.ts';
 import { say } from './words.ts';
@@ -102,15 +103,26 @@ export function* forgottenSubtotal(run: FailedRun<DynamoSeen>): Iterable<Finding
       .filter((at) => at.node === node && at.lostMs === undefined)
       .flatMap((at) => at.entries.map(([name, content]) => ({ at, name, content })))
       .filter(({ name }) => name.endsWith(counter));
-    const next = writes.find(({ at, content }) => at.atMs >= atMs && content === amount);
-    const old = writes.findLast(({ at, name }) => name === next?.name && at.event < next.at.event);
-    if (next === undefined || old?.content !== sum || old.at.atMs >= atMs) continue;
     // A correct subtotal, an unchanged entry or a counter of dots would look the same.
     if ([0, amount, amount - 1].includes(sum)) continue;
-    const [boot, key] = [restartOf(run, node, old.at.atMs, atMs), quote(old.name)];
-    const wrote = (at: Stamp, content: number) => ({ at, sentence: say('wrote', { node, key, content }) });
-    const booted = boot && noteAt(boot, say('booted', { node }));
-    const evidence = [wrote(old.at, sum), booted, wrote(next.at, amount)];
-    return yield { summary: say('subtotal ignored', { node, key, sum, amount }), evidence };
+    const latest = new Map(writes.filter(({ at }) => at.atMs < atMs).map((one) => [one.name, one]));
+    for (const old of latest.values()) {
+      const next = writes.find(({ at, name }) => at.atMs >= atMs && name === old.name);
+      const place = placeOf(sum, old.content);
+      if (next === undefined || place === undefined || placeOf(amount, next.content) !== place) continue;
+      // An entry that names another server may hold that server's subtotal in this place.
+      if (run.servers.some((other) => other !== node && contains(next.content, other))) continue;
+      const [boot, key] = [restartOf(run, node, old.at.atMs, atMs), quote(old.name)];
+      const rows = [old, next].map(({ at, content }) => ({
+        at,
+        sentence: say('wrote', { node, key, content: quote(content) }),
+      }));
+      const evidence = [...rows, boot && noteAt(boot, say('booted', { node }))];
+      return yield { summary: say('subtotal ignored', { node, key, sum, amount }), evidence };
+    }
   }
+}
+
+function placeOf(number: number, content: unknown): string | undefined {
+  return findPart(content, (part) => part === number)?.path.join();
 }

@@ -156,6 +156,39 @@ describe('a wrong result', () => {
     expect(story.explain()).toContain("c1's append <a> took effect twice.");
   });
 
+  describe('with a version that too few writes could have made', () => {
+    /** Two appends succeed, and the log has a harmless copy of the first one before the second. */
+    function begin(story: Story): ReturnType<Story['call']>[] {
+      return ['<a>', '<b>'].map((value, i) => {
+        const write = story.call(append(value));
+        for (let copies = 2 - i; copies > 0; copies--) write.log();
+        write.end(i + 1);
+        return write;
+      });
+    }
+
+    it.each([
+      [2, /^c1's putIf <p> was rejected before it was in the log(?![^]*append <b>)/],
+      [1, /^(?![^]*(putIf|<a>))n1 applied append <b>/],
+    ])('blames a late copy of a rejected putIf only if its version could match (%i)', (version, report) => {
+      const story = new Story();
+      const rejected = story.call({ op: 'put-if', key: 'k', value: '<p>', version });
+      rejected.end(false);
+      const [, second] = begin(story);
+      rejected.log();
+      second?.log();
+      story.run(append('<c>'), 4);
+      expect(story.explain()).toMatch(report);
+    });
+
+    it('says so if several duplicates may have made it', () => {
+      const story = new Story();
+      for (const write of begin(story)) write.log();
+      story.run(append('<c>'), 4);
+      expect(story.explain()).toMatch(/^2 writes had a duplicate[^]*<b>[^]*<a>/);
+    });
+  });
+
   it('says how far the server of a stale read had got', () => {
     const story = new Story();
     story.run(append('<a>'), 1);

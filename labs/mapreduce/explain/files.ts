@@ -19,7 +19,7 @@ export function rowsOf({ run }: JobRecord, file: File | undefined, most = 3): Ro
   return [...writers.map(startOf), ...steps];
 }
 
-/** Finds one of these files that was used although two attempts had written to it, or before it was complete. */
+/** Finds one of these files that was used although two attempts had written to it, or without its last block. */
 export function damagedFile(job: JobRecord, files: readonly File[]): Finding | undefined {
   for (const file of files) {
     const { path, node, reads, appends } = file;
@@ -28,14 +28,10 @@ export function damagedFile(job: JobRecord, files: readonly File[]): Finding | u
     // A worker may keep the output of many tasks in one file.
     if (new Set(appends.map(({ attempt }) => attempt?.task)).size > 2) continue;
     const first = appends[0]?.attempt;
-    const at = used.findIndex(({ attempt }) => first && attempt && attempt !== first);
-    const failed = used.slice(-1).find(({ error }) => error !== undefined);
-    const late = appends.find(({ attempt, atMs }) => attempt === first && atMs > (reads[0]?.atMs ?? atMs));
-    const wrong = used[at] ?? failed ?? (reads[0]?.during?.kind === 'received' ? late : undefined);
-    if (wrong === undefined) continue;
-    const values = { name: quote(path), attempt: nameOf(wrong.attempt), other: nameOf(first) };
-    const summary = say(at >= 0 ? 'two writers' : failed ? 'failed append' : 'read too early', values);
-    return { summary, evidence: rowsOf(job, file, 4), rule: at >= 0 ? say('rule/own files', {}) : undefined };
+    const second = used.find(({ attempt }) => first && attempt && attempt !== first)?.attempt;
+    if (second === undefined) continue;
+    const summary = say('two writers', { name: quote(path), attempt: nameOf(second), other: nameOf(first) });
+    return { summary, evidence: rowsOf(job, file, 4), rule: say('rule/own files', {}) };
   }
   return unflushed(job, files);
 }

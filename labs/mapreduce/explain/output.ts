@@ -1,9 +1,8 @@
 /* Goes back from a wrong output or counter through reduce, the intermediate files and map. */
 import { describeCall, factsOf, groupBy, observationsOf } from '@lockstep/test-harness/explain';
-import { quote, stepOf, type Finding } from '@lockstep/test-harness/explain';
+import { quote, type Finding } from '@lockstep/test-harness/explain';
 import { COORDINATOR } from '../src/boot.ts';
 import type { WrongCounter, WrongOutput } from '../src/seen.ts';
-import { hashOf } from '../src/sequential.ts';
 import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
 import { damagedFile, holdersOf, isUnread, rowsOf } from './files.ts';
 import type { Attempt, File, JobRecord } from './job.ts';
@@ -28,10 +27,7 @@ export function wrongOutput(job: JobRecord, { path, line, fault }: WrongOutput):
   const rewritten = holders.find((file) => attemptsAt(file) > 1);
   if (fault === 'mixed') return damagedFile(job, holders) ?? { evidence: rowsOf(job, rewritten, 6) };
   const cause =
-    wrongOrder(job, reducer) ??
-    wrongType(job, reducer) ??
-    cutShort(job, reducer, written) ??
-    wrongValues(job, reducer, word, written);
+    wrongOrder(job, reducer) ?? wrongType(job, reducer) ?? wrongValues(job, reducer, word, written);
   const summary = say(job.app.combine ? 'wrong combination' : 'right values', { attempt: nameOf(reducer) });
   const evidence = rowsOf(job, job.app.combine ? holders[0] : written);
   return cause ?? damagedFile(job, holders) ?? { summary, evidence };
@@ -42,17 +38,12 @@ function attemptsAt({ appends: [first] }: File): number {
   return first?.attempt?.task?.attempts.length ?? 0;
 }
 
-/** Names the rule of partitioning that sets all of a reduce attempt's foreign keys apart. */
+/** Names a key that a reduce attempt should not have got. */
 function wrongPartition(job: JobRecord, reducer: Attempt): Finding {
-  const keys = reducer.calls.map((call) => call.argument).filter((key) => job.taskOf(key) !== reducer.task);
-  const rules = [
-    job.app.partition !== undefined && 'own partition',
-    keys.every((key) => /\P{ASCII}/u.test(key)) && 'bytes of the key',
-    keys.length > 3 && keys.every((key) => hashOf(key) < 0) && 'top bit',
-  ] as const;
-  const rule = rules.find((one) => one !== false);
-  const summary = say('foreign key', { attempt: nameOf(reducer), key: quote(keys[0]) });
-  return keys.length === 0 ? {} : { summary, rule: rule && say(`rule/${rule}`, {}) };
+  const call = reducer.calls.find(({ argument }) => job.taskOf(argument) !== reducer.task);
+  if (call === undefined) return {};
+  const summary = say('foreign key', { attempt: nameOf(reducer), key: quote(call.argument) });
+  return { summary, rule: say(job.app.partition ? 'rule/own partition' : 'rule/default partition', {}) };
 }
 
 /** Finds two calls of reduce in a row whose keys are equal or out of order. */
@@ -94,34 +85,6 @@ function openFetch(job: JobRecord, reducer: Attempt, written: File): Finding | u
   return { summary, evidence: [{ at, sentence: describeCall(at) }, ...rowsOf(job, written)] };
 }
 
-/** Recognizes an attempt that reduced its first keys with all their values, and then committed without the rest. */
-function cutShort(job: JobRecord, reducer: Attempt, { path, renamed }: File): Finding | undefined {
-  const emitted = job.lines
-    .flatMap(({ keys }) => keys ?? [])
-    .filter((key) => job.taskOf(key) === reducer.task);
-  const keys = [...new Set(emitted)].sort(job.app.compare);
-  const { calls } = reducer;
-  const isStart = calls.every(({ argument }, i) => argument === keys[i]);
-  const isWhole = observationsOf(job.run, 'reduce-input')
-    .filter(({ event }) => calls.some((call) => call.event === event))
-    .every(({ seen }) => job.app.combine || seen.count === emitted.filter((key) => key === seen.key).length);
-  if (!renamed || !isStart || !isWhole || calls.length === 0 || calls.length === keys.length)
-    return undefined;
-  const values = { attempt: nameOf(reducer), count: calls.length, total: keys.length };
-  const rename = stepOf(
-    job.run,
-    renamed.use,
-    say('renamed', { node: renamed.use.node, name: quote(path), to: quote(renamed.to) }),
-  );
-  // The last keys may also be missing because no task mapped their lines.
-  return (
-    unmappedLine(job, job.lines, renamed.use.atMs) ?? {
-      summary: say('cut short', values),
-      evidence: [startOf(reducer), rename],
-    }
-  );
-}
-
 /** Finds a key for which reduce got too few or too many values, preferably `word`, and follows them from map. */
 function wrongValues(job: JobRecord, reducer: Attempt, word: string, written: File): Finding | undefined {
   const { run, app, lines } = job;
@@ -158,8 +121,6 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string, written: Fi
 
 /** Shows the line that was never counted or a task that ran twice, and the counter's last change. */
 export function wrongCounter(job: JobRecord, { name, count, expected }: WrongCounter): Finding {
-  if (Math.abs(count - expected) >= 1 && [expected | 0, expected >>> 0].includes(count))
-    return { summary: say('wrapped', { name, count, expected }) };
   const isLow = count < expected;
   const { attempts = [] } = [...job.maps, ...job.reduces].find((task) => task.attempts.length > 1) ?? {};
   const change = lastChange(job, name, isLow ? -1 : 1);

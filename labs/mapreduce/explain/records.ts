@@ -1,5 +1,12 @@
 /* Goes back from a line that map got wrongly, twice or never to the attempt that read it. */
-import { differenceOf, historyOf, quote, type Finding } from '@lockstep/test-harness/explain';
+import {
+  differenceOf,
+  factsOf,
+  hasString,
+  historyOf,
+  quote,
+  type Finding,
+} from '@lockstep/test-harness/explain';
 import { courseOf, startOf } from './attempts.ts';
 import type { JobRecord, Line } from './job.ts';
 import { say } from './words.ts';
@@ -27,7 +34,6 @@ export function cutLine({ run, lines, attempts, maps }: JobRecord): Finding[] {
   const rules = [
     text === `\ufeff${given}` && 'byte order mark',
     given.includes('\ufffd') && 'whole characters',
-    text.trim() === given.trim() && 'no trimming',
     maps.some((task) => task.path === path && task.start === cut) && 'splits',
   ] as const;
   const rule = rules.find((one) => one !== false);
@@ -43,26 +49,30 @@ export function unmappedLine(job: JobRecord, lines: readonly Line[], toMs: numbe
   if (line === undefined) return undefined;
   const { task, number, start, end, text } = line;
   const attempt = task.attempts.at(-1);
-  // A line's place in its split explains nothing if its neighbours weren't mapped either.
-  const isUnmapped = (some: readonly Line[]): boolean => some.every((one) => one.calls.length === 0);
-  const file = job.lines.filter((one) => one.task.path === task.path && one.text !== '');
-  const split = file.filter((one) => one.task === task);
-  if (text !== '' && isUnmapped(split.length > 1 ? split : file)) {
-    const reducer = job.attempts.find((one) => one.task !== undefined && job.reduces.includes(one.task));
-    return {
-      summary: say('task skipped', { task: task.name, path: task.path }),
-      evidence: [startOf(reducer)],
-    };
-  }
   const last = attempt?.calls.at(-1);
   const isSkipped = line.calls.length === 0 && (last === undefined || (last.hasReturned && last.atMs < toMs));
   const isLast = job.lines.findLast((one) => one.task.path === task.path) === line;
-  const kind = text === '' ? 'empty' : task.start === start ? 'first of a split' : isLast && 'last of a file';
+  // A line's place in its split explains nothing if its neighbours weren't mapped either.
+  const others = job.lines.filter((one) => one.task === task && one !== line);
+  const isAlone = others.length === 0 || others.some(({ calls }) => calls.length > 0);
+  const edge = task.start === start && start > 0 ? 'first of a split' : isLast && 'last of a file';
+  const kind = text === '' ? 'empty' : isAlone && edge;
   const values = { number, start, end, path: task.path, task: task.name, place: kind ? say(kind, {}) : '' };
   return {
     summary: say(isSkipped ? 'line skipped' : 'line unfinished', values),
-    evidence: [...courseOf(job, attempt, toMs), isSkipped && say('line', values)],
+    evidence: [
+      ...courseOf(job, attempt, toMs),
+      isSkipped && say(isUnread(job, task.path) ? 'input unread' : 'line', values),
+    ],
   };
+}
+
+/** True if the record is complete and has reads of other files, but none of this one. */
+function isUnread({ run }: JobRecord, path: string): boolean {
+  const reads = factsOf(run, 'used').filter(({ name }) => name === 'shared.read');
+  return (
+    factsOf(run, 'gap').length === 0 && reads.length > 0 && !reads.some(({ args }) => hasString(args, path))
+  );
 }
 
 /** Finds one of these lines that was mapped after its task's last write, although the task does use its disk. */

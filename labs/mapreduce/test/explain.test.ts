@@ -18,7 +18,7 @@ describe('the report on a wrong input to map', () => {
     [LINE, LINE.slice(0, 30), /only a part of line 1[^]*cut at byte 30[^]*belongs to the split/],
     [`\ufeff${LINE}`, LINE, /a copy of line 1[^]*ignoreBOM/],
     [`${LINE}é`, `${LINE}\ufffd`, /decode only whole lines/],
-    [`${LINE}\r`, LINE, /don't trim/],
+    [`${LINE}\r`, LINE, /a copy of line 1 .* lacks/],
   ])('compares %j with its copy %j', (line, given, report) => {
     const run = job('word-count', { splitBytes: 30 }, [line]).map('n1', [given]);
     expect(run.report('whole records')).toMatch(report);
@@ -52,16 +52,6 @@ describe('the report on a wrong output', () => {
       /^Two attempts wrote to the same file "m1": first map 1, attempt 1, and then map 1, attempt 2/,
     ],
     [
-      'a failed append',
-      reduced(job().maps().append('n1', 'm1', ' dd', 'io').serve('m1', 'bb'), 1),
-      /^An append to "m1" failed during map 1, attempt 1/,
-    ],
-    [
-      'a file that was read too early',
-      reduced(job().maps().serve('m1', 'bb').append('n1', 'm1', ' dd').serve('m0', 'aa bb'), 1),
-      /^A worker read "m1" before map 1, attempt 1 had finished/,
-    ],
-    [
       'an unread part of a file',
       reduced(job().maps().serve('m0', 'aa').serve('m1', 'bb cc'), 1),
       /^A map task wrote "bb" to "m0", but no worker had read that part/,
@@ -76,10 +66,18 @@ describe('the report on a wrong output', () => {
     expect(onOutput(run)).toMatch(report);
   });
 
+  it.each([
+    ['in/0', /^No worker called map for line 1[^]*file's last line/],
+    ['in/1', /^No worker called map for line 1[^]*No worker read any part of in.0/],
+  ])('tells a lost line from an input that was never read, if a worker read %s', (path, report) => {
+    const run = job('word-count', {}, ['bb']).use('n1', 'shared.read', { path, offset: 0 });
+    expect(onOutput(run.reduce())).toMatch(report);
+  });
+
   it('follows a partial output to the attempt that wrote it, although a later one has begun', () => {
     const run = shuffled().reducing(['aa', 1]).call('n2', 'c', { kind: 'reduce' });
     expect(onOutput(run.see('n2', { kind: 'reducing', key: 'aa' }).commit())).toMatch(
-      /^The output of reduce 0, attempt 1 was committed after only the first 1 of its 3 keys[^]*renamed "out\/tmp"/,
+      /^Map emitted the key "bb", but reduce 0, attempt 1 never/,
     );
   });
 
@@ -105,10 +103,8 @@ describe('the report on a wrong output', () => {
 
   it.each<[AppName, string[], RegExp]>([
     ['ordered', ['aa', 'bb'], /belongs to another reduce task[^]*partition function replaces/],
-    ['word-count', ['é', 'ü'], /no misplaced key is plain ASCII/],
-    ['word-count', ['a', 'b', 'c', 'd', 'e'], /top bit set/],
-    ['word-count', ['a', 'é', 'aa', 'bb', 'cc'], /belongs to another reduce task\.$/],
-  ])('gives a rule of %s only if it fits all of the misplaced keys %j', (app, keys, report) => {
+    ['word-count', ['é', 'ü'], /belongs to another reduce task[^]*UTF-8 bytes/],
+  ])('states how %s partitions the misplaced keys %j', (app, keys, report) => {
     const run = job(app, { reduceTasks: 97 }).reduce(...keys.map((key) => [key, 1] as const));
     expect(onOutput(run, 'misplaced')).toMatch(report);
   });
@@ -117,10 +113,6 @@ describe('the report on a wrong output', () => {
 describe('the report on a wrong counter', () => {
   const onCounter = (run: RecordedJob, count: number, expected: number): string =>
     run.report('counters', { lead: { kind: 'counter', name: 'words', count, expected } });
-
-  it('recognizes a value that was cut to 32 bits', () => {
-    expect(onCounter(job(), 705_032_704, 5_000_000_000)).toContain('32-bit');
-  });
 
   it('names an empty line that was never mapped', () => {
     expect(onCounter(job('word-count', {}, ['aa', '']).map('n1', ['aa']), 1, 2)).toContain('is empty');

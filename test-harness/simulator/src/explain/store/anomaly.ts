@@ -8,6 +8,8 @@ export interface Anomaly {
   readonly repeated?: Operation | undefined;
   /** True if only a version suggests that the write was repeated, and no value shows it. */
   readonly isGuess?: boolean;
+  /** For a guess: all writes with a copy that may have made that version. `repeated` is the first. */
+  readonly suspects?: readonly Operation[];
   readonly missed?: Operation | undefined;
   /** @deprecated It's never set. */
   readonly mismatch?: Pick<Anomaly, 'key' | 'operation'> & { readonly expected: Operation['output'] };
@@ -40,7 +42,8 @@ export function findAnomaly(store: StoreRun): Anomaly | undefined {
       if (repeated !== undefined) return { key, operation, repeated };
       const missed = missedBy(operation, key, writes) ?? uncounted(operation, key, writes);
       if (missed !== undefined) return { key, operation, missed };
-      return { key, operation, repeated: suspectedCopy(operation, key, writes), isGuess: true };
+      const suspects = suspectsOf(operation, key, writes);
+      return { key, operation, repeated: suspects[0], suspects, isGuess: true };
     }),
   );
   return found.find(({ isGuess }) => isGuess !== true) ?? found.find(({ repeated }) => repeated);
@@ -53,20 +56,25 @@ function isSurplusIn(value: string, { input, output, copies }: Operation): boole
   return input.op === 'append' && value.split(input.value).length > 2;
 }
 
-/** If an operation found a version that too few writes could have made, returns the write that was copied last. */
-function suspectedCopy(
-  operation: Operation,
-  key: string,
-  writes: readonly Operation[],
-): Operation | undefined {
+/** If an operation found a version that too few writes could have made, returns the writes with a spare copy. */
+function suspectsOf(operation: Operation, key: string, writes: readonly Operation[]): Operation[] {
   const endMs = operation.returned?.atMs ?? 0;
-  const copyMs = ({ copies }: Operation): number =>
-    copies.slice(1).findLast(({ atMs }) => atMs <= endMs)?.atMs ?? 0;
-  if (writes.includes(operation) && copyMs(operation) > 0) return operation;
+  const spareMs = ({ copies, returned, output }: Operation): number =>
+    copies.findLast(
+      ({ atMs }, i) => atMs <= endMs && (i > 0 || (output === false && atMs > (returned?.atMs ?? atMs))),
+    )?.atMs ?? -1;
   const possible = writes.filter(({ called, output }) => called.atMs <= endMs && output !== false);
   const version = entryOf(operation, key)?.version ?? versionIn(operation.output) ?? 0;
-  const copied = possible.filter(copyMs).sort((a, b) => copyMs(b) - copyMs(a));
-  return version > possible.length ? copied[0] : undefined;
+  if (version <= possible.length) return spareMs(operation) < 0 ? [] : [operation];
+  // Up to the last write whose version is its place in the log, no spare copy had an effect.
+  const firstMs = ({ copies }: Operation): number => copies[0]?.atMs ?? Infinity;
+  const logged = possible.filter((write) => firstMs(write) <= endMs).sort((a, b) => firstMs(a) - firstMs(b));
+  const sound = logged.findLastIndex(({ output }, i) => output === i + 1) + 1;
+  const fromMs = logged[sound - 1]?.copies[0]?.atMs ?? 0;
+  return writes
+    .filter(({ input }) => input.op !== 'put-if' || (sound <= input.version && input.version < version))
+    .filter((write) => spareMs(write) >= fromMs)
+    .sort((a, b) => spareMs(b) - spareMs(a));
 }
 
 /** Returns a write that an operation had to see: it had returned earlier, or the operation saw another part of it. */

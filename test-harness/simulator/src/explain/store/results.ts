@@ -19,7 +19,8 @@ export function* explainAnomaly(store: StoreRun, anomaly: Anomaly): Iterable<Fin
   const { key, operation, repeated, missed } = anomaly;
   const answer = store.answerAt(operation.returned);
   const source = explainSource(store, operation);
-  if (repeated !== undefined) return yield* [explainRepeated(store, repeated, anomaly), source];
+  if (repeated !== undefined)
+    return yield* [...explainSuspects(store, anomaly.suspects ?? [repeated], anomaly), source];
   if (missed === undefined || answer === undefined) return yield source;
   const story = [source, explainMissed(store, missed, anomaly, answer)];
   // A write may also vanish when its shard moves.
@@ -71,6 +72,23 @@ function describeCopies({ run }: StoreRun, write: Operation, copies: Operation['
     const fate = reply === copy.call.returned?.reply ? 'arrived, answered' : 'arrived, reply lost';
     return { at: copy, sentence: say(reply ? fate : 'arrived', { ...values, reply: quote(reply?.value) }) };
   });
+}
+
+/** A duplicate in the log is usually harmless, so this picks none of several. */
+function explainSuspects(store: StoreRun, suspects: readonly Operation[], anomaly: Anomaly): Finding[] {
+  const unlogged = suspects.find(
+    ({ output, copies, returned }) => output === false && (copies[0]?.atMs ?? 0) > (returned?.atMs ?? 0),
+  );
+  if (unlogged !== undefined) {
+    const { evidence = [] } = explainSource(store, unlogged);
+    const summary = say('rejected, then logged', { write: nameOf(unlogged) });
+    return [{ summary, evidence: [...evidence, ...describeCopies(store, unlogged, unlogged.copies)] }];
+  }
+  const doubt = suspects.length > 1 && say('suspects', { count: suspects.length });
+  return [
+    { evidence: [doubt] },
+    ...suspects.slice(0, 2).map((write) => explainRepeated(store, write, anomaly)),
+  ];
 }
 
 function explainRepeated(store: StoreRun, write: Operation, { key, operation, isGuess }: Anomaly): Finding {

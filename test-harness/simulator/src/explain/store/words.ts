@@ -13,6 +13,8 @@ export const STORE = sentences('store', {
   'lagging read': '{node} answered {operation} before it had applied {write}.',
   twice: '{write} took effect twice.',
   'rejected, then applied': '{write} was rejected, but one of its copies took effect.',
+  'rejected, then logged':
+    '{write} was rejected before it was in the log, and a copy of it was applied later.',
   'twice, forgotten':
     "{write} arrived twice, and between the two copies {node} restored state without that clerk's id.",
   'shared id': '{write} had no effect, and the clerks {clerk} and {other} use the same id, {id}.',
@@ -38,6 +40,7 @@ export const STORE = sentences('store', {
     'Raft still granted {node} a lease, although its last confirmed calls were sent {age} earlier.',
   // The copies of a write.
   applied: '{node} applied {write} at index {index}.',
+  suspects: "{count} writes had a duplicate at that point, and the results don't show which one took effect.",
   arrived: '{node} received {write}, and never replied.',
   'arrived, answered': '{node} received {write}, and replied {reply}.',
   'arrived, reply lost': '{node} received {write}, and replied {reply}, which the clerk never saw.',
