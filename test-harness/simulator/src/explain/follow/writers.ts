@@ -1,13 +1,15 @@
 /* Picks a few things that the student's lines did before a failure. They ran, but they need not be wrong. */
-import type { NodeId } from '@lockstep/api';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
+import { groupBy } from '../../trace/group-by.ts';
 import type { Fact } from '../../trace/record.ts';
 import { leadOf } from '../facts.ts';
 import { fieldOf } from './fields.ts';
 
-const MAX_NOTES = 3;
+/** The most notes, and the most lines that they name with their callers. */
+const MAX_NOTES = 4;
+const MAX_LINES = 5;
 
 /** A reader who looks up a line also sees this many lines on each side. */
 const IN_VIEW = 5;
@@ -25,66 +27,78 @@ interface Story {
 
 /**
  * Returns a wrong value's last writer, what the wrong step did, and a condition in a step of the evidence. If there is
- * room, it adds the last new things that the named nodes did. The stacks have only the lines to name.
+ * room, it adds the last new things that the nodes did. The stacks have only the lines to name.
  */
 export function notesBehind(run: FailedRun<unknown>, { text, wrong, evidence }: Story): CodeNote[] {
   const { node = run.violation.node, atMs = run.endMs } = wrong ?? {};
   const past = (run.notes ?? []).filter((note) => note.atMs <= atMs);
-  const named = new Set<NodeId | undefined>([node, ...text.split(/\W+/)]);
-  const ofNamed = past.filter((note) => named.has(note.node));
-  const own = ofNamed.length > 0 ? ofNamed : past;
-  const news = firstsIn(own).reverse();
-  const stepAt = (at: Moment | undefined): CodeNote[] => (at ? past.filter(isDuring(at)).reverse() : []);
-  const step = stepAt(wrong);
-  const changes = step.filter(isChange);
+  const named = new Set([node, ...text.split(/\W+/)]);
+  const involved = new Set([...named, ...evidence.map(({ at }) => at?.node)]);
+  const ofInvolved = past.filter((note) => involved.has(note.node));
+  const news = firstsIn(ofInvolved.length > 0 ? ofInvolved : past, (note) => `${note.node} ${siteOf(note)}`);
+  const order = new Map(firstsIn(past, pathOf).map((note, i) => [pathOf(note), i]));
+  const during = (moments: readonly (Moment | undefined)[]): CodeNote[] =>
+    moments
+      .flatMap((at) => (at === undefined ? [] : past.filter(isDuring(at)).reverse()))
+      .sort((a, b) => (order.get(pathOf(a)) ?? 0) - (order.get(pathOf(b)) ?? 0));
+  const step = during([wrong ?? { node: node ?? '', atMs }]);
   const isWriter = isWriterIn(text, leadOf<LostValue>(run, 'lost')?.text);
-  const writer = changes.find(isWriter) ?? own.findLast(isWriter);
-  const act =
-    news.find((note) => changes.includes(note)) ?? changes[0] ?? step.find(({ kind }) => kind === 'left');
-  const picked = [...new Set([writer, act])].filter((note) => note !== undefined);
-  const quoted = evidence.flatMap(({ line }) => line?.id ?? []);
-  const inView = (notes: readonly CodeNote[]): number[] => [
-    ...quoted,
-    ...notes.flatMap(({ stack }) => stack.slice(0, 2)),
-  ];
-  const kinds = [
-    evidence.flatMap(({ at }) => stepAt(at)).filter(isCondition),
-    news.filter(isCondition),
-    news.filter(isChange),
-    past.filter(isCondition).reverse(),
+  const writer = step.find(isWriter) ?? past.findLast((note) => named.has(note.node) && isWriter(note));
+  const act = step.find(isChange) ?? (wrong && step[0]);
+  const further = [
+    during([wrong, ...evidence.map(({ at }) => at)]).filter((note) => !isChange(note)),
+    news,
+    firstsIn(past.filter(isChange), siteOf),
+    news,
     news,
   ];
-  for (const notes of kinds) {
-    const known = inView(picked);
-    const note = notes.find(({ stack: [line = 0] }) => isApart(line, known));
-    if (note !== undefined && picked.length < MAX_NOTES) picked.push(note);
-  }
-  // A change is often in a helper, and then its caller says why it happened.
-  return picked.map((note, i) => {
-    const [line = 0, caller = line] = note.stack;
-    return {
-      ...note,
-      stack: isApart(caller, [line, ...inView(picked.slice(0, i))]) ? [line, caller] : [line],
-    };
-  });
+  return pick(
+    [...new Set([writer, act])],
+    further,
+    evidence.flatMap(({ line }) => line?.id ?? []),
+  );
 }
 
-function isApart(line: number, others: readonly number[]): boolean {
-  return others.every((other) => Math.abs(line - other) > IN_VIEW);
+/** Takes the direct notes, and from each further list the first note that leads to another part of the code. */
+function pick(
+  direct: readonly (CodeNote | undefined)[],
+  further: readonly (readonly CodeNote[])[],
+  quoted: readonly number[],
+): CodeNote[] {
+  const picked: CodeNote[] = [];
+  const lines: number[] = [];
+  const isApart = (line = 0): boolean =>
+    [...quoted, ...lines].every((other) => Math.abs(line - other) > IN_VIEW);
+  const take = (note: CodeNote | undefined): void => {
+    if (note === undefined || picked.length === MAX_NOTES || lines.length >= MAX_LINES) return;
+    const [line = 0, caller = line] = note.stack;
+    const start = lines.push(line) - 1;
+    // A change is often in a helper, and then its caller says why it happened.
+    if (isApart(caller) && lines.length < MAX_LINES) lines.push(caller);
+    picked.push({ ...note, stack: lines.slice(start) });
+  };
+  for (const note of direct) take(note);
+  for (const notes of further) take(notes.find(({ stack }) => isApart(stack[0])));
+  return picked;
 }
 
 function isChange({ kind }: CodeNote): boolean {
   return kind === 'changed';
 }
 
-function isCondition({ kind }: CodeNote): boolean {
-  return kind !== 'changed';
+function siteOf({ kind, stack }: CodeNote): string {
+  return `${kind} ${stack[0]}`;
 }
 
-/** Keeps each line's first note on each node. The end of a run is mostly heartbeats and retries, which repeat those. */
-function firstsIn(notes: readonly CodeNote[]): CodeNote[] {
-  const seen = new Set<string>();
-  return notes.filter(({ node, kind, stack }) => seen.size < seen.add(`${node} ${kind} ${stack[0]}`).size);
+function pathOf(note: CodeNote): string {
+  return `${siteOf(note)} ${note.stack[1]}`;
+}
+
+/** Keeps the first note with each key, latest first. The end of a run is mostly heartbeats and retries of those. */
+function firstsIn(notes: readonly CodeNote[], keyOf: (note: CodeNote) => string): CodeNote[] {
+  return groupBy(notes, keyOf)
+    .map(([first]) => first)
+    .reverse();
 }
 
 /** A handler that waits for its disk does its work in one step, and replies in another. */
@@ -102,7 +116,8 @@ function isWriterIn(text: string, lost: string | undefined): (note: CodeNote) =>
   const named = new Set([...pairs].map(([, word, value]) => `${word} ${value}`));
   return ({ name = '', before = '', after = '' }) => {
     if (lost !== undefined && before.includes(lost)) return !after.includes(lost) && !/…|items?]/.test(after);
-    const field = /^\d+$/.test(after) ? fieldOf(name) : '';
+    if (!/^\d+$/.test(after) || !text.includes(after)) return false;
+    const field = fieldOf(name);
     return [field, field.replace(/.*(?=[A-Z])/, '')].some((word) =>
       named.has(`${word.toLowerCase()} ${after}`),
     );
