@@ -32,11 +32,14 @@ interface Props {
   readonly handle?: Ref<Viewer>;
 }
 
+interface Shown {
+  readonly run: Run;
+  readonly partsAtUs?: number | undefined;
+}
+
 /** The whole page. All its parts show the same run at the same cursor position. */
 export function App({ original, rerunner, editor, handle = null }: Props): VNode {
-  const [{ run, partsAtUs }, setShown] = useState<{ run: Run; partsAtUs?: number | undefined }>({
-    run: original,
-  });
+  const [{ run, partsAtUs }, setShown] = useState<Shown>({ run: original });
   const path = useMemo(() => run.view.why.map(({ sequence }) => run.stepOf(sequence)), [run]);
   const [cursor, setCursor] = useState<Cursor>(() => cursorAtStep(run, firstStep(run)));
   const goTo = useCallback((step: number) => setCursor(cursorAtStep(run, step)), [run]);
