@@ -24,6 +24,11 @@ export function unfinished(job: JobRecord): Finding[] {
   const loop = keepsThrowing(job) ?? missingInput(job, failed);
   if (loop !== undefined) return [loop];
   if (attempts.some(({ calls }) => calls.some(({ atMs }) => atMs > lateMs))) return repeated(job, -1);
+  // While the coordinator's handlers keep throwing, no single task is to blame.
+  const errors = factsOf(run, 'replied').filter(
+    ({ node, error }) => node === COORDINATOR && error !== undefined,
+  );
+  if (errors.filter(({ atMs }) => atMs > lateMs).length > 1) return [...stalledCalls(run)];
   const unmapped = lines.find(
     ({ keys, text, calls }) => keys && text && !calls.some((one) => one.hasReturned),
   );

@@ -176,6 +176,11 @@ describe("the report on a job that doesn't end", () => {
   ])('goes back to %s', (_, run, report) => {
     expect(run.wait(5_000).report('job completion')).toMatch(report);
   });
+
+  it("blames no task while the coordinator's handler keeps throwing", () => {
+    const run = times(3, half().wait(5_000), (one) => one.call('n2', 'c', undefined, false, 'broken'));
+    expect(run.report('job completion')).not.toContain('stuck at');
+  });
 });
 
 describe('the report on a task that keeps running', () => {

@@ -41,11 +41,11 @@ export class RecordedJob {
   }
 
   /** A call, whose reply may be lost. A reply with a value from the coordinator starts an attempt. */
-  call(node: string, to: string, value?: unknown, isLost = false): this {
+  call(node: string, to: string, value?: unknown, isLost = false, error?: Replied['error']): this {
     const message = { scope: '', method: to === 'c' ? 'next' : 'fetch', value: {}, bytes: 0 };
     const call: Sent = { kind: 'sent', ...this.#stamp(node), to, ...message, deadlineMs: this.#nowMs + 3 };
     const received: Received = { kind: 'received', ...this.#stamp(to), call };
-    const answer = { call, received, value, bytes: 0, error: undefined };
+    const answer = { call, received, value, bytes: 0, error };
     const reply: Replied = { kind: 'replied', ...this.#stamp(to), ...answer };
     const returned: Returned = { kind: 'returned', ...this.#stamp(node), call, reply, isInTime: true };
     this.#facts.push(Object.assign(call, { received, reply }), received, reply);

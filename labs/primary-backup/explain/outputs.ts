@@ -82,6 +82,10 @@ function deadBranch(run: Run, number: number, live: MachineRecord): Finding {
     return { summary, evidence: [claim], rule: say('rule/alone', {}) };
   }
   if (!hasHeard) {
+    // A primary that has won an epoch is alone until it has copied its machine, so it had no one to wait for.
+    const won = observationsOf(run, 'won').findLast(({ atMs }) => atMs <= sent.atMs);
+    if (won?.seen.server === made.node && live.copy === undefined)
+      return { summary: say('won without a copy', { ...values, epoch: won.seen.epoch }) };
     const rule = say(live.copy === undefined ? 'rule/output' : 'rule/output or promotion', {});
     return { summary: say('unacknowledged', values), evidence, rule };
   }

@@ -29,6 +29,8 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
     '{from} sent packet {number} before {live} had acknowledged the log up to it, and then {live} took ',
     'over without it.',
   ],
+  'won without a copy':
+    '{live} took over without a copy of the machine, although {from} had won epoch {epoch} and gone on alone.',
   'left the log': [
     '{from} sent packet {number} from instruction {due} after hearing from {live}, but {live} took over ',
     'at instruction {count}.',

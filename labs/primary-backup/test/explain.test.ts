@@ -188,6 +188,11 @@ describe('a packet that the live machine does not produce', () => {
   ])('is explained if it went out after %s', (_, steps, report) => {
     expect(explain(wrongPacket, violation, made('n1', 10), won('n2', 30), ...steps)).toMatch(report);
   });
+
+  it("isn't blamed on a primary that had won the right to go on alone", () => {
+    const steps = [won('n1', 5), made('n1', 10), sent(20), won('n2', 30, 3)];
+    expect(explain(wrongPacket, violation, ...steps)).toMatch(/^n2 took over without a copy/);
+  });
 });
 
 it('an output that breaks the Output Rule is shown with the last reply before it', () => {

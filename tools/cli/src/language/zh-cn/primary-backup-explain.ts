@@ -20,6 +20,7 @@ export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
     '{live} 赢得下一个纪元之后，{from} 才发出数据包 {number}，而 {live} 上的客户程序不会产生这个包。',
   unacknowledged:
     '{live} 还没有确认数据包 {number} 之前的日志，{from} 就发出了它，随后 {live} 在缺少它的情况下接管了服务。',
+  'won without a copy': '{from} 已赢得纪元 {epoch} 并独自继续运行，{live} 却在没有机器副本的情况下接管了。',
   'left the log': [
     '{from} 收到 {live} 的消息后发出了第 {due} 条指令产生的数据包 {number}，',
     '{live} 却在第 {count} 条指令处就接管了服务。',
