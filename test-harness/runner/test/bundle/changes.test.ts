@@ -66,6 +66,12 @@ test.each(CASES)('notes what `%s` does', async (code, ...notes) => {
   expect(await run(code)).toEqual({ notes, result: await compileFunction(programOf(code))() });
 });
 
+test('a long loop makes few notes, and leaves no outdated value as the last one', async () => {
+  const { notes } = await run('while (term < 1000) term++;');
+  expect(notes.length).toBeLessThan(20);
+  expect(notes.at(-1)).toBe('term undefined undefined');
+});
+
 test('watching changes no state and no error message, and runs no getter', async () => {
   const property = fc.asyncProperty(fc.shuffledSubarray(CASES, { maxLength: 6 }), async (cases) => {
     const body = cases.map(([code]) => code).join('\n');

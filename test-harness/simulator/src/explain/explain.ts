@@ -68,7 +68,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
     return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
   });
-  const text = `${String(summary ?? '')} ${verdict.message}`;
+  const text = String(summary ?? verdict.message);
   const story = { text, wrong: first?.finding.wrong?.at ?? first?.head, evidence };
   const cited = citing(result, unbegunIn(verdict) === undefined ? notesBehind(run, story) : [], lines);
   if (opening === undefined) return cited;

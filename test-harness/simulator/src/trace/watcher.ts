@@ -20,7 +20,7 @@ interface Reading {
   readonly text: string | undefined;
 }
 
-/** How many changes one line can note in a step. A loop may make millions. */
+/** How many changes one site can note in a step. A loop may make millions. */
 const MAX_REPEATS = 12;
 
 /** How many lines of its stack a note keeps. */
@@ -35,7 +35,7 @@ export class Watcher {
   log: ChangeLog | undefined = undefined;
   /** While this is set, the code's functions refuse to start. So a getter or a proxy never notices that we look. */
   isReading = false;
-  readonly #counts = new Map<number, number>();
+  readonly #counts = new Map<number | ChangeSite, number>();
   readonly #pending: (() => void)[] = [];
 
   begin(log: ChangeLog): void {
@@ -45,19 +45,22 @@ export class Watcher {
 
   /** The code has left at the condition on this line, or has skipped its branch. */
   decided(frame: Frame, kind: CodeNote['kind'], line: number): void {
-    if (this.#count(-line) === 1) this.log?.add({ kind, stack: stackAt(frame, line) });
+    if (this.#count(line) === 1) this.log?.add({ kind, stack: stackAt(frame, line) });
   }
 
   /** A change is about to happen. Without a probe, we know only its name. */
   watch(frame: Frame, line: number, site: ChangeSite, probe: Probe | undefined): void {
     const { log } = this;
-    if (log === undefined || this.#count(line) > MAX_REPEATS) return;
+    const count = this.#count(site);
+    if (log === undefined || count > MAX_REPEATS) return;
     const stack = stackAt(frame, line);
     const note = (name: string, before?: string, after?: string): void =>
       log.add({ kind: 'changed', stack, name, before, after });
     if (probe === undefined) return note(site.name);
     const old = this.#read(site, probe);
     if (old === undefined) return;
+    // The last note has no value, because the loop may go on and change it again.
+    if (count === MAX_REPEATS) return note(old.name);
     this.#pending.push(() => {
       const now = this.#read(site, probe, old);
       if (now === undefined || OPAQUE.test(now.text ?? old.text ?? '')) return;
@@ -73,7 +76,7 @@ export class Watcher {
     if (this.#pending.length > 0) for (const finish of this.#pending.splice(0)) finish();
   }
 
-  #count(key: number): number {
+  #count(key: number | ChangeSite): number {
     const count = (this.#counts.get(key) ?? 0) + 1;
     this.#counts.set(key, count);
     return count;

@@ -50,6 +50,15 @@ test('repeated work hides no earlier change', () => {
   expect(rowsOf(notes, 'Nothing happened.')[0]).toBe('n1: epoch 1 → 2 (a.ts:30).');
 });
 
+test("a flag that one step sets and clears again isn't shown", () => {
+  const notes = [
+    change(1, 10, 'isBusy', 'true'),
+    change(1, 30, 'isBusy', 'false'),
+    change(2, 50, 'isDone', 'true'),
+  ];
+  expect(rowsOf(notes, 'Nothing happened.')).toEqual(['n1: isDone 1 → true (a.ts:50).']);
+});
+
 test("a delivery without lines doesn't get its sender's line", () => {
   const steps = [{ ran: [1], partly: [], actions: [{ kind: 'send', stack: [1] }] }] as const;
   const delivery: TraceEvent = { kind: 'deliver', sequence: 2, parent: 1, atUs: 0, text: '' };

@@ -18,7 +18,7 @@ type Moment = NonNullable<Evidence['at']>;
 
 /** What the rest of a report says. */
 interface Story {
-  /** The first sentence and the violation. */
+  /** The first sentence. */
   readonly text: string;
   /** The step of the first mistake, if there is one. */
   readonly wrong: Moment | undefined;
@@ -31,9 +31,13 @@ interface Story {
  */
 export function notesBehind(run: FailedRun<unknown>, { text, wrong, evidence }: Story): CodeNote[] {
   const { node = run.violation.node, atMs = run.endMs } = wrong ?? {};
-  const past = (run.notes ?? []).filter((note) => note.atMs <= atMs);
+  const past = lasting((run.notes ?? []).filter((note) => note.atMs <= atMs));
   const named = new Set([node, ...text.split(/\W+/)]);
-  const involved = new Set([...named, ...evidence.map(({ at }) => at?.node)]);
+  const involved = new Set([
+    ...named,
+    ...run.violation.message.split(/\W+/),
+    ...evidence.map(({ at }) => at?.node),
+  ]);
   const ofInvolved = past.filter((note) => involved.has(note.node));
   const news = firstsIn(ofInvolved.length > 0 ? ofInvolved : past, (note) => `${note.node} ${siteOf(note)}`);
   const order = new Map(firstsIn(past, pathOf).map((note, i) => [pathOf(note), i]));
@@ -80,6 +84,21 @@ function pick(
   for (const note of direct) take(note);
   for (const notes of further) take(notes.find(({ stack }) => isApart(stack[0])));
   return picked;
+}
+
+/** Drops the flags that one step set and cleared again, and a loop's last note, which has no value. */
+function lasting(notes: readonly CodeNote[]): CodeNote[] {
+  const latest = new Map<string | undefined, CodeNote>();
+  const dropped = new Set<CodeNote>();
+  for (const note of notes.filter(isChange)) {
+    const { node, atMs, name, before, after } = note;
+    const last = latest.get(name);
+    const isAgain = last?.atMs === atMs && last.node === node;
+    if (isAgain && before === undefined && after === undefined) dropped.add(note);
+    if (isAgain && last.after === 'true' && after === 'false') dropped.add(last).add(note);
+    latest.set(name, note);
+  }
+  return notes.filter((note) => !dropped.has(note));
 }
 
 function isChange({ kind }: CodeNote): boolean {
