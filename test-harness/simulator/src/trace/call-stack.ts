@@ -120,10 +120,6 @@ export class Frame {
     this.#begin(statement);
   }
 
-  get catches(): Catches {
-    return Catches.of(this.#stack);
-  }
-
   /** A statement begins. */
   at(statement: number): void {
     this.#begin(statement);
@@ -204,18 +200,22 @@ export class Frame {
 class WatchedFrame extends Frame {
   readonly held: Record<string, unknown> = {};
   readonly #watcher: Watcher;
-  readonly #statements: LineTable['statements'];
+  readonly #stack: CallStack;
   #last: Statement | undefined = undefined;
 
   constructor(stack: CallStack, statement: number, watcher: Watcher) {
     super(stack, statement);
     this.#watcher = watcher;
-    this.#statements = stack.table.statements;
+    this.#stack = stack;
+  }
+
+  get catches(): Catches {
+    return Catches.of(this.#stack);
   }
 
   override at(statement: number): void {
     super.at(statement);
-    this.#moveOn(this.#statements[statement]);
+    this.#moveOn(this.#stack.table.statements[statement]);
   }
 
   override pause<T>(value: T): T {
@@ -232,7 +232,7 @@ class WatchedFrame extends Frame {
   watch<T>(operand: T, ...changes: readonly (readonly [site: number, probe: Probe | undefined])[]): T {
     this.#watcher.settle();
     for (const [site, probe] of changes) {
-      const { line = 0, change } = this.#statements[site] ?? {};
+      const { line = 0, change } = this.#stack.table.statements[site] ?? {};
       if (change !== undefined) this.#watcher.watch(this, line, change, probe);
     }
     return operand;
