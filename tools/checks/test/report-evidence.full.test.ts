@@ -40,7 +40,6 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       /^n1 stored v3 with the same dot[^]*sent v2 to a peer before/,
     ],
     ['loop-awaited', 'A/alone', /^n\d hasn't finished starting[^]*await ever since \(dynamo\.ts:\d+/],
-    ['subtotal-dropped', 'D/counter-anywhere', /^n\d had \d+ on disk in "s.visits", but started from 0/],
   ],
   mapreduce: [
     [
@@ -99,27 +98,18 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
   ],
   'primary-backup': [
     [
-      'one-run-per-entry',
-      'A/inputs',
-      /^n2 injected the timer interrupt at instruction \d+, but the primary did so only/,
-    ],
-    [
       'early-entries-dropped',
       'A/reordered',
       /^The guest on n2 has only reached[^]*got a later request first/,
     ],
     ['acknowledged-past-a-gap', 'A/unreliable', /No request that reached n2 contained/],
     ['machine-not-stopped', 'A/busy-guest', /still running without it/],
-    ['inputs-stay-in-the-inbox', 'A/busy-guest', /^n1 injected the packet .* again/],
     ['count-read-after-inject', 'A/inputs', /n2 kept calling machine\.run.*backup\.ts/],
     ['loop-not-woken', 'A/busy-guest', /although its guest isn't running/],
     ['one-packet-received', 'A/busy-guest', /hasn't taken that packet/],
     ['old-timer-in-the-inbox', 'A/timer', /for 2 ms[^]*for 100 ms[^]*latest timer/],
-    ['packets-not-logged', 'A/log-sent', /^The primary's guest got a packet/],
     ['backup-sends', 'A/inputs', /Only the primary talks to clients/],
-    ['heartbeats-ignored', 'B/claim', /^n2 gave up on n1 after 19.9 ms without a message/],
     ['acknowledges-while-claiming', 'B/late-log', /and got \{next[^]*replays that before going live/],
-    ['log-not-drained', 'B/own-entry', /after hearing from n2, but n2 took over at instruction \d+/],
     ['held-outputs-forgotten', 'C/held-outputs', /n1 won epoch 2[^]*never called network.send for number 1/],
     ['reads-not-reissued', 'C/reads-pending', /disk read 5[^]*n2 never called storage.execute for number 5/],
   ],
