@@ -117,6 +117,13 @@ describe('a student', () => {
     expect((await run('test lab3c')).err).toContain('Did you mean lab3a or lab3b?');
   });
 
+  test("reads that a failed test isn't graded", async () => {
+    const terms = { ...(await termsIn(TERM.replace('lab3b', '#'))), ungraded: ['raft/B/count'] };
+    vi.spyOn(engine, 'discoverLabs').mockResolvedValue([withCourseTerms(raft, terms)]);
+    const { out } = await run('test raft --part B --impl work/raft --seeds 1 --jobs 1 --minutes 0');
+    expect(out).toContain("doesn't grade these failed tests: raft/B/count");
+  });
+
   test("explores only what the assignment's parts, or the released ones, can pass", async () => {
     expect(withCourseTerms(raft, await termsIn(TERM))).toMatchObject({ scenarios: [], searched: [] });
     const course = [withCourseTerms(raft, await termsIn(TERM.replace(', released: false', '')))];

@@ -30,7 +30,13 @@ export function showTotals(io: Io, { suite, status, report, isPartial, isExplain
   if (isExplained !== true) io.out('');
   if (isPartial) return io.out(io.colors.bold(said(io, 'Stopped early, so there is no score.')));
   const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
-  for (const note of [...notesOf(report), ...notesOnLayers(suite), ...capped]) io.out(said(io, note));
+  for (const note of [
+    ...notesOf(report),
+    ...notesOnUngraded(suite, report),
+    ...notesOnLayers(suite),
+    ...capped,
+  ])
+    io.out(said(io, note));
   const line = said(io, summaryLine(report));
   io.out(io.colors.bold(status === EXIT.ok && capped.length === 0 ? io.colors.green(line) : line));
   if (unrun.length > 0) io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${unrun.join(', ')}`)));
@@ -148,6 +154,13 @@ function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
       ? []
       : [`This ran on ${path ?? other}. The grader uses a correct ${id}.`];
   });
+}
+
+function notesOnUngraded({ lab }: SuiteRun, { tests }: SuiteReport): string[] {
+  const ids = tests.flatMap(({ id, status }) =>
+    status === 'fail' && lab.course?.ungraded?.includes(id) ? id : [],
+  );
+  return ids.length === 0 ? [] : [`Your course doesn't grade these failed tests: ${ids.join(', ')}`];
 }
 
 function notesOf(report: SuiteReport): string[] {

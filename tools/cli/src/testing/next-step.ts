@@ -10,7 +10,7 @@ import { readMistakes } from '../labs/mistakes.ts';
 import { offerSolution } from '../labs/choose-step.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
-import { nextCommand, shortPath } from '../terminal/shell.ts';
+import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { adviseStep, earlierTests, type Advice, type Run } from './advised-step.ts';
 import { describeSetback, recheckUnbegun, runUnchosen } from './earlier-steps.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from './prepare.ts';
@@ -25,6 +25,12 @@ export { nextStep, stepOfFailure } from './advised-step.ts';
 export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<boolean> {
   const { suite, rows, report, failing } = tested;
   const { lab, loaded, options } = suite;
+  const layer = failing[0] && unwrittenLayer(suite, failing[0]);
+  if (layer !== undefined) {
+    const command = nextCommand(io, `test --impl ${shellWord(layer)}`);
+    io.out(said(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
+    return true;
+  }
   const shown = failing[0] && (await recheckUnbegun(tested, failing[0], signal));
   const [steps, passed, hasChosenStep] = [readSteps(lab), passedBy(loaded), options.step !== undefined];
   const progress = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
@@ -35,6 +41,14 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   showDirections(io, suite, advice, shown);
   if (!advice.isFirst && shown !== undefined) offerHelp(io, suite, advice.step, shown);
   return advice.isFirst;
+}
+
+/** Returns the folder of the layer that has the stub at which a run ended. */
+function unwrittenLayer({ loaded }: SuiteRun, { verdict }: Run): string | undefined {
+  if (verdict.status === 'pass' || verdict.notImplemented !== true) return undefined;
+  const stub = verdict.message.replace(/^not implemented: /, '');
+  if (loaded.bundle.js.includes(stub)) return undefined;
+  return Object.values(loaded.layers).find(({ bundle }) => bundle.js.includes(stub))?.path;
 }
 
 function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Advice, shown?: Run): void {
