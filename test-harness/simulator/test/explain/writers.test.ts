@@ -37,6 +37,11 @@ test('a value that the report names leads to its last writer on that node', () =
   expect(rowsOf(notes, 'n1 is in term 0.')[0]).toBe('n1: currentTerm 1 → 0 (a.ts:36).');
 });
 
+test('a key that the report quotes leads to the last change of its entry', () => {
+  const notes = [change(1, 10, 'data["k1"]', '2'), change(2, 30, 'data["k11"]', '2')];
+  expect(rowsOf(notes, 'get("k1") missed a write.')[0]).toBe('n1: data["k1"] 1 → 2 (a.ts:10).');
+});
+
 test('a wrong step that changed nothing shows where it left, and nothing later is shown', () => {
   const notes: CodeNote[] = [
     { kind: 'left', node: 'n1', atMs: 5, stack: [1, 20] },

@@ -12,7 +12,7 @@ const MAX_NOTES = 4;
 const MAX_LINES = 5;
 
 /** A reader who looks up a line also sees this many lines on each side. */
-const IN_VIEW = 5;
+const IN_VIEW = 8;
 
 type Moment = NonNullable<Evidence['at']>;
 
@@ -47,7 +47,10 @@ export function notesBehind(run: FailedRun<unknown>, { text, wrong, evidence }: 
       .sort((a, b) => (order.get(pathOf(a)) ?? 0) - (order.get(pathOf(b)) ?? 0));
   const step = during([wrong ?? { node: node ?? '', atMs }]);
   const isWriter = isWriterIn(text, leadOf<LostValue>(run, 'lost')?.text);
-  const writer = step.find(isWriter) ?? past.findLast((note) => named.has(note.node) && isWriter(note));
+  const writer =
+    step.find(isWriter) ??
+    past.findLast((note) => named.has(note.node) && isWriter(note)) ??
+    entryWriter(past, text);
   const act = step.find(isChange) ?? (wrong && step[0]);
   const further = [
     during([wrong, ...evidence.map(({ at }) => at)]).filter((note) => !isChange(note)),
@@ -61,6 +64,14 @@ export function notesBehind(run: FailedRun<unknown>, { text, wrong, evidence }: 
     further,
     evidence.flatMap(({ line }) => line?.id ?? []),
   );
+}
+
+/** Returns the last change of an entry whose key the text quotes. Code may put a prefix before its keys. */
+function entryWriter(notes: readonly CodeNote[], text: string): CodeNote | undefined {
+  const [, key] = /"(\w+)"/.exec(text) ?? [];
+  if (key === undefined) return undefined;
+  const pattern = new RegExp(`\\b${key}"\\]`);
+  return notes.findLast(({ name = '' }) => pattern.test(name));
 }
 
 /** Takes the direct notes, and from each further list the first note that leads to another part of the code. */
