@@ -1,9 +1,9 @@
 import type { Host } from '@lockstep/api';
-import type { CodeReporter, SourcePlace } from '@lockstep/test-harness/trace';
+import { printsIn, type CodeReporter, type SourcePlace } from '@lockstep/test-harness/trace';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Instance } from '../src/run/instance.ts';
 import { INPUT } from '../src/run/protocol.ts';
-import { built, needGo, planted, type Edit } from './example.ts';
+import { built, needGo, planted, rowsIn, type Edit } from './example.ts';
 
 /** Each line of a handler, and what a recorded run should say about it. */
 const LINES: readonly (readonly [code: string, ...notes: string[]])[] = [
@@ -71,5 +71,14 @@ describe('a recorded run of a Go solution', () => {
     go.send(INPUT.boot(0, 3, 0, { state: '', snapshot: '' }));
     go.send(INPUT.request(1, 'Raft.Try', { shape, data: '{"Term":0,"Command":null}' }));
     expect(notes).toEqual(LINES.flatMap(([line, ...texts]) => texts.map((text) => [line, text])));
+  });
+
+  it('has the lines of fmt and log, even those just before a panic', async () => {
+    const edits: Edit[] = [
+      ['"sync"', '"sync"; "fmt"; "log"'],
+      ['votes := 1', 'votes := 1; fmt.Println("one"); time.Sleep(1e6); log.Print("two"); r.nextIndex[0]++'],
+    ];
+    const [row] = await rowsIn('raft', ['A/re-election'], edits, undefined, { record: true });
+    expect(printsIn(row?.trace ?? []).map(({ text }) => text)).toEqual(['[raft] one', 'two']);
   });
 });

@@ -146,6 +146,8 @@ export interface BootContext<Seen extends Observation = Observation> {
    * instead of a timer that the student never set.
    */
   readonly asWork?: <T>(name: string, act: () => T) => T;
+  /** Shows a printed line without changing the trace hash. It is present if the run is recorded. */
+  readonly showPrint?: ((line: string) => void) | undefined;
   /**
    * For code in another language: attributes the messages and writes of `act` to a line and its callers. It is present
    * if the run records lines.

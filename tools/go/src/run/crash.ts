@@ -2,6 +2,8 @@ import { Exit, type Machine } from './machine.ts';
 import { fromBytes, MEMORY_MIB } from './protocol.ts';
 import { ownFrames } from './stacks.ts';
 
+const [MOST_LINES, MOST_CHARACTERS] = [100, 2000];
+
 /**
  * Says why and where a program has ended. Throws the error again if the program isn't at fault.
  *
@@ -12,11 +14,7 @@ export function crashOf(error: unknown, machine: Machine, trace: string): [error
   const share = machine.size / (MEMORY_MIB * 2 ** 20);
   // Below its limit, an instance can run out of memory only if this machine does.
   if (/cannot allocate (\d{1,6})-byte/.test(printed) && share < 0.5) throw error;
-  // The program's last line may lack its line break.
-  const report = (
-    /^(?:panic|fatal error): [^]*/m.exec(printed) ??
-    /(?:panic|fatal error): .*\n[^]*^goroutine [^]*/m.exec(printed)
-  )?.[0];
+  const report = reportIn(printed)?.[0];
   if (report !== undefined) {
     const own = report.split('\n\n').find((part) => ownFrames(part).length > 0);
     return [report.split('\n')[0] ?? '', ownFrames(own ?? trace)];
@@ -28,4 +26,19 @@ export function crashOf(error: unknown, machine: Machine, trace: string): [error
   // Go's runtime may lack the memory to print its report.
   if ((error as Error).name === 'RuntimeError' && share > 0.9) return ['fatal error: out of memory', []];
   throw error;
+}
+
+/** Returns the lines that a program printed just before it ended, without the report of Go's runtime. */
+export function lastPrintsOf(machine: Machine): string[] {
+  const printed = fromBytes(machine.printed);
+  const lines = printed.slice(0, reportIn(printed)?.index).match(/^(?!runtime: ).+/gm) ?? [];
+  return lines.slice(-MOST_LINES).map((line) => line.slice(0, MOST_CHARACTERS));
+}
+
+/** The program's last line may lack its line break. */
+function reportIn(printed: string): RegExpExecArray | null {
+  return (
+    /^(?:panic|fatal error): [^]*/m.exec(printed) ??
+    /(?:panic|fatal error): .*\n[^]*^goroutine [^]*/m.exec(printed)
+  );
 }

@@ -3,7 +3,7 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { watchRaces } from '../races/check.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
-import { crashOf } from './crash.ts';
+import { crashOf, lastPrintsOf } from './crash.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
@@ -12,7 +12,7 @@ import { fromBytes, INPUT, type Output, type Packet } from './protocol.ts';
 import { callersAt } from './symbols.ts';
 
 /** What a recorded run wants to know about a program. */
-export type Recording = Pick<BootContext, 'show' | 'fromLines' | 'switched' | 'code'>;
+export type Recording = Pick<BootContext, 'show' | 'showPrint' | 'fromLines' | 'switched' | 'code'>;
 
 /** The server or process that an {@link Instance} belongs to. */
 export interface InstanceOwner extends Omit<Owner, 'random'> {
@@ -192,7 +192,9 @@ export class Instance {
       run();
     } catch (error) {
       const crash = crashOf(error, this.machine, this.#exitTrace);
-      if (!this.isStopped) this.#owner.crashed(...crash);
+      if (this.isStopped) return;
+      for (const line of lastPrintsOf(this.machine)) this.#recording.showPrint?.(line);
+      this.#owner.crashed(...crash);
       this.isStopped = true;
     }
   }
