@@ -20,6 +20,8 @@ const LINES: readonly (readonly [code: string, ...notes: string[]])[] = [
   ['func() { defer r.count.Store(9) }()'],
   ['for ; r.votedFor < 1; r.votedFor++ {}', 'votedFor -1 → 0', 'votedFor 0 → 1'],
   ['if r.me++; r.me < 0 { return }', 'me 0 → 1'],
+  ['for peer := range r.peers { if peer == r.me { continue } }'],
+  ['for range 3 { if r.isLeader { break } }', 'left'],
   ['done := make(chan int, 1)'],
   ['done <- 1', 'done <- none → …'],
   ['select { case done <- 2: default: }'],

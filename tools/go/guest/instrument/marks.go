@@ -63,7 +63,9 @@ func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayB
 			}
 		case *ast.IfStmt:
 			for _, branch := range []ast.Stmt{n.Body, n.Else} {
-				if last := lastOf(branch); acts && (is[*ast.ReturnStmt](last) || is[*ast.BranchStmt](last)) {
+				last := lastOf(branch)
+				// Every loop over the peers skips the server itself, which MIT's skeleton calls me.
+				if acts && (is[*ast.ReturnStmt](last) || is[*ast.BranchStmt](last) && !mentions(n.Cond, "me")) {
 					m.add(last.Pos(), "leave", n.Cond)
 				}
 			}
