@@ -14,7 +14,6 @@ import type { DynamoSeen } from '../src/seen.ts';
 import type { Request, Scarce } from './leads.ts';
 import { largeEntry, lostVersion, staleVersion } from './versions.ts';
 import { say } from './words.ts';
-import { forgottenSubtotal } from './writer.ts';
 
 /** Lists the calls that a server made for a client's request. */
 function requestCalls(run: FailedRun): Finding[] {
@@ -52,7 +51,6 @@ function wrongCopies(run: FailedRun): Finding[] {
 export const explainers: readonly Explainer<DynamoSeen>[] = [
   lostVersion,
   staleVersion,
-  forgottenSubtotal,
   largeEntry,
   requestCalls,
   wrongCopies,

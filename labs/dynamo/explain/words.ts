@@ -12,7 +12,6 @@ export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
   'lost/same dot': '{node} stored {value} with the same dot as the earlier {other}.',
   'lost/unwritten': 'The write of {value} was confirmed, but no disk write contained that value.',
   'lost/crashed': '{node} crashed before {value} was on its disk, and never got that value again.',
-  'subtotal ignored': '{node} had {sum} on disk in {key}, but started from 0 when it added {amount}.',
   numbered: '{node} wrote the version {content}.',
   'sent early': '{node} sent {value} to a peer before it was durable.',
   confirmed: 'A client was told that the write of {value} had succeeded.',

@@ -1,17 +1,6 @@
-/* Follows a missing version or addition back to the server that wrote it. */
-import {
-  contains,
-  detailOf,
-  factsOf,
-  findPart,
-  namedIn,
-  noteAt,
-  observationsOf,
-  quote,
-  restartOf,
-} from '@lockstep/test-harness/explain';
+/* Follows a missing version back to the server that wrote it. */
+import { contains, detailOf, factsOf, restartOf } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
-import type { DynamoSeen } from '../src/seen.ts';
 import type { Lost } from './leads.ts';
 import { say } from './words.ts';
 
@@ -89,40 +78,4 @@ export function reusedDot(run: FailedRun, { key, text }: Lost): Finding | undefi
 /** A dot has a server's name and a number. */
 function isDotOf(node: string, label: string): boolean {
   return label.includes(node) && /\d/.test(label.replaceAll(node, ''));
-}
-
-/** Finds a server that replaced its stored subtotal with the amount of a single addition. */
-export function* forgottenSubtotal(run: FailedRun<DynamoSeen>): Iterable<Finding> {
-  const counter = run.violation.property === 'counter' && namedIn(run.violation, 'key');
-  const sums = new Map<string, number>();
-  for (const { node, atMs, seen } of observationsOf(run, 'updating')) {
-    if (seen.key !== counter || seen.update.kind !== 'add') continue;
-    const [sum, { amount }] = [sums.get(node) ?? 0, seen.update];
-    sums.set(node, sum + amount);
-    const writes = factsOf(run, 'wrote')
-      .filter((at) => at.node === node && at.lostMs === undefined)
-      .flatMap((at) => at.entries.map(([name, content]) => ({ at, name, content })))
-      .filter(({ name }) => name.endsWith(counter));
-    // A correct subtotal, an unchanged entry or a counter of dots would look the same.
-    if ([0, amount, amount - 1].includes(sum)) continue;
-    const latest = new Map(writes.filter(({ at }) => at.atMs < atMs).map((one) => [one.name, one]));
-    for (const old of latest.values()) {
-      const next = writes.find(({ at, name }) => at.atMs >= atMs && name === old.name);
-      const place = placeOf(sum, old.content);
-      if (next === undefined || place === undefined || placeOf(amount, next.content) !== place) continue;
-      // An entry that names another server may hold that server's subtotal in this place.
-      if (run.servers.some((other) => other !== node && contains(next.content, other))) continue;
-      const [boot, key] = [restartOf(run, node, old.at.atMs, atMs), quote(old.name)];
-      const rows = [old, next].map(({ at, content }) => ({
-        at,
-        sentence: say('wrote', { node, key, content: quote(content) }),
-      }));
-      const evidence = [...rows, boot && noteAt(boot, say('booted', { node }))];
-      return yield { summary: say('subtotal ignored', { node, key, sum, amount }), evidence };
-    }
-  }
-}
-
-function placeOf(number: number, content: unknown): string | undefined {
-  return findPart(content, (part) => part === number)?.path.join();
 }

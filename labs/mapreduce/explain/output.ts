@@ -1,12 +1,11 @@
 /* Goes back from a wrong output or counter through reduce, the intermediate files and map. */
-import { describeCall, factsOf, groupBy, observationsOf } from '@lockstep/test-harness/explain';
+import { groupBy, observationsOf } from '@lockstep/test-harness/explain';
 import { quote, type Finding } from '@lockstep/test-harness/explain';
-import { COORDINATOR } from '../src/boot.ts';
 import type { WrongCounter, WrongOutput } from '../src/seen.ts';
 import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
 import { damagedFile, holdersOf, isUnread, rowsOf } from './files.ts';
 import type { Attempt, File, JobRecord } from './job.ts';
-import { sharedLine, unmappedLine, unwrittenLine } from './records.ts';
+import { unmappedLine } from './records.ts';
 import { say } from './words.ts';
 
 /** Explains the first wrong line of an output. */
@@ -26,8 +25,7 @@ export function wrongOutput(job: JobRecord, { path, line, fault }: WrongOutput):
   const holders = holdersOf(job, word);
   const rewritten = holders.find((file) => attemptsAt(file) > 1);
   if (fault === 'mixed') return damagedFile(job, holders) ?? { evidence: rowsOf(job, rewritten, 6) };
-  const cause =
-    wrongOrder(job, reducer) ?? wrongType(job, reducer) ?? wrongValues(job, reducer, word, written);
+  const cause = wrongOrder(job, reducer) ?? wrongType(job, reducer) ?? wrongValues(job, reducer, word);
   const summary = say(job.app.combine ? 'wrong combination' : 'right values', { attempt: nameOf(reducer) });
   const evidence = rowsOf(job, job.app.combine ? holders[0] : written);
   return cause ?? damagedFile(job, holders) ?? { summary, evidence };
@@ -71,22 +69,8 @@ function wrongType({ run, app, types }: JobRecord, reducer: Attempt): Finding | 
   };
 }
 
-/** Finds a call to a worker whose reply arrived in time, but only after the attempt had written its whole output. */
-function openFetch(job: JobRecord, reducer: Attempt, written: File): Finding | undefined {
-  const doneMs = written.appends.at(-1)?.atMs ?? 0;
-  const at = factsOf(job.run, 'sent')
-    .filter(
-      ({ to, atMs, returned }) =>
-        to !== COORDINATOR && atMs <= doneMs && returned?.isInTime && returned.atMs > doneMs,
-    )
-    .find((call) => call.node === reducer.node && call.atMs >= reducer.request.atMs);
-  if (at === undefined) return undefined;
-  const summary = say('open fetch', { attempt: nameOf(reducer), method: at.method, to: at.to });
-  return { summary, evidence: [{ at, sentence: describeCall(at) }, ...rowsOf(job, written)] };
-}
-
 /** Finds a key for which reduce got too few or too many values, preferably `word`, and follows them from map. */
-function wrongValues(job: JobRecord, reducer: Attempt, word: string, written: File): Finding | undefined {
+function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | undefined {
   const { run, app, lines } = job;
   const { node, request, calls, task } = reducer;
   const toMs = calls.at(-1)?.atMs ?? run.endMs;
@@ -102,7 +86,7 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string, written: Fi
   const [key] = copies;
   const expected = copies.length;
   const sources = lines.filter(({ keys }) => keys?.includes(key ?? word));
-  const cause = unmappedLine(job, sources, toMs) ?? sharedLine(job, sources);
+  const cause = unmappedLine(job, sources, toMs);
   if (cause !== undefined || key === undefined) return cause;
   const holders = holdersOf(job, key);
   const count = counts.get(key) ?? 0;
@@ -114,9 +98,7 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string, written: Fi
   const why = unread?.appends.some(({ atMs }) => atMs >= request.atMs) ? 'began too early' : 'never read';
   const summary = say(unread ? why : count > 0 ? 'wrong values' : 'never reduced', values);
   const evidence = [...rows, ...rowsOf(job, unread ?? holders[0]), startOf(reducer)];
-  const unwritten = count < expected && !unread ? unwrittenLine(job, sources, key) : undefined;
-  const early = count < expected ? openFetch(job, reducer, written) : undefined;
-  return damagedFile(job, holders) ?? early ?? unwritten ?? { summary, evidence };
+  return damagedFile(job, holders) ?? { summary, evidence };
 }
 
 /** Shows the line that was never counted or a task that ran twice, and the counter's last change. */
@@ -128,5 +110,5 @@ export function wrongCounter(job: JobRecord, { name, count, expected }: WrongCou
   const atMs = change.at(-1)?.at?.atMs ?? Infinity;
   const tasks = isLow ? lastChange(job, 'map.done', -1, atMs, atMs).slice(-1) : [];
   const evidence = [...attempts.slice(-2).flatMap((attempt) => courseOf(job, attempt)), ...change, ...tasks];
-  return (isLow ? unmappedLine(job, job.lines, Infinity) : sharedLine(job, job.lines)) ?? { evidence };
+  return (isLow ? unmappedLine(job, job.lines, Infinity) : undefined) ?? { evidence };
 }

@@ -1,13 +1,6 @@
-/* Goes back from a line that map got wrongly, twice or never to the attempt that read it. */
-import {
-  differenceOf,
-  factsOf,
-  hasString,
-  historyOf,
-  quote,
-  type Finding,
-} from '@lockstep/test-harness/explain';
-import { courseOf, startOf } from './attempts.ts';
+/* Goes back from a line that map got wrongly or never to the attempt that read it. */
+import { differenceOf, factsOf, hasString, historyOf, type Finding } from '@lockstep/test-harness/explain';
+import { courseOf } from './attempts.ts';
 import type { JobRecord, Line } from './job.ts';
 import { say } from './words.ts';
 
@@ -73,30 +66,4 @@ function isUnread({ run }: JobRecord, path: string): boolean {
   return (
     factsOf(run, 'gap').length === 0 && reads.length > 0 && !reads.some(({ args }) => hasString(args, path))
   );
-}
-
-/** Finds one of these lines that was mapped after its task's last write, although the task does use its disk. */
-export function unwrittenLine(job: JobRecord, lines: readonly Line[], key: string): Finding | undefined {
-  const appends = job.files.flatMap((file) => file.appends);
-  for (const { task, number, calls } of lines) {
-    const own = appends.filter(({ attempt }) => attempt?.task === task);
-    const [call, ...more] = calls;
-    if (!call || more.length > 0 || own.length === 0 || own.some(({ atMs }) => atMs >= call.atMs)) continue;
-    const summary = say('unwritten', { task: task.name, number, path: task.path, key: quote(key) });
-    return { summary, evidence: courseOf(job, task.attempts.at(-1)) };
-  }
-  return undefined;
-}
-
-/** Finds one of these lines that another task has mapped as well as its own. */
-export function sharedLine(job: JobRecord, lines: readonly Line[]): Finding | undefined {
-  for (const { task, number, calls, text } of lines.filter((line) => line.calls.length > 1)) {
-    const mappers = job.attempts.filter((attempt) => calls.some((call) => attempt.calls.includes(call)));
-    const other = mappers.find((attempt) => attempt.task !== task);
-    if (other?.task === undefined || job.lines.filter((line) => line.text === text).length > 1) continue;
-    const values = { number, path: task.path, task: task.name, other: other.task.name };
-    const summary = say('line in two tasks', values);
-    return { summary, evidence: [startOf(other)], rule: say('rule/splits', {}) };
-  }
-  return undefined;
 }

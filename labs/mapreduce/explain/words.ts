@@ -12,11 +12,8 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'part of a line': '{node} called map with only a part of line {number} of {path}.',
   'line skipped': 'No worker called map for line {number} of {path}, which belongs to {task}.',
   'line unfinished': 'The job went ahead before {task} had mapped line {number} of {path}.',
-  'line in two tasks': 'Line {number} of {path} belongs to {task}, but {other} mapped it too.',
   'two writers': 'Two attempts wrote to the same file {name}: first {other}, and then {attempt}.',
   unflushed: 'The file {name} has only full blocks of {size} bytes, and ends in the middle of a line.',
-  unwritten:
-    'Reduce lacks values for {key}: {task} wrote nothing to disk after mapping line {number} of {path}.',
   'never read': 'A map task wrote {key} to {name}, but no worker had read that part of the file.',
   'began too early':
     'A map task finished {name} after {attempt} had begun, and no worker read {key} from it.',
@@ -29,7 +26,6 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'wrong values': 'In {attempt}, reduce got {count} values for {key}, but map emits {expected}.',
   'wrong type':
     'In {attempt}, a value for {key} has the type {type}, but map emits only these types: {types, }.',
-  'open fetch': 'The output of {attempt} was written before its {method} call to {to} had returned.',
   'keeps throwing': "The job keeps retrying {argument}, although {count} calls for it threw or didn't end.",
   'assignment lost': "The job is stuck at {task}, whose last assignment didn't reach {node} in time.",
   'never begun': 'The job is stuck at {task}, for which no worker ever called the application.',

@@ -42,11 +42,6 @@ describe('the report on a wrong output', () => {
       /^The job went ahead before map 1 had mapped line 2/,
     ],
     [
-      'a line in two tasks',
-      reduced(job().map('n1', ['aa bb', 'bb cc']).map('n1', ['bb cc']), 3),
-      /^Line 2 of in\/0 belongs to map 1, but map 0 mapped it too/,
-    ],
-    [
       'a file with two writers',
       reduced(job().maps().map('n1', ['bb cc']).append('n1', 'm1', ' bb').serve('m1', 'bb'), 3),
       /^Two attempts wrote to the same file "m1": first map 1, attempt 1, and then map 1, attempt 2/,

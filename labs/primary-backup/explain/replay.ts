@@ -15,10 +15,9 @@ interface WrongInput extends Lead {
 export function divergence(run: Run): Finding[] {
   const [rejected] = observationsOf(run, 'rejected');
   const { node = rejected?.node, kind } = run.violation;
-  const machines = machinesOf(run);
-  const machine = machines.findLast((one) => one.node === node);
+  const machine = machinesOf(run).findLast((one) => one.node === node);
   if (machine === undefined || kind === 'liveness') return [];
-  if (leadOf<WrongInput>(run, 'wrong input') !== undefined) return wrongInput(run, machine, machines);
+  if (leadOf<WrongInput>(run, 'wrong input') !== undefined) return wrongInput(run, machine);
   const due = machine.part === 'follower' ? machine.model?.inputs[machine.inputs.length] : undefined;
   if (due === undefined || due.count > machine.count) return [];
   if (rejected !== undefined)
@@ -26,7 +25,7 @@ export function divergence(run: Run): Finding[] {
   return due.count < machine.count ? [missed(run, machine, due, 'ran past')] : [];
 }
 
-function wrongInput(run: Run, machine: MachineRecord, machines: readonly MachineRecord[]): Finding[] {
+function wrongInput(run: Run, machine: MachineRecord): Finding[] {
   const { node, inputs, model, part } = machine;
   const made = inputs.at(-1);
   const [due, ...later] = model?.inputs.slice(inputs.length - 1) ?? [];
@@ -35,14 +34,8 @@ function wrongInput(run: Run, machine: MachineRecord, machines: readonly Machine
   const isSame = (other: Recorded): boolean => contentOf(other) === contentOf(made);
   const origin = (matches: (input: Recorded) => boolean): Finding[] => {
     const again = inputs.slice(0, -1).findLast(matches);
-    if (again !== undefined)
-      return [{ summary: say('injected twice', values), evidence: [injection(run, again)] }];
-    const others = machines.filter((one) => one !== machine && one.lives > 0);
-    const old = others
-      .flatMap((one) => one.inputs.filter(({ key }, i) => model?.inputs[i]?.key !== key))
-      .find(matches);
-    const summary = say('from an old log', { ...values, former: old?.node ?? '' });
-    return old === undefined ? [] : [{ summary, evidence: [injection(run, old), ...copyOf(run, machine)] }];
+    if (again === undefined) return [];
+    return [{ summary: say('injected twice', values), evidence: [injection(run, again)] }];
   };
   // Clients retry, so equal contents prove less than the very same instruction. Timer interrupts all look alike.
   const exact = made.input.kind === 'timer' ? [] : origin(({ key }) => key === made.key);

@@ -10,7 +10,6 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
     'The guest on {node} has only reached instruction {count}, and its next input is {what} at {due}.',
   'not run further': 'The guest on {node} has had every input, but has only reached instruction {count}.',
   'injected twice': '{node} injected {what} a second time.',
-  'from an old log': '{node} injected {what}, which {former} had received as the primary of another epoch.',
   'too early': '{node} injected {what} at instruction {count}, but the primary did so only at {due}.',
   'other input': '{node} gave its guest {what} where {primary} had injected {other}.',
   'gave up': "{node} gave up on {peer} after {silence} without a message, although {peer} hadn't failed.",

@@ -108,8 +108,8 @@ const ENGLISH = {
   'bounded lag/ahead': '{node} is {ahead} instructions ahead of its backup; the limit is {limit}',
   'no packet twice/repeated': '{node} sent packet {number} a second time, with no failover in between',
   'no packet twice/late': [
-    '{node} sent packet {number} again, although it had gone out {age} ms before {node} went live. A primary ',
-    'must tell its backup which packets have gone out, so that the backup can discard them.',
+    '{node} sent packet {number} again, although it had gone out {age} ms before {node} went live. A new ',
+    'primary may resend only the packets that were still in doubt at the failover.',
   ],
   'no packet lost/never out': 'the guest produced packet {number}, but no server ever sent it',
   'never tried': '{node} never called network.send for it.',

@@ -155,17 +155,6 @@ describe('a backup that diverges', () => {
     const said = explain(divergence, diverges('n3'), ...log, copy(5, 15), inject('n3', 30, 200, word(2)));
     expect(said).toMatch(/n1 took a snapshot[^]*n3 restored[^]*every input after its snapshot/);
   });
-
-  it("is traced to a former primary's log", () => {
-    const steps = [...log, won('n2', 30), inject('n2', 40, 100, word(7))];
-    const state = { count: 100, outputs: 0, hash: 'h' };
-    const copied = [
-      see('n2', 50, { kind: 'saved', ...state }),
-      see('n3', 60, { kind: 'restored', ...state }),
-    ];
-    const said = explain(divergence, diverges('n3'), ...steps, ...copied, inject('n3', 70, 200, word(2)));
-    expect(said).toMatch(/^n3 injected the random word 2, which n1 had received as the primary of another/);
-  });
 });
 
 describe('a packet that the live machine does not produce', () => {

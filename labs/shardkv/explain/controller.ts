@@ -1,7 +1,6 @@
 import {
   describeRestore,
   explainAnswer,
-  factsOf,
   findPart,
   fingerprint,
   noteAt,
@@ -9,7 +8,7 @@ import {
   quoteBriefly,
   restoresOf,
 } from '@lockstep/test-harness/explain';
-import type { Applied, FailedRun, Finding, Replied } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import type { ShardSeen } from '../src/seen.ts';
 import { say } from './words.ts';
 import { configurationsIn, type ShardRun } from './configurations.ts';
@@ -31,8 +30,6 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
     .logOf(answer.node)
     .filter(({ command }) => findPart(command, (part, name) => isVerb(part) || isVerb(name)));
   const isAbout = (id: string): boolean => violation.phrase?.id === `shardkv/configurations/${id}`;
-  if (['not the latest', 'known before', 'made twice'].some(isAbout))
-    yield explainLag(store, answer, changes);
   if (!['too many', 'made by none'].some(isAbout)) return;
   const prints = changes.map(({ command }) => fingerprint(command));
   const position = prints.findLastIndex((print, i) => prints.indexOf(print) < i);
@@ -47,22 +44,6 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
     noteAt(entry, say('change logged', { index: entry.index, command: entry === first ? command : copy })),
   );
   yield { evidence: [...rows, between && noteAt(between, describeRestore(store, between))] };
-}
-
-/** Recognizes a server that counts only the changes that it has proposed itself since it booted. */
-function explainLag(store: ShardRun, answer: Replied, changes: readonly Applied[]): Finding {
-  const facts = store.sinceBoot(answer);
-  const proposed = new Set(observationsOf({ facts }, 'started').map(({ seen }) => seen.index));
-  const applied = factsOf({ facts }, 'applied').filter((one) =>
-    changes.some(({ index }) => index === one.index),
-  );
-  const others = applied.filter(({ index }) => !proposed.has(index));
-  const [[at], [sent]] = [others, configurationsIn(answer.value)];
-  if (!at || sent?.number !== applied.length - others.length || restoresOf(store, answer).length > 0)
-    return {};
-  const values = { node: at.node, index: at.index, command: quoteBriefly(at.command), number: sent.number };
-  const evidence = [noteAt(at, say('change delivered', values))];
-  return { summary: say('change ignored', values), evidence, rule: say('rule/every command', {}) };
 }
 
 /** A configuration that looks miscalculated may have changed later, or its predecessor may be another server's. */

@@ -8,7 +8,6 @@ import {
   noteAt,
   quote,
   valueOf,
-  versionMade,
 } from '@lockstep/test-harness/explain';
 import type { Anomaly, Finding, Operation, Replied, Stamp } from '@lockstep/test-harness/explain';
 import type { Group } from '../src/settings.ts';
@@ -29,7 +28,7 @@ export function* explainHandover(
   const writer = store.groupWith(acknowledged?.node ?? write?.copies[0]?.node) ?? reader;
   const untilMs = answer.atMs;
   const strangers = [acknowledged, answer].flatMap((one) => explainOwner(store, key, one));
-  if (strangers.length > 0) return yield* [...strangers.slice(0, 1), explainDeparture(store, key, missed)];
+  if (strangers.length > 0) return yield* strangers.slice(0, 1);
   const isBetween = ({ atMs }: Stamp): boolean => atMs > (write?.called.atMs ?? untilMs) && atMs <= untilMs;
   const hasMoved = entriesAbout(store, reader, key).some(isBetween);
   const isReconfigured = store.loggedBy(reader).some(({ entry }) => isBetween(entry));
@@ -102,20 +101,5 @@ function explainTransfer(
     const summary = session[0]?.id === 'store/no session' ? say('session left behind', values) : undefined;
     return [{ summary, evidence: [arrival, ...session].map((sentence) => noteAt(carrier, sentence)) }];
   }
-  return isRepeated
-    ? []
-    : [{ ...explainDeparture(store, key, write), summary: say('value left behind', values) }];
-}
-
-/** Shows the shard's arrival elsewhere that was closest to a write. Before its first write, a key isn't in it. */
-function explainDeparture(store: ShardRun, key: string, write: Operation | undefined): Finding {
-  const [copy] = write?.copies ?? [];
-  if (write === undefined || copy === undefined) return {};
-  const [entry] = store.shardGroups
-    .flatMap((group) => (group.servers.includes(copy.node) ? [] : entriesAbout(store, group, key)))
-    .filter(({ command }) => hasString(command, key) || versionMade(write, key) === 1)
-    .sort((a, b) => Math.abs(a.atMs - copy.atMs) - Math.abs(b.atMs - copy.atMs));
-  const at = entry && !contains(entry.command, valueOf(write, key)) && store.proposalOf(entry);
-  const values = { shard: shardOf(key), write: nameOf(write) };
-  return { evidence: [at && noteAt(at, say('arrived without', { ...values, node: at.node }))] };
+  return isRepeated ? [] : [{ summary: say('value left behind', values) }];
 }

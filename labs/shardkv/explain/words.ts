@@ -9,8 +9,6 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
     '{node} served {key} for group {id}, although configuration {number} had assigned its shard to {owner}.',
   'value left behind':
     'Group {id} answered for shard {shard}, but {write} never reached its log with that shard.',
-  'kept after a snapshot':
-    'After restoring a snapshot, {node} had a copy of {key} that {other} no longer had at the same index, {index}.',
   'session left behind':
     "{write} was executed again after shard {shard} reached group {id} without that clerk's id.",
   'old configuration':
@@ -30,7 +28,6 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'without the value': ', without the missing value',
   'request arrived': 'The request for {key} reached {node}.',
   'shard arrived': 'Group {id} applied index {index}: shard {shard}, with {write}.',
-  'arrived without': '{node} logged an entry about shard {shard}, without {write}.',
   committed: '{operation}, the last operation on {key}, committed.',
   aborted: '{operation}, the last operation on {key}, aborted.',
   // Stalls.
@@ -44,11 +41,6 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'servers differ': '{node} and {other} returned different contents for configuration {number}.',
   'two senders':
     "{node}'s configuration {number} doesn't follow from configuration {previous} of another server, {other}.",
-  'change ignored':
-    'Raft had delivered the change at index {index} to {node}, but {node} still answered with configuration {number}.',
-  'rule/every command':
-    'Execute every command that Raft delivers, even if no handler is waiting for its result.',
-  'change delivered': 'Raft delivered index {index} to {node}: {command}.',
   'change logged': 'The controller applied index {index}: {command}.',
   'no handover': 'No group has sent a message to another group, so no shard was handed over.',
 });

@@ -21,7 +21,7 @@ test.each<[name: string, clue: RegExp, marked: number[]]>([
   ['paxos-7', /went to a timer on n2 \(paxos.ts:209\)/, []],
   ['primary-backup-1', /took 147 packets .* maxWaitingPackets is 64/, []],
   ['primary-backup-3', /not a backup.*called from channel.ts:37/, [41]],
-  ['primary-backup-5', /must tell its backup which packets have gone out/, []],
+  ['primary-backup-5', /again, although it had gone out \d+ ms before.*still in doubt/, []],
   ['shardkv-1', /moves 8 shards, although 4 would be enough/, []],
   ['zab-3', /applies "30" at index 2, but only n2, n3/, []],
   ['zab-9', /raft.newLeader {epoch: 7, after: 0, transactions: \[2612 items/, []],

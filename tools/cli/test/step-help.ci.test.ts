@@ -64,12 +64,8 @@ test("an answer that waits for the next request isn't blamed on the short calls 
 
 test.each([
   ['equal.flatMap', 'equal.map', /has the type array, but map emits only these types: number/],
-  [
-    'await Promise.all(runs',
-    'void Promise.all(runs',
-    /was written before its fetch call to n\d had returned/,
-  ],
-])('the report says why reduce lacks values if `%s` becomes `%s`', async (find, replace, report) => {
+  ['await Promise.all(runs', 'void Promise.all(runs', /Map emitted the key "ba", but .* never called reduce/],
+])('the report says what reduce got if `%s` becomes `%s`', async (find, replace, report) => {
   const work = await workAt('mapreduce', '3.1');
   work.edit(find, replace, 'mine', 'pairs');
   expect(await work.run('--test A/map-parallelism')).toMatch(report);

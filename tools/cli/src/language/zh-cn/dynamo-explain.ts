@@ -11,7 +11,6 @@ export const DYNAMO_EXPLAIN: Translation<typeof ENGLISH> = {
   'lost/same dot': '{node} 保存 {value} 时，使用了与之前的 {other} 相同的点。',
   'lost/unwritten': '{value} 的写入已得到确认，但没有任何一次写盘包含这个值。',
   'lost/crashed': '{node} 在 {value} 落盘之前崩溃，此后再也没有收到这个值。',
-  'subtotal ignored': '{node} 磁盘上的 {key} 已是 {sum}，但它加 {amount} 时却从 0 算起。',
   numbered: '{node} 写入了版本 {content}。',
   'sent early': '{value} 尚未落盘，{node} 就把它发给了对端。',
   confirmed: '客户端得知 {value} 已写入成功。',

@@ -9,7 +9,6 @@ export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
     '{node} 上的客户程序只运行到第 {count} 条指令，它的下一个输入是第 {due} 条指令处的{what}。',
   'not run further': '{node} 上的客户程序已得到所有输入，但只运行到第 {count} 条指令。',
   'injected twice': '{node} 第二次注入了{what}。',
-  'from an old log': '{node} 注入了{what}，而这是 {former} 在另一个纪元担任主节点时得到的。',
   'too early': '{node} 在第 {count} 条指令处注入了{what}，而主节点到第 {due} 条才注入。',
   'other input': '{primary} 注入的是{other}，{node} 却在同一位置交给客户程序{what}。',
   'gave up': '{peer} 并没有故障，{node} 却在 {silence} 没有收到消息后放弃了它。',

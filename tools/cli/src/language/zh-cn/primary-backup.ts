@@ -41,7 +41,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'no packet twice/repeated': '{node} 重复发送了数据包 {number}，其间没有发生故障转移',
   'no packet twice/late': [
     '{node} 不应重发数据包 {number}：在它接管服务的 {age} ms 之前，这个包就已经发出了。',
-    '主节点必须告诉备节点哪些包已经发出，以便备节点丢弃它们。',
+    '新的主节点只能重发故障转移时还不确定是否已发出的包。',
   ],
   'no packet lost/never out': '客户程序产生了数据包 {number}，但没有服务器把它发出去',
   'never tried': '{node} 从未为它调用过 network.send。',

@@ -15,8 +15,6 @@ export const SHARDKV_EXPLAIN: Translation<typeof ENGLISH> = {
   'served a moved shard':
     '配置 {number} 已把 {key} 所在的分片分配给{owner}，组 {id} 的 {node} 却仍处理了这个键。',
   'value left behind': '组 {id} 处理了分片 {shard} 的请求，但 {write} 从未随该分片进入它的日志。',
-  'kept after a snapshot':
-    '{node} 恢复快照后仍有 {key} 的一份拷贝，而在同一索引 {index} 处，{other} 已经没有这份拷贝。',
   'session left behind': '分片 {shard} 到达组 {id} 时不带该 clerk 的 id，之后 {write} 又被执行了一次。',
   'old configuration':
     '{node} 最后从控制器得到的是配置 {number}，但配置 {latest} 已把分片 {shard} 放在别处。',
@@ -27,16 +25,12 @@ export const SHARDKV_EXPLAIN: Translation<typeof ENGLISH> = {
   command: '{command}{notes}',
   'request arrived': '对 {key} 的请求到达 {node}。',
   'shard arrived': '组 {id} 应用了索引 {index}：分片 {shard}，其中有 {write}。',
-  'arrived without': '{node} 记录了一个关于分片 {shard} 的条目，其中没有 {write}。',
   aborted: '{key} 上的最后一个操作 {operation} 中止了。',
   'last configuration': '组 {id} 应用了它的最后一个配置：{number}。',
   'new leader': '{node} 成为组 {id} 在任期 {term} 的领导者。',
   'configuration changed': '{node} 首次返回配置 {number} 之后，该配置的内容变了。',
   'servers differ': '{node} 和 {other} 返回的配置 {number} 内容不同。',
   'two senders': '{node} 的配置 {number} 无法由另一台服务器 {other} 的配置 {previous} 得出。',
-  'change ignored': 'Raft 已经把索引 {index} 处的变更交给了 {node}，但 {node} 回复的仍是配置 {number}。',
-  'rule/every command': 'Raft 交付的每条命令都要执行，即使没有处理函数在等待结果。',
-  'change delivered': 'Raft 把索引 {index} 交给了 {node}：{command}。',
   'change logged': '控制器应用了索引 {index}：{command}。',
   committed: '{key} 上的最后一个操作 {operation} 提交了。',
   'no handover': '各组之间没有发送过任何消息，所以没有移交过分片。',
