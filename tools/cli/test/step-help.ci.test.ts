@@ -42,6 +42,7 @@ test('code that was never tested is not sent back to be pasted over', async () =
   const out = await work.run('--step 1');
   expect(out).toMatch(/The simpler test raft\/0\/one-server.* Work on step 1,/);
   expect(out).not.toContain('passed before');
+  expect(await work.run('--test B/rejoin')).not.toContain('Work on step');
 });
 
 test("a clerk's invalid result is blamed neither on the server's line nor on an earlier step", async () => {
@@ -151,7 +152,7 @@ test("a report has the code's last prints as text, but not the log of the layer 
   work.edit(/$/, "for (let i = 0; i < 20; i++) console.log('\\x1b[2Jline', i);");
   const out = await work.run('--test B/basic');
   expect(out).toMatch(
-    /last 8 of \d+0 printed lines \(--logs shows all\): \S+ ms \w+ \S+line 12 .*line 19 The/,
+    /last 8 of \d+0 printed lines \(add --logs to see all\): \S+ ms \w+ \S+line 12 .*line 19 The/,
   );
   expect(out).not.toContain('\x1b');
 });

@@ -6,7 +6,7 @@ import { said, type Io } from '../terminal/io.ts';
 export function showPrints(io: Io, { total, last }: Prints): void {
   const title =
     total > last.length
-      ? said(io, `Your code's last ${last.length} of ${total} printed lines (--logs shows all):`)
+      ? said(io, `Your code's last ${last.length} of ${total} printed lines (add --logs to see all):`)
       : said(io, 'Your code printed:');
   io.out(`\n  ${title}`);
   const width = formatMs(last.at(-1)?.atMs ?? 0).length;

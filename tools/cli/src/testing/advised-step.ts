@@ -52,6 +52,8 @@ export function adviseStep(progress: Progress): Advice {
   const setback =
     run && setbackOf(progress, run, hasChosenStep && !results.some(({ id }) => id === run.test));
   if (setback?.kind === 'unfinished') return { setback, step: setback.step, isFirst: true };
+  // Nothing shows that the learner has reached the later step, so the simpler test is all the advice.
+  if (setback?.kind === 'simpler test' && !hasChosenStep) return { setback, step: undefined, isFirst: false };
   return {
     setback,
     step: own,
