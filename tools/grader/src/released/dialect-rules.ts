@@ -5,7 +5,7 @@ import type { Results } from '../formats/results.ts';
  * The version of the rules by which Go is graded. Go's stored runs don't outlast a release, so a regrade applies the
  * current rules. Raise this when a verdict or a seed's run changes, and list the change in CHANGELOG.md.
  */
-export const DIALECT_RULES = 7;
+export const DIALECT_RULES = 8;
 
 /** True if a regrade may change points, although neither the code nor the settings have changed. */
 export function hasEarlierRules(results: Results | undefined): boolean {
