@@ -98,8 +98,8 @@ export function probeOf(
 
 /**
  * Returns a test for the changes that only concern one call of a function: those of its own variables, and of the
- * objects that it has just made. A variable that an inner function uses is a closure's state. A constructor that
- * keeps its arguments doesn't count either.
+ * collections that it has just made. A variable that an inner function uses is a closure's state, unless it counts a
+ * loop. A constructor that keeps its arguments doesn't count either.
  */
 export function scratchOf(owner: AnyNode & FunctionNode, name: string): (change: Change) => boolean {
   const own = new Map(owner.params.flatMap(targetsIn).map((one) => [nameOf(one), 'alias']));
@@ -108,9 +108,11 @@ export function scratchOf(owner: AnyNode & FunctionNode, name: string): (change:
     if (ancestors.some((one) => 'params' in one)) {
       if (node.type === 'Identifier') shared.add(node.name);
     } else if (node.type === 'VariableDeclarator') {
+      const type = node.init?.type === 'NewExpression' ? nameOf(node.init.callee) : (node.init?.type ?? '');
       const isMade =
-        node.id.type === 'Identifier' && /^(?:New|Array|Object)Expression/.test(node.init?.type ?? '');
-      for (const one of targetsIn(node.id)) own.set(nameOf(one), isMade ? 'made' : 'alias');
+        node.id.type === 'Identifier' && /^(?:Map|Set|Object|\w*Array)(?:Expression)?$/.test(type);
+      const kind = ancestors.at(-3)?.type === 'ForStatement' ? 'counter' : isMade ? 'made' : 'alias';
+      for (const one of targetsIn(node.id)) own.set(nameOf(one), kind);
     }
   });
   return ({ how, target, operand }) => {
@@ -121,7 +123,8 @@ export function scratchOf(owner: AnyNode & FunctionNode, name: string): (change:
     )
       return true;
     const root = target.type === 'MemberExpression' ? target.object : target;
-    if (root.type !== 'Identifier' || shared.has(root.name)) return false;
+    if (root.type !== 'Identifier' || (shared.has(root.name) && own.get(root.name) !== 'counter'))
+      return false;
     return own.get(root.name) === 'made' || (own.has(root.name) && root === target && how === 'value');
   };
 }

@@ -106,10 +106,13 @@ class Walker {
   }
 
   #noteBranches({ test, consequent, alternate }: IfStatement): void {
+    const line = this.#lineOf(test);
+    if (line !== undefined && !alternate && !statementsOf(consequent).some(isJump))
+      this.#operands.set(test, [['(', `)||${this.#frame}.skip(${line})`]]);
     for (const branch of [consequent, alternate].map(statementsOf)) {
       this.#branches.add(branch[0]);
       const jump = branch.find(isJump);
-      if (jump !== undefined) this.#guards.set(jump, this.#lineOf(test));
+      if (jump !== undefined) this.#guards.set(jump, line);
     }
   }
 
@@ -159,10 +162,8 @@ class Walker {
     // Source maps have no entry for the `if` of an `else if`.
     const mapped = node.type === 'IfStatement' && parent.type === 'IfStatement' ? node.test : node;
     const guard = this.#guards.get(node);
-    const work = node.type === 'IfStatement' && !node.alternate ? statementsOf(node.consequent) : [];
     const index = this.#add(mapped, {
       ...(guard === undefined ? {} : { guard }),
-      ...(work.length === 0 || work.some(isJump) ? {} : { isOptional: true }),
       ...(this.#branches.has(node) ? { isBranch: true } : {}),
       ...(node.type === 'ReturnStatement' ? { returns: calleeOf(node.argument) } : {}),
     });

@@ -52,6 +52,9 @@ const CASES: [code: string, ...notes: string[]][] = [
   ['map.delete("a");', 'map["a"] {n: 1} undefined'],
   ['set.add(term); set.clear();', 'set.has(1) false true', 'set.size 1 0'],
   ['{ const own = []; for (let i = 0; i < 2; i++) own.push(i); }'],
+  ['for (let n = 2; n > 0; n--) log.filter((m) => m > n);'],
+  ['{ class State {} const loaded = new State(); loaded.term = 3; }', 'loaded.term undefined 3'],
+  ['next().missing.stats++;'],
   ['box.inner.push(1);'],
   ['set.push(1);'],
   ['log.push(...this.missing);'],
@@ -59,6 +62,8 @@ const CASES: [code: string, ...notes: string[]][] = [
   ['this.missing?.add(1); delete this.missing?.n;'],
   ['for (const n of [1]) if (n) continue;', 'left'],
   ['if (term > 5) term = 0;', 'skipped'],
+  ['if (log[9].term > 5) term = 0;'],
+  ['if (await (term = 0) ?? 1) term = 2;', 'term 1 0', 'skipped'],
   ['if (term < 5) term = 0;', 'term 1 0'],
 ];
 

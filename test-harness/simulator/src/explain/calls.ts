@@ -1,6 +1,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
+import { MAX_PREVIEW } from '../trace/preview.ts';
 import type { Line, Received, Returned, Sent } from '../trace/record.ts';
 import { listNodes, type Facts } from './facts.ts';
 import { say } from './follow/words.ts';
@@ -58,8 +59,12 @@ export function outageOf(run: Facts, call: Sent): Outage | undefined {
 export function outcomeOf(call: Sent, run?: Facts): Sentence {
   const outage = run && outageOf(run, call);
   const [line] = call.reply?.lines ?? [];
-  return say(call.reply?.error === undefined ? fateOf(call) : 'failed', {
-    reply: quoteBriefly(call.reply?.value),
+  const { error, value } = call.reply ?? {};
+  return say(error === undefined ? fateOf(call) : 'failed', {
+    reply:
+      error !== undefined && typeof value === 'string'
+        ? JSON.stringify(cut(value, MAX_PREVIEW))
+        : quoteBriefly(value),
     place: line === undefined ? '' : say('from a line', { line: line.name }),
     fault: outage === undefined ? '' : EXPLAIN.say(`fault/${outage.kind}`, { node: outage.node }),
   });

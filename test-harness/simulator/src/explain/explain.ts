@@ -5,7 +5,8 @@ import type { Lab } from '../suite/types.ts';
 import { unbegunIn, withDeclaration, type Told } from '../suite/verdict.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
-import { LineIndex } from '../trace/source-lines.ts';
+import type { Origin, Stamp } from '../trace/record.ts';
+import { lineBeside, LineIndex } from '../trace/source-lines.ts';
 import { formatMs } from '../text/index.ts';
 import { firstException } from './follow/crash.ts';
 import { stalledCalls } from './follow/handover.ts';
@@ -30,8 +31,10 @@ const MAX_ROWS = 12;
 /** Once a finding names the cause, the terminal needs only this many rows. */
 const MAIN_ROWS = 6;
 
+const ALWAYS_SHOWN = ['explain/caught', 'explain/aside'];
+
 /** The facts for which no single line stands. The step of a reply has the lines of whatever the node did next. */
-const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned'];
+const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned', 'read'];
 
 /**
  * Adds an explanation to the result of a failed run. It opens with the first mistake that can have caused it,
@@ -68,8 +71,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
     return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
   });
-  const text = String(summary ?? verdict.message);
-  const story = { text, wrong: first?.finding.wrong?.at ?? first?.head, evidence };
+  const story = { summary, wrong: first?.finding.wrong?.at ?? first?.head, evidence };
   const cited = citing(result, unbegunIn(verdict) === undefined ? notesBehind(run, story) : [], lines);
   if (opening === undefined) return cited;
   const explanation = {
@@ -109,7 +111,9 @@ function minorRows(rows: readonly Evidence[], lead: Finding | undefined): Eviden
   // The evidence for a stall is the list of waits.
   if (lead === undefined || lead.stall !== undefined) return [];
   const kept = [...evidenceOf(lead), rows.find(({ line }) => line !== undefined)];
-  return rows.slice(MAIN_ROWS).filter((row) => !kept.includes(row) && row.sentence.id !== 'explain/caught');
+  return rows
+    .slice(MAIN_ROWS)
+    .filter((row) => !kept.includes(row) && !ALWAYS_SHOWN.includes(row.sentence.id));
 }
 
 function byTime({ at: a }: Evidence, { at: b }: Evidence): number {
@@ -128,10 +132,15 @@ function isSame(one: Evidence, other: Evidence): boolean {
   return one.at?.atMs === other.at?.atMs && (isSameLine || String(one.sentence) === String(other.sentence));
 }
 
+function lineOfAct(at: Partial<Stamp> & Origin & { kind?: string }, index: LineIndex): number | undefined {
+  if (at.event === undefined || at.node === '' || LINELESS.includes(at.kind)) return undefined;
+  // A fact's event may be the delivery during which it happened, and that has the line of the reply.
+  return at.lines === undefined ? lineBeside(index, at.event) : at.lines[0]?.id;
+}
+
 /** Turns evidence into a sentence whose values have its time and its line. */
 function rowOf({ sentence, at, line }: Evidence, lines: LineIndex, isMinor: boolean): Sentence {
-  const isAct = at?.event !== undefined && at.node !== '' && !('kind' in at && LINELESS.includes(at.kind));
-  const id = line?.id ?? (isAct ? lines.lineOf(at.event ?? 0) : undefined);
+  const id = line?.id ?? (at && lineOfAct(at, lines));
   const frame = line?.name ?? (id === undefined ? undefined : lines.nameOf(id));
   const isPlaced = frame === undefined || /\.\w+:\d/.test(String(sentence));
   const quoted = { what: sentence, place: isPlaced ? '' : say('place', { frame }), line: line?.id ?? 0 };
@@ -178,7 +187,7 @@ function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): F
   const isExplained = own.some(({ wrong }) => wrong !== undefined);
   return [
     ...thrown,
-    ...ask(swallowedError),
+    ...ask(() => swallowedError(run, [...thrown, ...own])),
     ...[() => profileCount(run, layers), profileSpace].flatMap(ask),
     ...(isExplained || thrown.length > 0 ? [] : ask(() => profileStall(stalled, layers))),
     // A lab knows better which calls and which copies matter.

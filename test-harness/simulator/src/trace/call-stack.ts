@@ -20,8 +20,6 @@ export interface Statement {
   readonly name?: string;
   /** For a statement that jumps out of an `if`: the line of that condition. */
   readonly guard?: number;
-  /** Set for an `if` that has only one branch, which doesn't jump. */
-  readonly isOptional?: true;
   /** Set if this isn't a statement, but a change inside one. */
   readonly change?: ChangeSite;
 }
@@ -196,12 +194,11 @@ export class Frame {
   }
 }
 
-/** A frame that also reports changes and decisions. Instrumented code calls `watch`, and keeps keys in `held`. */
+/** A frame that also reports changes and decisions. Instrumented code calls its methods, and keeps keys in `held`. */
 class WatchedFrame extends Frame {
   readonly held: Record<string, unknown> = {};
   readonly #watcher: Watcher;
   readonly #stack: CallStack;
-  #last: Statement | undefined = undefined;
 
   constructor(stack: CallStack, statement: number, watcher: Watcher) {
     super(stack, statement);
@@ -215,7 +212,9 @@ class WatchedFrame extends Frame {
 
   override at(statement: number): void {
     super.at(statement);
-    this.#moveOn(this.#stack.table.statements[statement]);
+    this.#watcher.settle();
+    const guard = this.#stack.table.statements[statement]?.guard;
+    if (guard !== undefined) this.#watcher.decided(this, 'left', guard);
   }
 
   override pause<T>(value: T): T {
@@ -224,7 +223,7 @@ class WatchedFrame extends Frame {
   }
 
   override exit(): void {
-    this.#moveOn();
+    this.#watcher.settle();
     super.exit();
   }
 
@@ -233,16 +232,15 @@ class WatchedFrame extends Frame {
     this.#watcher.settle();
     for (const [site, probe] of changes) {
       const { line = 0, change } = this.#stack.table.statements[site] ?? {};
-      if (change !== undefined) this.#watcher.watch(this, line, change, probe);
+      // Without a probe, we can't tell whether the change happens or throws.
+      if (change !== undefined && probe !== undefined) this.#watcher.watch(this, line, change, probe);
     }
     return operand;
   }
 
-  #moveOn(next?: Statement): void {
+  /** The condition of an `if` without an `else` was false. */
+  skip(line: number): void {
     this.#watcher.settle();
-    const last = this.#last;
-    if (last?.isOptional && !next?.isBranch) this.#watcher.decided(this, 'skipped', last.line);
-    if (next?.guard !== undefined) this.#watcher.decided(this, 'left', next.guard);
-    this.#last = next;
+    this.#watcher.decided(this, 'skipped', line);
   }
 }

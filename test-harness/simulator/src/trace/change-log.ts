@@ -6,8 +6,8 @@ import type { LineChange, SourcePlace } from './source-lines.ts';
 export interface CodeReporter {
   /** Reports a change of state, such as `nextIndex[2]`. See {@link CodeNote} for the values. */
   changed(stack: readonly SourcePlace[], name: string, before?: string, after?: string): void;
-  /** Reports the condition at which a function or an iteration left early. */
-  left(stack: readonly SourcePlace[]): void;
+  /** Reports the condition at which a function or an iteration left early, or whose only branch it skipped. */
+  left(stack: readonly SourcePlace[], kind?: 'left' | 'skipped'): void;
   /** Call this inside a request's handler. Pass its `return` to the result, before the reply is sent. */
   handler(): (stack: readonly SourcePlace[]) => void;
 }

@@ -32,5 +32,5 @@ export { printsIn, type Print, type Prints } from './prints.ts';
 export { CallStack, type LineTable, type Statement } from './call-stack.ts';
 export type { CodeNote, CodeReporter } from './change-log.ts';
 export type { ChangeSite } from './watcher.ts';
-export { LineIndex, LINES_PER_FILE, MAX_SOURCE_CHARS } from './source-lines.ts';
+export { lineBeside, LineIndex, LINES_PER_FILE, MAX_SOURCE_CHARS } from './source-lines.ts';
 export type { Action, LineChange, SourceFile, SourceLines, SourcePlace, StepLines } from './source-lines.ts';

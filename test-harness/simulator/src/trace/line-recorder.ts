@@ -234,7 +234,7 @@ export class LineRecorder {
       if (before === undefined || before !== after)
         this.changes.add({ kind: 'changed', stack: this.#ran(places), name, before, after });
     },
-    left: (places) => this.changes.add({ kind: 'left', stack: this.#ran(places) }),
+    left: (places, kind = 'left') => this.changes.add({ kind, stack: this.#ran(places) }),
     handler: () => {
       const request = this.#request;
       return (places) => {

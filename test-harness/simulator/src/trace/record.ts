@@ -295,7 +295,7 @@ export interface RunRecord<Seen = Observation> {
   readonly timers: readonly PendingTimer[];
   /** The latest waits in the order in which they ended, followed by those that never did. */
   readonly waits?: readonly Wait[];
-  /** The first occurrence of each error, if the code reports its lines. */
+  /** The first occurrence of each error at each catch, if the code reports its lines. */
   readonly caught?: readonly Caught[];
   /** Each node's durable keys at the end. */
   readonly disks: ReadonlyMap<NodeId, ReadonlyMap<string, unknown>>;

@@ -98,6 +98,12 @@ export function linesOfEvents(
   };
 }
 
+/** Returns the line to name beside an event. A request that its step went on to send didn't cause the event. */
+export function lineBeside(index: LineIndex, sequence: number): number | undefined {
+  const isBorrowed = index.actionOf(sequence) === undefined && index.mainActionOf(sequence)?.kind === 'send';
+  return isBorrowed ? undefined : index.lineOf(sequence);
+}
+
 /** Looks up the code behind events. A failure file may contain anything, so unknown indexes find nothing. */
 export class LineIndex {
   /** Each file's lines. */

@@ -4,7 +4,7 @@ import type { TraceEvent, TraceKind, WhyStep } from './event.ts';
 import { nodesOf } from './news.ts';
 import { packetOf, type Packet } from './packets.ts';
 import { Phrases } from './phrases.ts';
-import { LineIndex } from './source-lines.ts';
+import { lineBeside, LineIndex } from './source-lines.ts';
 import { sayRow, timelineRows, type Row, type RowKind } from './timeline-rows.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
 
@@ -176,7 +176,8 @@ export function renderWhy(
   const placeOf = ({ sequence, kind }: Row): string | undefined => {
     // A state that the test polled isn't the work of the step's first line.
     const isPolled = kind === 'state' && index.mainActionOf(sequence) === undefined;
-    const line = kind === 'violation' || kind === 'boot' || isPolled ? undefined : index.lineOf(sequence);
+    const line =
+      kind === 'violation' || kind === 'boot' || isPolled ? undefined : lineBeside(index, sequence);
     return line === undefined ? undefined : visibleText(index.nameOf(line));
   };
   return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, placeOf(row), true))];

@@ -48,15 +48,14 @@ export class Watcher {
     if (this.#count(line) === 1) this.log?.add({ kind, stack: stackAt(frame, line) });
   }
 
-  /** A change is about to happen. Without a probe, we know only its name. */
-  watch(frame: Frame, line: number, site: ChangeSite, probe: Probe | undefined): void {
+  /** A change is about to happen. */
+  watch(frame: Frame, line: number, site: ChangeSite, probe: Probe): void {
     const { log } = this;
     const count = this.#count(site);
     if (log === undefined || count > MAX_REPEATS) return;
     const stack = stackAt(frame, line);
     const note = (name: string, before?: string, after?: string): void =>
       log.add({ kind: 'changed', stack, name, before, after });
-    if (probe === undefined) return note(site.name);
     const old = this.#read(site, probe);
     if (old === undefined) return;
     // The last note has no value, because the loop may go on and change it again.

@@ -30,8 +30,14 @@ export function describeNote(note: CodeNote, index: LineIndex): Sentence {
 function describeChange({ name = '', before, after }: CodeNote): string | Sentence {
   if (after === undefined) return say(before === undefined ? 'code/written' : 'code/removed', { name });
   if (name.endsWith('<-')) return `${name} ${shortened(after)}`;
-  const isShort = before !== undefined && before.length + after.length <= MAX_QUOTED;
-  return isShort ? `${name} ${before} → ${after}` : `${name} = ${shortened(after)}`;
+  if (before === undefined) return `${name} = ${shortened(after)}`;
+  if ((before + after).replaceAll(/<[0-9a-f]{16}>/g, '#99').length <= MAX_QUOTED)
+    return `${name} ${before} → ${after}`;
+  // Long values often begin alike, so the row starts at the first part that differs.
+  const parts = after.split(', ');
+  const first = parts.findIndex((_, i) => !before.startsWith(parts.slice(0, i + 1).join(', ')));
+  const isHidden = first > 0 && shortened(after) !== after;
+  return `${name} = ${shortened(isHidden ? `… ${parts.slice(first).join(', ')}` : after)}`;
 }
 
 /** A formatter may put a long condition below its `if (`. */

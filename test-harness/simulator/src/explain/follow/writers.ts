@@ -1,11 +1,12 @@
 /* Picks a few things that the student's lines did before a failure. They ran, but they need not be wrong. */
+import type { Phrase } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
-import type { LostValue } from '../../suite/verdict.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Fact } from '../../trace/record.ts';
-import { leadOf } from '../facts.ts';
-import { fieldOf } from './fields.ts';
+import { namedIn } from '../facts.ts';
+import { leavesOf } from '../store/data.ts';
+import { namesOf, preferring, writersOf } from './named-values.ts';
 
 /** The most notes, and the most lines that they name with their callers. */
 const MAX_NOTES = 4;
@@ -18,60 +19,72 @@ type Moment = NonNullable<Evidence['at']>;
 
 /** What the rest of a report says. */
 interface Story {
-  /** The first sentence. */
-  readonly text: string;
+  /** The first sentence, unless that is the violation's. */
+  readonly summary: Phrase | undefined;
   /** The step of the first mistake, if there is one. */
   readonly wrong: Moment | undefined;
   readonly evidence: readonly Evidence[];
 }
 
 /**
- * Returns a wrong value's last writer, what the wrong step did, and a condition in a step of the evidence. If there is
- * room, it adds the last new things that the nodes did. The stacks have only the lines to name.
+ * Returns the last writer of a value that the report names, and what the code did in the steps that it names. If there
+ * is room, it adds the lines that the nodes reached last. The stacks have only the lines to name.
  */
-export function notesBehind(run: FailedRun<unknown>, { text, wrong, evidence }: Story): CodeNote[] {
-  const { node = run.violation.node, atMs = run.endMs } = wrong ?? {};
+export function notesBehind(run: FailedRun<unknown>, { summary, wrong, evidence }: Story): CodeNote[] {
+  const { violation } = run;
+  const moments = evidence.flatMap(({ at }) => at ?? []);
+  const { node = violation.node ?? '', atMs = failedMs(run, moments) } = wrong ?? {};
   const past = lasting((run.notes ?? []).filter((note) => note.atMs <= atMs));
-  const named = new Set([node, ...text.split(/\W+/)]);
-  const involved = new Set([
-    ...named,
-    ...run.violation.message.split(/\W+/),
-    ...evidence.map(({ at }) => at?.node),
+  if (past.length === 0) return [];
+  // After an earlier mistake, the violation's values are those of a symptom.
+  const values = leavesOf([
+    summary?.values,
+    wrong ? [] : [violation.phrase?.values, violation.lead?.['text']],
   ]);
-  const ofInvolved = past.filter((note) => involved.has(note.node));
-  const news = firstsIn(ofInvolved.length > 0 ? ofInvolved : past, (note) => `${note.node} ${siteOf(note)}`);
+  const involved = new Set([node, ...values.map(({ value }) => value), ...moments.flatMap(endsOf)]);
+  const own = preferring(past, (note) => involved.has(note.node));
+  // Lines that have run all along, such as the reset of a timer, say the least about a step.
   const order = new Map(firstsIn(past, pathOf).map((note, i) => [pathOf(note), i]));
-  const during = (moments: readonly (Moment | undefined)[]): CodeNote[] =>
-    moments
-      .flatMap((at) => (at === undefined ? [] : past.filter(isDuring(at)).reverse()))
-      .sort((a, b) => (order.get(pathOf(a)) ?? 0) - (order.get(pathOf(b)) ?? 0));
-  const step = during([wrong ?? { node: node ?? '', atMs }]);
-  const isWriter = isWriterIn(text, leadOf<LostValue>(run, 'lost')?.text);
-  const writer =
-    step.find(isWriter) ??
-    past.findLast((note) => named.has(note.node) && isWriter(note)) ??
-    entryWriter(past, text);
-  const act = step.find(isChange) ?? (wrong && step[0]);
-  const further = [
-    during([wrong, ...evidence.map(({ at }) => at)]).filter((note) => !isChange(note)),
-    news,
-    firstsIn(past.filter(isChange), siteOf),
-    news,
-    news,
-  ];
+  const during = (steps: readonly Moment[]): CodeNote[] =>
+    steps
+      .flatMap((at) => past.filter(isDuring(run, at)).reverse())
+      .sort((a, b) => (order.get(pathOf(a)) ?? 0) - (order.get(pathOf(b)) ?? 0) || b.atMs - a.atMs);
+  const step = during([wrong ?? { node, atMs }]);
+  const [act] = preferring(step.filter(isChange), ({ after }) => namesOf(after, values).length > 0);
+  const condition = wrong && step.find((note) => !isChange(note));
+  const writers = writersOf(own, values, namedIn(violation, 'key'));
+  const writer = preferring(writers, (note) => note.node === node).at(-1);
+  const reached = firstsIn(own, (note) => `${note.node} ${siteOf(note)}`);
+  const fallback = [reached, firstsIn(past.filter(isChange), siteOf), reached, reached];
   return pick(
-    [...new Set([writer, act])],
-    further,
+    [writer, act, condition],
+    [during([wrong ?? { node, atMs }, ...moments]), ...fallback],
     evidence.flatMap(({ line }) => line?.id ?? []),
   );
 }
 
-/** Returns the last change of an entry whose key the text quotes. Code may put a prefix before its keys. */
-function entryWriter(notes: readonly CodeNote[], text: string): CodeNote | undefined {
-  const [, key] = /"(\w+)"/.exec(text) ?? [];
-  if (key === undefined) return undefined;
-  const pattern = new RegExp(`\\b${key}"\\]`);
-  return notes.findLast(({ name = '' }) => pattern.test(name));
+/** A history is judged some time after its wrong reply, and later writes can't have caused that reply. */
+function failedMs({ violation, endMs }: FailedRun<unknown>, moments: readonly (Moment | Fact)[]): number {
+  const hasReply = moments.some((at) => 'kind' in at && at.kind === 'replied');
+  const isHistory = violation.kind === 'safety' && violation.node === undefined;
+  return isHistory && hasReply ? Math.max(...moments.map(({ atMs }) => atMs)) : endMs;
+}
+
+function endsOf(at: Moment | Fact): unknown[] {
+  return [at.node, 'to' in at && at.to];
+}
+
+/** A handler may work in one step and reply in another. A boot lasts until the first message. */
+function isDuring({ facts }: FailedRun<unknown>, at: Moment | Fact): (note: CodeNote) => boolean {
+  if ('kind' in at && at.kind === 'boot') {
+    const next = facts.find(
+      ({ kind, node, atMs }) =>
+        node === at.node && atMs > at.atMs && ['sent', 'received', 'crash'].includes(kind),
+    );
+    return ({ node, atMs }) => node === at.node && atMs >= at.atMs && atMs < (next?.atMs ?? Infinity);
+  }
+  const begunMs = 'kind' in at && at.kind === 'replied' ? at.received.atMs : at.atMs;
+  return ({ node, atMs }) => node === at.node && (atMs === at.atMs || atMs === begunMs);
 }
 
 /** Takes the direct notes, and from each further list the first note that leads to another part of the code. */
@@ -87,6 +100,7 @@ function pick(
   const take = (note: CodeNote | undefined): void => {
     if (note === undefined || picked.length === MAX_NOTES || lines.length >= MAX_LINES) return;
     const [line = 0, caller = line] = note.stack;
+    if (lines.includes(line)) return;
     const start = lines.push(line) - 1;
     // A change is often in a helper, and then its caller says why it happened.
     if (isApart(caller) && lines.length < MAX_LINES) lines.push(caller);
@@ -129,27 +143,4 @@ function firstsIn(notes: readonly CodeNote[], keyOf: (note: CodeNote) => string)
   return groupBy(notes, keyOf)
     .map(([first]) => first)
     .reverse();
-}
-
-/** A handler that waits for its disk does its work in one step, and replies in another. */
-function isDuring(at: Moment | Fact): (note: CodeNote) => boolean {
-  const begunMs = 'kind' in at && at.kind === 'replied' ? at.received.atMs : at.atMs;
-  return ({ node, atMs }) => node === at.node && (atMs === at.atMs || atMs === begunMs);
-}
-
-/**
- * Returns a test for the changes that set a value which the text names, as `term 0` names `currentTerm 1 → 0`, or that
- * dropped a lost value.
- */
-function isWriterIn(text: string, lost: string | undefined): (note: CodeNote) => boolean {
-  const pairs = text.toLowerCase().matchAll(/([a-z]+)(?= (?:= |is |[a-z ]{0,20}from \d+ to )?(\d+)\b)/g);
-  const named = new Set([...pairs].map(([, word, value]) => `${word} ${value}`));
-  return ({ name = '', before = '', after = '' }) => {
-    if (lost !== undefined && before.includes(lost)) return !after.includes(lost) && !/…|items?]/.test(after);
-    if (!/^\d+$/.test(after) || !text.includes(after)) return false;
-    const field = fieldOf(name);
-    return [field, field.replace(/.*(?=[A-Z])/, '')].some((word) =>
-      named.has(`${word.toLowerCase()} ${after}`),
-    );
-  };
 }

@@ -54,6 +54,7 @@ export function longestWaits(
     const { kind, call, error } = wait;
     if (kind === 'input' || kind === 'request' || kind === 'reply' || isCovered(wait)) return false;
     if (wait.atMs < fromMs && isLeaked(wait)) return false;
+    if (isExplained && kind === 'timer') return lengthOf(run, wait) >= longMs && !hasSentDuring(run, wait);
     if (call === undefined) return error !== undefined || lengthOf(run, wait) >= longMs;
     // An earlier fault leaves calls behind. If they ended early in the period, they didn't hold anything up.
     const isLeftOver = wait.atMs < fromMs && (wait.ended?.atMs ?? endMs) < (fromMs + endMs) / 2;
@@ -75,6 +76,13 @@ export function longestWaits(
   if (at?.on === undefined) return [{ evidence }];
   const summary = say('nil channel', { node: at.node, what: say(`on/${at.on}`, {}) });
   return [{ summary, evidence, wrong: { title: 'nil channel', at, blame: false } }];
+}
+
+/** A timer hasn't held up a node that was still sending requests in its second half. */
+function hasSentDuring(run: FailedRun<unknown>, wait: Wait): boolean {
+  const endMs = wait.ended?.atMs ?? run.endMs;
+  const last = factsOf(run, 'sent').findLast(({ node, atMs }) => node === wait.node && atMs < endMs);
+  return last !== undefined && last.atMs > (wait.atMs + endMs) / 2;
 }
 
 function mostTelling(run: FailedRun<unknown>, shares: readonly Share[], isExplained: boolean): Share[] {
