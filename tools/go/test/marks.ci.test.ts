@@ -22,6 +22,8 @@ const LINES: readonly (readonly [code: string, ...notes: string[]])[] = [
   ['if r.me++; r.me < 0 { return }', 'me 0 → 1'],
   ['for peer := range r.peers { if peer == r.me { continue } }'],
   ['for range 3 { if r.isLeader { break } }', 'left'],
+  ['if r.me < 0 { r.me = 7}', 'skipped'],
+  ['if r.me > 0 { if r.isLeader { r.currentTerm++}}', 'currentTerm 5 → 6'],
   ['done := make(chan int, 1)'],
   ['done <- 1', 'done <- none → …'],
   ['select { case done <- 2: default: }'],
@@ -56,7 +58,7 @@ describe('a recorded run of a Go solution', () => {
       void notes.push([place && files.get(place.file)?.split('\n')[place.line - 1], text]);
     const code: CodeReporter = {
       changed: (stack, name, before = 'none', after = 'none') => note(stack, `${name} ${before} → ${after}`),
-      left: (stack) => note(stack, 'left'),
+      left: (stack, kind = 'left') => note(stack, kind),
       handler: () => (stack) => note(stack, 'returned'),
     };
     const program = /"program":"(.*?)"/.exec(outcome.bundle.js)?.[1] ?? '';

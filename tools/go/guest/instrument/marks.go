@@ -55,6 +55,7 @@ func (m *marker) store(at token.Pos, number int) {
 func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayBeHandler bool) {
 	// If a function only computes a value or prints, an early return leaves nothing undone.
 	acts := mayBeHandler || contains(body, isAction) && !contains(signature, is[*ast.Ellipsis])
+	var optional []*ast.IfStmt
 	ast.Inspect(body, func(node ast.Node) bool {
 		switch n := node.(type) {
 		case *ast.ReturnStmt:
@@ -62,6 +63,9 @@ func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayB
 				m.add(n.Pos(), "return", n)
 			}
 		case *ast.IfStmt:
+			if mayBeHandler && n.Else == nil && contains(n.Body, mayWrite) && !is[*ast.ReturnStmt](lastOf(n.Body)) {
+				optional = append(optional, n)
+			}
 			for _, branch := range []ast.Stmt{n.Body, n.Else} {
 				last := lastOf(branch)
 				// Every loop over the peers skips the server itself, which MIT's skeleton calls me.
@@ -77,6 +81,11 @@ func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayB
 		}
 		return !is[*ast.FuncLit](node)
 	})
+	// These come last, because the marks of a branch's last statement may have the same position.
+	for _, n := range optional {
+		m.insert(n.Body.Rbrace, "} else {")
+		m.add(n.Body.Rbrace, "skip", n.Cond)
+	}
 	if last := lastOf(body); mayBeHandler && signature.Results.NumFields() == 0 && last != nil {
 		m.add(body.Rbrace, "return", last)
 	}

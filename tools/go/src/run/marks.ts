@@ -30,6 +30,7 @@ export class Marks {
     if (site?.kind === 'return') this.#returns.set(goroutine, site.stack);
     else if (++this.#count > MOST_IN_STEP) return;
     else if (site?.kind === 'leave') this.#code.left(site.stack);
+    else if (site?.kind === 'skip') this.#code.left(site.stack, 'skipped');
     else if (site?.kind === 'send') this.#code.changed(site.stack, `${site.channel} <-`, undefined, '…');
     else this.#fields.compare(machine, (...change) => site && this.#code.changed(site.stack, ...change));
   }
