@@ -79,9 +79,11 @@ test('a value on the page leads to the step and the line that set it', async (co
   const page = await browser.newPage();
   await page.goto(pathToFileURL(join(cwd, `${FILE}.html`)).href);
   expect(await textOf(page, '.node dl > div:has(.writer)')).toMatch(/mood\s*"<i>"\s*raft\.ts:8/);
+  await page.setViewport({ width: 390, height: 700 });
   await page.click('.node .writer');
   expect(await textOf(page, '.listing [aria-current]', 'mood')).toContain('after(2');
   expect(await textOf(page, '#states')).toMatch(/at 2(\.0+)? ms/);
+  expect(await (await page.$('.listing [aria-current]'))?.isIntersectingViewport()).toBe(true);
 });
 
 test("the page marks a step's lines, and a line's number leads to its steps", async (context) => {

@@ -1,6 +1,7 @@
 import { visibleText, type LineChange } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
 import { LongText } from './long-text.tsx';
 import type { Run } from './run.ts';
@@ -19,7 +20,14 @@ export interface Writers {
 }
 
 /** Returns the last change of each name since the node booted, latest first. */
-export function lastChanges({ view }: Run, node: string, atUs: number): LineChange[] {
+export function lastChanges({ view, steps }: Run, node: string, cursor: Cursor): LineChange[] {
+  // Several nodes can take a step at one instant, and this node's turn may come after the cursor.
+  const sequence = steps[cursor.step]?.events.at(-1)?.sequence ?? 0;
+  const isAhead =
+    steps[cursor.step]?.node !== node &&
+    (steps.some((one, i) => i > cursor.step && one.node === node && one.opener.atUs === cursor.atUs) ||
+      view.states.some(([event, time, where]) => event > sequence && where === node && time === cursor.atUs));
+  const atUs = cursor.atUs - Number(isAhead);
   const crash = view.trace.findLast((one) => one.kind === 'crash' && one.node === node && one.atUs <= atUs);
   const seen = new Set<string>();
   return (view.lines?.changes ?? [])

@@ -17,15 +17,17 @@ interface Props {
 /** Shows a failure's first sentence, its evidence and the rule that it broke. */
 export function Report({ report, render = (text) => text, marking }: Props): VNode {
   const { summary, profile, rows, ran = [], rule, stack } = report;
-  const list = (some: readonly ReportRow[]): VNode => (
+  const list = (some: readonly ReportRow[], show = render): VNode => (
     <ul class="evidence">
       {some.map(({ atMs, text, isViolation }) => (
         <li class={isViolation === true ? 'violation' : undefined}>
-          <time>{atMs === undefined ? '•' : formatMs(atMs)}</time> <span>{render(text)}</span>
+          <time>{atMs === undefined ? '•' : formatMs(atMs)}</time> <span>{show(text)}</span>
         </li>
       ))}
     </ul>
   );
+  const withCode = (text: string): ComponentChildren =>
+    text.split(/`(if\b.*)`/).map((part, i) => (i === 1 ? <code>{part}</code> : render(part)));
   const folded =
     rows.length > UNFOLDED + 1 ? rows.slice(UNFOLDED).filter((row) => row.isViolation !== true) : [];
   return (
@@ -40,7 +42,11 @@ export function Report({ report, render = (text) => text, marking }: Props): VNo
         </details>
       )}
       {ran.length > 0 && <p class="soft">{say('What some of your lines did')}</p>}
-      {ran.length > 0 && list(ran.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)))}
+      {ran.length > 0 &&
+        list(
+          ran.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
+          withCode,
+        )}
       {stack !== undefined && stack !== '' && <pre>{render(visibleLines(stack))}</pre>}
       {rule !== undefined && <p class="rule">{rule}</p>}
     </>

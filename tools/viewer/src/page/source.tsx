@@ -44,7 +44,13 @@ export function Source({ run, step, line: marked, change, editor, onLine }: Prop
     editor?.onOpen?.(lines.placeOf(line));
   };
   useEffect(() => void (marked && open(marked)), [marked]);
-  useEffect(() => change && open(change[2]), [change]);
+  const listing = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    if (change === undefined) return;
+    open(change[2]);
+    // On a narrow screen, the code is far from the value that was clicked.
+    if (isOpen) listing.current?.scrollIntoView({ block: 'nearest' });
+  }, [change]);
   const link = (line: number): VNode => (
     <button type="button" class="link" onClick={() => open(line)}>
       <code>{visibleText(lines.nameOf(line))}</code>
@@ -67,7 +73,7 @@ export function Source({ run, step, line: marked, change, editor, onLine }: Prop
           </li>
         ))}
       </ul>
-      <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <details ref={listing} open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>{say('Your code')}</summary>
         {isOpen && (
           <Listing

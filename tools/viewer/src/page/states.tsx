@@ -105,7 +105,7 @@ export function States({ run, cursor, onPick, onChange }: Props & Pick<Writers, 
           writers={{
             run,
             onChange,
-            changes: run.isDown(node, cursor.atUs) ? [] : lastChanges(run, node, cursor.atUs),
+            changes: run.isDown(node, cursor.atUs) ? [] : lastChanges(run, node, cursor),
           }}
           isActive={node === active}
           isDown={run.isDown(node, cursor.atUs)}

@@ -1,4 +1,4 @@
-import { visibleText } from '@lockstep/simulator/trace';
+import { lineBeside, visibleText } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
@@ -17,7 +17,7 @@ interface Props {
 /** Lists the events that led to the failure. */
 export function Why({ run, path, cursor, onPick }: Props): VNode {
   const lines = run.view.why.map(({ kind, sequence }) =>
-    kind === 'boot' ? undefined : run.lines.lineOf(sequence),
+    kind === 'boot' ? undefined : lineBeside(run.lines, sequence),
   );
   return (
     <section aria-labelledby="why">

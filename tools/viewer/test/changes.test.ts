@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { lastChanges } from '../src/page/changes.tsx';
+
+test("a card doesn't show the changes of a later step at the same instant", () => {
+  const steps = ['n1', 'n2', 'n3'].map((node, sequence) => ({
+    node,
+    opener: { atUs: 5 },
+    events: [{ sequence }],
+  }));
+  const changes = [
+    [1, 'n2', 7, 'term', '0'],
+    [5, 'n2', 9, 'term', '1'],
+  ];
+  const run = { steps, view: { trace: [], states: [], lines: { changes } } };
+  const terms = steps.map((_, step) => lastChanges(run as never, 'n2', { step, atUs: 5 })[0]?.[4]);
+  expect(terms).toEqual(['0', '1', '1']);
+});
