@@ -61,6 +61,15 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   if (unbegunIn(verdict) === undefined) evidence.push(...otherMistakes(mistakes, unrelated));
   const lines = new LineIndex(result.lines);
   const summary = first?.summary ?? lead?.summary;
+  const story = { summary, wrong: first?.finding.wrong?.at ?? first?.head, evidence };
+  let cited = result;
+  try {
+    if (unbegunIn(verdict) === undefined && run.notes?.length)
+      cited = citing(result, notesBehind(run, story), lines);
+  } catch (error) {
+    // Like an explainer, this must not cost the user the report.
+    evidence.push({ sentence: say('no explanation', { error: String(error) }) });
+  }
   const isMistake = first !== undefined && (first.head.property !== property || first.head.atMs !== atMs);
   const { vocabulary } = lab.traceHints ?? {};
   const [opening, ...details] = [
@@ -71,8 +80,6 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
     return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
   });
-  const story = { summary, wrong: first?.finding.wrong?.at ?? first?.head, evidence };
-  const cited = citing(result, unbegunIn(verdict) === undefined ? notesBehind(run, story) : [], lines);
   if (opening === undefined) return cited;
   const explanation = {
     kind,
