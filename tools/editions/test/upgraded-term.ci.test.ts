@@ -9,13 +9,13 @@ import { chmodSync, cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { extract } from 'tar';
 import { expect, test } from 'vitest';
-import { install, lockstep as installed } from '../../editions/test/installed.ts';
-import { lockstep, makeFolder, ROOT } from './run-cli.ts';
+import { install, lockstep as installed } from './installed.ts';
+import { lockstep, makeFolder, ROOT } from '../../cli/test/run-cli.ts';
 
 async function upgrade(sample: string, points: Record<string, number>): Promise<void> {
   const cwd = makeFolder();
   chmodSync(cwd, 0o755);
-  await extract({ file: join(ROOT, `tools/cli/test/fixtures/released-term-${sample}.tgz`), cwd });
+  await extract({ file: join(ROOT, `tools/editions/test/fixtures/released-term-${sample}.tgz`), cwd });
   const home = join(cwd, 'home');
   const student = (line: string) => installed(home, ...line.split(' '));
   const teacher = async (line: string) => {
