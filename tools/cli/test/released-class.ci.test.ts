@@ -272,7 +272,7 @@ describe('a term with assignments that 36863eb7 graded', () => {
     expect(status, err).toBe(0);
     const [then, now] = [released, cwd].map((folder) => (grades(folder, 'results/lab3a') as Results).labs);
     expect(now).toEqual(then);
-    expect(err).toContain('List the tests that count now as well');
+    expect(err).toContain('To count them, write "testsFrom');
   });
 
   test('gives the same answer to a complaint, which replays the graded run', { tags: 'ci' }, async () => {
