@@ -7,6 +7,6 @@ test('a store on an unwritten log is sent to that lab, and not to a step of its 
   await run('new kv store --step 7');
   await run('new paxos log');
   const { out } = await run('test kv --impl store --with raft=log --test kv/B/basic --seeds 1');
-  expect(out).toMatch(/Finish that lab first: .*test --impl log$/m);
+  expect(out).toMatch(/Finish that lab first: .*test paxos --impl log$/m);
   expect(out).not.toContain('Work on step');
 });

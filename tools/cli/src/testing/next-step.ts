@@ -4,7 +4,9 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { unbegunIn } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { assignedLab, labOfLayer } from '../code/layers.ts';
 import { passedBy } from '../code/passed-tests.ts';
+import { usableLabs } from '../labs/choose.ts';
 import { findHandout, readSteps, showStep } from '../labs/handout-order.ts';
 import { readMistakes } from '../labs/mistakes.ts';
 import { offerSolution } from '../labs/choose-step.ts';
@@ -25,9 +27,11 @@ export { nextStep, stepOfFailure } from './advised-step.ts';
 export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<boolean> {
   const { suite, rows, report, failing } = tested;
   const { lab, loaded, options } = suite;
-  const layer = failing[0] && unwrittenLayer(suite, failing[0]);
+  const layer = failing.length === 0 ? rows.flatMap((row) => unwrittenLayers(suite, row))[0] : undefined;
   if (layer !== undefined) {
-    const command = nextCommand(io, `test --impl ${shellWord(layer)}`);
+    const labs = await usableLabs();
+    const { id } = labOfLayer(labs, assignedLab(labs, lab, layer.lab), layer.path);
+    const command = nextCommand(io, `test ${id} --impl ${shellWord(layer.path)}`);
     io.out(said(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
     return true;
   }
@@ -43,12 +47,13 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   return advice.isFirst;
 }
 
-/** Returns the folder of the layer that has the stub at which a run ended. */
-function unwrittenLayer({ loaded }: SuiteRun, { verdict }: Run): string | undefined {
-  if (verdict.status === 'pass' || verdict.notImplemented !== true) return undefined;
-  const stub = verdict.message.replace(/^not implemented: /, '');
-  if (loaded.bundle.js.includes(stub)) return undefined;
-  return Object.values(loaded.layers).find(({ bundle }) => bundle.js.includes(stub))?.path;
+/** Lists the learner's layers that have the stub at which a run ended. */
+function unwrittenLayers({ loaded }: SuiteRun, { verdict }: Run): { lab: string; path: string }[] {
+  if (verdict.status === 'pass' || !verdict.notImplemented || loaded.bundle.js.includes(verdict.message))
+    return [];
+  return Object.entries(loaded.layers).flatMap(([id, { bundle, path }]) =>
+    path !== undefined && bundle.js.includes(verdict.message) ? { lab: id, path } : [],
+  );
 }
 
 function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Advice, shown?: Run): void {
