@@ -120,13 +120,6 @@ export async function prepareGrading(
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
   const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
-  const unnamed =
-    options.config === undefined
-      ? notesOnUnnamedConfigs([
-          '.',
-          ...(isClass ? paths.flatMap((path) => [path, dirname(resolve(path))]) : []),
-        ])
-      : notesOnUnnamedLists(read);
   const notes = [
     ...(options.config !== undefined && (isClass || published)
       ? notesOnPublished(grading, read, published, earlier)
@@ -137,7 +130,7 @@ export async function prepareGrading(
       ? refuseLostDays(grading, matched ?? matchClass(list.submissions, grading.roster), folder.path)
       : []),
     ...(matched && options.student === undefined ? refuseLostCorrections(grading, matched, folder) : []),
-    ...unnamed,
+    ...notesOnUnnamed(read, options, isClass ? paths : []),
     ...(isSeenByStudent(list, graded.labs) ? [] : await notesOnHiddenChecks(labs, grading)),
     ...notesOnLabs(config, labs),
     ...(matched?.doubt === undefined ? [] : [matched.doubt]),
@@ -147,6 +140,12 @@ export async function prepareGrading(
   for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
     baselines.set(lab.id, await baselineOf(lab, labs, read));
   return { read, list: graded, grading: { ...grading, notes }, baselines };
+}
+
+/** Names the settings or lists that the teacher may have forgotten to pass. */
+function notesOnUnnamed(read: ReadConfig, { config }: GradeOptions, classes: readonly string[]): string[] {
+  if (config !== undefined) return notesOnUnnamedLists(read);
+  return notesOnUnnamedConfigs(['.', ...classes.flatMap((path) => [path, dirname(resolve(path))])]);
 }
 
 /** In a students' edition, a lab also has ungraded tests, and the points of all its assignments together. */
