@@ -321,7 +321,7 @@ describe('a class that the first release has graded', () => {
   test.each(['', 'labs: { raft: { tests: ["raft/A/*"] } }'])('keeps its tests: %s', async (labs) => {
     expect(await tests(labs)).toEqual([
       ['raft/A/initial-election'],
-      [expect.stringMatching(/don't count for it: raft\/A\/new-one\./)],
+      [expect.stringMatching(/don't count for this class: raft\/A\/new-one\./)],
     ]);
   });
 

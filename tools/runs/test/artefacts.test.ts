@@ -17,7 +17,13 @@ it.each([
     runIdentity: () => '',
     runJob: ({ runs }: Job) => asked.push(...runs),
   } as unknown as Engine;
-  const loaded = { lab: { dialect: { id: 'go' } }, bundle: {}, layers: {}, suites: [] } as unknown as Loaded;
+  const loaded = {
+    lab: { dialect: { id: 'go' } },
+    bundle: {},
+    source: { kind: 'folder' },
+    layers: {},
+    suites: [],
+  } as unknown as Loaded;
   const verdict = { status: 'fail', kind: 'liveness', property: 'agreement', message: '', atMs: 0 };
   const row = {
     ...RUN,

@@ -47,7 +47,7 @@ async function pathsOf(
   );
   expect(internalError).toBeUndefined();
   return rows.flatMap((row) => {
-    const why = makeFailure(row, {} as FailureContext)?.why;
+    const why = makeFailure(row, { source: { kind: 'reference' }, layers: {} } as FailureContext)?.why;
     return why === undefined ? [] : [why];
   });
 }
