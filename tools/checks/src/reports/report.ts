@@ -17,7 +17,7 @@ const MAX_STOPPED = 2;
 /** These sentences only wrap another. */
 const WRAPPERS = ['explain/summary', 'explain/sentences', 'explain/with a line'];
 
-/** What a learner is told about one mistake or bug. */
+/** The report on one mistake or bug. */
 export interface Report {
   readonly row: TableRow;
   /** The terminal's output, followed by the changed lines and the ids of the verdict's sentences. */

@@ -1,7 +1,7 @@
 import { worded, type FailureReport, type LineIndex, type ReportRow } from '@lockstep/test-harness/trace';
 import { said, type Io } from '../terminal/io.ts';
 
-/** Nobody looks up more places than this. The page and `replay` have the others. */
+/** The most places in a short report. The page and `replay` have the others. */
 const MAX_PLACES = 5;
 
 /** How many of them may be lines that the evidence quotes. */
