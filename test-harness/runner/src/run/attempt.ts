@@ -22,7 +22,7 @@ const SILENCE_MS = 60_000;
  */
 const LOST_INTERRUPT_MS = 5000;
 /** How much longer the watchdog waits for a run that is known to end. Its `inspect()` may still hang. */
-const RECORDING_PATIENCE = 10;
+const RECORDING_PATIENCE = { event: 10, run: 100 };
 
 /** The outcome of one child's runs. */
 export interface Attempt {
@@ -97,9 +97,9 @@ export async function attempt(
   };
   const reader = new MessageReader(job, runs, token, { onRow, onCpu, compiled });
   const code = await codeOf(job, isCounted && lab.dialect === undefined);
-  const patience = job.areFinite === true && !isCounted ? RECORDING_PATIENCE : 1;
-  const budget = { ...budgetOf(job), steps: patience * budgetOf(job).steps };
-  const interruptMs = patience * sliceMs;
+  const patience = job.areFinite === true && !isCounted ? RECORDING_PATIENCE : { event: 1, run: 1 };
+  const budget = { ...budgetOf(job), steps: patience.run * budgetOf(job).steps };
+  const interruptMs = patience.event * sliceMs;
   const silenceMs = isCounted ? Math.max(SILENCE_MS, 3 * budget.cpuMs) : interruptMs + LOST_INTERRUPT_MS;
   const end = await keeper.ask(child, {
     input: () =>

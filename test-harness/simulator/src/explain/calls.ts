@@ -6,7 +6,7 @@ import type { Line, Received, Returned, Sent } from '../trace/record.ts';
 import { listNodes, type Facts } from './facts.ts';
 import { say } from './follow/words.ts';
 import { outagesOf, type Outage } from './outages.ts';
-import { largestFirst } from './shares.ts';
+import { largestFirst, sumOf } from './shares.ts';
 import { quoteBriefly, shapeOf } from './values.ts';
 import { EXPLAIN } from './words.ts';
 
@@ -22,6 +22,11 @@ type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missin
 /** Returns a call's method with its scope, as the timeline shows it. */
 export function methodOf({ scope, method }: Sent): string {
   return cut(scope === '' ? method : `${scope}.${method}`, MAX_NAME);
+}
+
+/** Counts calls or other facts, including those that a flood's sample stands for. */
+export function countOf(facts: Iterable<Pick<Sent, 'node' | 'weight'>>): number {
+  return sumOf([...facts], ({ weight = 1 }) => weight);
 }
 
 /** Returns a call's method and argument. */
@@ -106,7 +111,7 @@ export function kindOfCall(call: Sent): string {
 
 /** Groups calls by method, line and the kind of their outcome, most frequent first. */
 export function kindsOfCalls(calls: readonly Sent[]): [Sent, ...Sent[]][] {
-  return largestFirst(calls, kindOfCall);
+  return largestFirst(calls, kindOfCall, ({ weight = 1 }) => weight);
 }
 
 /** Describes one of the groups of {@link kindsOfCalls}, and quotes its last request and reply. */
@@ -130,7 +135,7 @@ export function describeKind(
   return say('calls', {
     from: sendersOf(calls),
     to: to.length > 5 ? [...to.slice(0, 4), '…'] : to,
-    count: calls.length,
+    count: countOf(calls),
     method: methodOf(last),
     place: placeOf(last.lines?.slice(0, 1) ?? []),
     outcome,
@@ -143,8 +148,8 @@ export function sendersOf(facts: readonly { readonly node: string }[]): (string 
   const groups = largestFirst(facts, ({ node }) => node);
   const named = groups
     .slice(0, 3)
-    .map(([{ node }, ...rest]) =>
-      groups.length > 1 ? say('of a node', { node, amount: rest.length + 1 }) : node,
+    .map((same) =>
+      groups.length > 1 ? say('of a node', { node: same[0].node, amount: countOf(same) }) : same[0].node,
     );
   return groups.length > 3 ? [...named, '…'] : named;
 }

@@ -1,17 +1,26 @@
 import type { RunResult } from '../suite/run.ts';
 import type { Told } from '../suite/verdict.ts';
+import { cutPhrase } from '../trace/bounded.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { upToStory } from '../trace/news.ts';
+import { say } from '../trace/words.ts';
 
 type Recording = Pick<RunResult, 'trace' | 'phrases'>;
 
 /** A report lists all rounds of a short run, such as a shrunk one, and otherwise only the last few. */
 const ROUNDS = { all: 8, last: 4 };
 
-/** Returns what the test picked for a failed run: its sizes, or its last short rounds. */
+/** Returns what the test picked for a failed run: its sizes, or its last short rounds. It also notes a thin trace. */
 export function circumstancesOf(recording: Recording): Told[] {
-  return [...scalesOf(recording), ...roundsOf(recording)];
+  return [...scalesOf(recording), ...roundsOf(recording), ...gapsOf(recording)];
+}
+
+function gapsOf({ trace = [] }: Recording): Told[] {
+  const total = trace.at(-1)?.sequence ?? 0;
+  if (total - (trace[0]?.sequence ?? 1) < trace.length) return [];
+  const note = say('thinned', { count: total - trace.length, total });
+  return [{ message: String(note), phrase: cutPhrase(note) }];
 }
 
 function roundsOf({ trace = [] }: Recording): Told[] {

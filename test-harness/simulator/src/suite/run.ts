@@ -47,8 +47,12 @@ export interface RunOptions {
   readonly maxEvents?: number;
   /** Records a full trace. The hash is always computed. */
   readonly record?: boolean;
-  /** Until this many events have run, the recording leaves out most messages and timers of a storm. */
+  /** Until this many events have run, the trace leaves out most of the repeated ones. */
   readonly thinUntil?: number;
+  /** A range of virtual time that `thinUntil` doesn't apply to. */
+  readonly fullRange?: { readonly fromMs: number; readonly toMs?: number };
+  /** Called during a long run with the act that it repeats most. It must not affect the run. */
+  readonly onRepeat?: (what: Sentence, about: Repeat) => void;
   /** Fails a run that would pass with this violation. Its explanation then shows what correct code is accused of. */
   readonly plantedViolation?: Violation;
   /** Calls `inspect()` on implementations that have it. */
@@ -76,6 +80,14 @@ export interface RunOptions {
   readonly onNodeLook?: () => void;
   /** Finds the lines of a user's test in an error's stack, so that a report can show them. */
   readonly testFrames?: (error: unknown) => TestFrames;
+}
+
+/** Something that code does again and again. */
+export interface Repeat {
+  /** Its line, or else its method. */
+  readonly subject: string;
+  /** True if the code should change, even if the run was quick. */
+  readonly isAdvice: boolean;
 }
 
 /** The frames of a user's test files in a stack. */

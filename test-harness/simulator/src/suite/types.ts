@@ -9,6 +9,7 @@ import type { TraceHints } from '../trace/hints.ts';
 import type { Arrival } from './arrival.ts';
 import type { Bound, LabWords } from './bounds.ts';
 import type { Causality } from './causality.ts';
+import type { RunOptions } from './run.ts';
 import type { Counters } from './counters.ts';
 import type { Explainer } from './explainer.ts';
 import type { AwaitedEvent, AwaitedMessage, HeldMessage, MessageAction, MetEvent } from './awaited.ts';
@@ -160,6 +161,8 @@ export interface BootContext<Seen extends Observation = Observation> {
   readonly switched?: ((woken: readonly Blocked[], stopped: readonly Blocked[]) => void) | undefined;
   /** For code in another language: records its changes of state. It is present if the run records lines. */
   readonly code?: CodeReporter | undefined;
+  /** For code with its own scheduler: reports a poll. It is present if somebody watches the run. */
+  readonly onRepeat?: RunOptions['onRepeat'];
 }
 
 /** A fact that a lab's judges may need. `kind` names it, and `text` is its optional line in the timeline. */

@@ -18,6 +18,8 @@ export interface Statement {
   readonly returns?: string;
   /** For the start of a function: its name. */
   readonly name?: string;
+  /** For the start of a function: set if it can't await or yield. */
+  readonly isSynchronous?: true;
   /** For a statement that jumps out of an `if`: the line of that condition. */
   readonly guard?: number;
   /** Set if this isn't a statement, but a change inside one. */
@@ -61,6 +63,7 @@ export class CallStack {
   /** The message that the current step handles. */
   message: Received | Returned | undefined = undefined;
   readonly #watcher = watcherOf(this);
+  readonly #unwatched = unwatchedFrame(this);
 
   constructor(table: LineTable) {
     this.table = table;
@@ -70,6 +73,7 @@ export class CallStack {
   readonly enter = (statement: number): Frame => {
     if (this.#watcher.isReading) throw new Error('the code must not run while its state is read');
     this.#watcher.settle();
+    if (this.#watcher.skips(statement) && this.table.statements[statement]?.isSynchronous) return this.#unwatched;
     return new WatchedFrame(this, statement, this.#watcher);
   };
 }
@@ -199,10 +203,12 @@ class WatchedFrame extends Frame {
   readonly held: Record<string, unknown> = {};
   readonly #watcher: Watcher;
   readonly #stack: CallStack;
+  readonly #start: number;
 
   constructor(stack: CallStack, statement: number, watcher: Watcher) {
     super(stack, statement);
     this.#watcher = watcher;
+    this.#start = statement;
     this.#stack = stack;
   }
 
@@ -222,6 +228,11 @@ class WatchedFrame extends Frame {
     return super.pause(value);
   }
 
+  override asyncLines(depth?: number): number[] {
+    this.#watcher.acts(this.#start);
+    return super.asyncLines(depth);
+  }
+
   override exit(): void {
     this.#watcher.settle();
     super.exit();
@@ -230,6 +241,7 @@ class WatchedFrame extends Frame {
   /** An expression has evaluated its last operand, and is about to make these changes. */
   watch<T>(operand: T, ...changes: readonly (readonly [site: number, probe: Probe | undefined])[]): T {
     this.#watcher.settle();
+    if (this.#watcher.log === undefined) return operand;
     for (const [site, probe] of changes) {
       const { line = 0, change } = this.#stack.table.statements[site] ?? {};
       // Without a probe, we can't tell whether the change happens or throws.
@@ -243,4 +255,11 @@ class WatchedFrame extends Frame {
     this.#watcher.settle();
     this.#watcher.decided(this, 'skipped', line);
   }
+}
+
+/** Stands in for the frames that we skip. It has only what instrumented code uses. */
+function unwatchedFrame(stack: CallStack): Frame {
+  const same = <T>(value?: T): T | undefined => value;
+  const frame = { held: {}, catches: Catches.of(stack), at: same, exit: same, watch: same, skip: () => false };
+  return frame as unknown as Frame;
 }

@@ -34,3 +34,4 @@ export type { CodeNote, CodeReporter } from './change-log.ts';
 export type { ChangeSite } from './watcher.ts';
 export { lineBeside, LineIndex, LINES_PER_FILE, MAX_SOURCE_CHARS } from './source-lines.ts';
 export type { Action, LineChange, SourceFile, SourceLines, SourcePlace, StepLines } from './source-lines.ts';
+export { thinningFor } from './thinning.ts';

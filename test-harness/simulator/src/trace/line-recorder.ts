@@ -11,6 +11,7 @@ import {
   type SourcePlace,
   type StepLines,
 } from './source-lines.ts';
+import type { Watcher } from './watcher.ts';
 
 /** The events that code causes by a call. */
 const ACTION_OF: Partial<Readonly<Record<TraceKind, Action['kind']>>> = {
@@ -56,6 +57,7 @@ export interface HandledRequest extends Handling {
 export class LineRecorder {
   readonly changes = new ChangeLog();
   readonly #stack: CallStack;
+  readonly #watcher: Watcher;
   /** Most steps repeat an earlier one, so equal steps are stored once. */
   readonly #known = new Map<string, Step>();
   readonly #suspended = new Map<NodeId, Map<Frame, number>>();
@@ -76,31 +78,36 @@ export class LineRecorder {
 
   constructor(stack: CallStack) {
     this.#stack = stack;
+    this.#watcher = watcherOf(stack);
+    this.#watcher.skimmed = stack.table.statements.map(() => 0);
   }
 
-  /** A node's step begins. */
-  begin(node: NodeId, nowMs = 0): void {
+  /** A node's step begins. In an omitted step, we only follow the calls. */
+  begin(node: NodeId, nowMs = 0, isOmitted = false): void {
     this.#stack.suspended = this.#suspended.get(node) ?? new Map<Frame, number>();
     this.#suspended.set(node, this.#stack.suspended);
     this.#stack.nowMs = nowMs;
     this.#node = node;
+    this.#stack.top = this.#stack.message = undefined;
+    this.#watcher.isSkimming = isOmitted;
+    if (isOmitted) return;
     this.changes.step = { node, atMs: nowMs };
-    watcherOf(this.#stack).begin(this.changes);
+    this.#watcher.begin(this.changes);
     this.#hasEvents = false;
     this.#slot = { step: { ran: new Set(), actions: [] } };
-    this.#stack.top = this.#stack.message = undefined;
     this.#stack.ran = this.#slot.step.ran;
   }
 
   /** The lab is about to call `status()` and `inspect()`, whose lines aren't part of the step. */
   look(): void {
-    this.#stack.ran = watcherOf(this.#stack).log = undefined;
+    this.#watcher.isSkimming = this.#slot === undefined;
+    this.#stack.ran = this.#watcher.log = undefined;
   }
 
   end(): void {
     if (this.#slot !== undefined && this.#hasEvents) this.#slot.step = this.#shared(this.#slot.step);
-    this.#slot = this.#next = this.#stack.ran = this.#stack.expected = undefined;
-    this.#request = this.changes.step = watcherOf(this.#stack).log = undefined;
+    this.#slot = this.#next = this.#answered = this.#stack.ran = this.#stack.expected = undefined;
+    this.#request = this.changes.step = this.#watcher.log = undefined;
   }
 
   /** The trace has a new event. */
@@ -193,6 +200,7 @@ export class LineRecorder {
 
   /** Call this between the delivery of a request and the call of its handler. */
   handlerStarts(): HandledRequest {
+    this.#watcher.isSkimming = false;
     const last = this.#entries.at(-1);
     const request = { ran: new Set<number>(), delivery: last?.slot === this.#slot ? last : undefined };
     this.#stack.expected = this.#request = request;
@@ -204,9 +212,9 @@ export class LineRecorder {
     { frame, ran, delivery, returnLines = frame?.returnLines() }: HandledRequest,
     hasReturned: boolean,
   ): void {
-    if (returnLines === undefined || this.#slot === undefined) return;
+    if (returnLines === undefined) return;
     this.#next = hasReturned ? { kind: 'reply', stack: [...new Set(returnLines)] } : undefined;
-    for (const statement of ran) this.#slot.step.ran.add(statement);
+    for (const statement of ran) this.#slot?.step.ran.add(statement);
     if (delivery === undefined) return;
     const { slot } = delivery;
     const isEarlier = slot !== this.#slot;

@@ -41,6 +41,8 @@ export interface Sent extends Stamp, Origin {
   readonly bytes: number;
   /** When the caller stops waiting. */
   readonly deadlineMs: number;
+  /** The record of a flood is a sample, and this call stands for that many. Default: 1. */
+  readonly weight?: number;
   /** The first delivery. */
   received?: Received;
   /** The first reply that reached the caller, or else the first that was sent. */
@@ -185,7 +187,7 @@ export interface Measured extends Stamp {
   readonly scope: string | undefined;
 }
 
-/** A very long run has dropped messages here. Facts of other kinds are never dropped. */
+/** A very long run has dropped messages here, or keeps a sample from here on. Facts of other kinds are never dropped. */
 export interface Gap extends Stamp {
   readonly kind: 'gap';
 }

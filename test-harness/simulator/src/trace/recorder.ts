@@ -6,7 +6,7 @@ import type { TraceEvent } from './event.ts';
 import type { CallStack } from './call-stack.ts';
 import { LineRecorder } from './line-recorder.ts';
 import { Phrases } from './phrases.ts';
-import { StormFilter } from './storm-filter.ts';
+import type { Thinning } from './thinning.ts';
 
 /** How many events a recording keeps. It keeps the last ones, because a failure is at the end. */
 const CAPACITY = 200_000;
@@ -27,14 +27,27 @@ export class Recorder {
   /** Present if the code reports its lines. */
   readonly lines: LineRecorder | undefined;
   /** Present if the recording is thin. */
-  readonly storms: StormFilter | undefined;
+  readonly thinning: Thinning | undefined;
+  /** True during a step that a thin trace leaves out. */
+  isOmitting = false;
   readonly #wordings = new Map<Sentence, Wording>();
   #events: TraceEvent[] = [];
   #sequence = 0;
 
-  constructor(calls?: CallStack, thinUntil?: number) {
+  constructor(calls?: CallStack, thinning?: Thinning) {
     this.lines = calls && new LineRecorder(calls);
-    this.storms = thinUntil === undefined ? undefined : new StormFilter(thinUntil);
+    this.thinning = thinning;
+  }
+
+  /** A node's step begins. */
+  begin(node: NodeId, nowMs: number, isOmitted: boolean): void {
+    this.isOmitting = isOmitted;
+    this.lines?.begin(node, nowMs, isOmitted);
+  }
+
+  end(): void {
+    this.isOmitting = false;
+    this.lines?.end();
   }
 
   /** Numbers an event without keeping it, so that the other events have the same numbers as in a full recording. */

@@ -23,6 +23,9 @@ interface Reading {
 /** How many changes one site can note in a step. A loop may make millions. */
 const MAX_REPEATS = 12;
 
+/** A function that was called this often, and never sent, wrote or waited, only computes. */
+const QUIET_CALLS = 100;
+
 /** How many lines of its stack a note keeps. */
 const MAX_LINES = 2;
 
@@ -35,6 +38,10 @@ export class Watcher {
   log: ChangeLog | undefined = undefined;
   /** While this is set, the code's functions refuse to start. So a getter or a proxy never notices that we look. */
   isReading = false;
+  /** Set during a step that the trace leaves out. */
+  isSkimming = false;
+  /** How often each function was called in such steps, by its first statement. */
+  skimmed: number[] = [];
   readonly #counts = new Map<number | ChangeSite, number>();
   readonly #pending: (() => void)[] = [];
 
@@ -43,9 +50,19 @@ export class Watcher {
     this.#counts.clear();
   }
 
+  /** True if a call needs no frame. Most calls only compute, and frames cost more than they do. */
+  skips(start: number): boolean {
+    return this.isSkimming && (this.skimmed[start] = (this.skimmed[start] ?? 0) + 1) > QUIET_CALLS;
+  }
+
+  /** A fact names a line of this function, so it always gets a frame. */
+  acts(start: number): void {
+    this.skimmed[start] = -Infinity;
+  }
+
   /** The code has left at the condition on this line, or has skipped its branch. */
   decided(frame: Frame, kind: CodeNote['kind'], line: number): void {
-    if (this.#count(line) === 1) this.log?.add({ kind, stack: stackAt(frame, line) });
+    if (this.log !== undefined && this.#count(line) === 1) this.log.add({ kind, stack: stackAt(frame, line) });
   }
 
   /** A change is about to happen. */

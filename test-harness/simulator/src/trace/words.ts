@@ -34,6 +34,13 @@ const ENGLISH = {
   'while it writes': 'receives {what} while writing {entry}',
   'while at work': 'receives {what} while busy with a request or call',
   event: 'an event',
+  // Long runs.
+  'repeated call': '{node} called {method} {count} times in {time} of virtual time{at}.',
+  'repeated timer': '{node} set a {ms} ms timer {count} times in {time} of virtual time{at}.',
+  thinned: [
+    'This run is long, so {count} of its {total} events have no details here. ',
+    '`lockstep replay` shows any range with --from and --to.',
+  ],
   // Messages.
   request: '{method} {body}',
   'bare request': '{method}',

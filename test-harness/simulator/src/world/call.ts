@@ -27,6 +27,8 @@ export class Call {
   number = 0;
   /** True if a thin recording leaves out this call's messages. */
   isOmitted = false;
+  /** See `Sent.weight`. With 0, the record leaves the call out too. */
+  weight = 1;
   done = false;
   /** Set only in a run that keeps a record. */
   fact: Sent | undefined = undefined;
@@ -124,6 +126,10 @@ export class CallFailure extends NodeWork {
 
   get detail(): number {
     return this.#call.callee.index;
+  }
+
+  override isOmitted(world: World): boolean {
+    return this.#call.isOmitted && world.recorder?.thinning?.appliesAt(world) === true;
   }
 
   override fire(): void {

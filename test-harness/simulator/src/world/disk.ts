@@ -117,7 +117,8 @@ export class SimDisk {
       this.#pending.push(write);
       const endUs = Math.max(this.#lastEndUs, this.#node.departureUs) + this.#latencyOf(write);
       this.#lastEndUs = endUs;
-      if (world.recorder !== undefined) {
+      if (world.recorder?.isOmitting === true) world.recorder.omit();
+      else if (world.recorder !== undefined) {
         const what = describeBatch(entries);
         world.trace('disk-write', this.#node.id, say('begins to write', { what }));
         world.states?.set(this.#node.id, writingName(write), what);
@@ -333,7 +334,8 @@ class DiskDone extends NodeWork {
   }
 
   execute(world: World): void {
-    if (world.recorder !== undefined) world.cause = world.trace('disk-done', this.node.id, this.#describe());
+    if (world.recorder?.isOmitting === true) world.cause = world.recorder.omit();
+    else if (world.recorder !== undefined) world.cause = world.trace('disk-done', this.node.id, this.#describe());
     world.facts?.waits.end(this.#written);
     this.#settle();
   }

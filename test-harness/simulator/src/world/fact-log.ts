@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence } from '@lockstep/sentences';
+import type { Observation } from '../suite/types.ts';
 import { OMITTED } from '../trace/record.ts';
 import type {
   Fact,
@@ -56,6 +57,7 @@ export class FactLog {
   readonly #reads = new Map<NodeId, Set<string>>();
   readonly #cuts = new Map<NodeId, string>();
   readonly #items = { messages: 0, writes: 0 };
+  #isSampled = false;
   #uses = 0;
   #handling: { readonly sequence: number; readonly fact: Received | Returned } | undefined;
 
@@ -76,15 +78,26 @@ export class FactLog {
 
   /** Adds a fact that needs no preparation. */
   add(node: NodeId, fact: Unstamped<Fact>): void {
-    this.#facts.push({ ...this.#stamp(node), ...(fact.kind === 'seen' && this.#origin), ...fact });
+    if (fact.kind === 'seen') return this.#seen(node, fact.seen);
+    this.#facts.push({ ...this.#stamp(node), ...fact });
     if (fact.kind !== 'crash') return;
     this.waits.crashed(node);
     this.#reads.delete(node);
     for (const [id, timer] of this.#timers) if (timer.node === node) this.#timers.delete(id);
   }
 
-  sent(call: Call, message: Content): void {
+  /** A flood has millions of this fact and the next, and spreading is slow. */
+  #seen(node: NodeId, seen: Observation): void {
     const { nowUs, cause: event } = this.#world;
+    const { during, lines, within } = this.#origin;
+    this.#facts.push({ kind: 'seen', node, atMs: nowUs / 1000, event, seen, during, lines, within });
+  }
+
+  sent(call: Call, message: Content): void {
+    if (call.weight > 1 && !this.#isSampled) this.add('', { kind: 'gap' });
+    this.#isSampled ||= call.weight > 1;
+    const { nowUs, cause: event } = this.#world;
+    const { during, lines, within } = this.#origin;
     call.fact = this.#addMessage<Sent>({
       kind: 'sent',
       node: call.caller.node.id,
@@ -96,7 +109,10 @@ export class FactLog {
       value: this.#valueOf(message),
       bytes: message.size,
       deadlineMs: call.caller.lab.waitsForHandlers ? Infinity : call.deadlineUs / 1000,
-      ...this.#origin,
+      weight: call.weight,
+      during,
+      lines,
+      within,
     });
     this.waits.sent(call.fact);
   }
@@ -227,7 +243,8 @@ export class FactLog {
 
   get #origin(): Origin & Pick<Wrote, 'during'> {
     const during = this.#handling?.sequence === this.#world.sequence ? this.#handling.fact : undefined;
-    return { during, ...this.#world.recorder?.lines?.origin };
+    const origin = this.#world.recorder?.lines?.origin;
+    return { during, lines: origin?.lines, within: origin?.within };
   }
 
   #stamp(node: NodeId): Stamp {
@@ -239,12 +256,12 @@ export class FactLog {
       const third = MAX_MESSAGE_FACTS / 3;
       let count = 0;
       this.#facts = this.#facts.flatMap((one): Fact[] => {
-        if (one.kind === 'gap') return [];
+        if (one.kind === 'gap') return count < third ? [one] : [];
         if (!OF_MESSAGES.has(one.kind) || ++count <= third || count > 2 * third) return [one];
         return count === 2 * third ? [{ kind: 'gap', node: '', atMs: one.atMs, event: one.event }] : [];
       });
       // The gap must come where the messages stop, because later facts lack their messages.
-      const gap = this.#facts.findIndex(({ kind }) => kind === 'gap');
+      const gap = this.#facts.findLastIndex(({ kind }) => kind === 'gap');
       const start = this.#facts.findLastIndex(({ kind }, i) => i < gap && OF_MESSAGES.has(kind)) + 1;
       this.#facts.splice(start, 0, ...this.#facts.splice(gap, 1));
       this.#messageFacts -= third;

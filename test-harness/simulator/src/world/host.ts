@@ -238,6 +238,8 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
     world.fail(broken('bounded timers/pending', values, { kind: 'budget' }));
   }
   world.schedule(dueUs, node.index, work);
+  if (world.census !== undefined && world.sequence >= world.census.from && incarnation.work === undefined)
+    world.census.count(incarnation, round(ms));
   if (world.recorder !== undefined) recordTimer(incarnation, work, ms, dueUs);
   return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
@@ -250,8 +252,8 @@ function recordTimer(incarnation: Incarnation, work: TimerWork, ms: number, dueU
   if (!incarnation.hasScheduler)
     world.facts?.waits.begin(work, node.id, { kind: name === undefined ? 'timer' : 'work', name, ms });
   if (name !== undefined || (incarnation.hasScheduler && ms < POLLING_MS)) return;
-  if (world.recorder?.storms?.omits(`${node.id} sets`, world) !== true)
-    world.states?.set(node.id, work.stateName, String(dueUs));
+  work.isShown = world.recorder?.isOmitting === false;
+  if (work.isShown) world.states?.set(node.id, work.stateName, String(dueUs));
   if (world.facts !== undefined && ms >= LONG_TIMER_MS && !incarnation.hasScheduler) {
     const where = new Error('a timer');
     world.facts.timerSet(work, node.id, ms, () => incarnation.implementation.describeStack(where));
@@ -278,6 +280,8 @@ export function fireTimeout(world: World, node: SimNode): void {
 class TimerWork extends NodeWork {
   readonly code = CODE.timer;
   readonly detail = 0;
+  /** True if the recorded states have this timer. */
+  isShown = false;
   readonly #owner: Incarnation;
   /** The timer's number on its node. */
   readonly #number: number;
@@ -317,7 +321,7 @@ class TimerWork extends NodeWork {
     this.#run = undefined;
     this.#owner.pendingTimers--;
     this.#owner.world.facts?.timerEnded(this);
-    if (this.#owner.alive) this.#owner.world.states?.set(this.node.id, this.stateName, undefined);
+    if (this.isShown && this.#owner.alive) this.#owner.world.states?.set(this.node.id, this.stateName, undefined);
   }
 
   override fire(): void {
@@ -332,8 +336,13 @@ class TimerWork extends NodeWork {
     run();
   }
 
+  /** Random delays are all different, so timers are similar if their delays have the same power of two. */
+  override isOmitted(world: World): boolean {
+    return world.recorder?.thinning?.omits(`${this.node.id} ${Math.clz32(this.#ms)}`, this.#ms, world) === true;
+  }
+
   #record(world: World): void {
-    if (world.recorder?.storms?.omits(`${this.node.id} ${Math.round(this.#ms)}`, world) === true)
+    if (world.recorder?.isOmitting === true)
       world.cause = world.recorder.omit();
     else if (this.#work !== undefined) {
       world.recorder?.lines?.returns(this.#setBy);
@@ -344,12 +353,12 @@ class TimerWork extends NodeWork {
       );
     } else if (this.#owner.hasScheduler) {
       world.cause = world.trace('timer', this.node.id, TIME_PASSES);
-      world.facts?.waits.schedulerWakes();
     } else {
       const text = say('timer', { ms: round(this.#ms), at: round(this.#setAtUs / 1000) });
       world.recorder?.lines?.timerFires(this.#setBy);
       world.cause = world.trace('timer', this.node.id, text);
     }
+    if (this.#owner.hasScheduler && this.#work === undefined) world.facts?.waits.schedulerWakes();
     world.facts?.waits.end(this);
   }
 }

@@ -80,6 +80,11 @@ export abstract class NodeWork extends Scheduled {
     return undefined;
   }
 
+  /** Decides whether a thin trace leaves out this event's step. */
+  isOmitted(world: World): boolean {
+    return world.recorder?.thinning?.omits(`${this.node.id} ${this.kind}`, world.sequence, world) === true;
+  }
+
   /** Records that the message was held back. */
   noteHeld(): void {
     const { node, from } = this;
@@ -429,7 +434,7 @@ export class SimNode {
     if (awaited?.isHeld === true) return awaited.notify();
     world.begin(work.code, this.index, work.detail, work.parent);
     world.running = incarnation;
-    world.recorder?.lines?.begin(this.id, world.nowUs / 1000);
+    world.recorder?.begin(this.id, world.nowUs / 1000, work.isOmitted(world));
     this.account.events++;
     this.orderHash?.add(work.code, work.detail, 0);
     this.freeAtUs = world.nowUs + EVENT_COST_US * this.slowness;
@@ -447,7 +452,7 @@ export class SimNode {
     world.drain();
     if (incarnation.alive) incarnation.sample();
     else if (this.incarnation === incarnation) this.crash('crash in an event');
-    world.recorder?.lines?.end();
+    world.recorder?.end();
     // Ignore timers. In code that polls, they would outnumber all other overlaps.
     if (isOverlap && work.code !== CODE.timer)
       for (const { notify } of world.overlaps?.over(this.id, 'arrival') ?? []) {

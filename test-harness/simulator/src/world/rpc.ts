@@ -29,8 +29,13 @@ export function sendRequest(world: World, call: Call, args: unknown, bytes: numb
   const from = call.caller.node;
   from.account.calls++;
   call.account.calls++;
-  call.isOmitted =
-    world.recorder?.storms?.omits(`${from.id} ${call.callee.id} ${call.method}`, world) === true;
+  const thinning = world.recorder?.thinning;
+  if (thinning !== undefined) {
+    const key = `${from.id} ${call.callee.id} ${call.method}`;
+    call.isOmitted = thinning.omits(key, hash, world);
+    call.weight = thinning.weigh(key, call.isOmitted, world);
+  }
+  if (world.census !== undefined && world.sequence >= world.census.from) world.census.count(call.caller, call.name);
   transmit(world, from, call.callee, call, new Request(call, args, bytes, hash), call.account);
 }
 
@@ -63,7 +68,6 @@ function transmit(
   const isRecording = world.recorder !== undefined;
   message.number = number;
   if (message.isRequest) call.number = number;
-  message.link = isRecording ? `${from.id}>${to.id}#${number}` : '';
   message.past = world.happenedBefore?.sent(from.index);
   const outerCause = world.cause;
   if (isRecording) world.cause = message.record(world, 'send');
@@ -114,7 +118,6 @@ export abstract class Message extends NodeWork {
   readonly size: number;
   readonly hash: number;
   number = 0;
-  link = '';
   /** What the sender knew. */
   past: Past | undefined = undefined;
   private text: ContentText | undefined = undefined;
@@ -205,8 +208,8 @@ export abstract class Message extends NodeWork {
   }
 
   /** A storm's messages may wait in a long queue, but the end of the run is always recorded in full. */
-  isOmitted({ recorder, sequence }: World): boolean {
-    return this.call.isOmitted && sequence < (recorder?.storms?.until ?? 0);
+  override isOmitted(world: World): boolean {
+    return this.call.isOmitted && world.recorder?.thinning?.appliesAt(world) === true;
   }
 
   /** Returns the content as a recording shows it. */
@@ -228,7 +231,7 @@ export abstract class Message extends NodeWork {
       loss === undefined
         ? describeMessage(kind, rpc, ends, this.described.said)
         : describeMessage(kind, { ...rpc, loss }, ends);
-    return recorder.add({ atUs: nowUs, kind, node, parent: cause, message: this.link, text, phrase });
+    return recorder.add({ atUs: nowUs, kind, node, parent: cause, message: `${ends.from}>${ends.to}#${this.number}`, text, phrase });
   }
 }
 
@@ -249,7 +252,7 @@ class Request extends Message {
   }
 
   noteSent(facts: FactLog): void {
-    facts.sent(this.call, this);
+    if (this.call.weight > 0) facts.sent(this.call, this);
   }
 
   describe(body: string): Rpc {
@@ -258,7 +261,6 @@ class Request extends Message {
 
   override duplicate(): Message {
     const copy = new Request(this.call, copyPlain(this.content, 'a copy'), this.size, this.hash);
-    copy.link = this.link;
     copy.number = this.number;
     copy.past = this.past;
     return copy;
@@ -284,7 +286,7 @@ class Request extends Message {
       );
     }
     this.markReceived(world);
-    const lines = world.recorder?.lines;
+    const lines = this.fact === undefined && world.recorder?.isOmitting ? undefined : world.recorder?.lines;
     // A lower layer's handler may call the student's code, but that code doesn't make the reply.
     if (lines !== undefined && !incarnation.lab.layers.includes(call.scope.split('/')[0] ?? ''))
       this.handled = lines.handlerStarts();
@@ -430,7 +432,6 @@ class Reply extends Message {
     // finished.
     const copy = new Reply(this.call, this.content, this.size, this.hash, this.#error);
     copy.#fact = this.#fact;
-    copy.link = this.link;
     copy.number = this.number;
     copy.past = this.past;
     return copy;

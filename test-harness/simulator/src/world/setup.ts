@@ -6,7 +6,9 @@ import type { RunOptions } from '../suite/run.ts';
 import type { Lab, NodeSpec, Test } from '../suite/types.ts';
 import { TraceHash } from '../trace/hash.ts';
 import { Recorder } from '../trace/recorder.ts';
+import { Thinning } from '../trace/thinning.ts';
 import { ActionLog } from './action-log.ts';
+import { Census } from './census.ts';
 import { chooserOf, RecordingChooser, SITE, type Choice, type Chooser } from './chooser.ts';
 import { SimDisk } from './disk.ts';
 import { makeDraw } from './draw.ts';
@@ -52,17 +54,19 @@ export function buildWorld(
   engine: Engine,
   isExplained: boolean,
 ): World {
-  const { record, inspect, behaviors, implementation, thinUntil } = options;
+  const { record, inspect, behaviors, implementation, thinUntil, fullRange, onRepeat } = options;
+  const thinning = thinUntil === undefined ? undefined : new Thinning(thinUntil, fullRange);
   const world = new World({
     chooser,
     engine,
-    recorder: record === true ? new Recorder(implementation.calls, thinUntil) : undefined,
+    recorder: record === true ? new Recorder(implementation.calls, thinning) : undefined,
     keepsFacts: behaviors !== undefined || (record === true && inspect === true && isExplained),
     limits: limitsOf(test, options),
     vocabulary: options.lab.traceHints?.vocabulary,
     onNodeEvent: options.onNodeEvent,
     onNodeLook: options.onNodeLook,
   });
+  world.census = onRepeat && new Census(onRepeat);
   world.testFrames = options.testFrames;
   if (options.explore === true) world.novelty = new Novelty();
   if (options.listsActions === true) world.actionLog = new ActionLog(world);

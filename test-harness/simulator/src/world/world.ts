@@ -25,6 +25,7 @@ import type { Network } from './network.ts';
 import type { Incarnation, SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
 import type { ActionLog } from './action-log.ts';
+import type { Census } from './census.ts';
 import type { Arrivals } from './arrivals.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
 import { rewordedViolation } from './reworded.ts';
@@ -34,6 +35,9 @@ import { rewordedViolation } from './reworded.ts';
  * events.
  */
 const SLICE_BYTES = 1_000_000;
+
+/** A step that a thin trace leaves out loses these events. Prints, errors and observations stay. */
+const ROUTINE: ReadonlySet<TraceKind> = new Set(['timer', 'timeout', 'device', 'control']);
 
 /** What a node was doing when its code crashed. Each value has its own sentence under `no crash`. */
 export type CrashTime = 'running' | 'starting' | 'loading' | 'rejected' | 'rejected at its start';
@@ -133,6 +137,8 @@ export class World {
   happenedBefore: HappenedBefore | undefined = undefined;
   /** Set if a search needs the run's features. */
   novelty: Novelty | undefined = undefined;
+  /** See `RunOptions.onRepeat`. */
+  census: Census | undefined = undefined;
   /** See `RunOptions.listsActions`. */
   actionLog: ActionLog | undefined = undefined;
   /** Set once a script has waited for an overlap. */
@@ -332,6 +338,7 @@ export class World {
   /** Records an event and returns its sequence number. It returns 0 if the run isn't recorded. */
   trace(kind: TraceKind, node: NodeId | undefined, text: string | Sentence): number {
     if (this.recorder === undefined) return 0;
+    if (this.recorder.isOmitting && ROUTINE.has(kind)) return this.recorder.omit();
     return this.recorder.add({ atUs: this.nowUs, kind, node, parent: this.cause, text });
   }
 }

@@ -3,6 +3,7 @@ import type { AskedRun, Job, Row, RunJobOptions, TestInfo } from '@lockstep/test
 import {
   makeFailure,
   SHARED_DEVICE_SITES,
+  thinningFor,
   type Failure,
   type FailureContext,
   type TraceEvent,
@@ -28,17 +29,8 @@ const SMALL_BUDGET = { eventSteps: 30_000_000, eventCpuMs: 2000 };
 /** An endless loop usually spends this budget before it has filled the heap, and other events rarely do. */
 const HOARDING_BUDGET = { eventSteps: 10_000_000, eventCpuMs: 2000 };
 
-/** The watchdog may stop the recording of a longer run, and start it again with counted steps. */
-const LONG_RUN_EVENTS = 200_000;
-
-/** A storm is recorded thinly, except for this many events at its end. */
-const LAST_EVENTS = 1000;
-
-/**
- * MIT sets no limit on traffic, so a storm in Go may last until a test times out. Above these sizes, we record such a
- * run thinly, or only when the user replays it.
- */
-const GO_STORM = { thinMessages: 50_000, mostMessages: 200_000, mostBytes: 200_000_000 };
+/** MIT sets no limit on traffic, so a flood in Go may last until a test times out. Only a replay records a larger one. */
+const GO_FLOOD = { messages: 200_000, bytes: 200_000_000 };
 
 /** The result of {@link recordFailures}. */
 export interface Recordings {
@@ -100,7 +92,7 @@ export async function recordFailures(
   for (const row of failing) {
     const before = row.traceHash === '' ? undefined : known(row);
     if (before !== undefined) failures.push(isOfRelease(row) ? before : { ...before, ...about(row) });
-    else if (!isRecorded || detailFor(row, loaded.lab) === 'none') add(row, row);
+    else if (!isRecorded || isTooLarge(row, loaded.lab)) add(row, row);
     else if (canBeRetraced(row) || isOutOfMemory(row)) lost.push(row);
     else if (row.traceHash === '') add(row, row);
     else repeatable.push(row);
@@ -162,13 +154,12 @@ async function* recordEach(
   try {
     for (let i = 0; i < rows.length; i += BATCH) {
       const batch = rows.slice(i, i + BATCH);
-      const tellLoops = batch.some(({ counters }) => counters.events > LONG_RUN_EVENTS);
       const recorded = await record(
         engine,
         loaded,
         batch,
         { signal, keeper },
-        { recordLines: true, areFinite: true, tellLoops },
+        { recordLines: true, areFinite: true },
       );
       for (const row of batch) {
         const traced = recorded.find((one) => keyOf(one) === keyOf(row));
@@ -227,13 +218,9 @@ function withRecording(row: Row, { trace, phrases = [], verdict, lines }: Row): 
   };
 }
 
-/** Returns how much of a failing run is worth the time and memory of recording it. */
-function detailFor({ verdict, counters }: Row, { dialect }: Loaded['lab']): 'all' | 'thin' | 'none' {
-  if (verdict.status === 'pass') return 'all';
-  if (RUNAWAY.includes(verdict.property)) return 'thin';
-  if (dialect === undefined) return 'all';
-  if (counters.messages > GO_STORM.mostMessages || counters.bytes > GO_STORM.mostBytes) return 'none';
-  return verdict.kind === 'liveness' && counters.messages > GO_STORM.thinMessages ? 'thin' : 'all';
+function isTooLarge({ verdict, counters }: Row, { dialect }: Loaded['lab']): boolean {
+  if (dialect === undefined || verdict.status === 'pass' || RUNAWAY.includes(verdict.property)) return false;
+  return counters.messages > GO_FLOOD.messages || counters.bytes > GO_FLOOD.bytes;
 }
 
 /** Repeats the runs with recording on. */
@@ -242,18 +229,17 @@ async function record(
   loaded: Loaded,
   runs: readonly FailingRow[],
   options: RunJobOptions,
-  settings: Pick<Job, 'areFinite' | 'areLost' | 'inspect' | 'limits' | 'recordLines' | 'tellLoops'> = {},
+  settings: Pick<Job, 'areFinite' | 'areLost' | 'inspect' | 'limits' | 'recordLines'> = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
   const requests = runs.map((row): AskedRun => {
     const { test, seed, overrides, plan, counters } = row;
-    const isStorm = detailFor(row, loaded.lab) === 'thin';
     return {
       test,
       seed,
       // A run that came from a search may not have its seed's plan.
       ...(overrides && { overrides, plan }),
-      ...(isStorm && { thinUntil: counters.events - LAST_EVENTS }),
+      ...thinningFor(counters.events),
     };
   });
   // Calling `inspect()` takes time and doesn't affect verdicts, so only recorded runs do it.

@@ -68,7 +68,7 @@ export function isData({ disks }: FailedRun<unknown>, request: unknown): boolean
 export function describeRepeats(calls: readonly Sent[], repeats: Repeats, example: Sent): Sentence {
   const { path, items } = itemsOf(example.value);
   const alike = calls.filter(({ value }) => itemsOf(value).items.length > 0 === items.length > 0);
-  const sent = sumOf(alike, ({ value }) => itemsOf(value).items.length || 1);
+  const sent = sumOf(alike, ({ value, weight = 1 }) => weight * (itemsOf(value).items.length || 1));
   // Equal requests mostly share one copy in the record.
   const prints = groupBy(alike, ({ value }) => value).flatMap(([call]) => printsOf(call));
   const states = [...repeats].map(([{ atMs }, { returned, deadlineMs }]) =>

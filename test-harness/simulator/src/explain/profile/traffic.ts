@@ -5,7 +5,7 @@ import type { Amount } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { Fact, Replied, Sent, Wrote } from '../../trace/record.ts';
-import { describeKind, fateOf, IN_FLIGHT_MS, methodOf, outageOf } from '../calls.ts';
+import { countOf, describeKind, fateOf, IN_FLIGHT_MS, methodOf, outageOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { largestFirst, largestPart, sumOf } from '../shares.ts';
 import { quoteBriefly, shapeOf } from '../values.ts';
@@ -84,9 +84,10 @@ export function profileCount(run: FailedRun<unknown>, layers: readonly string[])
   const [fromMs, toMs] = [items[0]?.atMs, items.at(-1)?.atMs ?? 0];
   if (fromMs === undefined) return [];
   const scope = { unit, fromMs, toMs, measured, limit };
+  const isSampled = items.some((item) => item.kind === 'sent' && (item.weight ?? 1) > 1);
   const isPartial = factsOf(run, 'gap').some(({ atMs }) => atMs >= fromMs);
   // Two times without a node limit the timeline to the measured period.
-  const period = { evidence: [isPartial && say('partial', {})], events: [{ atMs: fromMs }, { atMs: toMs }] };
+  const period = { evidence: [isSampled ? say('sampled', {}) : isPartial && say('partial', {})], events: [{ atMs: fromMs }, { atMs: toMs }] };
   const writes = items.filter((item) => item.kind === 'wrote');
   if (unit === 'writes') return [profileWrites(run, scope, writes), period];
   const rows = rowsOf(run, items, unit, layers);
@@ -107,7 +108,7 @@ export function profileStall(run: FailedRun<unknown>, layers: readonly string[])
   );
   if (late === undefined || late.length < 2) return [];
   const call = late.reduce((most, one) => (sizeOf(one) > sizeOf(most) ? one : most));
-  const values = { ...contentOf(call), count: late.length, timeout: formatMs(call.deadlineMs - call.atMs) };
+  const values = { ...contentOf(call), count: countOf(late), timeout: formatMs(call.deadlineMs - call.atMs) };
   const rows = rowsOf(run, [...sent, ...sent.flatMap(({ reply }) => reply ?? [])], 'bytes', layers);
   return [findingOf(run, { unit: 'bytes', fromMs }, rows, [say('too late', values), call])];
 }
@@ -133,14 +134,14 @@ function rowsOf(run: FailedRun<unknown>, items: Item[], unit: string, layers: re
       const calls: Calls['calls'] = [first, ...[...new Set(same.map(callOf))].slice(1)];
       // A lower layer's heartbeats always repeat.
       const earlier = repeatsIn(layers.includes(first.scope.split('/')[0] ?? '') ? [] : calls);
-      const ends = calls.flatMap((call) => [endOf(run, call), isForTest(call) && 'for the test']);
+      const ends = calls.map((call) => endOf(run, call));
       const notes = (['for the test', 'lost', 'timed out', 'in flight'] as const).map((id) => {
-        const { length: count } = ends.filter((end) => end === id);
+        const count = countOf(calls.filter((call, i) => (id === 'for the test' ? isForTest(call) : ends[i] === id)));
         return count > 0 && say(id, { count });
       });
       const costs = same.map((one) => ({
         atMs: one.atMs,
-        amount: unit === 'bytes' ? one.bytes : 1,
+        amount: (unit === 'bytes' ? one.bytes : 1) * (callOf(one).weight ?? 1),
         event: one.kind === 'sent' ? one.event : undefined,
       }));
       const isLarge = unit === 'bytes' && sumOf(same, ({ bytes }) => bytes) >= LARGE_SHARE * totalBytes;
@@ -149,8 +150,8 @@ function rowsOf(run: FailedRun<unknown>, items: Item[], unit: string, layers: re
       const row = {
         what: methodOf(first),
         line: first.lines?.[0],
-        count: calls.length,
-        repeats: earlier.size,
+        count: countOf(calls),
+        repeats: countOf(earlier.keys()),
       };
       return {
         ...row,
@@ -173,7 +174,7 @@ function answersTo(calls: readonly Sent[]): Sentence[] {
   const common = kinds.filter(({ length }) => length >= LARGE_SHARE * calls.length).slice(0, 2);
   return common.length < 2
     ? []
-    : common.map((same) => say('got', { count: same.length, reply: quoteBriefly(same[0].value) }));
+    : common.map((same) => say('got', { count: countOf(same.map(({ call }) => call)), reply: quoteBriefly(same[0].value) }));
 }
 
 /** The test causes a call that a node makes as soon as the test invokes it, or while it handles such a call. */
@@ -220,16 +221,16 @@ function rate({ calls: all, earlier }: Calls): Remark {
   const call = calls[calls.length >> 1] ?? calls[0];
   const isUsual = (test: (one: Sent, before: Sent | undefined) => boolean): boolean =>
     2 * calls.filter((one, i) => test(one, calls[i - 1])).length > calls.length;
-  const gaps = calls.slice(1).map(({ atMs }, i) => atMs - (calls[i]?.atMs ?? 0));
+  const gaps = calls.slice(1).map(({ atMs }, i) => (atMs - (calls[i]?.atMs ?? 0)) / (calls[i]?.weight ?? 1));
   const reasons = [
     say('rate/gap', { gap: formatMs(gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? 0) }),
     isUsual(({ during }) => during?.kind === 'returned') && say('rate/reply', {}),
     isUsual(({ value }) => itemsOf(value).items.length === 1) && say('rate/one item', itemsOf(call.value)),
     isUsual((one) => earlier.has(one)) &&
-      say('rate/same', { count: calls.filter((one) => earlier.has(one)).length }),
+      say('rate/same', { count: countOf(calls.filter((one) => earlier.has(one))) }),
   ];
   const time = formatMs((calls.at(-1)?.atMs ?? 0) - calls[0].atMs);
-  const values = { from: call.node, to: call.to, method: methodOf(call), count: calls.length, time };
+  const values = { from: call.node, to: call.to, method: methodOf(call), count: countOf(calls), time };
   return [
     say('rate', { ...values, why: calls.length > 2 ? reasons.filter((one) => one !== false) : '' }),
     call,

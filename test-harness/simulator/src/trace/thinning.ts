@@ -1,0 +1,82 @@
+import type { RunOptions } from '../suite/run.ts';
+
+/** A run with at most this many events is recorded in full. */
+const SHORT_RUN_EVENTS = 15_000;
+
+/** How many events at the end of a long run are recorded in full. */
+const LAST_EVENTS = 1500;
+
+/** How many similar events stay in each second of virtual time: with a new content, and with the previous one. */
+const KEPT_PER_SECOND = { news: 40, repeats: 1 };
+
+/** How many events stay in all: this many at first, and then a share of the run. Repeats may use only half. */
+const ALLOWANCE = { atFirst: 2000, share: 1 / 100 };
+
+/** The first few of any kind of event stay even without an allowance. */
+const ALWAYS_KEPT = 2;
+
+/** After this many similar calls without a pause, the record keeps one in 19. A prime doesn't lock onto a cycle. */
+const FLOOD = { calls: 300, pauseUs: 10_000, weight: 19 };
+
+/** Returns the options for recording a run whose length is known. */
+export function thinningFor(events: number, lastEvents = 0): Pick<RunOptions, 'thinUntil'> {
+  return events > SHORT_RUN_EVENTS ? { thinUntil: events - Math.max(lastEvents, LAST_EVENTS) } : {};
+}
+
+interface Moment {
+  readonly sequence: number;
+  readonly nowUs: number;
+}
+
+type Counts = Record<'all' | 'second' | 'content' | keyof typeof KEPT_PER_SECOND, number>;
+
+/** Picks the events that a long run's trace leaves out. The start of a flood, the rarer events and the end stay. */
+export class Thinning {
+  readonly #until: number;
+  readonly #range: RunOptions['fullRange'];
+  readonly #counts = new Map<string, Counts>();
+  readonly #floods = new Map<string, { calls: number; lastUs: number }>();
+  #kept = 0;
+
+  constructor(until: number, range?: RunOptions['fullRange']) {
+    this.#until = until;
+    this.#range = range;
+  }
+
+  /** False where everything is recorded. */
+  appliesAt({ sequence, nowUs }: Moment): boolean {
+    if (sequence >= this.#until) return false;
+    const range = this.#range;
+    return range === undefined || nowUs / 1000 < range.fromMs || nowUs / 1000 > (range.toMs ?? Infinity);
+  }
+
+  /**
+   * @param key is equal for similar events, such as the calls of one method on one link.
+   * @param content a hash of what the event carries.
+   */
+  omits(key: string, content: number, moment: Moment): boolean {
+    if (!this.appliesAt(moment)) return false;
+    const second = Math.floor(moment.nowUs / 1_000_000);
+    let counts = this.#counts.get(key);
+    if (counts === undefined)
+      this.#counts.set(key, (counts = { all: 0, second, content, news: 0, repeats: 0 }));
+    if (second !== counts.second) [counts.second, counts.news, counts.repeats] = [second, 0, 0];
+    const kind = content === counts.content ? 'repeats' : 'news';
+    counts.content = content;
+    const allowed = (ALLOWANCE.atFirst + ALLOWANCE.share * moment.sequence) / (kind === 'news' ? 1 : 2);
+    if (++counts.all > ALWAYS_KEPT && (++counts[kind] > KEPT_PER_SECOND[kind] || this.#kept >= allowed))
+      return true;
+    this.#kept++;
+    return false;
+  }
+
+  /** Returns how many calls this one stands for in the record. Explainers need all calls, except those of a flood. */
+  weigh(key: string, isOmitted: boolean, { nowUs }: Moment): number {
+    let flood = this.#floods.get(key);
+    if (flood === undefined || nowUs - flood.lastUs >= FLOOD.pauseUs)
+      this.#floods.set(key, (flood = { calls: 0, lastUs: nowUs }));
+    flood.lastUs = nowUs;
+    if (!isOmitted || ++flood.calls < FLOOD.calls) return 1;
+    return (flood.calls - FLOOD.calls) % FLOOD.weight === 0 ? FLOOD.weight : 0;
+  }
+}
