@@ -25,7 +25,16 @@ export { ChildKeeper } from './process/child-keeper.ts';
 export { WaitingChildren } from './process/waiting-children.ts';
 export { bubblewrapRefusal, osWalls, useOsWalls } from './process/os-walls.ts';
 export type { OsWall } from './process/os-walls.ts';
-export type { AskedRun, Job, JobOutcome, Limits, Row, RunDefect, Searched } from './protocol/job.ts';
+export type {
+  AskedRun,
+  Job,
+  JobOutcome,
+  Limits,
+  Row,
+  RunDefect,
+  RunRepeat,
+  Searched,
+} from './protocol/job.ts';
 export { isStarterFile } from './submission/starters.ts';
 export {
   COURSE_TERMS,

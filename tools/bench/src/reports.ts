@@ -1,7 +1,8 @@
 /**
  * `nx run bench:reports OLD_CLONE` measures how long a learner waits after an edit, here and in an installed clone of
  * another version. Each tests its own copy of the same stored mistakes with `--step`. With `--watch`, the clock starts
- * at a save. Otherwise the old clone starts with `npx`, and this one as after `npm run global`, unless you add `--npx`.
+ * at a save. Both start as after `npm run global`, unless you add `--npx`. Further arguments name mistakes, as
+ * `LAB/ID`. A command is stopped after `--limit` seconds, or with `--report` at its report.
  */
 import { compareSteps, readSolution } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
@@ -20,13 +21,20 @@ import { median, print, quoted } from './measure.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { count: { type: 'string', default: '30' }, watch: { type: 'boolean' }, npx: { type: 'boolean' } },
+  options: {
+    count: { type: 'string', default: '30' },
+    watch: { type: 'boolean' },
+    npx: { type: 'boolean' },
+    limit: { type: 'string', default: '600' },
+    report: { type: 'boolean' },
+  },
 });
-const [old] = positionals;
+const [old, ...named] = positionals;
 if (old === undefined) throw new Error('Name the clone to compare with.');
 
-/** The seconds until the full report, and until the command has nothing more to say. */
-type Waits = Record<'report' | 'end', number>;
+/** The seconds until the first sentence about the failure, the full report, and the command's end. */
+type Waits = Record<'sentence' | 'report' | 'end', number>;
+const MOMENTS = (['sentence', 'report', 'end'] as const).slice(0, values.report === true ? 2 : 3);
 
 function mistakesIn(root: string, { id }: LabInfo): Map<string, { step: string; text: string }> {
   const files = Object.entries(readFiles(join(root, 'labs', id, 'steps/mistakes')));
@@ -45,21 +53,26 @@ async function measure(root: string, lab: LabInfo, name: string): Promise<Waits>
     return performance.now();
   };
   const isWatching = values.watch === true;
-  const start = !isWatching && (root === old || values.npx === true) ? 'npx ' : 'node_modules/.bin/';
+  const start = !isWatching && values.npx === true ? 'npx ' : 'node_modules/.bin/';
   const words = quoted('test', lab.id, '--impl', work, '--step', step, ...(isWatching ? ['--watch'] : []));
-  let [began, report, saves] = [edit(), NaN, 0];
+  let [began, sentence, report, saves] = [edit(), NaN, NaN, 0];
   const seconds = (): number => (performance.now() - began) / 1000;
   const child = spawn('bash', ['-c', `LC_ALL=C exec ${start}lockstep ${words} 2>&1`], { cwd: root });
-  for await (const line of createInterface({ input: child.stdout })) {
+  const signal = AbortSignal.timeout(1000 * Number(values.limit));
+  for await (const line of createInterface({ input: child.stdout, signal })) {
+    if (line.startsWith('✗ ') && Number.isNaN(sentence)) sentence = seconds();
     if (line.startsWith('  Replay it') && Number.isNaN(report)) report = seconds();
+    if (values.report === true && !isWatching && !Number.isNaN(report)) break;
     if (!line.startsWith('Watching ')) continue;
     if (saves++ > 0) break;
-    [began, report] = [edit(), NaN];
+    [began, sentence, report] = [edit(), NaN, NaN];
   }
   const end = seconds();
-  child.kill('SIGINT');
+  child.kill('SIGKILL');
   rmSync(work, { recursive: true });
-  return { report, end };
+  return signal.aborted
+    ? { sentence: sentence || end, report: report || end, end }
+    : { sentence, report, end };
 }
 
 const hashOf = (name: string): Buffer => createHash('sha256').update(name).digest();
@@ -67,7 +80,10 @@ const hashOf = (name: string): Buffer => createHash('sha256').update(name).diges
 const drawn = (await discoverLabs()).flatMap((lab) => {
   const known = mistakesIn(old, lab);
   return [...mistakesIn(REPO_ROOT, lab).keys()]
-    .filter((name) => known.has(name) && hashOf(name).readUInt8() % 2 === 1)
+    .filter((name) => known.has(name))
+    .filter((name) =>
+      named.length > 0 ? named.includes(`${lab.id}/${name}`) : hashOf(name).readUInt8() % 2 === 1,
+    )
     .sort((a, b) => hashOf(lab.id + a).compare(hashOf(lab.id + b)))
     .map((name, turn) => ({ lab, name, turn }));
 });
@@ -81,12 +97,10 @@ for (const { lab, name, turn } of drawn.sort((a, b) => a.turn - b.turn).slice(0,
     await measure(root, lab, earliest?.[0] ?? name);
   }
   const [before, now] = [await measure(old, lab, name), await measure(REPO_ROOT, lab, name)];
-  print(
-    `${lab.id}/${name}: report ${compare(before.report, now.report)}, end ${compare(before.end, now.end)}`,
-  );
+  print(`${lab.id}/${name}: ${MOMENTS.map((at) => `${at} ${compare(before[at], now[at])}`).join(', ')}`);
   if (!Number.isNaN(before.report + now.report)) pairs.push([before, now]);
 }
-for (const moment of ['report', 'end'] as const) {
+for (const moment of MOMENTS) {
   const [before, now] = [pairs.map(([one]) => one[moment]), pairs.map(([, one]) => one[moment])];
   const slowest = compare(Math.max(...before), Math.max(...now));
   print(

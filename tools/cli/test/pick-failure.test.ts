@@ -260,6 +260,15 @@ describe('the table', () => {
     expect(rows).toEqual(['Part A:', '✓ raft/A/one 0 of 0 1 of 1']);
   });
 
+  test('shows the finished runs of a test that was interrupted', () => {
+    const run = { ...failing('', '1', 5), verdict: { status: 'pass' as const }, void: false };
+    const runs = [{ ...run, reached: [], counters: {}, bounds: [] }];
+    expect(rowsOf([resultOf('raft/A/one', 'not-run', { runs, passed: 1, points: 0 })], true)).toEqual([
+      'Part A:',
+      '? raft/A/one 1 of 1 not run to the end',
+    ]);
+  });
+
   test('folds a part that passes into one line, and the passes of another part too', () => {
     const results = [...PARTS.A, ...PARTS.B].map(({ id }) =>
       resultOf(id, id.endsWith('four') ? 'fail' : 'pass'),

@@ -59,6 +59,8 @@ export interface AskedRun {
   readonly plan?: unknown;
   /** Plays this script in the playground. `test` is then only a name for messages. */
   readonly script?: Script;
+  /** The length of a failing run. A long one is recorded thinly. */
+  readonly events?: number | undefined;
 }
 
 /** The outcome of a run. */
@@ -69,6 +71,8 @@ export interface Outcome {
   /** The failure in words. Without a recording, it has no evidence. */
   readonly failure?: WordedFailure;
   readonly traceHash: string;
+  /** The run's length, if it failed. */
+  readonly events?: number;
   /** The situations that this run should have reached but didn't. */
   readonly unreached: readonly string[];
   /** The values that the test measured, with their limits. */

@@ -92,7 +92,11 @@ class Walker {
     for (const parameter of params) this.visit(parameter, node, false);
     const isBlock = body.type === 'BlockStatement';
     const name = nameOf(node.id ?? ('key' in parent ? parent.key : 'id' in parent ? parent.id : undefined));
-    const facts = { ...(!node.async && !node.generator && { isSynchronous: true as const }), ...(name === '' ? {} : { name }), ...(isBlock ? {} : { returns: calleeOf(body) }) };
+    const facts = {
+      ...(!node.async && !node.generator && { isSynchronous: true as const }),
+      ...(name === '' ? {} : { name }),
+      ...(isBlock ? {} : { returns: calleeOf(body) }),
+    };
     const index = this.#add(isBlock ? node : body, facts);
     if (index === undefined) return this.visit(body, node, false);
     const open = `const ${this.#frame}=${this.#enter}(${index});try{`;

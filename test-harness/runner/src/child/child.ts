@@ -15,7 +15,7 @@ import {
   type RunOptions,
 } from '@lockstep/simulator/suite';
 import { makeImplementation } from '../compartment/compartment.ts';
-import { CallStack, cut } from '@lockstep/simulator/trace';
+import { CallStack, cut, cutPhrase } from '@lockstep/simulator/trace';
 import { runSimulation } from '@lockstep/simulator/node';
 import { PLACE_NAME, STOP_NAME } from '../compartment/inserted-text.ts';
 import { DebuggerStop, CoverageRecorder } from './watchers.ts';
@@ -27,6 +27,7 @@ import { chooseLayers, type Layers } from './layer-choice.ts';
 import { ResultChannel } from './result-channel.ts';
 import { testFrames } from './test-frames.ts';
 import { Watchdog, type Watch } from './watchdog.ts';
+import type { AskedRun } from '../protocol/job.ts';
 import type { CodeRequest, DescribeRequest, RunRequest } from '../protocol/wire.ts';
 
 /** See start-program.cjs. */
@@ -190,6 +191,7 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
         explore: request.explore,
         inspect: request.inspect,
         behaviors,
+        ...(request.sendsRepeats === true && { onRepeat: repeatSender(asked, channel) }),
         ...(stop === undefined
           ? {}
           : {
@@ -219,6 +221,14 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
     }
   }
   channel.send({ kind: 'end' });
+}
+
+function repeatSender({ test, seed }: AskedRun, channel: ResultChannel): NonNullable<RunOptions['onRepeat']> {
+  const beganMs = channel.cpuMs();
+  return (what, { subject, isAdvice }) => {
+    const told = { message: cut(String(what)), phrase: cutPhrase(what), subject: cut(subject) };
+    channel.send({ kind: 'repeat', test, seed, ...told, isAdvice, runCpuMs: channel.cpuMs() - beganMs });
+  };
 }
 
 /** Stopped code may have corrupted anything, so the process exits, and a new child does the remaining runs. */

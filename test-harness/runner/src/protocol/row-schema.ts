@@ -164,6 +164,16 @@ const childMessageSchema = z.discriminatedUnion('kind', [
   }),
   z.strictObject({ kind: z.literal('defect'), run, message: text }),
   z.strictObject({ kind: z.literal('suspect'), run, cpuMs: count, eventCpuMs: count }),
+  z.strictObject({
+    kind: z.literal('repeat'),
+    test: name,
+    seed: name,
+    message: text,
+    phrase: phraseSchema,
+    subject: text,
+    isAdvice: z.boolean(),
+    runCpuMs: count,
+  }),
   z.strictObject({ kind: z.literal('beat'), cpuMs: count }),
   z.strictObject({ kind: z.literal('end') }),
 ]);

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Overrun, StepBudget } from '../child/step-counter.ts';
-import type { AskedRun } from './job.ts';
+import type { AskedRun, RunRepeat } from './job.ts';
 import type { LineTable, PhraseOfText, TraceEvent } from '@lockstep/simulator/trace';
 import type { RunResult } from '@lockstep/simulator/suite';
 
@@ -47,6 +47,8 @@ export interface RunRequest {
   readonly explore: boolean;
   /** The implementation is instrumented for coverage; see `instrumentCoverage`. */
   readonly tellPlaces: boolean;
+  /** See `RunOptions.onRepeat`. */
+  readonly sendsRepeats?: boolean;
   readonly debug?: { readonly node?: string; readonly fromMs?: number; readonly port: number };
 }
 
@@ -94,6 +96,7 @@ export type ChildMessage =
     }
   /** The harness or the suite threw an error. */
   | { readonly kind: 'defect'; readonly run: number; readonly message: string }
+  | ({ readonly kind: 'repeat' } & RunRepeat)
   | { readonly kind: 'beat'; readonly cpuMs: number }
   | { readonly kind: 'end' };
 

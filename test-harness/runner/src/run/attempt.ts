@@ -3,7 +3,7 @@ import { ChildKeeper } from '../process/child-keeper.ts';
 import { keepCompiled, lacksCompiled } from '../process/compiled-program.ts';
 import type { ChildEnd, ChildOptions } from '../process/child-process.ts';
 import { bundleOf } from '../bundle/program-cache.ts';
-import type { Job, Row } from '../protocol/job.ts';
+import type { Job, Row, RunRepeat } from '../protocol/job.ts';
 import { childOptions, DEFAULT_HEAP_MB, type ChildSettings } from './child-options.ts';
 import { labProgram, labsProgram } from '../bundle/programs.ts';
 import { STEP_BUDGET, type StepBudget } from '../child/step-counter.ts';
@@ -52,6 +52,8 @@ export interface RunJobOptions {
    * such as variants of one implementation.
    */
   readonly keeper?: ChildKeeper | undefined;
+  /** Called during long runs. */
+  readonly onRepeat?: ((repeat: RunRepeat) => void) | undefined;
 }
 
 /** The options of one attempt. */
@@ -77,8 +79,9 @@ export async function attempt(
   job: Job,
   runs: readonly number[],
   onRow: (run: number, row: Row) => void,
-  { signal, keeper = new ChildKeeper(1), stackEnd, isCounted, interruptMs: sliceMs, onCpu }: AttemptOptions,
+  { onCpu, onRepeat, ...options }: AttemptOptions,
 ): Promise<Attempt> {
+  const { signal, keeper = new ChildKeeper(1), stackEnd, isCounted, interruptMs: sliceMs } = options;
   const { lab, suites = [], record, recordChoices, limits } = job;
   const token = randomBytes(16).toString('hex');
   const isDebugged = job.debug !== undefined;
@@ -95,7 +98,7 @@ export async function attempt(
   const compiled = (data: string): void => {
     if (sendsCompiled) keepCompiled(script, data);
   };
-  const reader = new MessageReader(job, runs, token, { onRow, onCpu, compiled });
+  const reader = new MessageReader(job, runs, token, { onRow, onCpu, onRepeat, compiled });
   const code = await codeOf(job, isCounted && lab.dialect === undefined);
   const patience = job.areFinite === true && !isCounted ? RECORDING_PATIENCE : { event: 1, run: 1 };
   const budget = { ...budgetOf(job), steps: patience.run * budgetOf(job).steps };
@@ -109,6 +112,7 @@ export async function attempt(
         isCounted,
         interruptMs,
         sendsCompiled,
+        sendsRepeats: onRepeat !== undefined,
       } satisfies RunRequest),
     onLine: (line) => reader.read(line),
     signal,
@@ -165,7 +169,7 @@ function requestFor(
 }
 
 /** Callbacks for a child's messages. */
-interface Listeners {
+interface Listeners extends Pick<RunJobOptions, 'onRepeat'> {
   readonly onRow: (run: number, row: Row) => void;
   readonly onCpu: (ms: number) => void;
   readonly compiled: (data: string) => void;
@@ -238,6 +242,8 @@ class MessageReader {
         return this.#stopped(message);
       case 'defect':
         return this.#defect(message.run, message.message);
+      case 'repeat':
+        return this.#on.onRepeat?.(message);
       case 'end':
         this.#isComplete = !this.#isOpen && this.#suspect === undefined && this.#next === this.#runs.length;
         return;

@@ -31,6 +31,7 @@ export type {
   RunPosition,
   RunResult,
   TestFrames,
+  Repeat,
 } from './run.ts';
 export type { FailureKind, Occurrence, Property, Verdict, Violation } from './verdict.ts';
 export type {

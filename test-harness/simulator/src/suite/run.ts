@@ -50,7 +50,7 @@ export interface RunOptions {
   /** Until this many events have run, the trace leaves out most of the repeated ones. */
   readonly thinUntil?: number;
   /** A range of virtual time that `thinUntil` doesn't apply to. */
-  readonly fullRange?: { readonly fromMs: number; readonly toMs?: number };
+  readonly fullRange?: { readonly fromMs: number; readonly toMs: number };
   /** Called during a long run with the act that it repeats most. It must not affect the run. */
   readonly onRepeat?: (what: Sentence, about: Repeat) => void;
   /** Fails a run that would pass with this violation. Its explanation then shows what correct code is accused of. */

@@ -73,7 +73,8 @@ export class CallStack {
   readonly enter = (statement: number): Frame => {
     if (this.#watcher.isReading) throw new Error('the code must not run while its state is read');
     this.#watcher.settle();
-    if (this.#watcher.skips(statement) && this.table.statements[statement]?.isSynchronous) return this.#unwatched;
+    if (this.#watcher.skips(statement) && this.table.statements[statement]?.isSynchronous)
+      return this.#unwatched;
     return new WatchedFrame(this, statement, this.#watcher);
   };
 }
@@ -260,6 +261,13 @@ class WatchedFrame extends Frame {
 /** Stands in for the frames that we skip. It has only what instrumented code uses. */
 function unwatchedFrame(stack: CallStack): Frame {
   const same = <T>(value?: T): T | undefined => value;
-  const frame = { held: {}, catches: Catches.of(stack), at: same, exit: same, watch: same, skip: () => false };
+  const frame = {
+    held: {},
+    catches: Catches.of(stack),
+    at: same,
+    exit: same,
+    watch: same,
+    skip: () => false,
+  };
   return frame as unknown as Frame;
 }

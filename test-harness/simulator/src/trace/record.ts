@@ -187,7 +187,7 @@ export interface Measured extends Stamp {
   readonly scope: string | undefined;
 }
 
-/** A very long run has dropped messages here, or keeps a sample from here on. Facts of other kinds are never dropped. */
+/** A very long run has dropped messages here, or keeps a sample from here on. Other facts always stay. */
 export interface Gap extends Stamp {
   readonly kind: 'gap';
 }

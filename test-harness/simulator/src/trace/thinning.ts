@@ -6,6 +6,9 @@ const SHORT_RUN_EVENTS = 15_000;
 /** How many events at the end of a long run are recorded in full. */
 const LAST_EVENTS = 1500;
 
+/** A range gets this margin, for the messages that cross its ends. */
+const MARGIN_MS = 50;
+
 /** How many similar events stay in each second of virtual time: with a new content, and with the previous one. */
 const KEPT_PER_SECOND = { news: 40, repeats: 1 };
 
@@ -47,7 +50,9 @@ export class Thinning {
   appliesAt({ sequence, nowUs }: Moment): boolean {
     if (sequence >= this.#until) return false;
     const range = this.#range;
-    return range === undefined || nowUs / 1000 < range.fromMs || nowUs / 1000 > (range.toMs ?? Infinity);
+    return (
+      range === undefined || nowUs / 1000 < range.fromMs - MARGIN_MS || nowUs / 1000 > range.toMs + MARGIN_MS
+    );
   }
 
   /**
@@ -61,7 +66,7 @@ export class Thinning {
     if (counts === undefined)
       this.#counts.set(key, (counts = { all: 0, second, content, news: 0, repeats: 0 }));
     if (second !== counts.second) [counts.second, counts.news, counts.repeats] = [second, 0, 0];
-    const kind = content === counts.content ? 'repeats' : 'news';
+    const kind = content === counts.content && counts.all >= KEPT_PER_SECOND.news ? 'repeats' : 'news';
     counts.content = content;
     const allowed = (ALLOWANCE.atFirst + ALLOWANCE.share * moment.sequence) / (kind === 'news' ? 1 : 2);
     if (++counts.all > ALWAYS_KEPT && (++counts[kind] > KEPT_PER_SECOND[kind] || this.#kept >= allowed))

@@ -62,7 +62,8 @@ export class Watcher {
 
   /** The code has left at the condition on this line, or has skipped its branch. */
   decided(frame: Frame, kind: CodeNote['kind'], line: number): void {
-    if (this.log !== undefined && this.#count(line) === 1) this.log.add({ kind, stack: stackAt(frame, line) });
+    if (this.log !== undefined && this.#count(line) === 1)
+      this.log.add({ kind, stack: stackAt(frame, line) });
   }
 
   /** A change is about to happen. */

@@ -25,13 +25,12 @@ export class Census {
     const key = `${node} ${act}`;
     const tally = this.#tallies.get(key) ?? { count: 0, sinceUs: world.nowUs };
     if (this.#tallies.size < REPEATS) this.#tallies.set(key, tally);
-    if (++tally.count < REPEATS && world.sequence < 2 * this.from) return;
-    this.from = 2 * world.sequence;
-    this.#tallies.clear();
-    if (tally.count < REPEATS) return;
+    if (world.sequence >= 2 * this.from) return this.#restAfter(world.sequence);
+    if (++tally.count !== REPEATS) return;
     const [place] = /[^\s(/]+:\d+(?=:\d+\)?$)/m.exec(implementation.describeStack(new Error(key))) ?? [];
     // The lab and a language's scheduler set timers too.
     if (place === undefined && typeof act === 'number') return;
+    this.#restAfter(world.sequence);
     const values = { node, count: REPEATS, time: formatMs((world.nowUs - tally.sinceUs) / 1000) };
     const at = place === undefined ? '' : ` (${place})`;
     this.#report(
@@ -40,5 +39,10 @@ export class Census {
         : say('repeated timer', { ...values, ms: act, at }),
       { subject: place ?? String(act), isAdvice: false },
     );
+  }
+
+  #restAfter(event: number): void {
+    this.from = 2 * event;
+    this.#tallies.clear();
   }
 }

@@ -335,7 +335,8 @@ class DiskDone extends NodeWork {
 
   execute(world: World): void {
     if (world.recorder?.isOmitting === true) world.cause = world.recorder.omit();
-    else if (world.recorder !== undefined) world.cause = world.trace('disk-done', this.node.id, this.#describe());
+    else if (world.recorder !== undefined)
+      world.cause = world.trace('disk-done', this.node.id, this.#describe());
     world.facts?.waits.end(this.#written);
     this.#settle();
   }

@@ -321,7 +321,8 @@ class TimerWork extends NodeWork {
     this.#run = undefined;
     this.#owner.pendingTimers--;
     this.#owner.world.facts?.timerEnded(this);
-    if (this.isShown && this.#owner.alive) this.#owner.world.states?.set(this.node.id, this.stateName, undefined);
+    if (this.isShown && this.#owner.alive)
+      this.#owner.world.states?.set(this.node.id, this.stateName, undefined);
   }
 
   override fire(): void {
@@ -338,12 +339,13 @@ class TimerWork extends NodeWork {
 
   /** Random delays are all different, so timers are similar if their delays have the same power of two. */
   override isOmitted(world: World): boolean {
-    return world.recorder?.thinning?.omits(`${this.node.id} ${Math.clz32(this.#ms)}`, this.#ms, world) === true;
+    return (
+      world.recorder?.thinning?.omits(`${this.node.id} ${Math.clz32(this.#ms)}`, this.#ms, world) === true
+    );
   }
 
   #record(world: World): void {
-    if (world.recorder?.isOmitting === true)
-      world.cause = world.recorder.omit();
+    if (world.recorder?.isOmitting === true) world.cause = world.recorder.omit();
     else if (this.#work !== undefined) {
       world.recorder?.lines?.returns(this.#setBy);
       world.cause = world.trace(

@@ -35,7 +35,8 @@ export function sendRequest(world: World, call: Call, args: unknown, bytes: numb
     call.isOmitted = thinning.omits(key, hash, world);
     call.weight = thinning.weigh(key, call.isOmitted, world);
   }
-  if (world.census !== undefined && world.sequence >= world.census.from) world.census.count(call.caller, call.name);
+  if (world.census !== undefined && world.sequence >= world.census.from)
+    world.census.count(call.caller, call.name);
   transmit(world, from, call.callee, call, new Request(call, args, bytes, hash), call.account);
 }
 
@@ -231,7 +232,15 @@ export abstract class Message extends NodeWork {
       loss === undefined
         ? describeMessage(kind, rpc, ends, this.described.said)
         : describeMessage(kind, { ...rpc, loss }, ends);
-    return recorder.add({ atUs: nowUs, kind, node, parent: cause, message: `${ends.from}>${ends.to}#${this.number}`, text, phrase });
+    return recorder.add({
+      atUs: nowUs,
+      kind,
+      node,
+      parent: cause,
+      message: `${ends.from}>${ends.to}#${this.number}`,
+      text,
+      phrase,
+    });
   }
 }
 

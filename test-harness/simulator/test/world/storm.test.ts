@@ -1,4 +1,7 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
+import { circumstancesOf } from '../../src/failure/circumstances.ts';
+import { describeFailure } from '../../src/failure/index.ts';
+import type { RunResult } from '../../src/suite/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { toyRun } from './toy.ts';
 import type { ToyProgram } from './toy.ts';
@@ -50,4 +53,56 @@ it("a thin recording keeps a storm's start, its end and the rarer calls, with th
   expect(rest.traceHash).toBe(traceHash);
   expect(thin.length).toBeLessThan(full.length / 3);
   expect(parts(thin)).toEqual(parts(full));
+});
+
+/** n1 calls `echo` each millisecond, and `vote` less often. */
+const steady: ToyProgram = (host) => {
+  host.serve({ echo: () => 1, vote: () => 1 });
+  const peer = host.peer<{ echo(n: number): number; vote(n: number): number }>('n2');
+  const again = (n: number): void => {
+    void peer.echo(n);
+    if (n % 3 === 0) void peer.vote(n);
+    host.clock.after(1, () => again(n + 1));
+  };
+  if (host.id === 'n1') host.clock.after(1, () => again(0));
+  return {};
+};
+
+it('a thin recording has every event of the range that was asked for', async () => {
+  const run = { ...toyRun(steady, (world) => world.sleep(600)), record: true };
+  const inRange = ({ trace = [] }: RunResult) => trace.filter(({ atUs }) => atUs > 300_000 && atUs < 320_000);
+  const full = inRange(await runSimulation(run));
+  const fullRange = { fromMs: 300, toMs: 320 };
+  expect(inRange(await runSimulation({ ...run, thinUntil: Infinity, fullRange }))).toEqual(full);
+  expect(inRange(await runSimulation({ ...run, thinUntil: Infinity })).length).toBeLessThan(full.length / 10);
+});
+
+it("a report estimates a flood's calls from a sample, and says so", async () => {
+  const run = toyRun(steady, (world) => world.sleep(9000), { budget: { messages: 4000 } });
+  const result = await runSimulation({ ...run, record: true, inspect: true, thinUntil: Infinity });
+  assert(result.verdict.status === 'fail');
+  const { profile, rows } = describeFailure({
+    verdict: result.verdict,
+    circumstances: circumstancesOf(result),
+  });
+  const counts = profile?.rows.map(({ cells: [method, count] }) => [method, Math.round(Number(count) / 100)]);
+  expect(counts).toEqual([
+    ['echo', 30],
+    ['vote', 10],
+  ]);
+  expect(rows.map(({ text }) => text).join()).toMatch(
+    /typically 1\.0 ms apart.*estimates.*have no details here/,
+  );
+});
+
+it.each([
+  [7000, [expect.stringMatching(/^n1 called echo 1000 times in 999\.\d ms of virtual time/)]],
+  [2000, []],
+])('a run of %i ms names the call that it repeats most only if it is long', async (ms, expected) => {
+  const said: string[] = [];
+  await runSimulation({
+    ...toyRun(steady, (world) => world.sleep(ms)),
+    onRepeat: (what) => said.push(String(what)),
+  });
+  expect(said).toEqual(expected);
 });

@@ -1,8 +1,9 @@
 import { changedByLooks, jobBase, type Loaded } from '@lockstep/runs';
 import { runJob, type AskedRun, type Job, type Row } from '@lockstep/test-harness/runner';
-import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
+import { thinningFor, type Failure, type FailureContext } from '@lockstep/test-harness/trace';
 import type { Context } from '../code/failure-source.ts';
 import { asInternalError } from '../terminal/internal-error.ts';
+import type { Window } from './listing.ts';
 
 /** Where the debugger stops. */
 export interface DebuggerStop {
@@ -12,10 +13,15 @@ export interface DebuggerStop {
 
 /** Options for {@link runAgain}. */
 export interface RunAgainOptions {
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
+  /** If set, a long run is recorded thinly, except for the part that will be listed. */
+  readonly listing?: { readonly window?: Window | undefined; readonly last?: number | undefined } | undefined;
 }
 
-/** Repeats the run of a failure file, with full recording. Returns `undefined` if interrupted. */
+/** A timeline folds repeated events, so a row may stand for many. */
+const EVENTS_PER_ROW = 10;
+
+/** Repeats the run of a failure file, with recording on. Returns `undefined` if interrupted. */
 export async function runAgain(
   failure: Failure,
   loaded: Loaded,
@@ -26,15 +32,20 @@ export async function runAgain(
   const isHang = failure.verdict.kind === 'hang';
   const row = isHang
     ? await runOnce(asked, loaded, options, { inspect: true, tellLoops: true })
-    : await runWithLines(asked, loaded, options, isSameCode ? failure.traceHash : undefined);
+    : await runWithLines(asked, loaded, options, isSameCode ? failure : undefined);
   if (row === undefined || row.traceHash === failure.traceHash) return row;
   const unseen = await runOnce(asked, loaded, options, {});
   return unseen?.traceHash === failure.traceHash ? changedByLooks(unseen) : row;
 }
 
-/** Executes one run with full recording. Returns `undefined` if interrupted. */
-export function runRecorded(loaded: Loaded, asked: AskedRun, signal?: AbortSignal): Promise<Row | undefined> {
-  return runWithLines(asked, loaded, signal === undefined ? {} : { signal });
+/** Executes one run with recording on. Returns `undefined` if interrupted. */
+export function runRecorded(
+  loaded: Loaded,
+  asked: AskedRun,
+  signal?: AbortSignal,
+  listing?: RunAgainOptions['listing'],
+): Promise<Row | undefined> {
+  return runWithLines(asked, loaded, { signal, listing });
 }
 
 /** Executes one run once a debugger has attached. Returns `undefined` if interrupted. */
@@ -52,20 +63,33 @@ async function runWithLines(
   asked: AskedRun,
   loaded: Loaded,
   options: RunAgainOptions,
-  expectedHash?: string,
+  known?: Pick<Failure, 'traceHash' | 'events'>,
 ): Promise<Row | undefined> {
+  const isReference = loaded.source.kind === 'reference';
+  const first =
+    known || isReference
+      ? undefined
+      : await runOnce(asked, loaded, options, { inspect: true, record: false });
+  const hash = (known ?? first)?.traceHash;
+  const thin = { ...asked, ...thinningOf(known?.events ?? first?.counters.events ?? 0, options) };
   const run = (settings?: Settings): Promise<Row | undefined> =>
-    runOnce(asked, loaded, options, { inspect: true, ...settings });
-  if (loaded.source.kind === 'reference') return run();
-  const hash = expectedHash ?? (await run({ record: false }))?.traceHash;
+    runOnce(thin, loaded, options, { inspect: true, ...settings });
+  if (isReference) return run();
   // A run without a hash kills its process. With the inserted calls, an endless loop would take much longer to stop.
-  const traced = hash === '' ? undefined : await run({ recordLines: true });
+  const traced = hash === '' ? undefined : await run({ recordLines: true, areFinite: true });
   if (traced?.traceHash === hash) return traced;
   const plain = await run();
   return plain?.traceHash === traced?.traceHash ? traced : plain;
 }
 
-type Settings = Pick<Job, 'debug' | 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;
+function thinningOf(events: number, { listing }: RunAgainOptions): Partial<AskedRun> {
+  if (listing === undefined) return {};
+  const { window, last = 0 } = listing;
+  const fullRange = window && { ...window, toMs: Math.min(window.toMs, Number.MAX_VALUE) };
+  return { ...thinningFor(events, EVENTS_PER_ROW * last), ...(fullRange && { fullRange }) };
+}
+
+type Settings = Pick<Job, 'areFinite' | 'debug' | 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;
 
 async function runOnce(
   asked: AskedRun,

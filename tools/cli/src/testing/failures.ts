@@ -6,14 +6,18 @@ import { writeFailures, type WriteOptions, type WrittenFailure } from '../failur
 import { testIds } from '../labs/choose.ts';
 import { asInternalError } from '../terminal/internal-error.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
-import type { Io } from '../terminal/io.ts';
-import { whileSaying } from '../terminal/progress.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { Progress } from '../terminal/progress.ts';
 import { blameLayer } from './blame-layer.ts';
+import { earlyReport } from './last-failures.ts';
 import { isOwnRun, type SuiteRun } from './prepare.ts';
 import type { Tested } from './results.ts';
 
 /** After Ctrl-C, the user waits at most this long for a report. */
 const AFTER_INTERRUPT_MS = 10_000;
+
+/** If a recording takes longer than this, the verdict's own sentence comes first. */
+const PATIENCE_MS = 1000;
 
 /** Records the failure to start with, and prints its report, unless that is done. */
 export async function explainFirst(
@@ -66,8 +70,8 @@ export async function saveFailures(
 ): Promise<WrittenFailure[]> {
   const { lab, loaded, tests, recorder: keeper } = suite;
   // Every installation has the lab's own tests, so their failures replay without the extra suite files.
-  const known = testIds(lab);
-  const suitesOf = (test: string): readonly string[] => (known.includes(test) ? [] : loaded.suites);
+  const ofTheLab = testIds(lab);
+  const suitesOf = (test: string): readonly string[] => (ofTheLab.includes(test) ? [] : loaded.suites);
   const record = async (): Promise<Failure[]> => {
     const own = failing.filter((row) => isOwnRun(suite, row));
     const others = failing.filter((row) => !own.includes(row));
@@ -83,7 +87,10 @@ export async function saveFailures(
     return [...ofLab.failures, ...ofUser.failures];
   };
   const what = failing.length === 1 ? `recording ${failing[0]?.test}` : 'recording the failures';
-  const failures = await whileSaying(io, what, record());
+  const progress = new Progress(io, said(io, what));
+  const known = isRecorded && failing[0] !== undefined ? earlyReport(io, failing[0]) : [];
+  const timer = setTimeout(() => known.forEach((line) => progress.above(line)), PATIENCE_MS);
+  const failures = await record().finally(() => (clearTimeout(timer), progress.end()));
   const ordered = failing.flatMap((row) => failures.filter(({ test }) => test.id === row.test));
   return writeFailures(io, ordered, loaded, { hasPages: isRecorded, isRare });
 }

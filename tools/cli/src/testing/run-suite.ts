@@ -7,6 +7,7 @@ import { isCostlyFailure } from './costly-failures.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { earlyReport } from './last-failures.ts';
 import { explainsAtOnce, replayOfRun, seedsOf, type SuiteRun } from './prepare.ts';
+import { repeatNotes } from './repeats.ts';
 import { runStep } from './run-step.ts';
 import type { LabOutcome, RunListeners } from './run-together.ts';
 import { seedsText } from './suite-table.ts';
@@ -62,9 +63,14 @@ export async function runSuite(
     progress.tick(oldest());
   };
   const onFirstFailure = (row: Row): Promise<void> => progress.hiddenDuring(async () => explain?.(row));
+  const noteOn = repeatNotes(io);
+  const onRepeat: RunListeners['onRepeat'] =
+    loaded.source.kind === 'folder'
+      ? (repeat) => noteOn(repeat).forEach((line) => progress.above(line))
+      : undefined;
   try {
     const graded = replacingVoidRuns(suite, awaitRuns, signal, (more) => progress.planned(more));
-    const outcome = await thenOwnTests(suite, graded, signal)({ onStart, onRow, onFirstFailure });
+    const outcome = await thenOwnTests(suite, graded, signal)({ onStart, onRow, onRepeat, onFirstFailure });
     keepCosts(loaded.lab.id, outcome.rows);
     return outcome;
   } finally {

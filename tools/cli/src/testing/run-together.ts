@@ -1,5 +1,5 @@
 import { runMany, type Engine, type RunRequest, type RunsOutcome } from '@lockstep/runs';
-import type { ChildKeeper, Job, Row } from '@lockstep/test-harness/runner';
+import type { ChildKeeper, Job, Row, RunJobOptions } from '@lockstep/test-harness/runner';
 
 /** The runs of one lab, and the code to test. */
 export interface LabRuns {
@@ -11,7 +11,7 @@ export interface LabRuns {
 export type LabOutcome = Pick<RunsOutcome, 'rows' | 'defects' | 'internalError'>;
 
 /** Callbacks for the start and the result of each run. */
-export interface RunListeners {
+export interface RunListeners extends Pick<RunJobOptions, 'onRepeat'> {
   readonly onStart?: (run: RunRequest) => void;
   readonly onRow: (row: Row) => void;
   /** A step's other runs wait for this, which explains the failure to start with. */
@@ -89,6 +89,7 @@ export class LabQueue {
         this.#started.push(run);
         this.#listeners?.onStart?.(run);
       },
+      onRepeat: (repeat) => this.#listeners?.onRepeat?.(repeat),
       onRow: (row) => this.#take(row, position),
     });
     this.#batches.push({ outcome: batch, dropped });

@@ -114,7 +114,8 @@ function linesOf(
   const unwritten = isFolded && missing.length > 1 ? missing : [];
   // The summary line counts the tests that weren't run.
   const listed = tests.filter(
-    (test) => test.status !== 'not-run' && ![...passed, ...unwritten].includes(test),
+    (test) =>
+      (test.status !== 'not-run' || test.runs.length > 0) && ![...passed, ...unwritten].includes(test),
   );
   const folds = [
     {
@@ -180,6 +181,7 @@ function mark({ colors, ascii }: Io, status: TestReport['status']): string {
 
 function resultOf(io: Io, test: TestReport, failing: readonly Row[]): string {
   if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
+  if (test.status === 'not-run') return said(io, 'not run to the end');
   const verdict = verdictOf(test);
   if (verdict === undefined) return boundsOf(io, test);
   const saved = failing.find((row) => row.test === test.id)?.verdict;

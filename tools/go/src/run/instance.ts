@@ -8,11 +8,15 @@ import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
 import { Marks } from './marks.ts';
+import { Polls } from './polls.ts';
 import { fromBytes, INPUT, type Output, type Packet } from './protocol.ts';
 import { callersAt } from './symbols.ts';
 
 /** What a recorded run wants to know about a program. */
-export type Recording = Pick<BootContext, 'show' | 'showPrint' | 'fromLines' | 'switched' | 'code'>;
+export type Recording = Pick<
+  BootContext,
+  'show' | 'showPrint' | 'fromLines' | 'switched' | 'code' | 'onRepeat'
+>;
 
 /** The server or process that an {@link Instance} belongs to. */
 export interface InstanceOwner extends Omit<Owner, 'random'> {
@@ -47,6 +51,7 @@ export class Instance {
   readonly #owner: InstanceOwner;
   readonly #fields: Fields | undefined;
   readonly #goroutines: Goroutines | undefined;
+  readonly #polls: Polls | undefined;
   #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
   #isIdle = false;
   #logsShownNs = 0;
@@ -62,6 +67,7 @@ export class Instance {
     this.#fields = recording.show && new Fields(program, recording.show);
     this.marks = recording.code && this.#fields && new Marks(recording.code, this.#fields);
     this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
+    this.#polls = recording.onRepeat && new Polls(program, host.id, recording.onRepeat);
     this.races = watchRaces(program, host.id, () => this.isStopped || this.#sendLast(INPUT.kill()));
     this.machine = Machine.for(program, host.id, {
       ...owner,
@@ -144,7 +150,7 @@ export class Instance {
     this.#guarded(() => this.machine.step());
   }
 
-  #step(): void {
+  #step(isTimer = false): void {
     const { machine } = this;
     if (machine.isInside || this.isStopped) return;
     const worldNs = this.#worldNs;
@@ -160,6 +166,7 @@ export class Instance {
       }
     });
     if (this.isStopped) return;
+    this.#polls?.stepped(machine.words, worldNs / 1e6, isTimer);
     this.#print();
     this.#owner.stepped?.();
     // One timer of the Host stands for all of Go's.
@@ -174,7 +181,7 @@ export class Instance {
       this.#timer = undefined;
       this.#isIdle = true;
       machine.nowNs = Math.max(machine.nowNs, dueNs);
-      this.#step();
+      this.#step(true);
     });
     this.#timer = { dueNs, timer };
   }

@@ -24,6 +24,14 @@ const ENGLISH = {
     'No server has sent an RPC. Make must start a goroutine that calls an election after a timeout.',
   'not implemented/Start': 'Start() on {node} returned index -1 and true, as the skeleton does',
   'not implemented/clerk': '{operation} on {node} returned without sending an RPC, as the skeleton does',
+  spins: [
+    'The loop at {place} on {node} runs without blocking. That costs no points, but makes tests slow. ',
+    'Wait on a channel or a sync.Cond, or sleep for 10 ms.',
+  ],
+  polls: [
+    '{node} polls at {place}: it woke there {count} times in {time}. That costs no points, but makes tests slow. ',
+    'Wait on a channel or a sync.Cond, or sleep for 10 ms.',
+  ],
   blank: '{name} ({place}) is still empty, as in the skeleton, and this test needs it.',
   'no Save': 'No server has saved anything in its Persister. Begin with persist() and readPersist().',
   'no snapshots': 'No server has saved a snapshot in its Persister, so the log only grows.',

@@ -29,7 +29,7 @@ const SMALL_BUDGET = { eventSteps: 30_000_000, eventCpuMs: 2000 };
 /** An endless loop usually spends this budget before it has filled the heap, and other events rarely do. */
 const HOARDING_BUDGET = { eventSteps: 10_000_000, eventCpuMs: 2000 };
 
-/** MIT sets no limit on traffic, so a flood in Go may last until a test times out. Only a replay records a larger one. */
+/** MIT sets no limit on traffic, so a flood in Go may last for the whole test. Only a replay records a larger one. */
 const GO_FLOOD = { messages: 200_000, bytes: 200_000_000 };
 
 /** The result of {@link recordFailures}. */

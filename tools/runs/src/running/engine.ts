@@ -30,7 +30,7 @@ export interface Engine {
   runJob(
     job: Job,
     onRow: (row: Row) => void,
-    options: Pick<RunJobOptions, 'signal' | 'keeper'>,
+    options: Pick<RunJobOptions, 'signal' | 'keeper' | 'onRepeat'>,
   ): Promise<EngineOutcome>;
 }
 

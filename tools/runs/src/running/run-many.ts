@@ -1,4 +1,4 @@
-import type { ChildKeeper, Job, Limits, Row, RunDefect } from '@lockstep/test-harness/runner';
+import type { ChildKeeper, Job, Limits, Row, RunDefect, RunJobOptions } from '@lockstep/test-harness/runner';
 import { deal, type Costs } from './deal.ts';
 import type { Engine } from './engine.ts';
 
@@ -24,7 +24,7 @@ export interface RunsOutcome {
 }
 
 /** Options for {@link runMany}. */
-export interface RunManyOptions {
+export interface RunManyOptions extends Pick<RunJobOptions, 'onRepeat'> {
   /** How many child processes to use. Default 1. */
   readonly parallel?: number | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -107,7 +107,7 @@ class Runs {
   /** Executes the runs in sequence, as one job. */
   async work(requests: readonly RunRequest[], keeper?: ChildKeeper): Promise<void> {
     const done = new Set<string>();
-    const { signal, onStart } = this.#options;
+    const { signal, onStart, onRepeat } = this.#options;
     const waiting = requests.values();
     let current: RunRequest | undefined;
     // A job executes its runs in order.
@@ -139,6 +139,7 @@ class Runs {
       {
         signal: AbortSignal.any([bailed.signal, ...(signal === undefined ? [] : [signal])]),
         keeper,
+        onRepeat,
       },
     );
     if (cpuMs !== undefined) this.#jobMs = Math.max(this.#jobMs ?? 0, cpuMs);

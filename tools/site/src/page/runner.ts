@@ -117,7 +117,8 @@ export class Runner {
     if (files === undefined) return this.run(asked, true);
     this.#traced ??= loadCompiler().then((loaded) => loaded.compile(name, files, entry, true));
     const [plain, code] = await Promise.all([unrecorded ?? this.run(asked, false), this.#traced]);
-    const traced = plain.isFatal === true ? undefined : await this.run(asked, true, code);
+    const traced =
+      plain.isFatal === true ? undefined : await this.run({ ...asked, events: plain.events }, true, code);
     return traced?.traceHash === plain.traceHash ? traced : this.run(asked, true);
   }
 

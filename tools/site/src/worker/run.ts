@@ -2,6 +2,7 @@ import { chooseLayers, type Layers } from '@lockstep/runner/browser';
 import { runSimulation } from '@lockstep/simulator/browser';
 import { headline, makeFailure } from '@lockstep/simulator/failure';
 import { defineLab, OWN_PART, type Lab, type Part, type RunResult } from '@lockstep/simulator/suite';
+import { thinningFor } from '@lockstep/simulator/trace';
 import type { RunView } from '@lockstep/viewer/run-view';
 import { viewOf, wordedFailure } from '@lockstep/viewer/view-of';
 import { serve } from '../channel.ts';
@@ -84,6 +85,7 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
           plan,
           ...(overrides && { overrides }),
           ...(testFrames && { testFrames }),
+          ...thinningFor(asked.events ?? 0),
           ...common,
         };
         const { probe, chosen } = chooseLayers(lab, test, loaded);
@@ -116,6 +118,7 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
     verdict,
     ...(verdict.status === 'fail' && {
       headline: headline(verdict),
+      events: row.counters.events,
       failure: wordedFailure(verdict, row.seed),
     }),
     traceHash,

@@ -87,7 +87,10 @@ export function profileCount(run: FailedRun<unknown>, layers: readonly string[])
   const isSampled = items.some((item) => item.kind === 'sent' && (item.weight ?? 1) > 1);
   const isPartial = factsOf(run, 'gap').some(({ atMs }) => atMs >= fromMs);
   // Two times without a node limit the timeline to the measured period.
-  const period = { evidence: [isSampled ? say('sampled', {}) : isPartial && say('partial', {})], events: [{ atMs: fromMs }, { atMs: toMs }] };
+  const period = {
+    evidence: [isSampled ? say('sampled', {}) : isPartial && say('partial', {})],
+    events: [{ atMs: fromMs }, { atMs: toMs }],
+  };
   const writes = items.filter((item) => item.kind === 'wrote');
   if (unit === 'writes') return [profileWrites(run, scope, writes), period];
   const rows = rowsOf(run, items, unit, layers);
@@ -136,7 +139,9 @@ function rowsOf(run: FailedRun<unknown>, items: Item[], unit: string, layers: re
       const earlier = repeatsIn(layers.includes(first.scope.split('/')[0] ?? '') ? [] : calls);
       const ends = calls.map((call) => endOf(run, call));
       const notes = (['for the test', 'lost', 'timed out', 'in flight'] as const).map((id) => {
-        const count = countOf(calls.filter((call, i) => (id === 'for the test' ? isForTest(call) : ends[i] === id)));
+        const count = countOf(
+          calls.filter((call, i) => (id === 'for the test' ? isForTest(call) : ends[i] === id)),
+        );
         return count > 0 && say(id, { count });
       });
       const costs = same.map((one) => ({
@@ -174,7 +179,9 @@ function answersTo(calls: readonly Sent[]): Sentence[] {
   const common = kinds.filter(({ length }) => length >= LARGE_SHARE * calls.length).slice(0, 2);
   return common.length < 2
     ? []
-    : common.map((same) => say('got', { count: countOf(same.map(({ call }) => call)), reply: quoteBriefly(same[0].value) }));
+    : common.map((same) =>
+        say('got', { count: countOf(same.map(({ call }) => call)), reply: quoteBriefly(same[0].value) }),
+      );
 }
 
 /** The test causes a call that a node makes as soon as the test invokes it, or while it handles such a call. */

@@ -50,7 +50,9 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
   const wanted = await runOfFile(io, failure, file, choice);
   if (request.shrinks)
     return interruptible((signal) => shrinkAndShow(io, failure, wanted.loaded, file, signal));
-  const row = await execute(io, wanted, stop, (signal) => runAgain(failure, wanted.loaded, { signal }));
+  const row = await execute(io, wanted, stop, (signal) =>
+    runAgain(failure, wanted.loaded, { signal, listing }),
+  );
   if (row === undefined) return EXIT.interrupted;
   const again = makeFailure(row, wanted.context);
   if (again !== undefined) show(io, again, row, file, request);
@@ -67,7 +69,9 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
 
 async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Promise<number> {
   const { loaded, asked, context } = wanted;
-  const row = await execute(io, wanted, request.stop, (signal) => runRecorded(loaded, asked, signal));
+  const row = await execute(io, wanted, request.stop, (signal) =>
+    runRecorded(loaded, asked, signal, request.listing),
+  );
   if (row === undefined) return EXIT.interrupted;
   const failure = makeFailure(row, context);
   const { graded } = request.choice;
