@@ -26,6 +26,7 @@ describe('a usage error is one sentence that suggests similar names', () => {
     [['test', 'raft', '--patch', 'nowhere.json'], 'There is no bug file'],
     [['test', 'raft', '--with', 'kv=x'], 'has no lower layer'],
     [['test', 'raft', '--watch'], '--watch needs --impl'],
+    [['test', 'raft', '--step', '1', '--advance'], '--advance needs --step and --watch'],
     [['grade', 'nowhere'], 'There is no folder or archive nowhere.'],
     [['grade', '.'], 'There is no submission in .: no folder or archive there contains'],
     [['replay', 'nowhere.json'], "Can't read nowhere.json"],

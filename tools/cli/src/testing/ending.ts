@@ -1,5 +1,4 @@
 import { describeCeiling, testsOf } from '@lockstep/runs';
-import { findSteps } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
@@ -13,6 +12,7 @@ import { EXIT } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
+import { stepAndNext } from './advance.ts';
 import { suggestSearch } from './advice.ts';
 import { updatePassed } from './finished-steps.ts';
 import { showAchievement, showAfterwards } from './milestones.ts';
@@ -110,11 +110,10 @@ function showLogHint(io: Io, suite: SuiteRun): void {
 /** After the last step, a run of the whole lab is left. */
 function showStepAfter(io: Io, suite: SuiteRun): void {
   const { lab, options } = suite;
-  const steps = readSteps(lab, io.page?.tag).filter(({ tests }) => tests.length > 0);
-  const done = findSteps(steps, options.step).at(-1);
+  const [done, next] = stepAndNext(io, suite);
   if (options.impl === undefined || done === undefined) return;
   showAchievement(io, lab, done);
-  const next = steps[steps.indexOf(done) + 1];
+  if (next !== undefined && options.advance === true) return;
   if (next !== undefined) showStep(io, lab, next);
   io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
 }

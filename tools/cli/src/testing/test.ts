@@ -1,6 +1,7 @@
 import { startEarly } from '@lockstep/test-harness/early';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import type { Chosen } from '../code/choose-code.ts';
+import { knownFailures } from '../code/known-failures.ts';
 import { layerFolders } from '../code/layers.ts';
 import { withModule } from '../code/own-work.ts';
 import { showIfOurs } from '../code/whose.ts';
@@ -9,6 +10,7 @@ import { EXIT, UsageError } from '../terminal/exit.ts';
 import { CODE_CHANGED, interruptible } from '../terminal/interrupt.ts';
 import type { Io } from '../terminal/io.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
+import { advance, showWatchedStep } from './advance.ts';
 import { showCauses } from './causes.ts';
 import { tryEarlierSteps } from './earlier-steps.ts';
 import { showEnd, showTotals } from './ending.ts';
@@ -47,10 +49,11 @@ export async function test(
 async function testWith(
   io: Io,
   labs: readonly LabInfo[],
-  { lab, options }: Chosen<TestRequest>,
+  { lab, options: first }: Chosen<TestRequest>,
   keepers: readonly ChildKeeper[],
   recorder: ChildKeeper | undefined,
 ): Promise<number> {
+  let options = first;
   const { range, announce } = options;
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
@@ -94,18 +97,37 @@ async function testWith(
     await showEnd(io, [whole], range, signal, start);
     showIfOurs(io, [lab], options);
     await showTypeErrors(whole.status === EXIT.failed);
-    return signal.aborted ? EXIT.interrupted : whole.status;
+    if (signal.aborted) return EXIT.interrupted;
+    if (whole.status !== EXIT.ok) return whole.status;
+    const next = advance(io, suite);
+    options = next.options;
+    return next.isDue ? once(signal) : EXIT.ok;
   };
   if (!options.watch) return interruptible(once);
+  return watchCode(io, labs, { lab, options }, once, async (signal) => {
+    const ms = (options.minutes ?? LOOK_MINUTES) * 60_000;
+    if (passed === undefined || ms === 0) return EXIT.ok;
+    const earlier = await tryEarlierSteps(io, passed, signal);
+    if (earlier !== EXIT.ok) return earlier;
+    const known = knownFailures(passed.loaded).length;
+    const status = await (await import('./keep-looking.ts')).keepLooking(io, passed, ms, signal);
+    // A rare failure takes the pass back, even if a save has cut the search short.
+    if (status === EXIT.failed || knownFailures(passed.loaded).length > known)
+      showWatchedStep(io, (options = passed.options));
+    return status;
+  });
+}
+
+async function watchCode(
+  io: Io,
+  labs: readonly LabInfo[],
+  { lab, options }: Chosen<TestRequest>,
+  work: (signal: AbortSignal) => Promise<number>,
+  whileIdle: typeof work,
+): Promise<number> {
   if (options.impl === undefined) throw new UsageError('--watch needs --impl, the folder to watch.');
   const watched = [withModule(options.impl), ...layerFolders(labs, lab, options), ...(options.suite ?? [])];
   const reports = [options.json, options.junit].flatMap((file) => file ?? []);
   const { watchFolders } = await import('./watch.ts');
-  const { keepLooking } = await import('./keep-looking.ts');
-  const ms = (options.minutes ?? LOOK_MINUTES) * 60_000;
-  return watchFolders(io, watched, reports, once, async (signal) => {
-    if (passed === undefined || ms === 0) return EXIT.ok;
-    const status = await tryEarlierSteps(io, passed, signal);
-    return status === EXIT.ok ? keepLooking(io, passed, ms, signal) : status;
-  });
+  return watchFolders(io, watched, reports, work, whileIdle);
 }

@@ -77,8 +77,9 @@ export async function startAtStep(
       ),
     );
   showStep(io, lab, step);
-  const tests = step.tests.length === 0 ? `--part ${step.part}` : `--step ${step.id}`;
-  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests} --watch`)}`);
+  const tests =
+    step.tests.length === 0 ? `--part ${step.part} --watch` : `--step ${step.id} --watch --advance`;
+  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);
   return EXIT.ok;
 }
 
@@ -194,11 +195,12 @@ function showNext(io: Io, lab: LabInfo, target: string): void {
   const path = shortPath(target);
   const part = lab.firstSteps?.id ?? lab.parts[0]?.id ?? 'A';
   const [step] = readSteps(lab);
-  const tests = step?.tests[0] === undefined ? `--part ${part}` : `--step ${step.id}`;
+  const tests =
+    step?.tests[0] === undefined ? `--part ${part} --watch` : `--step ${step.id} --watch --advance`;
   const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
   const handout = join('labs', lab.id, 'README.md');
   // A course keeps its handouts outside the installed package.
   const shown = existsSync(handout) ? handout : shortPath(join(lab.folder, 'README.md'));
   io.out(said(io, `Next: open ${shown}, ${what}, and see what passes:`));
-  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} ${tests} --watch`)}`);
+  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} ${tests}`)}`);
 }

@@ -69,7 +69,8 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     .option('--reached', 'also list the lines of the implementation that no run executed')
     .option('--logs', 'print what your code logs in one run of each test: one that failed, or else the first')
     .option('--bail', 'stop at the first failure')
-    .option('--watch', 'run again whenever your code changes');
+    .option('--watch', 'run again whenever your code changes')
+    .option('--advance', 'with --step and --watch: move on to the next step when one passes');
   withRaceOptions(command)
     .addOption(envOption())
     .addHelpText(

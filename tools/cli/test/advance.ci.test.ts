@@ -1,0 +1,40 @@
+import { workedSteps } from '@lockstep/site/worked-solution';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readSolution } from '../src/labs/stored.ts';
+import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
+
+const STEPS = workedSteps(readSolution(join(ROOT, 'labs/kv')));
+
+/** Watches from step 0.1, and saves our solution to one of these steps whenever the watch waits. */
+async function watch(cwd: string, saves: readonly string[], ...flags: string[]): Promise<string> {
+  let count = 0;
+  const save = (): void =>
+    writeFiles(join(cwd, 'impl'), STEPS.find(({ id }) => id === saves[count])?.after ?? {});
+  save();
+  const args = 'test kv --impl impl --step 0.1 --watch --seeds 1 --jobs 1'.split(' ');
+  const { out } = await lockstep([...args, ...flags], {
+    cwd,
+    onOutput: (text, interrupt) => {
+      if (text.split('Watching').length - 1 <= count) return;
+      if (++count < saves.length) save();
+      else interrupt();
+    },
+  });
+  return out;
+}
+
+const awaited = (out: string): string[] => out.match(/(?<=next save tests step )\S+(?=\.)/g) ?? [];
+
+test('one watch lasts the first evening, stays on a failing step, and finds its place after a restart', async () => {
+  const cwd = makeFolder();
+  const out = await watch(cwd, ['0.1', '0.2', '2.1', '2.1', '2.2', '2.3'], '--advance');
+  expect(awaited(out)).toEqual(['0.2', '2.1', '2.2', '2.3', '3a']);
+  expect(out).toMatch(/Moving on to step 1,.*took effect twice.*Your store now executes/s);
+  expect(awaited(await watch(cwd, ['2.3'], '--advance'))).toEqual(['3a']);
+});
+
+test('without --advance, a watch keeps testing its step', async () => {
+  const out = await watch(makeFolder(), ['0.1', '0.2']);
+  expect(out.match(/(?<=✓ )kv\S+/g)).toEqual(['kv/0/put-and-get', 'kv/0/put-and-get']);
+});
