@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { renderHandout } from '../src/build/handout.ts';
 import { renderDocument } from '../src/build/markdown.ts';
 
 test.each(['md', 'zh-CN.md'])('the page of limits ends README.%s, and links to it lead there', (ending) => {
@@ -28,4 +29,20 @@ test("a handout gets the limits that it shares with a lab that the site doesn't 
   const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
   const { html } = renderDocument(join(folder, 'toy/README.md'), setting);
   expect(html).toMatch(/<a href="#\/lab\/toy\/limits-page">shared[^]*6 calls/);
+});
+
+test.each([
+  ['One design', false],
+  ['一种设计', false],
+  ['Hint: where do I start?', true],
+])('a fold named "%s" counts as a hint: %s', (name, isHint) => {
+  const folder = mkdtempSync(join(tmpdir(), 'handout-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, 'README.md');
+  writeFileSync(path, `**1. Ask.** How?\n\n<details><summary>${name}</summary>\n\n- Retry.\n\n</details>\n`);
+  const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
+  const [page] = renderHandout({ title: 'Toy', path, original: path, parts: [], starter: {} }, setting).pages;
+  expect(page?.step?.hasHints).toBe(isHint);
+  expect(page?.html.includes('<details class="design">')).toBe(!isHint);
+  expect(page?.html).toMatch(/<li>Retry.<\/li>\s*<\/ul>\s*<\/details>/);
 });

@@ -35,6 +35,9 @@ export interface Handout {
 /** A sentence that only lists tests. A step's page shows its tests anyway. */
 const TEST_LIST = /(?:\bTests:|对应测试：)\s*(?:`[^`]+`(?:,|、|\s|and|和)*)+[.。]/g;
 
+/** The fold that answers a step's question. Unlike a hint, it opens only when the learner clicks it. */
+const DESIGN = /<details>(?=\s*<summary>(?:One design|一种设计)<)/g;
+
 /** Earlier handouts had their limits in sections with these ids, and links to those still work. */
 const LIMITS_ANCHORS = [LIMITS_ANCHOR, 'what-is-measured', 'the-range-of-the-tests'];
 
@@ -80,6 +83,7 @@ function stepPage(
   const preface = render(section.text, actions).html.trim();
   const [html = '', whenDone] = text
     .replace(TEST_LIST, '')
+    .replace(DESIGN, '<details class="design">')
     .split(WHEN_DONE)
     .map((one) => render(one, actions).html);
   const points = parts
@@ -92,7 +96,7 @@ function stepPage(
     tests,
     preface,
     whenDone,
-    hasHints: html.includes('<details'),
+    hasHints: /<details(?! class="design")/.test(html),
   };
   return { id: `step-${id}`, title, anchors: [...anchors, ...anchorsIn(text)], html, actions, step };
 }

@@ -112,7 +112,7 @@ function usePlace(
   useLayoutEffect(() => {
     if (target === undefined) return;
     const element = sheet.current?.querySelector(target);
-    if (element instanceof HTMLDetailsElement) element.open = true;
+    if (element instanceof HTMLDetailsElement && !element.matches('.design')) element.open = true;
     if (element) element.scrollIntoView();
     else sheet.current?.scrollTo(0, 0);
     save();

@@ -98,6 +98,8 @@ const HANDOUT = `
 .sheet [open] > summary::before { rotate: 135deg; } .sheet [open] > summary { font-weight: 600; }
 .text details { border-color: transparent; background: var(--link-tint); }
 .sheet .text details p { margin: .1rem 0 0; padding-bottom: .75rem; font-size: 14.5px; }
+.sheet .text .design { display: flow-root; border-color: var(--line); background: none; }
+.sheet .text .design p { margin: .7rem 0; padding: 0; font-size: inherit; }
 .sheet .text summary { display: list-item; list-style: none; padding-left: 2rem; position: relative; }
 .sheet .text summary::before { position: absolute; left: .9rem; }
 :is(.goals, .stuck, .finished) h2 { margin: 1.7rem 0 .55rem; font-size: 14px; }
