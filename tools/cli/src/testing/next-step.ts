@@ -60,7 +60,8 @@ function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Adv
   const { lab } = suite;
   if (setback !== undefined) {
     io.out(describeSetback(io, setback));
-    const needsReport = setback.kind !== 'unfinished' && setback.run.test !== shown?.test;
+    // The ending has one command, and an advised step brings its own.
+    const needsReport = step === undefined && setback.run.test !== shown?.test;
     const replay = needsReport ? replayOfRun(io, suite, setback.run) : undefined;
     if (replay !== undefined) io.out(`  ${replay}`);
   }
