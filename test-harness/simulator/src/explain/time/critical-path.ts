@@ -66,20 +66,21 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed, limit?: n
   // If the chain begins shortly before the end, none of its waits caused the delay.
   if (path.length > 0 && sumOf(path, msOf) < MIN_SHARE * totalMs)
     return [{ evidence: [start, wait && describeWaking(wait)], events }];
-  const rows = largestFirst(path, (one) => `${String(nameOf(one))} ${one.lines[0]?.id}`, msOf).map((same) => {
+  const groups = largestFirst(path, (one) => `${String(nameOf(one))} ${linesOf(one)[0]?.id}`, msOf);
+  const rows = groups.map((same) => {
     const costs = same.toReversed().map((one) => ({
       atMs: Math.max(one.atMs, fromMs),
       amount: msOf(one),
       event: one.call?.event ?? one.ended?.event,
     }));
-    return { what: nameOf(same[0]), line: same[0].lines[0], count: same.length, costs };
+    return { what: nameOf(same[0]), line: linesOf(same[0])[0], count: same.length, costs };
   });
   const shares = largestFirst(path, kindOfWait, msOf)
     .map((same): Share => ({ waits: same, ms: sumOf(same, msOf) }))
     .filter(({ ms }, i) => i === 0 || ms >= MIN_SHARE * totalMs)
     .slice(0, MAX_ROWS);
-  const [slowest] = shares;
-  if (slowest === undefined) return [];
+  const [[slowest], [largest]] = [shares, groups];
+  if (slowest === undefined || largest === undefined) return [];
   const repeats = repeatedSleeps(slowest.waits, endedBy);
   const poll = repeats.at(MIN_REPEATS - 1);
   if (repeats.length > 0) {
@@ -103,7 +104,9 @@ function criticalPath(run: FailedRun<unknown>, { fromMs, end }: Timed, limit?: n
     ...shares.map((share) => describeShare(run, share, endedBy)),
     poll && say('poll', { node: poll.node }),
   ];
-  return [{ summary: poll === undefined ? describeSlowest(slowest, time) : undefined, evidence, events }];
+  const [what, place] = [nameOf(largest[0]), placeOf(linesOf(largest[0]).slice(0, 1))];
+  const summary = say('slowest', { time, share: formatMs(sumOf(largest, msOf)), what, place });
+  return [{ summary: poll === undefined ? summary : undefined, evidence, events }];
 }
 
 function describeWaking({ kind, node, name = '', ended }: Wait): Evidence | undefined {
@@ -111,9 +114,9 @@ function describeWaking({ kind, node, name = '', ended }: Wait): Evidence | unde
   return { at: { atMs: ended.atMs }, sentence: say('woken late', { node, name }) };
 }
 
-function describeSlowest({ waits: [wait], ms }: Share, time: string): Sentence {
-  const place = placeOf(wait.lines.slice(0, 1));
-  return say('slowest', { time, share: formatMs(ms), what: nameOf(wait), place });
+/** A request and its reply both count for the line that made the call. */
+function linesOf({ call, lines }: Wait): Wait['lines'] {
+  return call?.lines ?? lines;
 }
 
 function nameOf(wait: Wait): Sentence {
