@@ -19,6 +19,11 @@ export function startOf(attempt: Attempt | undefined): Rows[number] {
   return attempt && noteAt(attempt.request, say('began', { node: attempt.node, attempt: nameOf(attempt) }));
 }
 
+/** Returns the coordinator's step that assigned an attempt. */
+export function assignmentOf({ request: { kind, call } }: Attempt): Finding['decision'] {
+  return kind === 'received' ? call : call.reply;
+}
+
 /** Shows how an attempt began, and what cut it short before `toMs`: a call, a file error or a crash. */
 export function courseOf({ run }: JobRecord, attempt: Attempt | undefined, toMs = Infinity): Rows {
   if (attempt === undefined) return [];

@@ -2,7 +2,7 @@
 import { groupBy, observationsOf } from '@lockstep/test-harness/explain';
 import { quote, type Finding } from '@lockstep/test-harness/explain';
 import type { WrongCounter, WrongOutput } from '../src/seen.ts';
-import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
+import { assignmentOf, courseOf, lastChange, nameOf, startOf } from './attempts.ts';
 import { damagedFile, holdersOf, isUnread, rowsOf } from './files.ts';
 import type { Attempt, File, JobRecord } from './job.ts';
 import { unmappedLine } from './records.ts';
@@ -86,7 +86,7 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | 
   const [key] = copies;
   const expected = copies.length;
   const sources = lines.filter(({ keys }) => keys?.includes(key ?? word));
-  const cause = unmappedLine(job, sources, toMs);
+  const cause = unmappedLine(job, sources, toMs, reducer);
   if (cause !== undefined || key === undefined) return cause;
   const holders = holdersOf(job, key);
   const count = counts.get(key) ?? 0;
@@ -98,7 +98,8 @@ function wrongValues(job: JobRecord, reducer: Attempt, word: string): Finding | 
   const why = unread?.appends.some(({ atMs }) => atMs >= request.atMs) ? 'began too early' : 'never read';
   const summary = say(unread ? why : count > 0 ? 'wrong values' : 'never reduced', values);
   const evidence = [...rows, ...rowsOf(job, unread ?? holders[0]), startOf(reducer)];
-  return damagedFile(job, holders) ?? { summary, evidence };
+  const decision = why === 'began too early' ? assignmentOf(reducer) : undefined;
+  return damagedFile(job, holders) ?? { summary, decision, evidence };
 }
 
 /** Shows the line that was never counted or a task that ran twice, and the counter's last change. */

@@ -1,7 +1,7 @@
 /* Goes back from a line that map got wrongly or never to the attempt that read it. */
 import { differenceOf, factsOf, hasString, historyOf, type Finding } from '@lockstep/test-harness/explain';
-import { courseOf } from './attempts.ts';
-import type { JobRecord, Line } from './job.ts';
+import { assignmentOf, courseOf, startOf } from './attempts.ts';
+import type { Attempt, JobRecord, Line } from './job.ts';
 import { say } from './words.ts';
 
 /** A damaged line is recognized by this many characters at its start or end. */
@@ -37,7 +37,12 @@ export function cutLine({ run, lines, attempts, maps }: JobRecord): Finding[] {
 }
 
 /** Finds one of these lines that map hadn't finished by `toMs`. */
-export function unmappedLine(job: JobRecord, lines: readonly Line[], toMs: number): Finding | undefined {
+export function unmappedLine(
+  job: JobRecord,
+  lines: readonly Line[],
+  toMs: number,
+  reducer?: Attempt,
+): Finding | undefined {
   const line = lines.find(({ keys, calls }) => keys && !calls.some((c) => c.hasReturned && c.atMs <= toMs));
   if (line === undefined) return undefined;
   const { task, number, start, end, text } = line;
@@ -53,9 +58,10 @@ export function unmappedLine(job: JobRecord, lines: readonly Line[], toMs: numbe
   const values = { number, start, end, path: task.path, task: task.name, place: kind ? say(kind, {}) : '' };
   return {
     summary: say(isSkipped ? 'line skipped' : 'line unfinished', values),
+    decision: isSkipped ? undefined : reducer && assignmentOf(reducer),
     evidence: [
       ...courseOf(job, attempt, toMs),
-      isSkipped && say(isUnread(job, task.path) ? 'input unread' : 'line', values),
+      isSkipped ? say(isUnread(job, task.path) ? 'input unread' : 'line', values) : startOf(reducer),
     ],
   };
 }

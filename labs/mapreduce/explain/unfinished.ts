@@ -5,7 +5,7 @@ import { lostReplies, membersOf, noteAt, observationsOf, outcomesOf } from '@loc
 import { quote, stalledCalls, type Finding, type Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { COORDINATOR } from '../src/boot.ts';
-import { courseOf, lastChange, nameOf, startOf } from './attempts.ts';
+import { assignmentOf, courseOf, lastChange, nameOf, startOf } from './attempts.ts';
 import type { JobRecord, Run, Task } from './job.ts';
 import { say } from './words.ts';
 
@@ -39,7 +39,12 @@ export function unfinished(job: JobRecord): Finding[] {
   const cause = missingInput(job, fetches) ??
     missingInput(job, streakOf(job, failed.at(-1))) ??
     (task && abandoned(job, task)) ?? { summary };
-  return [cause, ...lostReplies(run), ...stalledCalls(run)];
+  // If the workers only talk to the coordinator, it's the coordinator that gives them nothing to do.
+  const last = run.facts.findLast(
+    ({ node, kind }) => node === COORDINATOR && ['sent', 'replied'].includes(kind),
+  );
+  const decision = fetches.length === 0 && last && last.atMs > lateMs ? last : undefined;
+  return [{ ...cause, decision }, ...lostReplies(run), ...stalledCalls(run)];
 }
 
 /** Returns the fetches from one worker since the last that succeeded. Retries may be seconds apart. */
@@ -120,7 +125,7 @@ export function repeated(job: JobRecord, which = 0): Finding[] {
       : { first, second, toMs };
   });
   const { first, second, toMs = 0 } = reruns.at(which) ?? {};
-  if (first?.task === undefined) return [];
+  if (first?.task === undefined || second === undefined) return [];
   const { node, task, request } = first;
   const calls = factsOf(job.run, 'sent').filter(({ atMs }) => atMs >= request.call.atMs && atMs <= toMs);
   // A coordinator that pings its workers hears from them through their replies.
@@ -135,5 +140,6 @@ export function repeated(job: JobRecord, which = 0): Finding[] {
   const rule = isEarly ? say('rule/timeout', values) : undefined;
   const at = failure ?? silence ?? signs.at(-1);
   const reason = at && { at, sentence: describeCall(at) };
-  return [{ summary, rule, evidence: [...courseOf(job, first, toMs), reason, ...drops, startOf(second)] }];
+  const evidence = [...courseOf(job, first, toMs), reason, ...drops, startOf(second)];
+  return [{ summary, rule, evidence, decision: (failure ?? silence) ? undefined : assignmentOf(second) }];
 }

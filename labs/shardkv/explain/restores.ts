@@ -23,7 +23,8 @@ export function explainRestores(store: ShardRun, { key, operation, missed }: Ano
     (source) => restoresOf(store, source).findLast((one) => wasRunning(store, one)) ?? [],
   );
   const evidence = restores.slice(-2).map((at) => noteAt(at, describeRestore(store, at)));
-  return restores.length === 0 ? [] : [{ evidence }, ...explainDivergence(store, answer.atMs)];
+  const nodes = restores.map(({ node }) => node);
+  return restores.length === 0 ? [] : [{ evidence }, ...explainDivergence(store, answer.atMs, nodes)];
 }
 
 function wasRunning(store: ShardRun, at: Stamp): boolean {

@@ -40,9 +40,9 @@ test('code that was never tested is not sent back to be pasted over', async () =
   const work = await workAt('raft', '1');
   work.edit(STATUS, "$& throw new Error('oops');");
   const out = await work.run('--step 1');
-  expect(out).toMatch(/The simpler test raft\/0\/one-server.* Work on step 1,/);
+  expect(out).toMatch(/The simpler test raft\/0\/one-server, from step 0\.1, fails too\. Work on step 1,/);
   expect(out).not.toContain('passed before');
-  expect(await work.run('--test B/rejoin')).not.toContain('Work on step');
+  expect(await work.run('--test B/rejoin')).toMatch(/fails too\.(?!.*Work on step).* replay raft\/0/);
 });
 
 test("a clerk's invalid result is blamed neither on the server's line nor on an earlier step", async () => {
@@ -157,10 +157,8 @@ test("a report has the code's last prints as text, but not the log of the layer 
   expect(out).not.toContain('\x1b');
 });
 
-test('a swallowed error opens the report on a stall, with the line that threw it', async () => {
+test('the report on a stall quotes the line that threw a swallowed error', async () => {
   const work = await workAt('raft', '2');
   work.edit('await peer.appendEntries(args)', 'await (async () => peer.appendEntries(args.no.field))()');
-  expect(await work.run('--step 1')).toMatch(
-    /threw TypeError.* your code caught it.* > \d+ │ .*args\.no\.field/,
-  );
+  expect(await work.run('--step 1')).toMatch(/caught TypeError[^│]* \d+ │ .*args\.no\.field/);
 });

@@ -20,7 +20,7 @@ import { profileCount, profileStall } from './profile/traffic.ts';
 import { aside, byRelevance, mistakesIn, otherMistakes, type Mistake } from './mistakes.ts';
 import { isOnChain } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
-import { swallowedError } from './swallowed.ts';
+import { swallowedErrors } from './swallowed.ts';
 import { lockedUp, stuckInBoot } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
@@ -30,8 +30,6 @@ const MAX_ROWS = 12;
 
 /** Once a finding names the cause, the terminal needs only this many rows. */
 const MAIN_ROWS = 6;
-
-const ALWAYS_SHOWN = ['explain/caught', 'explain/aside'];
 
 /** The facts for which no single line stands. The step of a reply has the lines of whatever the node did next. */
 const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned', 'read'];
@@ -61,7 +59,12 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   if (unbegunIn(verdict) === undefined) evidence.push(...otherMistakes(mistakes, unrelated));
   const lines = new LineIndex(result.lines);
   const summary = first?.summary ?? lead?.summary;
-  const story = { summary, wrong: first?.finding.wrong?.at ?? first?.head, evidence };
+  const story = {
+    summary,
+    wrong: first?.finding.wrong?.at ?? first?.head,
+    decision: lead?.decision,
+    evidence,
+  };
   let cited = result;
   try {
     if (unbegunIn(verdict) === undefined && run.notes?.length)
@@ -118,9 +121,7 @@ function minorRows(rows: readonly Evidence[], lead: Finding | undefined): Eviden
   // The evidence for a stall is the list of waits.
   if (lead === undefined || lead.stall !== undefined) return [];
   const kept = [...evidenceOf(lead), rows.find(({ line }) => line !== undefined)];
-  return rows
-    .slice(MAIN_ROWS)
-    .filter((row) => !kept.includes(row) && !ALWAYS_SHOWN.includes(row.sentence.id));
+  return rows.slice(MAIN_ROWS).filter((row) => !kept.includes(row) && row.sentence.id !== 'explain/aside');
 }
 
 function byTime({ at: a }: Evidence, { at: b }: Evidence): number {
@@ -194,7 +195,7 @@ function findingsOf(run: FailedRun, { layers }: Lab, own: readonly Finding[]): F
   const isExplained = own.some(({ wrong }) => wrong !== undefined);
   return [
     ...thrown,
-    ...ask(() => swallowedError(run, [...thrown, ...own])),
+    ...ask(swallowedErrors),
     ...[() => profileCount(run, layers), profileSpace].flatMap(ask),
     ...(isExplained || thrown.length > 0 ? [] : ask(() => profileStall(stalled, layers))),
     // A lab knows better which calls and which copies matter.

@@ -22,7 +22,6 @@ export const EXPLAIN = sentences('explain', {
   'threw/handler': 'The {method} handler on {node} threw {error}{place}, so its caller got an error.',
   'threw/call': "{node} couldn't send a {method} message: {error}{place}.",
   'threw/explained': '{reason}{place}.',
-  swallowed: '{node} threw {error}{place}, and your code caught it.',
   caught: 'At {catcher}, {node} caught {error}{place}.',
   'just failed': "{node}'s call of {name} at {at} had just failed{place}.",
   place: ' ({frame})',

@@ -60,6 +60,8 @@ export interface Finding {
   readonly wrong?:
     | { readonly title: string; readonly at: Stamp; readonly blame?: boolean | undefined }
     | undefined;
+  /** The step that led to what the summary says, although it may be correct. The report prefers that node's lines. */
+  readonly decision?: Stamp | undefined;
   /**
    * The mistakes that can't cause this violation, by `wrong.title` or by an advisory judge's property. The report lists
    * them as possibly unrelated. Return this in a finding of its own.

@@ -5,7 +5,7 @@ import { explain } from '../../src/explain/explain.ts';
 import { describeNote } from '../../src/explain/follow/notes.ts';
 import { notesBehind } from '../../src/explain/follow/writers.ts';
 import { say } from '../../src/explain/follow/words.ts';
-import { swallowedError } from '../../src/explain/swallowed.ts';
+import { swallowedErrors } from '../../src/explain/swallowed.ts';
 import { longestWaits } from '../../src/explain/time/open-waits.ts';
 import type { FailedRun } from '../../src/suite/explainer.ts';
 import { lineBeside, LineIndex, type CodeNote, type TraceEvent } from '../../src/trace/index.ts';
@@ -178,7 +178,7 @@ test("beside a known mistake, a timer isn't listed if its node went on sending",
   expect(rowsWith(90)).toEqual([]);
 });
 
-test('each place with a caught error gets one row, and none displaces a diagnosis', () => {
+test('each place with a caught error gets one row, and none opens the report', () => {
   const caught = [3, 8, 3].map((line, atMs) => ({
     node: 'n1',
     atMs,
@@ -188,11 +188,15 @@ test('each place with a caught error gets one row, and none displaces a diagnosi
     stack: () => '',
   }));
   const run = runOf({ caught, lines: { files, steps: [], events: [] } });
-  const symptom = { wrong: { title: 'no leader', at: { node: '', atMs: 100, event: 0 } } };
-  expect(String(swallowedError(run, [symptom])[0]?.summary)).toContain('a.ts:8');
-  const findings = swallowedError(run, [
-    { wrong: { title: 'no commit', at: { node: 'n1', atMs: 9, event: 2 } } },
-  ]);
+  const findings = swallowedErrors(run);
   const row = { evidence: [{ sentence: { id: 'explain/aside' } }] };
   expect(findings).toMatchObject([row, row]);
+  expect(findings.flatMap(Object.keys)).toEqual(['evidence', 'evidence']);
+});
+
+test("a decision leads to its own node's lines, up to that step", () => {
+  const exit: CodeNote = { kind: 'left', node: 'c', atMs: 5, stack: [20] };
+  const notes = [change(4, 40, 'words', '2'), exit, change(6, 60, 'done', '2', 'c')];
+  const story = { summary: undefined, wrong: undefined, decision: exit, evidence: [] };
+  expect(notesBehind(runOf({ notes }), story)).toEqual([exit]);
 });

@@ -23,6 +23,8 @@ interface Story {
   readonly summary: Phrase | undefined;
   /** The step of the first mistake, if there is one. */
   readonly wrong: Moment | undefined;
+  /** See `Finding.decision`. */
+  readonly decision?: Moment | undefined;
   readonly evidence: readonly Evidence[];
 }
 
@@ -30,7 +32,8 @@ interface Story {
  * Returns the last writer of a value that the report names, and what the code did in the steps that it names. If there
  * is room, it adds the lines that the nodes reached last. The stacks have only the lines to name.
  */
-export function notesBehind(run: FailedRun<unknown>, { summary, wrong, evidence }: Story): CodeNote[] {
+export function notesBehind(run: FailedRun<unknown>, story: Story): CodeNote[] {
+  const { summary, decision, wrong = decision, evidence } = story;
   const { violation } = run;
   const moments = evidence.flatMap(({ at }) => at ?? []);
   const { node = violation.node ?? '', atMs = failedMs(run, moments) } = wrong ?? {};
@@ -42,7 +45,7 @@ export function notesBehind(run: FailedRun<unknown>, { summary, wrong, evidence 
     wrong ? [] : [violation.phrase?.values, violation.lead?.['text']],
   ]);
   const involved = new Set([node, ...values.map(({ value }) => value), ...moments.flatMap(endsOf)]);
-  const own = preferring(past, (note) => involved.has(note.node));
+  const own = preferring(past, (note) => (decision ? note.node === node : involved.has(note.node)));
   // Lines that have run all along, such as the reset of a timer, say the least about a step.
   const order = new Map(firstsIn(past, pathOf).map((note, i) => [pathOf(note), i]));
   const during = (steps: readonly Moment[]): CodeNote[] =>
@@ -51,11 +54,12 @@ export function notesBehind(run: FailedRun<unknown>, { summary, wrong, evidence 
       .sort((a, b) => (order.get(pathOf(a)) ?? 0) - (order.get(pathOf(b)) ?? 0) || b.atMs - a.atMs);
   const step = during([wrong ?? { node, atMs }]);
   const [act] = preferring(step.filter(isChange), ({ after }) => namesOf(after, values).length > 0);
-  const condition = wrong && step.find((note) => !isChange(note));
+  const exit = decision && step.find(({ kind }) => kind === 'left');
+  const condition = exit ?? (wrong && step.find((note) => !isChange(note)));
   const writers = writersOf(own, values, namedIn(violation, 'key'));
   const writer = preferring(writers, (note) => note.node === node).at(-1);
   const reached = firstsIn(own, (note) => `${note.node} ${siteOf(note)}`);
-  const fallback = [reached, firstsIn(past.filter(isChange), siteOf), reached, reached];
+  const fallback = [reached, firstsIn((decision ? own : past).filter(isChange), siteOf), reached, reached];
   return pick(
     [writer, act, condition],
     [during([wrong ?? { node, atMs }, ...moments]), ...fallback],

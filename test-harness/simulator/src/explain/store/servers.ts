@@ -105,8 +105,16 @@ export function describeRestore(store: StoreRun, snapshot: Snapshot): Sentence {
   return say(`restored/${source}`, { node, index: seen.index, data: quote(seen.data ?? OMITTED, 100) });
 }
 
-/** Finds the first index at which two replicas took different snapshots. After a wrong result, that is no news. */
-export function explainDivergence(store: StoreRun, untilMs = Infinity): Finding[] {
+/**
+ * Finds the first index at which two replicas took different snapshots. After a wrong result, that is no news.
+ *
+ * @param sources the servers that the result came from. There is a summary if one differed only after a restore.
+ */
+export function explainDivergence(
+  store: StoreRun,
+  untilMs = Infinity,
+  sources: readonly string[] = [],
+): Finding[] {
   const known = new Map<string, Snapshot>();
   for (const second of observationsOf(store.run, 'snapshot taken')) {
     if (second.atMs > untilMs) break;
@@ -121,7 +129,11 @@ export function explainDivergence(store: StoreRun, untilMs = Infinity): Finding[
       noteAt(second, say('snapshots differ', { node: second.node, other: first.node, index, difference })),
       ...restores.map((one) => noteAt(one, say('had restored', { node: one.node, index: one.seen.index }))),
     ];
-    return [{ evidence }];
+    const decision = restores.find(({ node }) => sources.includes(node));
+    const { node: other } = decision?.node === first.node ? second : first;
+    return [
+      { summary: decision && say('diverged', { node: decision.node, other, index }), decision, evidence },
+    ];
   }
   return [];
 }

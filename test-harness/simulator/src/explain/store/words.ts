@@ -58,6 +58,7 @@ export const STORE = sentences('store', {
   'no session': "The request's {field}, {id}, appears nowhere in that data.",
   session: "For the request's {field}, that data has {data} at {path}.",
   'snapshots differ': "{node}'s snapshot for index {index}, compared with {other}'s, {difference}.",
+  diverged: "After {node} had restored a snapshot, its state at index {index} differed from {other}'s.",
   'had restored': '{node} had been given a snapshot up to index {index}.',
   // An operation that never returned.
   called: '{node} called {call}.',

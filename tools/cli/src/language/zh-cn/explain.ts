@@ -20,7 +20,6 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'threw/handler': '{node} 上 {method} 的处理函数抛出了 {error}{place}，调用方因此收到错误。',
   'threw/call': '{node} 无法发送 {method} 消息：{error}{place}。',
   'threw/explained': '{reason}{place}。',
-  swallowed: '{node} 抛出了 {error}{place}，但被你的代码捕获了。',
   caught: '{node} 在 {catcher} 捕获了 {error}{place}。',
   'just failed': '{node} 在 {at} 发起的 {name} 调用刚刚失败{place}。',
   place: '（{frame}）',

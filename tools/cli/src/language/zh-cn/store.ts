@@ -59,6 +59,7 @@ export const STORE: Translation<typeof ENGLISH> = {
   'replies too late': '{operation} 一直没有返回：它的调用在 {timeout} 后超时，回复 {reply} 在那之后才到达。',
   'arrived, answered': '{node} 收到 {write}，回复了 {reply}。',
   'arrived, reply lost': '{node} 收到 {write}，回复了 {reply}，但 clerk 没有看到这个回复。',
+  diverged: '{node} 恢复快照后，它在索引 {index} 的状态与 {other} 的不同。',
   'had restored': '{node} 此前收到过截至索引 {index} 的快照。',
   'same version': '{operation} 和 {write} 都成功替换了 {key} 的同一个版本。',
   accepted: '{node} 在任期 {term} 收到 {operation}，没有立即回复。',
