@@ -24,6 +24,9 @@ const LINES: readonly (readonly [code: string, ...notes: string[]])[] = [
   ['for range 3 { if r.isLeader { break } }', 'left'],
   ['if r.me < 0 { r.me = 7}', 'skipped'],
   ['if r.me > 0 { if r.isLeader { r.currentTerm++}}', 'currentTerm 5 → 6'],
+  ['func() { if !r.isLeader { r.save() } }()', 'skipped'],
+  ['for { if r.isLeader { r.month++; break } }', 'month 0 → 1'],
+  ['func() { if !r.isLeader { r.save() } else { return } }()', 'skipped'],
   ['done := make(chan int, 1)'],
   ['done <- 1', 'done <- none → …'],
   ['select { case done <- 2: default: }'],
@@ -39,7 +42,7 @@ const EDITS: readonly Edit[] = [
     'type Raft struct {',
     `func (r *Raft) Other(done chan int, _ int) { close(done) }
     func (r *Raft) Try(args *Entry, reply *Entry) {\n${LINES.map(([code]) => code).join('\n')}\n}
-    type Raft struct { large map[int]string; count atomic.Int32`,
+    type Raft struct { large map[int]string; month time.Month; count atomic.Int32`,
   ],
   [
     'go r.tick()',

@@ -111,13 +111,12 @@ class Walker {
 
   #noteBranches({ test, consequent, alternate }: IfStatement): void {
     const line = this.#lineOf(test);
-    if (line !== undefined && !alternate && !statementsOf(consequent).some(isJump))
+    const jump = statementsOf(consequent).find(isJump);
+    // "Left" says that the condition was true, so an `else` that leaves has skipped the branch.
+    if (line !== undefined && (alternate ? statementsOf(alternate).some(isJump) : jump === undefined))
       this.#operands.set(test, [['(', `)||${this.#frame}.skip(${line})`]]);
-    for (const branch of [consequent, alternate].map(statementsOf)) {
-      this.#branches.add(branch[0]);
-      const jump = branch.find(isJump);
-      if (jump !== undefined) this.#guards.set(jump, line);
-    }
+    for (const branch of [consequent, alternate]) this.#branches.add(statementsOf(branch)[0]);
+    if (jump !== undefined) this.#guards.set(jump, line);
   }
 
   /** Announces an expression's changes as late as possible, because its operands may await, or change the target. */

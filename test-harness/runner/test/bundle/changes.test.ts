@@ -61,6 +61,7 @@ const CASES: [code: string, ...notes: string[]][] = [
   ['({ term } = this.missing);'],
   ['this.missing?.add(1); delete this.missing?.n;'],
   ['for (const n of [1]) if (n) continue;', 'left'],
+  ['for (const n of [0]) if (n) term = 0; else continue;', 'skipped'],
   ['if (term > 5) term = 0;', 'skipped'],
   ['if (log[9].term > 5) term = 0;'],
   ['if (await (term = 0) ?? 1) term = 2;', 'term 1 0', 'skipped'],

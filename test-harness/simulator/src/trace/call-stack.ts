@@ -251,7 +251,7 @@ class WatchedFrame extends Frame {
     return operand;
   }
 
-  /** The condition of an `if` without an `else` was false. */
+  /** The condition of an `if` was false, and it has no `else`, or one that leaves. */
   skip(line: number): void {
     this.#watcher.settle();
     this.#watcher.decided(this, 'skipped', line);

@@ -63,14 +63,16 @@ func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayB
 				m.add(n.Pos(), "return", n)
 			}
 		case *ast.IfStmt:
-			if mayBeHandler && n.Else == nil && contains(n.Body, mayWrite) && !is[*ast.ReturnStmt](lastOf(n.Body)) {
+			works := contains(n.Body, isAction) && !is[*ast.BranchStmt](lastOf(n.Body)) && !mentions(n.Cond, "me")
+			if acts && n.Else == nil && (works || contains(n.Body, mayWrite)) && !is[*ast.ReturnStmt](lastOf(n.Body)) {
 				optional = append(optional, n)
 			}
-			for _, branch := range []ast.Stmt{n.Body, n.Else} {
+			for i, branch := range []ast.Stmt{n.Body, n.Else} {
 				last := lastOf(branch)
 				// Every loop over the peers skips the server itself, which MIT's skeleton calls me.
-				if acts && (is[*ast.ReturnStmt](last) || is[*ast.BranchStmt](last) && !mentions(n.Cond, "me")) {
-					m.add(last.Pos(), "leave", n.Cond)
+				givesUp := is[*ast.BranchStmt](last) && !mentions(n.Cond, "me") && !contains(branch, mayWrite)
+				if acts && (is[*ast.ReturnStmt](last) || givesUp) {
+					m.add(last.Pos(), []string{"leave", "skip"}[i], n.Cond)
 				}
 			}
 		case *ast.CommClause:
@@ -87,6 +89,10 @@ func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayB
 		m.add(n.Body.Rbrace, "skip", n.Cond)
 	}
 	if last := lastOf(body); mayBeHandler && signature.Results.NumFields() == 0 && last != nil {
+		// The head of a switch or a loop isn't where the handler ends.
+		if contains(last, is[*ast.BlockStmt]) {
+			last = &ast.EmptyStmt{Semicolon: body.Rbrace}
+		}
 		m.add(body.Rbrace, "return", last)
 	}
 }

@@ -45,6 +45,7 @@ export class Values {
   /** False for channels, functions, connections, timers and the like, whose insides tell a student nothing. */
   isShown({ Kind, Name, Package, Element }: Layout): boolean {
     if (Package === '' && Kind !== 'map' && Element !== 0) return this.isShown(this.#layoutOf(Element));
+    if (/^(?:bool|string|u?int\d*)$/.test(Kind)) return true;
     if (Package !== '' && !Package.startsWith('solution')) return SHOWN_OF_LIBRARY.test(Name);
     return !/^(?:chan|func|unsafe\.Pointer|complex\d+)$/.test(Kind) && !Name.endsWith('.Persister');
   }
