@@ -49,8 +49,10 @@ export function adviseStep(progress: Progress): Advice {
   const { own, isShown } = failingStep(progress);
   const earlier = alwaysFailing(earlierTests(progress), runs);
   const run = earlier ?? runs.find((one) => one.test === shown?.test && isRegression(progress, one));
-  const setback =
-    run && setbackOf(progress, run, hasChosenStep && !results.some(({ id }) => id === run.test));
+  const isChosen = (test: string): boolean => results.some(({ id }) => id === test);
+  // If an earlier step's code is missing, the learner hasn't reached the step that they chose.
+  const isOnStep = hasChosenStep && own?.tests.some(isChosen) !== false;
+  const setback = run && setbackOf(progress, run, isOnStep && !isChosen(run.test));
   if (setback?.kind === 'unfinished') return { setback, step: setback.step, isFirst: true };
   // Nothing shows that the learner has reached the later step, so the simpler test is all the advice.
   if (setback?.kind === 'simpler test' && !hasChosenStep) return { setback, step: undefined, isFirst: false };
