@@ -83,19 +83,21 @@ function earlyConfirmation(
   const { atMs, quorum } = confirmed;
   const writes = writesWith(run, value);
   const lost = writes.find(({ lostMs }) => lostMs !== undefined);
+  // The server that confirmed the write has the lines that matter, and the later reader doesn't.
+  const decision = factsOf(run, 'seen').find((one) => one.atMs === atMs && one.seen.kind === 'written');
   const evidence = [
     { at: { atMs }, sentence: say('confirmed', { value }) },
     lost && { at: lost, sentence: describeWrite(lost) },
   ];
   if (writes.length === 0)
-    return showsValues(run) ? [{ summary: say('lost/unwritten', { value }), evidence }] : [];
+    return showsValues(run) ? [{ summary: say('lost/unwritten', { value }), decision, evidence }] : [];
   // The record has omitted some writes.
   if (moves.length === 0 && writes.some(({ lostMs }) => lostMs === undefined)) return [];
   const durable = moves.filter(({ write }) => (write.durableMs ?? Infinity) <= atMs);
   const { size: count } = new Set(durable.map(({ node }) => node));
   // If enough servers got the version but ignored it, waiting longer wouldn't have helped.
   if (count + ignorersOf(run, value, atMs).length >= quorum) return [];
-  return [{ summary: say('lost/confirmed early', { value, count, quorum }), evidence }];
+  return [{ summary: say('lost/confirmed early', { value, count, quorum }), decision, evidence }];
 }
 
 /** True if the record is complete, and the code stores values without an encoding of its own. */
@@ -141,7 +143,11 @@ function describeDelivery(
       evidence: [{ at, sentence: say('got', values) }, ...entries],
     };
   }
-  if (factsOf(run, 'gap').length > 0) return { evidence: [describeChange(first.write, first.key)] };
+  // Replication isn't to blame for a version that may still be on its way.
+  if (factsOf(run, 'gap').length > 0 || first.atMs > run.endMs - IN_FLIGHT_MS)
+    return {
+      evidence: [describeChange(first.write, first.key), describeHolders(movesOf(run, value), value)],
+    };
   const calls = factsOf(run, 'sent').filter(
     (call) => call.to === node && nodes.includes(call.node) && call.atMs >= first.atMs,
   );

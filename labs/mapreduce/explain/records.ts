@@ -58,7 +58,7 @@ export function unmappedLine(
   const values = { number, start, end, path: task.path, task: task.name, place: kind ? say(kind, {}) : '' };
   return {
     summary: say(isSkipped ? 'line skipped' : 'line unfinished', values),
-    decision: isSkipped ? undefined : reducer && assignmentOf(reducer),
+    decision: isSkipped && attempt ? undefined : reducer && assignmentOf(reducer),
     evidence: [
       ...courseOf(job, attempt, toMs),
       isSkipped ? say(isUnread(job, task.path) ? 'input unread' : 'line', values) : startOf(reducer),

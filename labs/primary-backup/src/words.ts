@@ -153,7 +153,7 @@ const ENGLISH = {
     '{before} is gone, and no other server went live within {limit} ms. {others }',
   'server is down': '{server} is down.',
   'still a spare': "{server} is a spare, so it can't take over.",
-  'no backup made': 'A primary without a backup must copy its machine to a spare (§3.1).',
+  'no backup made': 'If the primary had no backup, it had to copy its machine to a spare (§3.1).',
   'still a backup': "{server} is a backup, but hasn't won the next epoch.",
   'old primary': '{server} still reports that it is the primary of an earlier epoch.',
   'availability/unearned':

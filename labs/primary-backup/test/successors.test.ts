@@ -9,8 +9,8 @@ const describeRoles = (n2: string | undefined, n3: string): string =>
 
 test('if only a spare is left, the report blames the primary for not making it a backup', () => {
   expect(describeRoles(undefined, 'spare')).toBe(
-    "n2 is down. n3 is a spare, so it can't take over. A primary without a backup must copy its machine to a " +
-      'spare (§3.1).',
+    "n2 is down. n3 is a spare, so it can't take over. If the primary had no backup, it had to copy " +
+      'its machine to a spare (§3.1).',
   );
 });
 

@@ -133,7 +133,7 @@ function describeLink(run: LogRun, node: NodeId, sent: readonly Sent[], sinceMs:
 }
 
 function describeRepeats(calls: readonly [Sent, ...Sent[]]): Evidence {
-  return { at: calls[0], sentence: describeCalls(calls) };
+  return { at: calls.at(-1), sentence: describeCalls(calls) };
 }
 
 /** Reports a number in the requests that keeps falling, or that rises and keeps starting over. */

@@ -145,8 +145,16 @@ function describeElections(run: LogRun, nodes: readonly NodeId[], sinceMs: numbe
 /** Reports elections that keep colliding. */
 function describeSplitVotes(run: LogRun, calls: readonly Sent[]): Sentence | false {
   const terms = groupBy(calls, ({ node, atMs }) => roleAt(run, node, atMs)?.term);
-  const { length: count } = terms.filter(([first, ...others]) =>
-    others.some(({ node, atMs }) => node !== first.node && atMs - first.atMs < SAME_TIME_MS),
+  // A voter may answer with a call of its own, but only a candidate enters a term before it gets a call of that term.
+  const isCandidate = ({ node, atMs }: Sent, term: readonly Sent[]): boolean =>
+    !term.some(
+      ({ received }) => received?.node === node && received.atMs <= (roleAt(run, node, atMs)?.atMs ?? atMs),
+    );
+  const { length: count } = terms.filter((term) =>
+    term.some(
+      (call) =>
+        call.node !== term[0].node && call.atMs - term[0].atMs < SAME_TIME_MS && isCandidate(call, term),
+    ),
   );
   const all = terms.length;
   return all >= MIN_REPEATS && 2 * count > all && say('why/split votes', { count, all, ms: SAME_TIME_MS });

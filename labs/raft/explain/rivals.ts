@@ -11,7 +11,9 @@ export function rivals(run: LogRun): Finding[] {
     const phases = groupBy(campaignOf(run, node, atMs), methodOf).slice(0, 2);
     const replies = phases
       .flat()
-      .flatMap(({ returned }) => (returned !== undefined && returned.atMs <= atMs ? returned.reply : []));
+      .flatMap(({ returned }) => (returned !== undefined && returned.atMs <= atMs ? returned.reply : []))
+      // A one-way message always gets an empty reply.
+      .filter(({ value }) => value !== undefined && value !== null);
     return { replies, rounds: phases.flatMap((calls) => describeRound(calls, atMs)) };
   });
   const [early = [], late = []] = campaigns.map(({ replies }) => replies);
@@ -32,5 +34,11 @@ export function rivals(run: LogRun): Finding[] {
   const summary = nodes.length > 0 ? say('backed both', { nodes }) : undefined;
   return winners.length === 0
     ? []
-    : [{ summary, evidence: [...campaigns.flatMap(({ rounds }) => rounds), ...restart] }];
+    : [
+        {
+          summary,
+          decision: both[0]?.two,
+          evidence: [...campaigns.flatMap(({ rounds }) => rounds), ...restart],
+        },
+      ];
 }

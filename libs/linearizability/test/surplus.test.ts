@@ -156,8 +156,8 @@ describe('more versions than there were writes', () => {
     const history = [put('a', 0, 1), put('b', 2), get('b', 3, 4, 5), get('b', 3, 6, 7)];
     expect(findSurplus(store, history, { msAt })).toBe(
       'An operation saw k at version 3, but only 2 writes to it had started by then. The operation was ' +
-        'get(k) = "b" at version 3 by client c2 (4.0 to 5.0 ms). So one write took effect twice. ' +
-        'The writes were put(k, "a") by client c1 ' +
+        'get(k) = "b" at version 3 by client c2 (4.0 to 5.0 ms). So one write took effect twice ' +
+        'or got a wrong version. The writes were put(k, "a") by client c1 ' +
         '(0.0 to 1.0 ms), and put(k, "b") by client c1 (from 2.0 ms, no reply). This all ' +
         'happened between 0.0 and 5.0 ms.',
     );
@@ -174,7 +174,7 @@ describe('more versions than there were writes', () => {
   test("are counted when they are seen, so later writes don't explain them", () => {
     const history = [put('a', 0, 1), get('a', 2, 2, 3), put('b', 4, 5)];
     expect(findSurplus(store, history)).toContain(
-      'So that write took effect twice. The write was put(k, "a") by client c1.',
+      'So that write took effect twice or got a wrong version. The write was put(k, "a") by client c1.',
     );
   });
 
@@ -187,7 +187,7 @@ describe('more versions than there were writes', () => {
       output: false,
     };
     expect(findSurplus(store, [put('a', 0, 1), refused, get('a', 2, 3, 4)])).toContain(
-      'So that write took effect twice, or a rejected write took effect anyway.',
+      'So that write took effect twice or got a wrong version, or a rejected write took effect anyway.',
     );
     const history = [put('a', 0, 1), refused, get('b', 2, 3, 4)];
     expect(findSurplus(store, history)).toBe(

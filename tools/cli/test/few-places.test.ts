@@ -8,6 +8,7 @@ test('a short report names five places, and keeps those that its sentences need'
   const texts = [
     'n1 wrote (a.ts:4 ← a.ts:5).',
     'n1 got 1 from a.ts:6.',
+    'n2 wrote (a.ts:8 ← a.ts:2).',
     'n1 voted. (a.ts:2)',
     'At a.ts:7, n1 caught it.',
   ];
@@ -26,5 +27,10 @@ test('a short report names five places, and keeps those that its sentences need'
     new LineIndex(),
   );
   expect(ran).toEqual(report.ran);
-  expect(rows.map(({ text }) => text)).toEqual(['n1 wrote (a.ts:4).', 'n1 got 1.', ...texts.slice(2)]);
+  expect(rows.map(({ text }) => text)).toEqual([
+    'n1 wrote (a.ts:4).',
+    'n1 got 1.',
+    'n2 wrote.',
+    ...texts.slice(3),
+  ]);
 });

@@ -15,3 +15,10 @@ test("a card doesn't show the changes of a later step at the same instant", () =
   const terms = steps.map((_, step) => lastChanges(run as never, 'n2', { step, atUs: 5 })[0]?.[4]);
   expect(terms).toEqual(['0', '1', '1']);
 });
+
+test("a card doesn't show the parts of a value that was replaced since", () => {
+  const changes = ['queue[0]', 'queued', 'queue', 'queue[1]'].map((name, time) => [time, 'n1', 7, name, '']);
+  const run = { steps: [], view: { trace: [], states: [], lines: { changes } } };
+  const names = lastChanges(run as never, 'n1', { step: 0, atUs: 5 }).map(([, , , name]) => name);
+  expect(names).toEqual(['queue[1]', 'queue', 'queued']);
+});

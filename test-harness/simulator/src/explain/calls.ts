@@ -139,7 +139,7 @@ export function describeKind(
     method: methodOf(last),
     place: placeOf(last.lines?.slice(0, 1) ?? []),
     outcome,
-    notes,
+    notes: [say('first call', { at: formatMs(calls[0].atMs) }), ...notes],
   });
 }
 

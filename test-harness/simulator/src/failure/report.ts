@@ -34,6 +34,8 @@ export interface Reported extends Partial<Pick<Failure, 'threw' | 'circumstances
 export interface ReportRow {
   readonly text: string;
   readonly atMs?: number | undefined;
+  /** Sorts the lines that ran. Their times can't, because a step takes no time. */
+  readonly order?: number;
   /** The id of the student's line to quote. */
   readonly line?: number | undefined;
   readonly isViolation?: boolean;
@@ -166,7 +168,7 @@ export function toldBy(sentence: Sentence): Told {
 }
 
 function rowOf({ message, phrase }: Told, show: (text: string | Sentence) => string): ReportRow {
-  const { atMs, at, what, line: id, minor } = phrase?.values ?? {};
+  const { atMs, at, what, line: id, minor, order } = phrase?.values ?? {};
   const line = typeof id === 'number' && id > 0 ? id : undefined;
   if (phrase?.id === 'explain/dated' && typeof atMs === 'number' && typeof at === 'string' && isPhrase(what))
     return {
@@ -175,7 +177,11 @@ function rowOf({ message, phrase }: Told, show: (text: string | Sentence) => str
       line,
       ...(minor === 1 && { isMinor: true }),
     };
-  return { text: asSentence(show(worded(message, phrase))), line };
+  return {
+    text: asSentence(show(worded(message, phrase))),
+    line,
+    ...(typeof order === 'number' && { order }),
+  };
 }
 
 function describeThrow({ node, times, message }: NonNullable<Failure['threw']>): Sentence {

@@ -43,7 +43,8 @@ export function withShortNames(text: string, seed?: string): string {
       const isToken = mark === '#' ? /[a-f]|.{7}/.test(digits) : digits.length >= (mark === '<' ? 7 : 16);
       const number = isToken && seed !== undefined ? numberOf(digits, seed, mark !== '') : undefined;
       if (number !== undefined) return `#${number}${digits.length > 16 ? '…' : ''}${mark === '<' ? '' : end}`;
-      return mark + withoutMiddle(digits) + end;
+      // A time in µs has 16 digits, and needs them all.
+      return mark + (/^[1-9]\d{15}$/.test(mark + digits) ? digits : withoutMiddle(digits)) + end;
     });
 }
 

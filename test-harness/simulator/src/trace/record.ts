@@ -119,7 +119,7 @@ export interface Used extends Stamp, Origin {
 }
 
 /** A node reads a key of its disk, or all keys that begin with it. */
-export interface Read extends Stamp {
+export interface Read extends Stamp, Origin {
   readonly kind: 'read';
   /** With its scope, such as `raft/term`. */
   readonly key: string;

@@ -79,7 +79,7 @@ export class FactLog {
   /** Adds a fact that needs no preparation. */
   add(node: NodeId, fact: Unstamped<Fact>): void {
     if (fact.kind === 'seen') return this.#seen(node, fact.seen);
-    this.#facts.push({ ...this.#stamp(node), ...fact });
+    this.#facts.push({ ...this.#stamp(node), ...(fact.kind === 'read' && this.#origin), ...fact });
     if (fact.kind !== 'crash') return;
     this.waits.crashed(node);
     this.#reads.delete(node);

@@ -166,6 +166,7 @@ describe('a short name', () => {
     ['<v7-1a2b3c4d>............ and <v8-1a2b3c4d+300>', 'v7 and v8'],
     ['"c1-1l76yak0z9qm3x8b2" in internationalization', '"c1-1l76…x8b2" in internationalization'],
     ['clerk 4611686018427387904', 'clerk 4611…7904'],
+    ['time 1299999998396277', 'time 1299999998396277'],
     ['#1234 at 0.30000000000000004 ms, <16384 bytes>', '#1234 at 0.30000000000000004 ms, <16384 bytes>'],
   ])('turns %s into %s', (text, short) => {
     expect(withShortNames(text, '7')).toBe(short);

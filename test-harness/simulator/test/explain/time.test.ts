@@ -92,6 +92,15 @@ describe('a slow request', () => {
     expect(rows).toEqual([expect.stringContaining('247 ms timer')]);
   });
 
+  it('counts the time of requests and replies together', async () => {
+    const { summary } = await reportOn({
+      async act(host) {
+        for (let i = 0; i < 20; i++) await host.peer<Peer>('n2').ping('');
+      },
+    });
+    expect(summary).toMatch(/^Of the (\S+ ms) that one example took, \1 went to ping messages/);
+  });
+
   it("doesn't blame a loop that polls, and lists the sleep beside it", async () => {
     const { summary, rows } = await reportOn({
       async act({ clock }, _, calls) {
@@ -248,6 +257,20 @@ describe('a missed deadline', () => {
     ]);
   });
 
+  it('leaves out a long timer that fires in vain while its node keeps sending', async () => {
+    const rows = await rowsOf({
+      async act(host, _, { enter }) {
+        const tick = (): void => {
+          const frame = enter(0);
+          host.clock.after(1_500, tick);
+          frame.exit();
+        };
+        for (tick(); ; await host.clock.sleep(70)) await host.peer<Peer>('n2').ping('x');
+      },
+    });
+    expect(rows).toEqual([expect.stringContaining('ping calls')]);
+  });
+
   it('names the innermost await of a lock or a signal, with its caller', async () => {
     const rows = await rowsOf({
       act: (_host, _context, { enter }) => enter(0).pause(enter(1).pause(forever())),
@@ -301,7 +324,9 @@ describe('a missed deadline', () => {
       },
     });
     expect(rows).toEqual([
-      expect.stringMatching(/^n1 sent 8 ping calls .* got undefined; the last request was "x"/),
+      expect.stringMatching(
+        /^n1 sent 8 ping calls .* got undefined, counting from 2701.0 ms; the last request was "x"/,
+      ),
     ]);
   });
 });

@@ -198,5 +198,22 @@ test("a decision leads to its own node's lines, up to that step", () => {
   const exit: CodeNote = { kind: 'left', node: 'c', atMs: 5, stack: [20] };
   const notes = [change(4, 40, 'words', '2'), exit, change(6, 60, 'done', '2', 'c')];
   const story = { summary: undefined, wrong: undefined, decision: exit, evidence: [] };
-  expect(notesBehind(runOf({ notes }), story)).toEqual([exit]);
+  expect(notesBehind(runOf({ notes }), story)).toEqual([{ ...exit, order: 1 }]);
+});
+
+test('a stall shows the last condition in the step that handled a reply', () => {
+  const notes = [20, 40, 60].map((line): CodeNote => ({
+    kind: 'skipped',
+    node: 'n1',
+    atMs: 7,
+    stack: [line],
+  }));
+  const call = { node: 'n1', atMs: 5, returned: { node: 'n1', atMs: 7, reply: { node: 'n2', atMs: 6 } } };
+  const later = [100, 120, 140, 160].map((line) => change(9, line, `x${line}`, '2'));
+  expect(rowsOf([...notes, ...later], {}, undefined, call as Sent)[0]).toContain('a.ts:60');
+});
+
+test('a command that a sentence quotes without its token leads to its writer', () => {
+  const notes = [change(1, 10, 'log[1]', '"lost#2f5a90e1"'), change(2, 30, 'log[2]', '"kept#b2c431a9"')];
+  expect(rowsOf(notes, { command: '"lost"', before: '"kept"' })[0]).toContain('log[1]');
 });

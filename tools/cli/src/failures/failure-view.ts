@@ -93,7 +93,7 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   showRows(io, [...report.rows, ...remarks], index);
   for (const line of report.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
   showCodeFrame(io, failure, limit?.admits);
-  const ran = report.ran?.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)) ?? [];
+  const ran = report.ran?.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0)) ?? [];
   showRows(io, ran, index, `\n${INDENT}${said(io, 'Some of your lines that ran:')}`);
   if (!report.isComplete || isAsked) {
     // The states show what is stuck, but rarely why something was wrong.

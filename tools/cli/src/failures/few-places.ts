@@ -49,7 +49,10 @@ function withPlaces(io: Io, text: string, isKept: (place: string) => boolean): s
   let rest = text.replaceAll(
     /( \(|（)((?:[^\s():（）]+\.[cm]?[jt]s:\d+(?: ← )?)+)([)）])/g,
     (_, open: string, list: string, close: string) => {
-      const places = list.split(' ← ').filter(isKept);
+      const all = list.split(' ← ');
+      // A caller alone would read as the line that did it.
+      const end = all.findIndex((place) => !isKept(place));
+      const places = end < 0 ? all : all.slice(0, end);
       return places.length === 0 ? '' : open + places.join(' ← ') + close;
     },
   );

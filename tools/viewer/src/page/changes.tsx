@@ -19,7 +19,7 @@ export interface Writers {
   readonly onChange: (change: LineChange) => void;
 }
 
-/** Returns the last change of each name since the node booted, latest first. */
+/** Returns the last change of each name since the node booted, latest first. A whole value replaces its parts. */
 export function lastChanges({ view, steps }: Run, node: string, cursor: Cursor): LineChange[] {
   // Several nodes can take a step at one instant, and this node's turn may come after the cursor.
   const sequence = steps[cursor.step]?.events.at(-1)?.sequence ?? 0;
@@ -30,10 +30,12 @@ export function lastChanges({ view, steps }: Run, node: string, cursor: Cursor):
   const atUs = cursor.atUs - Number(isAhead);
   const crash = view.trace.findLast((one) => one.kind === 'crash' && one.node === node && one.atUs <= atUs);
   const seen = new Set<string>();
+  const isReplaced = (name: string): boolean =>
+    [...name.matchAll(/[.[]/g)].some(({ index }) => seen.has(name.slice(0, index)));
   return (view.lines?.changes ?? [])
     .filter(([time, where]) => where === node && time <= atUs && time >= (crash?.atUs ?? 0))
     .reverse()
-    .filter(([, , , name]) => seen.size < seen.add(name).size);
+    .filter(([, , , name]) => !isReplaced(name) && seen.size < seen.add(name).size);
 }
 
 /** Links a value of a node's card to its writer, if the code last set that name to that value. */

@@ -44,7 +44,7 @@ export function Report({ report, render = (text) => text, marking }: Props): VNo
       {ran.length > 0 && <p class="soft">{say('What some of your lines did')}</p>}
       {ran.length > 0 &&
         list(
-          ran.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
+          ran.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0)),
           withCode,
         )}
       {stack !== undefined && stack !== '' && <pre>{render(visibleLines(stack))}</pre>}

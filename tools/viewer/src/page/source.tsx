@@ -60,7 +60,9 @@ export function Source({ run, step, line: marked, change, editor, onLine }: Prop
   return (
     <aside class={isOpen ? 'source' : 'source folded'} aria-label={say('Your code')}>
       <ul class="actions">
-        {code.main === undefined && <li class="soft">{say('This step has no lines of your code.')}</li>}
+        {code.main === undefined && (
+          <li class="soft">{say('No lines of your code were recorded for this step.')}</li>
+        )}
         {first !== undefined && isBeginning(run, step, first) && (
           <li>
             {say('begins')} {link(first)}

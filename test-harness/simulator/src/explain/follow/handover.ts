@@ -53,7 +53,7 @@ export function outcomesOf(run: FailedRun<unknown>, calls: readonly Sent[]): Evi
   return kindsOfCalls(settled)
     .filter(({ length }) => 10 * length >= settled.length)
     .slice(0, MAX_LISTED)
-    .map((same) => ({ at: same[0], sentence: describeKind(run, same) }));
+    .map((same) => ({ at: same.at(-1), sentence: describeKind(run, same) }));
 }
 
 /** Shows the replies that the waiting nodes kept getting during a wait that timed out, or their last call. */
@@ -76,5 +76,5 @@ export function stalledCalls(run: FailedRun<unknown>): Finding[] {
   const kinds = kindsOfCalls(own.filter(({ atMs, returned }) => atMs >= halfwayMs && returned !== undefined));
   return kinds
     .slice(0, MAX_LISTED)
-    .map((same) => ({ evidence: [{ at: same[0], sentence: describeCalls(same) }] }));
+    .map((same) => ({ evidence: [{ at: same.at(-1), sentence: describeCalls(same) }] }));
 }

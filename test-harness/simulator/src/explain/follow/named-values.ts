@@ -14,8 +14,11 @@ export function writersOf(
 ): readonly CodeNote[] {
   // Code may put a prefix before its keys.
   const isOfKey = ({ name = '' }: CodeNote): boolean =>
-    typeof key === 'string' && name.split(/["/:]/).includes(key, 1);
-  const ofToken = notes.filter(movesToken(values));
+    typeof key === 'string' && name.split(/["/:][^\w"]*/).includes(key, 1);
+  // A sentence quotes the command `"x#TOKEN"` as `"x"`, and names the wrong one first.
+  const [label] = values.flatMap(({ value }) => /^".+(?="$)/.exec(String(value)) ?? []);
+  const moves = movesToken(values);
+  const ofToken = notes.filter((note) => moves(note) || (label && note.after?.includes(`${label}#`)));
   if (ofToken.length > 0) return preferring(ofToken, isOfKey);
   return notes.filter(notes.some(isOfKey) ? isOfKey : (note) => setsValue(note, values));
 }

@@ -9,8 +9,11 @@ import { say } from './words.ts';
 /** With a value or a condition of this length, a row fits on one line. */
 const MAX_QUOTED = 56;
 
+/** A note for a report. See `ReportRow.order`. */
+export type PickedNote = CodeNote & { readonly order?: number };
+
 /** Adds these notes to a result's lines, in words. */
-export function citing(result: RunResult, notes: readonly CodeNote[], index: LineIndex): RunResult {
+export function citing(result: RunResult, notes: readonly PickedNote[], index: LineIndex): RunResult {
   if (result.lines === undefined || notes.length === 0) return result;
   const cited = notes.map((note): CitedLine => {
     const sentence = describeNote(note, index);
@@ -20,22 +23,25 @@ export function citing(result: RunResult, notes: readonly CodeNote[], index: Lin
 }
 
 /** Says what a line did. */
-export function describeNote(note: CodeNote, index: LineIndex): Sentence {
-  const { node, kind, stack } = note;
+export function describeNote(note: PickedNote, index: LineIndex): Sentence {
+  const { node, kind, stack, order = 0 } = note;
   const place = placeOf(stack.map((id) => ({ id, name: index.nameOf(id) })));
   const what = kind === 'changed' ? describeChange(note) : conditionAt(index, stack[0] ?? 0);
-  return say(`code/${kind}`, { node, what, place });
+  const values = { node, what, place, order };
+  return say(`code/${kind}`, values);
 }
 
 function describeChange({ name = '', before, after }: CodeNote): string | Sentence {
+  if (after === undefined && before !== undefined && !name.endsWith(']')) return `${name} = undefined`;
   if (after === undefined) return say(before === undefined ? 'code/written' : 'code/removed', { name });
   if (name.endsWith('<-')) return `${name} ${shortened(after)}`;
-  if (before === undefined) return `${name} = ${shortened(after)}`;
-  if ((before + after).replaceAll(/<[0-9a-f]{16}>/g, '#99').length <= MAX_QUOTED)
+  if (before !== undefined && (before + after).replaceAll(/<[0-9a-f]{16}>/g, '#99').length <= MAX_QUOTED)
     return `${name} ${before} → ${after}`;
-  // Long values often begin alike, so the row starts at the first part that differs.
+  // Long values often begin alike, so the row starts at a test's new token, or at the first part that differs.
   const parts = after.split(', ');
-  const first = parts.findIndex((_, i) => !before.startsWith(parts.slice(0, i + 1).join(', ')));
+  const token = parts.findIndex((part) => /[0-9a-f]{8}>/.test(part) && !before?.includes(part));
+  const first =
+    token >= 0 ? token : parts.findIndex((_, i) => !before?.startsWith(parts.slice(0, i + 1).join(', ')));
   const isHidden = first > 0 && shortened(after) !== after;
   return `${name} = ${shortened(isHidden ? `… ${parts.slice(first).join(', ')}` : after)}`;
 }

@@ -74,18 +74,17 @@ function describeBoot(run: FailedRun<unknown>, boot: Stamp, findings: readonly F
     (all) => all.find(isSince)?.atMs ?? Infinity,
   );
   const isEarly = (one: Stamp): boolean => isSince(one) && one.atMs <= Math.min(...readyMs);
-  const keys = factsOf(run, 'read')
-    .filter(isSince)
-    .map(({ key, isPrefix }) => quote(isPrefix ? `${key}*` : key));
+  const reads = factsOf(run, 'read').filter(isSince);
+  const keys = reads.map(({ key, isPrefix }) => quote(isPrefix ? `${key}*` : key));
   const uses = factsOf(run, 'used').filter((use) => isEarly(use) && use.result !== undefined);
   const isShown = findings.some(({ evidence }) =>
     evidence?.some((one) => one && 'at' in one && one.at === boot),
   );
-  const at = { node, atMs: boot.atMs };
   const evidence: (Evidence | false)[] = [
-    !isShown && { at, sentence: say('restarted', { node }) },
+    !isShown && { at: boot, sentence: say('restarted', { node }) },
     keys.length > 0 && {
-      at,
+      at: boot,
+      line: findings.some(({ summary }) => summary !== undefined) ? undefined : reads[0]?.lines?.[0],
       sentence: say('read', {
         node,
         keys: keys.length > MAX_READS ? [...keys.slice(0, MAX_READS), '…'] : keys,

@@ -27,6 +27,7 @@ export const FOLLOW = sentences('follow', {
   'reply missing': 'and the reply {reply} never arrived{fault}',
   'request missing': 'but nothing arrived{fault}',
   'request late': 'but the call timed out before the request arrived{fault}',
+  'first call': ', counting from {at}',
   'last request': '; the last request was {request}',
   'of a node': '{node} ({amount})',
   'handling a request': '{node} was handling {request} from {from}{age}.',

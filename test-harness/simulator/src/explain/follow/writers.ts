@@ -7,6 +7,7 @@ import type { Fact } from '../../trace/record.ts';
 import { namedIn } from '../facts.ts';
 import { leavesOf } from '../store/data.ts';
 import { namesOf, preferring, writersOf } from './named-values.ts';
+import type { PickedNote } from './notes.ts';
 
 /** The most notes, and the most lines that they name with their callers. */
 const MAX_NOTES = 4;
@@ -32,7 +33,7 @@ interface Story {
  * Returns the last writer of a value that the report names, and what the code did in the steps that it names. If there
  * is room, it adds the lines that the nodes reached last. The stacks have only the lines to name.
  */
-export function notesBehind(run: FailedRun<unknown>, story: Story): CodeNote[] {
+export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[] {
   const { summary, decision, wrong = decision, evidence } = story;
   const { violation } = run;
   const moments = evidence.flatMap(({ at }) => at ?? []);
@@ -41,8 +42,8 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): CodeNote[] {
   if (past.length === 0) return [];
   // After an earlier mistake, the violation's values are those of a symptom.
   const values = leavesOf([
-    summary?.values,
     wrong ? [] : [violation.phrase?.values, violation.lead?.['text']],
+    summary?.values,
   ]);
   const involved = new Set([node, ...values.map(({ value }) => value), ...moments.flatMap(endsOf)]);
   const own = preferring(past, (note) => (decision ? note.node === node : involved.has(note.node)));
@@ -60,11 +61,27 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): CodeNote[] {
   const writer = preferring(writers, (note) => note.node === node).at(-1);
   const reached = firstsIn(own, (note) => `${note.node} ${siteOf(note)}`);
   const fallback = [reached, firstsIn((decision ? own : past).filter(isChange), siteOf), reached, reached];
+  // In a stall, the last condition at each end of a call shows where the work stopped.
+  const ends = violation.kind === 'liveness' && !wrong?.node ? stepsOfLastCall(moments) : [];
+  const stops = ends.map((at) =>
+    past
+      .filter(isDuring(run, at))
+      .filter((note) => !isChange(note))
+      .reverse(),
+  );
   return pick(
+    past,
     [writer, act, condition],
-    [during([wrong ?? { node, atMs }, ...moments]), ...fallback],
+    [...stops, during([wrong ?? { node, atMs }, ...moments]), ...fallback],
     evidence.flatMap(({ line }) => line?.id ?? []),
   );
+}
+
+/** Returns the steps that sent and handled the last reply to a call in the evidence. */
+function stepsOfLastCall(moments: readonly (Moment | Fact)[]): Fact[] {
+  const replies = moments.flatMap((at) => ('returned' in at ? (at.returned ?? []) : []));
+  const [last] = replies.sort((a, b) => b.atMs - a.atMs);
+  return last === undefined ? [] : [last.reply, last];
 }
 
 /** A history is judged some time after its wrong reply, and later writes can't have caused that reply. */
@@ -93,11 +110,12 @@ function isDuring({ facts }: FailedRun<unknown>, at: Moment | Fact): (note: Code
 
 /** Takes the direct notes, and from each further list the first note that leads to another part of the code. */
 function pick(
+  past: readonly CodeNote[],
   direct: readonly (CodeNote | undefined)[],
   further: readonly (readonly CodeNote[])[],
   quoted: readonly number[],
-): CodeNote[] {
-  const picked: CodeNote[] = [];
+): PickedNote[] {
+  const picked: PickedNote[] = [];
   const lines: number[] = [];
   const isApart = (line = 0): boolean =>
     [...quoted, ...lines].every((other) => Math.abs(line - other) > IN_VIEW);
@@ -108,7 +126,7 @@ function pick(
     const start = lines.push(line) - 1;
     // A change is often in a helper, and then its caller says why it happened.
     if (isApart(caller) && lines.length < MAX_LINES) lines.push(caller);
-    picked.push({ ...note, stack: lines.slice(start) });
+    picked.push({ ...note, stack: lines.slice(start), order: past.indexOf(note) });
   };
   for (const note of direct) take(note);
   for (const notes of further) take(notes.find(({ stack }) => isApart(stack[0])));

@@ -13,6 +13,9 @@ const MAX_ROWS = 4;
 /** The first waits for a lock may form a cycle. Later ones only queue up behind them. */
 const MAX_LOCKS = 3;
 
+/** The rank of an awaited node's calls that a fault has stopped. */
+const UNREACHABLE = 2;
+
 /** The rank of blocked code that someone is waiting for. Beside it, idle loops only distract. */
 const SUSPECT = 3;
 
@@ -46,6 +49,8 @@ export function longestWaits(
   if (violation.kind !== 'liveness') return [];
   const sinceMs = violation.lead?.['sinceMs'];
   const fromMs = typeof sinceMs === 'number' ? sinceMs : Math.max(0, endMs - DEFAULT_PERIOD_MS);
+  // If the test didn't wait, and the run is this short, every wait would look long.
+  if (sinceMs === undefined && endMs < SLOW_CALL_MS) return [];
   const longMs = MIN_SHARE * (endMs - fromMs);
   const recent = ownWaits(run, layers).filter(({ ended }) => ended === undefined || ended.atMs > fromMs);
   const [isCovered, isReplaced] = [coveredAwaits(recent), replacedCalls(run, recent)];
@@ -67,6 +72,7 @@ export function longestWaits(
     `${kindOfWait(wait)} ${(wait.call && outageOf(run, wait.call))?.kind}`;
   const endedBy = byEnd(run.waits ?? []);
   const all = groupBy(ofRequest(run, recent.filter(matters), endedBy), keyOf)
+    .filter((waits) => !isHarmlessTimer(run, waits, fromMs))
     .map((waits): Share => ({ waits, ms: coveredMs(waits, fromMs, endMs) }))
     .filter(({ ms }) => ms > 0 && ms >= longMs);
   const shares = mostTelling(run, all, isExplained);
@@ -85,6 +91,16 @@ function hasSentDuring(run: FailedRun<unknown>, wait: Wait): boolean {
   return last !== undefined && last.atMs > (wait.atMs + endMs) / 2;
 }
 
+/** True if a timer was over in the first half of the period, or only ever fired in vain beside a node's other work. */
+function isHarmlessTimer(run: FailedRun<unknown>, waits: Share['waits'], fromMs: number): boolean {
+  if (waits[0].kind !== 'timer') return false;
+  const fired = new Set(waits.flatMap(({ node, ended }) => (ended ? `${node} ${ended.atMs}` : [])));
+  const isIdle = fired.size > 0 && !run.facts.some(({ node, atMs }) => fired.has(`${node} ${atMs}`));
+  return waits.every(
+    (wait) => 2 * (wait.ended?.atMs ?? Infinity) < fromMs + run.endMs || (isIdle && hasSentDuring(run, wait)),
+  );
+}
+
 function mostTelling(run: FailedRun<unknown>, shares: readonly Share[], isExplained: boolean): Share[] {
   const byTime = shares
     .flatMap(({ waits }) => waits.filter(({ on }) => on === 'lock'))
@@ -96,7 +112,7 @@ function mostTelling(run: FailedRun<unknown>, shares: readonly Share[], isExplai
   const ranked = shares.map((share) => ({ ...share, rank: rankOf(run, share, locks) }));
   const hasSuspect = ranked.some(({ rank }) => rank === SUSPECT);
   return ranked
-    .filter(({ rank }) => !isExplained || rank < IDLE)
+    .filter(({ rank }) => !isExplained || (rank < IDLE && rank !== UNREACHABLE))
     .filter((share) => share.rank !== IDLE || !(hasSuspect || isUsual(run, share)))
     .sort((a, b) => a.rank - b.rank || b.ms - a.ms || byStart(a.waits, b.waits))
     .filter((share, i, all) => fitsAfter(all.slice(0, i), share))
@@ -226,7 +242,7 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   if (on === 'lock' || isNil === true) return -3;
   // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
   if (mayHoldLock(share, locks)) return on === 'send' || on === 'group' || ended !== undefined ? -3 : -2;
-  if (call !== undefined && outageOf(run, call) !== undefined) return isAwaited ? 2 : ROUTINE;
+  if (call !== undefined && outageOf(run, call) !== undefined) return isAwaited ? UNREACHABLE : ROUTINE;
   if (isOnlyTimed(waits[0]) || (kind !== 'await' && kind !== 'blocked')) return isAwaited ? 0 : 1;
   const unanswered = factsOf(run, 'received').filter((one) => one.call.reply === undefined);
   const isInHandler = ({ node, atMs, isHandler }: Wait): boolean =>

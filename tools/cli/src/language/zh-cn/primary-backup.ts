@@ -73,7 +73,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'availability/none took over': '{before} 已失联，{limit} ms 内没有其他服务器接管服务。{others}',
   'server is down': '{server} 已停机。',
   'still a spare': '{server} 是候补节点，无法接管。',
-  'no backup made': '主节点失去备节点后，必须把虚拟机复制给一个候补节点（§3.1）。',
+  'no backup made': '如果主节点当时没有备节点，它就必须把虚拟机复制给一个候补节点（§3.1）。',
   'still a backup': '{server} 是备节点，但没有赢得下一个纪元。',
   'old primary': '{server} 仍自称是旧纪元的主节点。',
   'availability/unearned':
