@@ -10,6 +10,8 @@ import { fileURLToPath } from 'node:url';
 const OLDEST_NODE = [20, 20];
 /** The exit status for an internal error. */
 const INTERNAL_ERROR = 3;
+/** The exit status if the output can't be written, as for any other file. */
+const UNWRITABLE = 2;
 /** The status that a shell reports for a program that SIGPIPE ended. */
 const BROKEN_PIPE = 141;
 
@@ -33,8 +35,12 @@ async function main() {
   // The reader may close the pipe early, as in `lockstep labs | head`.
   for (const stream of [process.stdout, process.stderr])
     stream.on('error', (error) => {
-      if (error.code !== 'EPIPE') throw error;
-      setImmediate(() => process.exit(hasReturned ? process.exitCode : BROKEN_PIPE));
+      if (error.code === 'EPIPE')
+        return void setImmediate(() => process.exit(hasReturned ? process.exitCode : BROKEN_PIPE));
+      hasReturned = true;
+      if (stream === process.stdout)
+        process.stderr.write(`lockstep: Can't write the output: ${error.message}\n`);
+      process.exit(UNWRITABLE);
     });
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   if (major < OLDEST_NODE[0] || (major === OLDEST_NODE[0] && minor < OLDEST_NODE[1])) {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { list } from 'tar';
+import { extract, list } from 'tar';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { makeLab } from '../../grader/test/helpers.ts';
@@ -77,6 +77,23 @@ describe('the package for the students of a course', () => {
     ];
     const course = { own: own.slice(1), below: own.slice(0, 1) };
     expect(paths.filter((path) => isInEdition(path, course))).toEqual(paths.slice(0, 1));
+  });
+
+  test('links only to files that it has', async () => {
+    const root = makeFolder({
+      'labs/raft/README.md': '[API](../../work/raft/.lockstep-api/raft.ts) and [bugs](bugs/README.md)',
+      'labs/raft/bugs/README.md': '',
+      'labs/raft/package.json': '{}',
+      'libs/api/src/raft.ts': '',
+      'package.json': JSON.stringify({ ...manifest, files: ['labs', 'libs'] }),
+    });
+    await extract({
+      cwd: root,
+      file: join(root, await packEdition(root, { own: own.slice(0, 1), below: [] }, root)),
+    });
+    expect(readFileSync(join(root, 'package/labs/raft/README.md'), 'utf8')).toBe(
+      '[API](../../libs/api/src/raft.ts) and bugs',
+    );
   });
 
   test('is packed with the limits and the released steps, and without other steps or mistakes', async () => {

@@ -19,5 +19,5 @@ test.each([
   vi.spyOn(os, 'totalmem').mockReturnValue(memory * 2 ** 30);
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(limit * 2 ** 30);
   syncBuiltinESMExports();
-  expect(defaultJobs()).toBe(jobs);
+  expect([defaultJobs(Infinity), defaultJobs(2 ** 30)]).toEqual([jobs, 1]);
 });

@@ -60,6 +60,23 @@ describe('the launcher', () => {
     await expect(running).rejects.toMatchObject({ code: 141 });
   });
 
+  it.runIf(process.platform === 'linux')(
+    "doesn't report a full disk as a failed test",
+    { tags: 'ci' },
+    async () => {
+      const running = promisify(execFile)('sh', [
+        '-c',
+        '"$0" "$1" --version > /dev/full',
+        process.execPath,
+        LAUNCHER,
+      ]);
+      await expect(running).rejects.toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining("Can't write the output"),
+      });
+    },
+  );
+
   it('builds where the links in node_modules look like folders, as they do under Wine', async () => {
     const { inputs } = await bundleCommandLine({ preserveSymlinks: true });
     expect(inputs).toContain('node_modules/@lockstep/site/src/index.ts');

@@ -28,6 +28,8 @@ export interface Io {
   readonly languageOption?: string;
   /** Standard error is a terminal, so a progress bar can be redrawn. */
   readonly isLive: boolean;
+  /** Standard output is a terminal, so no script depends on it. */
+  readonly isTerminal?: boolean;
 }
 
 /** The part of {@link Io} that sets the language. It is empty for English. */
@@ -76,6 +78,7 @@ export function processIo({ env, stdout, stderr }: Surroundings = process): Io {
     columns: asked ?? columnsOf(stdout.isTTY === true ? stdout.columns : undefined),
     hasAskedForColumns: asked !== undefined,
     ascii: env['TERM'] === 'linux' || env['TERM'] === 'dumb',
+    isTerminal: stdout.isTTY === true,
     isLive: stderr.isTTY === true && env['TERM'] !== 'dumb' && env['CI'] === undefined,
   };
 }

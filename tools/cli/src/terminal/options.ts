@@ -1,5 +1,6 @@
 import { InvalidArgumentError, Option } from 'commander';
 import { availableParallelism, totalmem } from 'node:os';
+import { cgroupMemory } from './cgroup.ts';
 
 /** The default number of seeds per test when grading. */
 export const GRADER_SEEDS = 10;
@@ -91,8 +92,8 @@ export function parseTime(text: string): number {
 const BYTES_PER_JOB = 2 ** 30;
 
 /** The default number of child processes: one per core, if the memory of the machine or container allows. */
-export function defaultJobs(): number {
-  const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+export function defaultJobs(inherited: number = cgroupMemory()): number {
+  const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity, inherited);
   return Math.max(1, Math.min(availableParallelism(), Math.round(memory / BYTES_PER_JOB)));
 }
 

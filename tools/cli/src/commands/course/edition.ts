@@ -1,7 +1,15 @@
 import { writeWhole } from '@lockstep/runs';
 import { prebuiltReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { create } from 'tar';
@@ -9,6 +17,7 @@ import { importedLabs } from '../../labs/imported-labs.ts';
 import { TARBALL_NAME } from '../../system/installation.ts';
 import { tarballManifest, type Manifest } from '../../system/manifest.ts';
 import { UsageError } from '../../terminal/exit.ts';
+import { RELATIVE_LINK } from './handouts.ts';
 
 /** The labs in the students' edition. */
 export interface Edition {
@@ -99,6 +108,8 @@ export async function packEdition(root: string, edition: Edition, target: string
     const contents = [...new Set([...files, ...texts.keys(), 'package.json'])]
       .sort()
       .map((path) => `package/${path}`);
+    for (const path of contents.filter((one) => /^package\/(labs|libs|tools|docs)\/.*\.md$/.test(one)))
+      mendLinks(join(stage, path));
     const hash = createHash('sha256');
     for (const path of contents) hash.update(path).update(readFileSync(join(stage, path)));
     const name = `lockstep-students-${kept.version}-${hash.digest('hex').slice(0, 8)}.tgz`;
@@ -114,6 +125,15 @@ export async function packEdition(root: string, edition: Edition, target: string
   } finally {
     rmSync(stage, { recursive: true, force: true });
   }
+}
+
+/** The package has the contracts in `libs`, and not in `work`. A link to a file that it lacks becomes plain text. */
+function mendLinks(page: string): void {
+  const text = readFileSync(page, 'utf8').replace(RELATIVE_LINK, (_, label: string, given: string) => {
+    const target = given.replace(/work\/[^/]+\/\.lockstep-api/, 'libs/api/src');
+    return existsSync(join(dirname(page), target.replace(/#.*/, ''))) ? `[${label}](${target})` : label;
+  });
+  writeFileSync(page, text);
 }
 
 /** A path doesn't show what a bundle contains, and a teacher's lab may import its reference or keep it anywhere. */

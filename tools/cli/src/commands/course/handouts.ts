@@ -41,9 +41,12 @@ export function studentPage(text: string): string {
   return text.slice(0, text.lastIndexOf('\n## '));
 }
 
+/** Matches a link to another file, with its label and its target. */
+export const RELATIVE_LINK = /\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g;
+
 /** Adapts a handout to a course's files. Links to files that the course lacks become plain text. */
 export function handoutText(text: string, lab: Pick<LabInfo, 'id'>, labs: readonly LabInfo[]): string {
-  return text.replace(/\[([^\]]*)\]\(((?!https?:|#)[^)\s]+)\)/g, (whole, label: string, target: string) => {
+  return text.replace(RELATIVE_LINK, (whole, label: string, target: string) => {
     if (target.endsWith('.svg') || isLimitsPage(basename(target).replace(/#.*/, ''))) return whole;
     if (STUDENT_PAGES.some((page) => target.replace(/#.*/, '').endsWith(page))) return whole;
     const api = /^\.\.\/\.\.\/libs\/api\/src\/(.*)$/.exec(target);

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
+import { nextCommand } from '../../terminal/shell.ts';
 import { count, formatPoints, renderTable } from '../../terminal/table.ts';
 
 /** The format version of `lockstep labs --json`. */
@@ -43,6 +44,7 @@ export const labsSchema = z.strictObject({
 export async function labs(io: Io, { json }: { readonly json?: true }, only?: string): Promise<number> {
   const all = only === undefined ? await engine.discoverLabs() : [findLab(await usableLabs(), only)];
   if (json === true) io.out(JSON.stringify(describe(all), null, 2));
+  else if (only === undefined && io.isTerminal === true) showOverview(io, all);
   else for (const lab of all) showLab(io, lab);
   return EXIT.ok;
 }
@@ -70,6 +72,23 @@ function describe(all: readonly LabInfo[]): z.infer<typeof labsSchema> {
       })),
     })),
   };
+}
+
+function showOverview(io: Io, all: readonly LabInfo[]): void {
+  const rows = all.map(({ id, title, parts }) => [
+    io.colors.bold(id),
+    String(parts.flatMap(({ tests }) => tests).length),
+    said(io, title),
+  ]);
+  const columns = [
+    { title: said(io, 'lab') },
+    { title: said(io, 'tests'), align: 'right' as const },
+    { title: said(io, 'what') },
+  ];
+  io.out(renderTable(io, columns, rows));
+  io.out(
+    `\n${said(io, "To see a lab's parts, tests and points:")}\n  ${nextCommand(io, `labs ${all[0]?.id}`)}`,
+  );
 }
 
 function showLab(io: Io, lab: LabInfo): void {

@@ -11,11 +11,18 @@ import {
   referenceOption,
 } from '../../terminal/options.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom } from '../../terminal/seed-option.ts';
+import { nextCommand } from '../../terminal/shell.ts';
 import type { TestRequest } from '../../testing/prepare.ts';
 import { looksOnly, requestOf, type TestFlags } from '../../testing/request.ts';
 
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch', 'step'] as const;
+
+const EXAMPLES = [
+  ['test raft --impl work/raft --step 1 --watch', 'Test one step whenever you save.'],
+  ['test raft --impl work/raft --part A', 'See the points of one part.'],
+  ['test -run 3A', "Test a Go solution of MIT's lab, in its folder."],
+] as const;
 
 /** Adds `lockstep test`. */
 export function addTest(program: Command, io: Io, settle: (status: number) => void): void {
@@ -26,6 +33,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
       '[labs...]',
       'the lab or assignment, e.g. raft; you can name several (default: all that you have begun in --impl or here)',
     )
+    .optionsGroup('Which code:')
     .option(
       '--impl <folder>',
       'the code to test (default: the solution that you are in, or else the reference); for several labs, a ' +
@@ -38,6 +46,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
       'use this for a lower layer: a folder, "reference", or a compatible lab, as in raft=paxos',
       collect,
     )
+    .optionsGroup('Which tests:')
     .option('--suite <file>', 'also run the tests in this file; may be repeated', collect)
     .option(
       '--part <letter>',
@@ -58,21 +67,14 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
         'run',
       ]),
     );
-  withSeedOptions(command)
-    .option(
-      '--jobs <n>',
-      'how many processes to run at once (default: one per core, as memory allows)',
-      parseCount,
-    )
-    .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
-    .option('--junit <file>', 'write the results as JUnit XML')
-    .option('--reached', 'also list the lines of the implementation that no run executed')
-    .option('--logs', 'print what your code logs in one run of each test: one that failed, or else the first')
-    .option('--bail', 'stop at the first failure')
-    .option('--watch', 'run again whenever your code changes')
-    .option('--advance', 'with --step and --watch: move on to the next step when one passes');
+  withRunOptions(withSeedOptions(command));
   withRaceOptions(command)
     .addOption(envOption())
+    .addHelpText(
+      'before',
+      () =>
+        `${said(io, 'Examples:')}\n${EXAMPLES.map(([words, what]) => `  # ${said(io, what)}\n  ${nextCommand(io, words)}`).join('\n')}\n`,
+    )
     .addHelpText(
       'after',
       `\n${said(io, 'The flags of go test work too: -run, -race, -count, -failfast and -v.')}`,
@@ -90,6 +92,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
 
 function withSeedOptions(command: Command): Command {
   return command
+    .optionsGroup('Which seeds:')
     .addOption(
       new Option('--seeds <n>', 'run each test with n seeds; "random" draws 5 new ones each time')
         .default(DEFAULT_SEEDS)
@@ -110,12 +113,34 @@ function withSeedOptions(command: Command): Command {
     );
 }
 
+function withRunOptions(command: Command): Command {
+  return command
+    .optionsGroup('How to run:')
+    .option(
+      '--jobs <n>',
+      'how many processes to run at once (default: one per core, as memory allows)',
+      parseCount,
+    )
+    .option('--bail', 'stop at the first failure')
+    .option('--watch', 'run again whenever your code changes')
+    .option('--advance', 'with --step and --watch: move on to the next step when one passes')
+    .optionsGroup('Output:')
+    .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
+    .option('--junit <file>', 'write the results as JUnit XML')
+    .option('--reached', 'also list the lines of the implementation that no run executed')
+    .option(
+      '--logs',
+      'print what your code logs in one run of each test: one that failed, or else the first',
+    );
+}
+
 function withRaceOptions(command: Command): Command {
   const failOnRace = new Option(
     '--fail-on-race',
     'for Go: like --race, but exit with 1 if there is a data race',
   );
   return command
+    .optionsGroup('Go:')
     .option(
       '--race',
       'for Go: check every run for data races (default: a few runs, unless the tests are short)',

@@ -1,4 +1,4 @@
-// `npm start` must work before anything is installed, so this is plain JavaScript without dependencies.
+// Installs the dependencies, unless that is done. So this is plain JavaScript, and has none itself.
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,5 +16,3 @@ if (changedAt('node_modules/.package-lock.json') < changedAt('package-lock.json'
   const { status } = spawnSync('npm ci --ignore-scripts', { cwd: root, stdio: 'inherit', shell: true });
   if (status !== 0) process.exit(status ?? 1);
 }
-process.argv.splice(2, 0, 'tour');
-await import('./lockstep.mjs');
