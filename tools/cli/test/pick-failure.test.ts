@@ -320,6 +320,31 @@ describe('the table', () => {
     expect(rowsOf(results, false)).toContain('✗ raft/B/four 0 of 1 0 of 1 not implemented: No disk.');
   });
 
+  test('names a situation that no run of a passing test reached, even if passes are folded', () => {
+    const tests = PARTS.A.map((one) => ({ ...one, avoidable: ['x'] }));
+    const run = {
+      ...failing('', '1'),
+      verdict: { status: 'pass' as const },
+      void: false,
+      counters: {},
+      bounds: [],
+    };
+    const [missed, hit] = [
+      { ...run, reached: [] },
+      { ...run, reached: ['x'] },
+    ];
+    const results = [
+      resultOf('raft/A/one', 'pass', { passed: 2, runs: [missed, missed] }),
+      resultOf('raft/A/two', 'pass', { passed: 2, runs: [missed, hit] }),
+    ];
+    const { io, said } = quietIo(80);
+    showSuite(io, { ...LAB, parts: [{ id: 'A', title: '', tests }] }, results, [], { isFolded: true });
+    expect(said.slice(2).map((row) => row.replace(/ +/g, ' ').trim())).toEqual([
+      '✓ raft/A/one 2 of 2 1 of 1 never reached "x"; this costs no points',
+      '✓ 1 of 1 1 test passed',
+    ]);
+  });
+
   test('has each note once, and none about a test that passes', () => {
     const results = [
       resultOf('raft/A/one', 'pass', { note: 'Never reached.' }),

@@ -44,6 +44,17 @@ test('further seeds replace void runs, up to four times as many', () => {
   ]);
 });
 
+test('a pass names an avoidable situation only if no run reached it', () => {
+  const part = { ...PART, tests: PART.tests.map((one) => ({ ...one, avoidable: ['x', 'y'] })) };
+  const runs = [['y'], ['x'], []].map((last) => [
+    ...passes(4).map((one) => ({ ...one, unreached: ['x'] })),
+    { ...PASS, unreached: last },
+  ]);
+  expect(runs.map((outcomes) => resultsOf(runOf(outcomes, [part]))['a'])).toMatchObject(
+    [undefined, 'x', undefined].map((unreached) => ({ status: 'pass', unreached })),
+  );
+});
+
 test('a result is stale once the code or its own lower layer has changed', () => {
   const run = runOf(passes(5));
   const changes = [

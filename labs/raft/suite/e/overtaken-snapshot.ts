@@ -100,6 +100,7 @@ async function overtake(cluster: Cluster, [leader, , other]: Roles, kinds: Kinds
   await waitAtMost(cluster, () => commands.length > 1, REPLICATED_MS);
   stage = 'compacted';
   for (const deliver of replies) deliver();
+  // A leader that pipelines, like etcd's, goes back only after a rejection or a failed call. It may see neither here.
   await waitAtMost(cluster, () => snapshots.length > 0, RETRY_MS);
   // No newer request gets through, so even a follower that stores its commit index stays behind the snapshot.
   stage = 'acknowledged';

@@ -60,9 +60,9 @@ export function showSuite(
     unwritten.every((text) => displayWidth(text) <= room);
   const rows = lines.map(({ cells: [name, ...cells], test, result }) => {
     const isUnwritten = test !== undefined && unwrittenIn(io, test) !== undefined;
-    const own = test === undefined ? (result ?? '') : resultOf(io, test, failing);
+    const own = result ?? (test === undefined ? '' : resultOf(io, test, failing));
     const text = wrap(isUnwritten && !hasRoom ? said(io, 'not implemented') : own, room).join('\n');
-    const isPass = test === undefined || test.status === 'pass';
+    const isPass = test === undefined || (test.status === 'pass' && result === undefined);
     return [name, ...[...cells, text].map((cell) => (isPass && cell !== '' ? io.colors.dim(cell) : cell))];
   });
   const columns = heads.map((title, i): Column => ({ title, align: i === 1 || i === 2 ? 'right' : 'left' }));
@@ -91,7 +91,7 @@ export function showSuite(
 interface Line {
   readonly cells: readonly [name: string, seeds: string, points: string];
   readonly test?: TestReport;
-  readonly result?: string;
+  readonly result?: string | undefined;
 }
 
 function linesOf(
@@ -108,7 +108,7 @@ function linesOf(
     const result = `${mark(io, 'fail')} ${said(io, 'not implemented')}`;
     return [{ cells: [head, '', pointsOf(io, tests)], result }];
   }
-  const passed = isFolded ? tests.filter(({ status }) => status === 'pass') : [];
+  const passed = isFolded ? tests.filter((test) => test.status === 'pass' && !avoidedIn(io, part, test)) : [];
   const missing = tests.filter((test) => unwrittenIn(io, test) !== undefined);
   // Folding one test would hide its name and save no line.
   const unwritten = isFolded && missing.length > 1 ? missing : [];
@@ -140,9 +140,22 @@ function linesOf(
         pointsOf(io, [test]),
       ],
       test,
+      result: avoidedIn(io, part, test),
     })),
     ...sums,
   ];
+}
+
+/** Names a situation that no run of a passing test reached. Such a pass says little about the code. */
+function avoidedIn(
+  io: Io,
+  part: LabInfo['parts'][number],
+  { id, status, runs }: TestReport,
+): string | undefined {
+  const { avoidable = [] } = part.tests.find((test) => test.id === id) ?? {};
+  const name = avoidable.find((one) => !runs.some(({ reached }) => reached.includes(one)));
+  if (status !== 'pass' || name === undefined) return undefined;
+  return said(io, `never reached "${name}"; this costs no points`);
 }
 
 function pointsOf(io: Io, tests: readonly TestReport[]): string {

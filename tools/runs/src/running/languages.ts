@@ -71,6 +71,9 @@ export function inDialect(
         ([name, rule]) => rule === 'always' && !isAvoidable(test, name),
       ),
     );
+  // The table still names these if no run reaches them.
+  const avoidable = (test: TestInfo): readonly string[] =>
+    language.seesSituations(test.id, dialect) ? (test.avoidable ?? []) : [];
   // Another script checks no costs, so it has no points to divide.
   const described = (test: TestInfo): TestInfo => {
     const [text, { general: _, ...plain }] = [language.textOf?.(test.id, dialect), test];
@@ -80,7 +83,9 @@ export function inDialect(
     tests
       .filter(({ id }) => isAdded(id) || language.whySkipped(id, dialect) === undefined)
       .map((test) =>
-        isAdded(test.id) ? test : { ...described(test), situations: required(test), avoidable: [] },
+        isAdded(test.id)
+          ? test
+          : { ...described(test), situations: required(test), avoidable: avoidable(test) },
       );
   const left = lab.parts.filter(({ tests }) => kept(tests).length > 0);
   const total = (parts: readonly PartInfo[]): number => pointsOf(parts.flatMap(({ tests }) => tests));

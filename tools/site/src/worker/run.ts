@@ -1,7 +1,14 @@
 import { chooseLayers, type Layers } from '@lockstep/runner/browser';
 import { runSimulation } from '@lockstep/simulator/browser';
 import { headline, makeFailure } from '@lockstep/simulator/failure';
-import { defineLab, OWN_PART, type Lab, type Part, type RunResult } from '@lockstep/simulator/suite';
+import {
+  avoidableSituations,
+  defineLab,
+  OWN_PART,
+  type Lab,
+  type Part,
+  type RunResult,
+} from '@lockstep/simulator/suite';
 import { thinningFor } from '@lockstep/simulator/trace';
 import type { RunView } from '@lockstep/viewer/run-view';
 import { viewOf, wordedFailure } from '@lockstep/viewer/view-of';
@@ -110,8 +117,12 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
   const { verdict, traceHash, reached } = row;
   const parts = [...lab.parts, ...(lab.firstSteps === undefined ? [] : [lab.firstSteps])];
   const test = parts.flatMap(({ tests }) => tests).find(({ id }) => id === row.test);
+  const avoidable = test === undefined ? [] : avoidableSituations(test);
   const unreached = Object.entries(test?.situations ?? {})
-    .filter(([situation, rule]) => rule === 'always' && !reached.includes(situation))
+    .filter(
+      ([situation, rule]) =>
+        (rule === 'always' || avoidable.includes(situation)) && !reached.includes(situation),
+    )
     .map(([situation]) => situation);
   const about = { id: row.test, title: test?.title ?? row.test, about: test?.about ?? '' };
   return {

@@ -37,8 +37,13 @@ const listed = rulesFrom('kv', [
     tests:
       'B/leadership-lost B/deposed-leader B/leads-again B/inherited-requests B/worlds B/pair-worlds search/worlds',
   },
-  { use: 'safety', needs: 'snapshot', tests: 'C/worlds C/transition-worlds C/single-fault-worlds' },
-  { use: 'safety', needs: 'snapshot', hidesSituations: true, tests: 'C/sessions C/snapshot-values' },
+  { use: 'safety', needs: 'snapshot', tests: 'C/worlds C/single-fault-worlds' },
+  {
+    use: 'safety',
+    needs: 'snapshot',
+    hidesSituations: true,
+    tests: 'C/sessions C/snapshot-values C/transition-worlds',
+  },
   {
     use: 'skipped',
     why: "MIT's network never duplicates a request, and solutions may rely on that.",

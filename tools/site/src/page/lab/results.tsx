@@ -151,7 +151,13 @@ function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
         )}
         <code class="soft">{test.id}</code>
         {result !== undefined && (
-          <span class="count">{say('seeds: {1} of {2}', result.passes, result.seeds)}</span>
+          <span class="count">
+            {state === 'pass' && result.unreached !== undefined ? (
+              <span class="some">{say('situation not reached')}</span>
+            ) : (
+              say('seeds: {1} of {2}', result.passes, result.seeds)
+            )}
+          </span>
         )}
       </button>
       {isOpen && translator !== undefined && <Details {...{ test, result, translator, onHints }} />}

@@ -85,7 +85,7 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
   const passed = outcomes.filter((one) => one.verdict.status === 'pass' && missedBy(one) === undefined);
   const voided = passed.length < run.seeds ? outcomes.find((one) => missedBy(one) !== undefined) : undefined;
   const shown = failed ?? voided ?? passed[0];
-  const isAvoided = outcomes.every(({ unreached }) => unreached.length > 0);
+  const avoided = shown?.unreached.find((one) => outcomes.every(({ unreached }) => unreached.includes(one)));
   const result: Result = {
     ...testedOf(run.subject),
     status: failed ? 'fail' : runsLeft(run, id) > 0 ? 'unfinished' : voided ? 'void' : 'pass',
@@ -93,7 +93,7 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
     seeds: run.seeds,
     seed: run.seed ?? String(outcomes.findIndex((one) => one === shown) + 1),
     hashes: outcomes.slice(0, COUNTING_SEEDS).map(({ traceHash }) => traceHash),
-    unreached: voided ? missedBy(voided) : isAvoided ? shown?.unreached[0] : undefined,
+    unreached: voided ? missedBy(voided) : avoided,
     bounds: shown?.bounds ?? [],
   };
   if (failed?.verdict.status !== 'fail') return result;
