@@ -115,6 +115,15 @@ describe('a planted bug', () => {
       ['index, data\n', 'index, r.snapshot\nr.save()\nr.snapshot = data\n'],
     ],
     [
+      'saves a conflicting entry before it cuts off the later ones',
+      'E/log-in-pieces',
+      'state machine safety',
+      [
+        'r.log = append(r.log[:index',
+        'if index <= r.last() { r.log[index] = entry; r.save() }\nr.log = append(r.log[:index',
+      ],
+    ],
+    [
       'lets a late snapshot replace a longer log',
       'E/overtaken-snapshot',
       'leader completeness',

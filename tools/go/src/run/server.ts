@@ -20,6 +20,8 @@ export class Shared {
   newestFirstPercent: number | undefined;
   /** The servers that a test is about to crash between two writes. Each of their saves is a write of its own. */
   readonly savingApart = new Set<NodeId>();
+  /** Called just before a server starts a write. */
+  beforeWrite: ((node: NodeId) => void) | undefined;
 }
 
 /** What a lab adds to a {@link GoServer}. */
@@ -302,6 +304,7 @@ export class GoServer {
     };
     // The course's disk never rejects a write.
     const write = (): void => void this.#host.disk.write(batch).then(written, write);
+    if (this.revision >= 3) this.#listener.shared.beforeWrite?.(this.#host.id);
     this.#go.from(lines, write);
   }
 }

@@ -188,8 +188,13 @@ function adaptWorld(world: World): World {
   });
 }
 
-function crashingBetweenSaves(world: World): World {
+function crashingBetweenSaves(world: World, test: string): World {
   const { savingApart } = run.shared;
+  // In this test, each boot keeps the previous one's saves. Counting effects from the boot would skip some saves.
+  if (test === 'raft/E/log-in-pieces')
+    run.shared.beforeWrite = (node) => {
+      if (savingApart.has(node)) world.crashAfterEffects(node, 1);
+    };
   return overriding(world, {
     crashAfterEffects(node, effects) {
       savingApart.add(node);
@@ -206,7 +211,10 @@ function crashingBetweenSaves(world: World): World {
 async function play(test: Test<Cluster>, world: World, plan: unknown): Promise<void> {
   const Script = test.id === 'raft/A/re-election' ? ClusterWithAnyTerms : CourseCluster;
   if (RESTARTS_ALL.includes(test.id)) await loseMessagesAsInEdition(world, run, true);
-  const cluster = new Script(BETWEEN_SAVES.includes(test.id) ? crashingBetweenSaves(world) : world, current);
+  const cluster = new Script(
+    BETWEEN_SAVES.includes(test.id) ? crashingBetweenSaves(world, test.id) : world,
+    current,
+  );
   try {
     await test.run(cluster, plan);
   } catch (error) {
