@@ -69,7 +69,8 @@ export interface Dynamo {
 /**
  * An update to a conflict-free data type (Shapiro et al., 2011). Each key is a counter, a set or a register. An
  * `erase` cancels only the inserts that its server has already seen. Likewise, an `assign` replaces only the values
- * that its server has seen.
+ * that its server has seen. While there are no faults, a server has seen every update on which the replicas have
+ * converged, even if it doesn't hold the key.
  */
 export type DynamoUpdate =
   | { readonly kind: 'add'; readonly amount: number }
