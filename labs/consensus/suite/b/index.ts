@@ -3,6 +3,7 @@ import { adopted } from '../shared/adoption.ts';
 import { oldRequests } from '../shared/old-requests.ts';
 import { storedPromise } from '../shared/promises.ts';
 import { slowBoot } from '../shared/slow-boot.ts';
+import { partitionWorlds } from '../worlds/tests.ts';
 import { lateTakeover } from './late-takeover.ts';
 import { leadsAgain } from './leads-again.ts';
 import { oldPromises } from './old-promises.ts';
@@ -137,5 +138,6 @@ export const partB: SharedPart = {
         'average, a command may take up to 33 ms. Waiting for the next heartbeat takes 100 ms or more.',
       points: 1,
     },
+    partitionWorlds,
   ],
 };

@@ -70,3 +70,13 @@ export const roundWorlds: readonly Shared[] = [
     plan: (draw) => ({ shortRounds: drawShortRounds(draw, 72, ROUND_FAULTS) }),
   },
 ];
+
+export const partitionWorlds: Shared = {
+  from: 'raft/B/partition-worlds',
+  title: 'Leaders are cut off as soon as they win',
+  about:
+    'A leader is cut off with commands that no other server has. The partition then changes after each ' +
+    'takeover, so that server may lead again for a moment. It must not apply those commands until a ' +
+    'majority has accepted them.',
+  points: 0,
+};

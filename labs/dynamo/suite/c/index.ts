@@ -2,7 +2,14 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
-import { crashWorlds, lifeWorlds, manyKeys, storms, transitionWorlds } from '../worlds/tests.ts';
+import {
+  crashWorlds,
+  lifeWorlds,
+  manyKeys,
+  rewriteWorlds,
+  storms,
+  transitionWorlds,
+} from '../worlds/tests.ts';
 import { handoffs } from './handoffs.ts';
 import { highestChange } from './highest-change.ts';
 import { membersChange } from './members-change.ts';
@@ -34,5 +41,6 @@ export const partC = definePart<Cluster>({
     scaleWorlds.C,
     backlogWorlds.C,
     transitionWorlds,
+    rewriteWorlds,
   ],
 });

@@ -182,6 +182,20 @@ export const transitionWorlds = defineGeneralTest<Cluster, transitions.Transitio
   run: transitions.playTransitions,
 });
 
+/** Plays {@link transitionWorlds} with writes in place of its faults. */
+export const rewriteWorlds = defineGeneralTest<Cluster, transitions.TransitionPlan>({
+  ...transitionWorlds,
+  id: 'dynamo/C/rewrite-worlds',
+  title: 'Keys change during their handoff',
+  about:
+    'A server hands off keys, and the acknowledgement is delayed. Meanwhile, clients write those keys on that ' +
+    "server, which can't reach the others. The acknowledgement covers only the versions that were sent, so the " +
+    'server must keep the newer ones (§4.6).',
+  points: 0,
+  servers: transitions.MEMBERS + 1,
+  plan: transitions.drawRewrites,
+});
+
 function lifeTest(part: string, points: number, options: readonly DynamoSettings[]): Test<Cluster> {
   return defineGeneralTest<Cluster, Lives>({
     id: `dynamo/${part}/life-worlds`,

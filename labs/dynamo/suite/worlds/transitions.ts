@@ -6,7 +6,7 @@ import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import type { Look } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { ANSWER_MS, SETTLE_MS } from '../shared/limits.ts';
-import { below, keyNames } from '../shared/steps.ts';
+import { below, keyNames, ONE_COPY } from '../shared/steps.ts';
 
 /*
  * Keys move, because stand-ins hand them back or the members change. Meanwhile a fault hits one particular message on
@@ -50,7 +50,21 @@ const AIMS: readonly Partial<Drawn<typeof ROUND>>[] = [
   { counted: 'answers', nth: 1 },
 ];
 
-type Round = Drawn<typeof ROUND> & { readonly transition: (typeof TRANSITIONS)[number] };
+const REWRITE = {
+  counted: 'answers',
+  nth: 1,
+  fault: 'late',
+  isBusy: false,
+  interruptedMs: 0,
+  rewrites: true,
+} as const;
+
+interface Round extends Omit<Drawn<typeof ROUND>, 'lateMs'> {
+  readonly transition: (typeof TRANSITIONS)[number];
+  readonly lateMs: number;
+  /** Whether clients write on the server that waits for a late message. */
+  readonly rewrites?: true;
+}
 
 /** A whole run. */
 export interface TransitionPlan {
@@ -58,7 +72,8 @@ export interface TransitionPlan {
   readonly rounds: readonly Round[];
 }
 
-const MEMBERS = 4;
+/** The number of members at the start. */
+export const MEMBERS = 4;
 /** Enough for one server to join, and for all members to be replaced. */
 export const SERVERS = 2 * MEMBERS + 1;
 const KEYS = keyNames(12);
@@ -78,6 +93,18 @@ export function drawTransitions(draw: Draw): TransitionPlan {
     .sample(TRANSITIONS, TRANSITIONS.length)
     .map((transition, i) => ({ transition, ...drawEach(draw, ROUND), ...AIMS[i] }));
   return { options: draw.pick(OPTIONS), rounds: draw.sample(rounds, rounds.length) };
+}
+
+/** Draws a run in which keys change while their acknowledgement is late. It needs only one spare server. */
+export function drawRewrites(draw: Draw): TransitionPlan {
+  const rounds = draw.sample(['return', 'join'] as const, 2).map((transition): Round => ({
+    ...drawEach(draw, ROUND),
+    ...REWRITE,
+    transition,
+    // A later reply would find that its call has timed out.
+    lateMs: draw.pick([50, 150]),
+  }));
+  return { options: ONE_COPY, rounds };
 }
 
 /** Returns the settings that a plan chose. */
@@ -164,7 +191,9 @@ async function moveKeys(cluster: Cluster, store: Store, round: Round): Promise<v
   for (const server of servers) world.useDisk(server, slow);
   network.use(compose(labrpc(), trap.model));
   cluster.restart(...servers);
-  const faults = world.spawn(() => crashAtHits(cluster, trap, round));
+  const faults = world.spawn(() =>
+    round.rewrites ? rewriteAtHit(cluster, trap, store, staying) : crashAtHits(cluster, trap, round),
+  );
   const isConfirmed = await confirms(cluster, announce);
   if (round.interruptedMs > 0) {
     await world.sleep(round.interruptedMs);
@@ -195,6 +224,23 @@ function selector({ counted }: Round): (message: TrappedMessage) => boolean {
     if (bytes >= VALUE_BYTES) unanswered.add(`${from} ${to}`);
     return unanswered.delete(`${to} ${from}`);
   };
+}
+
+/** Writes on the first of `writers` that a late message is for. That server can't send, so it has the only copy. */
+async function rewriteAtHit(
+  cluster: Cluster,
+  { hits }: LinkTrap,
+  store: Store,
+  writers: readonly NodeId[],
+): Promise<void> {
+  for (let waited = 0; waited < SETTLE_MS; waited += LOOK_MS) {
+    await cluster.sleep(LOOK_MS);
+    const writer = hits.find(({ to }) => writers.includes(to))?.to;
+    if (writer === undefined) continue;
+    for (const peer of cluster.servers) if (peer !== writer) cluster.network.block(writer, peer);
+    await store.write([writer]);
+    return cluster.sleep(ANSWER_MS);
+  }
 }
 
 /** Gives the keys time to move. If the trap leaves messages alone, servers crash soon after each of the first hits. */

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { partitionWorlds } from '../worlds/rounds.ts';
 import { backup } from './backup.ts';
 import { basicAgree } from './basic-agree.ts';
 import { concurrentStarts } from './concurrent-starts.ts';
@@ -37,5 +38,6 @@ export const partB = definePart<Cluster>({
     slowReplies,
     sameLength,
     lostRequest,
+    partitionWorlds,
   ],
 });

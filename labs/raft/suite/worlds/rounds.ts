@@ -1,12 +1,13 @@
 import { disk, labrpc } from '@lockstep/test-harness/faults';
-import { drawShortRounds, playShortRounds, ROUND_FAULTS } from '@lockstep/test-harness/services';
+import { drawEach, drawShortRounds, playShortRounds, ROUND_FAULTS } from '@lockstep/test-harness/services';
 import type { ShortRound } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
-import type { Test } from '@lockstep/test-harness/suite';
+import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { PATIENCE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { demandSnapshot, hasRestoredSnapshot } from '../shared/snapshots.ts';
+import { waitAtMost } from '../shared/staging.ts';
 
 const COMMITTED = 'commands were committed in several short rounds';
 /** A run in which fewer rounds commit a command has shown too little. */
@@ -46,28 +47,38 @@ function roundsTest({ rounds, snapshots, ...test }: RoundsTest): Test<Cluster> {
 }
 
 async function play(cluster: Cluster, { shortRounds }: Plan, snapshots: boolean): Promise<void> {
-  const { world } = cluster;
   await cluster.agree('first');
+  let commands = 0;
+  const productive = await playRounds(cluster, shortRounds, () => {
+    for (const node of cluster.claimants())
+      for (let i = 0; i < (snapshots ? 2 : 1); i++) void cluster.start(node, `${++commands}`);
+  });
+  if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);
+  await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
+  if (snapshots && !hasRestoredSnapshot(cluster)) await demandSnapshot(cluster);
+}
+
+/** Returns the number of rounds that committed a command. The leader counts as the server that acted last. */
+async function playRounds(
+  cluster: Cluster,
+  rounds: readonly ShortRound[],
+  request: () => void,
+): Promise<number> {
+  const { world } = cluster;
   const leader = await cluster.waitForLeader();
   const servers = cluster.servers.map((_, i) => cluster.after(leader, i));
   // If calls to the minority took seconds to fail, some designs would sit out the next rounds.
   cluster.network.use(labrpc());
   // A crash resets what a server reports, so `applied` keeps the highest index so far.
-  let [applied, commands] = [0, 0];
-  const productive = await playShortRounds(world, shortRounds, {
+  let applied = 0;
+  return playShortRounds(world, rounds, {
     servers,
     disk: DISK,
     progress: () =>
       (applied = Math.max(applied, ...servers.map((node) => world.driver(node)?.service.lastApplied ?? 0))),
     statusOf: (node) => world.driver(node)?.status,
-    request: () => {
-      for (const node of cluster.claimants())
-        for (let i = 0; i < (snapshots ? 2 : 1); i++) void cluster.start(node, `${++commands}`);
-    },
+    request,
   });
-  if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);
-  await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
-  if (snapshots && !hasRestoredSnapshot(cluster)) await demandSnapshot(cluster);
 }
 
 /** Tests in which the cluster never recovers between faults. */
@@ -81,3 +92,61 @@ export const roundWorlds = [
     snapshots: true,
   }),
 ];
+
+/** A round without new commands. It ends at a win, or when a server applies an old command. */
+const TAKEOVER = {
+  majority: ['without last'],
+  pick: [0, 1],
+  faults: [[{ kind: 'timeout', role: 'joined' }]],
+  requests: [0],
+  requestsAfterMs: [[]],
+  awaits: ['election', 'progress', 'progress'],
+  arrivals: [0, 0, 0, 0, 1, 3],
+  withinMs: [600],
+} as const;
+/** The number of takeovers in each series, besides the first and the last. */
+const SERIES = [1, 1, 1, 1, 2, 3];
+
+/** Only the first and the last leader get commands. A third one could cause Figure 8, which part B hasn't taught. */
+function drawSeries(draw: Draw, takeovers: number): ShortRound[] {
+  const round = (): ShortRound => drawEach(draw, TAKEOVER);
+  // In some designs, a finished takeover already overrules the first leader's commands.
+  const first = draw.pick<Partial<ShortRound>>([
+    { awaits: 'election' },
+    { awaits: 'nothing', arrivals: draw.integer(2, 5) },
+  ]);
+  return [
+    { ...round(), ...first, requests: draw.integer(1, 3) },
+    ...Array.from({ length: takeovers }, round),
+    { ...round(), awaits: 'progress', requestsAfterMs: [0], withinMs: 3000 },
+  ];
+}
+
+/** Short rounds for code that persists nothing yet. */
+export const partitionWorlds = defineGeneralTest<Cluster, ShortRound[][]>({
+  id: 'raft/B/partition-worlds',
+  title: 'Leaders are cut off as soon as they win',
+  about:
+    'A leader is cut off with commands that no other server has. The partition then changes after each ' +
+    'election, so that server may lead again for a moment. Winning an election commits nothing: a later ' +
+    'leader can still replace those commands (Raft §5.3).',
+  points: 0,
+  servers: 3,
+  network: reliable,
+  situations: { [COMMITTED]: 'always' },
+  plan: (draw) => SERIES.map((takeovers) => drawSeries(draw, takeovers)),
+  async run(cluster, series) {
+    let [productive, commands] = [0, 0];
+    await cluster.agree('first');
+    for (const rounds of series) {
+      productive += await playRounds(cluster, rounds, () => {
+        const [latest] = cluster.claimants();
+        if (latest !== undefined) void cluster.start(latest, `${++commands}`);
+      });
+      // A deposed leader must step down before the next command, or it would be that third leader.
+      await waitAtMost(cluster, () => cluster.claimants().length === 1, PATIENCE_MS);
+      await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
+    }
+    if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);
+  },
+});

@@ -3,7 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
-import { parkedWorlds } from '../worlds/parked.ts';
+import { parkedWorlds, rejectionWorlds } from '../worlds/parked.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { transactionWorlds } from '../worlds/tests.ts';
 import { abandoned } from './abandoned.ts';
@@ -64,6 +64,7 @@ export const partE = definePart<Cluster>({
     emptyCoordinator,
     clientCrashes,
     parkedWorlds,
+    rejectionWorlds,
     transactionWorlds,
     singleFaultWorlds.E,
     ...scaleWorlds.E,

@@ -11,7 +11,7 @@ import { all } from '../shared/across-groups.ts';
 import { BACKLOG_MS, PER_CONFIGURATION_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
-import { drawStory, inOrder, type Operation, type Story } from './stories.ts';
+import { drawRejection, drawStory, inOrder, type Operation, type Story } from './stories.ts';
 
 /*
  * A partition cuts one group off from the others, and so parks many transactions, each at another point of its
@@ -67,12 +67,12 @@ class Parking {
     this.#cluster = cluster;
   }
 
-  async play(round: Round): Promise<void> {
+  async play(round: Round, drawOne: typeof drawStory): Promise<void> {
     const cluster = this.#cluster;
     const { draw } = cluster;
     const { servers } = cluster.group(round.subject === 'moves nearby' ? NEARBY : HOME);
     const stories = Array.from({ length: STORIES }, () =>
-      drawStory(cluster, this.#key([SUBJECT]), this.#key(FAR_SHARDS), this.#key([...NEARBY_SHARDS, SUBJECT])),
+      drawOne(cluster, this.#key([SUBJECT]), this.#key(FAR_SHARDS), this.#key([...NEARBY_SHARDS, SUBJECT])),
     );
     await cluster.place(PLACES);
     const lagging = round.servers === 'lag and lead' ? await depose(cluster, servers) : undefined;
@@ -160,7 +160,7 @@ class Parking {
   }
 
   #all(client: number, stories: readonly Story[], part: 'setUp' | 'glance' | 'check'): Promise<void> {
-    const operations = stories.map((story) => story[part]);
+    const operations = stories.flatMap((story) => story[part] ?? []);
     return this.#finish(this.#begin(client, operations));
   }
 
@@ -203,6 +203,13 @@ function links(): NetworkModel {
   return compose(reliable(), uniformDelay(1, 2));
 }
 
+async function play(cluster: Cluster, rounds: readonly Round[], drawOne: typeof drawStory): Promise<void> {
+  const parking = new Parking(cluster);
+  cluster.pollEvery(5);
+  await cluster.join(...GROUPS);
+  for (const round of rounds) await parking.play(round, drawOne);
+}
+
 /** Tests half-finished transactions together with each other feature of the store. */
 export const parkedWorlds = defineGeneralTest<Cluster, Round[]>({
   id: 'shardkv/E/parked-worlds',
@@ -218,10 +225,21 @@ export const parkedWorlds = defineGeneralTest<Cluster, Round[]>({
   situations: { [PARKED]: 'always' },
   timeLimitMs: PATIENT_MS,
   plan: (draw) => AIMS.map((aim) => ({ ...drawEach(draw, ROUND), ...aim })),
-  async run(cluster, rounds) {
-    const parking = new Parking(cluster);
-    cluster.pollEvery(5);
-    await cluster.join(...GROUPS);
-    for (const round of rounds) await parking.play(round);
-  },
+  run: (cluster, rounds) => play(cluster, rounds, drawStory),
+});
+
+/** One plain round of {@link parkedWorlds}, which rarely draws a transaction that is rejected. */
+export const rejectionWorlds = defineGeneralTest<Cluster, Round[]>({
+  ...parkedWorlds,
+  id: 'shardkv/E/rejection-worlds',
+  title: 'A rejected transaction still reads at one instant',
+  about:
+    'A partition stops many transactions halfway, each with a condition that fails. Meanwhile, clients write ' +
+    'their keys one after another. The entries that a transaction returns must have existed together. If only ' +
+    'this test fails, check that a shard locks its keys even when a condition fails.',
+  points: 0,
+  plan: (draw) => [
+    { subject: 'stays', servers: 'stay', client: draw.pick(['stays', 'is cut off too']), duplicates: 0 },
+  ],
+  run: (cluster, rounds) => play(cluster, rounds, drawRejection),
 });

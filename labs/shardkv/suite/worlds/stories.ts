@@ -7,14 +7,14 @@ export type Operation = (clerk: ShardClerk) => Promise<unknown>;
 /** A sequence of operations on a few keys of its own. */
 export interface Story {
   /** Writes some of the keys. The others don't exist yet. */
-  readonly setUp: Operation;
+  readonly setUp?: Operation;
   /** Changes nothing, so a design may answer it without the log. */
-  readonly glance: Operation;
+  readonly glance?: Operation;
   /** The operations that a partition interrupts. */
   readonly parked: readonly Operation[];
   /** Each probe makes several operations in a row, so a parked transaction must fall before, between or after them. */
   readonly probes: readonly Operation[];
-  readonly check: Operation;
+  readonly check?: Operation;
 }
 
 const USES = ['read', 'read', 'write', 'both'] as const;
@@ -81,4 +81,17 @@ export function inOrder(operations: readonly Operation[]): Operation {
   return async (clerk) => {
     for (const operation of operations) await operation(clerk);
   };
+}
+
+/** Draws a story whose transaction is rejected. Its entries must still come from one instant. */
+export function drawRejection(cluster: Cluster, near: string, far: string, third: string): Story {
+  const { draw } = cluster;
+  const keys = draw.chance(0.3) ? [third, near, far] : [near, far];
+  // Each key is written only once, so this version never exists.
+  const write = { key: draw.pick(keys), value: cluster.token(), version: 2 };
+  const puts = draw.sample(keys, keys.length).map((key): Operation => {
+    const value = cluster.token();
+    return (clerk) => clerk.put(key, value);
+  });
+  return { parked: [(clerk) => clerk.transact(keys, [write])], probes: [inOrder(puts)] };
 }

@@ -36,7 +36,8 @@ const listed = rulesFrom('raft', [
   {
     use: 'safety',
     needs: 'commit',
-    tests: 'B/outdated-candidate B/latency B/slow-replies B/same-length B/lost-request scenario/agreement',
+    tests: `B/outdated-candidate B/latency B/slow-replies B/same-length B/lost-request B/partition-worlds
+      scenario/agreement`,
   },
   {
     use: 'safety',
