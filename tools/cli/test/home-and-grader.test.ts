@@ -129,6 +129,49 @@ describe('grading what submit wrote gives the points that test showed', () => {
   );
 });
 
+describe('a violation in a test without points', () => {
+  const [paid, free] = ['raft/A/initial-election', 'raft/A/no-majority'];
+  const own = { tests: [paid, free], weight: 30 };
+  const week = (rest = {}) => ({ lab: 'raft', due: '2027-03-01T12:00:00Z', ...own, ...rest });
+  const run = async (config: object, line: string): Promise<string> => {
+    vi.spyOn(engine, 'runJob').mockImplementation(async (job, onRow) => {
+      const reached = testsOf(job.lab).flatMap(({ situations }) => Object.keys(situations));
+      const rows = job.runs.map(({ test: id, seed }) =>
+        makeRow(id, seed, id === free ? 'fail' : { reached }),
+      );
+      rows.forEach(onRow);
+      return { rows, defects: [] };
+    });
+    const cwd = makeFolder({
+      ...WORK,
+      'grading.yaml': JSON.stringify({ version: 'lockstep-grading/1', ...config }),
+    });
+    const { out, err } = await inCourse(cwd, [...line.split(' '), '--seeds', '1']);
+    return out + err;
+  };
+
+  test.each([
+    [{}, 29],
+    [{ testsFrom: '1.6.0' }, 30],
+    [{ award: [free] }, 30],
+  ])("with %j leaves %d points, in a student's `test` and `grade`", async (rest, points) => {
+    const config = { labs: { raft: { ...own, ...rest } } };
+    for (const line of ['test raft --impl work/raft', 'grade work/raft --lab raft'])
+      expect(await run(config, line)).toContain(`${points} of 30`);
+  });
+
+  test('costs a point in each assignment that grades it under that rule', async () => {
+    const assignments = { a: week(), b: week(), c: week({ testsFrom: '1.6.0' }), d: week({ drop: [free] }) };
+    expect(await run({ assignments }, 'test raft --impl work/raft')).toContain('118 of 120');
+  });
+
+  test('is named even if the chosen tests have no points to lose', async () => {
+    expect(await run({ labs: { raft: own } }, `test raft --impl work/raft --test ${free}`)).toContain(
+      `Part A loses at least 1 point, because seed 1 of ${free} violated safety`,
+    );
+  });
+});
+
 test("in Go, a course's hidden tests get their share of a skipped part at home too", async () => {
   const [kv, go] = [findLab(labs, 'kv'), await otherLanguage()];
   const secret = makeTest('kv/H/secret', 40);

@@ -2,7 +2,7 @@ import { keyOf, runMany, type Engine } from '@lockstep/runs';
 import { ChildKeeper, type Job, type Row } from '@lockstep/test-harness/runner';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isCostlyFailure } from '../src/testing/costly-failures.ts';
+import { isCostlyFailure, settlesTest } from '../src/testing/costly-failures.ts';
 import type { SuiteRun } from '../src/testing/prepare.ts';
 import { runStep } from '../src/testing/run-step.ts';
 
@@ -79,6 +79,22 @@ describe('a costly failure', () => {
 
   test('is a slow one that has decided the points', () => {
     expect([{}, { general: true, kind: 'safety' }].map(skips)).toEqual([true, true]);
+  });
+
+  test("skips a small test's seeds only once a violation can't cost its part more", () => {
+    const tests = [
+      { id: 'toy/A/small', points: 0.5 },
+      { id: 'toy/A/big', points: 5 },
+    ];
+    const settles = settlesTest({ loaded: { lab: {} }, options: {}, tests } as unknown as SuiteRun);
+    const fails = (name: string, kind = 'liveness') =>
+      settles({ test: `toy/A/${name}`, wallMs: 9000, verdict: { status: 'fail', kind } } as Row);
+    expect([fails('small'), fails('small', 'safety'), fails('big'), fails('small')]).toEqual([
+      false,
+      true,
+      true,
+      true,
+    ]);
   });
 
   test.each([

@@ -1,8 +1,11 @@
 import {
   assess,
+  costOfViolation,
   dividePoints,
+  FIRST_RELEASE_WITH_DEDUCTIONS,
   jobBase,
   keyOf,
+  partOfTest,
   recordFailures,
   runMany,
   scoreBroken,
@@ -20,6 +23,7 @@ import { ChildKeeper, type Row, type RunDefect, type TestInfo } from '@lockstep/
 import type { Failure } from '@lockstep/test-harness/trace';
 import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
+import { isAtStake } from './points/remedies.ts';
 import type { SeedCheck } from './runs/seed-check.ts';
 
 /** The inputs for scoring one implementation in one lab. */
@@ -252,15 +256,32 @@ class Scoring {
 
   #evidence({ test, runs, reference }: Progress): Evidence {
     const { plan, grading } = this.#task;
+    const deducts = plan.edition >= FIRST_RELEASE_WITH_DEDUCTIONS;
     return {
       test,
       asked: plan.seedsOf(test.id),
       credit: grading.credit,
       costs: plan.lab.costs,
-      hasCeiling: plan.safetyCeiling !== undefined,
+      hasCeiling: deducts || plan.safetyCeiling !== undefined,
+      seeksViolation: deducts && grading.untilDecided && this.#costOfViolation(test) > 0,
       runs,
       reference,
     };
+  }
+
+  /** Counts only the losses that are final once `failing` has lost its points. */
+  #costOfViolation(failing: TestInfo): number {
+    const { plan, grading } = this.#task;
+    const tests = this.#tests.map(({ test: { id, points, general }, runs }) => {
+      const isFinal =
+        general !== true &&
+        !plan.hidden.has(id) &&
+        isAtStake(plan, id) &&
+        grading.overrides.every(({ target }) => target !== id);
+      const isLost = id === failing.id || (isFinal && runs.some(({ verdict }) => verdict.status === 'fail'));
+      return { id, possible: points, points: isLost ? 0 : points };
+    });
+    return costOfViolation(partOfTest(failing.id), tests);
   }
 
   /**

@@ -90,6 +90,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
         layers: below,
         safetyCeiling: config.safetyCeiling ?? 100,
         raceCeiling: config.raceCeiling ?? 100,
+        ...(locate === undefined && awardsOfCourse(lab)),
         ...own,
         ...(own.late && { late: { ...zone, ...own.late } }),
       },
@@ -131,6 +132,11 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
     ...(late === undefined ? {} : { late }),
   });
+}
+
+/** Without a file of settings, a students' edition awards the tests that its teacher does. */
+function awardsOfCourse(lab: LabInfo): { award: string[] } {
+  return { award: testsOf(lab).flatMap(({ id }) => (lab.course?.scoring?.awarded?.includes(id) ? id : [])) };
 }
 
 function notesOnPlans(

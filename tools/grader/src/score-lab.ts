@@ -1,9 +1,10 @@
-import type { Credit, Engine, Loaded, ReferenceShelf, TestScore } from '@lockstep/runs';
+import type { Credit, Deduction, Engine, Loaded, ReferenceShelf, TestScore } from '@lockstep/runs';
 import type { Limits, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { scoreLab as scorePlan } from './grade-lab.ts';
+import { deductionsOf } from './points/deductions.ts';
 import { CURRENT_RELEASE } from './released/index.ts';
 
 /** Options for {@link scoreLab}. */
@@ -38,6 +39,8 @@ export interface ScoringOptions {
 export interface LabScores {
   /** In the order of the tests. Empty after an `internalError` or an interrupt. */
   readonly scores: readonly TestScore[];
+  /** What the parts lose for safety violations, on top of `scores`. */
+  readonly deductions?: readonly Deduction[];
   readonly rows: readonly Row[];
   readonly failures: readonly Failure[];
   /** Wall time that the runs took, in ms. */
@@ -67,7 +70,14 @@ export async function scoreLab(engine: Engine, loaded: Loaded, options: ScoringO
         options.onRow?.(row);
       },
     });
-    return { scores, rows, failures: failures.filter(({ test }) => isRecorded(test.id)), spentMs };
+    const deductions = deductionsOf(plan, scores);
+    return {
+      scores,
+      deductions,
+      rows,
+      failures: failures.filter(({ test }) => isRecorded(test.id)),
+      spentMs,
+    };
   } catch (error) {
     const internalError = error instanceof Error ? error.message : String(error);
     const partial = { scores: [], rows: seen, failures: [], spentMs: performance.now() - started };

@@ -11,6 +11,7 @@ export * from './failures/run-id.ts';
 export * from './files.ts';
 export * from './points/ceiling.ts';
 export * from './points/credit.ts';
+export * from './points/deductions.ts';
 export * from './points/schemas.ts';
 export * from './points/score.ts';
 export * from './points/shares.ts';

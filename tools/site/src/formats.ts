@@ -1,3 +1,4 @@
+import type { CourseTerms } from '@lockstep/runner';
 import type { CountedCode } from '@lockstep/runner/instrument';
 import type { FailureReport, Told } from '@lockstep/simulator/failure';
 import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
@@ -175,6 +176,8 @@ export interface TestSummary {
   readonly avoidable: readonly string[];
   /** True if the test draws its faults and workload from the seed. */
   readonly general?: boolean | undefined;
+  /** True if a failed `expect` is a safety violation. */
+  readonly safety?: true;
 }
 
 /** A part of a lab. */
@@ -217,6 +220,7 @@ export interface LabContent {
   readonly linked: Files;
   /** The ids of the steps whose worked solution the site has. */
   readonly solved?: readonly string[];
+  readonly course?: CourseTerms | undefined;
 }
 
 /** The anchor of the section in which a reference's README argues that it's correct. */

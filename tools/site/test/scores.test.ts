@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LabContent, Outcome, Part } from '../src/formats.ts';
-import { isAbout, isClean, partsPassedOn, resultsOf, testedOf } from '../src/page/lab/scores.ts';
+import { isAbout, isClean, partsPassedOn, resultsOf, testedOf, withResults } from '../src/page/lab/scores.ts';
 import type { TestRun } from '../src/page/testing.ts';
 
 const PART: Part = {
@@ -65,6 +65,25 @@ test('a result is stale once the code or its own lower layer has changed', () =>
   ];
   const isCurrent = changes.map((one) => isAbout(resultsOf(run)['a'], testedOf({ ...run.subject, ...one })));
   expect(isCurrent).toEqual([true, false, false, false]);
+});
+
+test('a violation in a test without points costs a point, until the test passes', () => {
+  const parts = [
+    {
+      ...PART,
+      tests: PART.tests.flatMap((one) => [
+        { ...one, points: 0 },
+        { ...one, id: 'b', points: 5 },
+      ]),
+    },
+  ];
+  const verdict = { status: 'fail', kind: 'safety', property: 'durability', message: '', atMs: 0 } as const;
+  const unsafe = resultsOf(runOf([PASS, { ...PASS, verdict }], parts));
+  const content = { parts, pages: [], starter: {}, linked: {} };
+  const before = { tests: ['b'], steps: [], parts: [], points: 5 };
+  const after = withResults(before, content, unsafe, before);
+  expect([after.points, unsafe['a']?.violation?.seed]).toEqual([4, '2']);
+  expect(withResults(after, content, resultsOf(runOf(passes(5), parts)), before).points).toBe(5);
 });
 
 test('a part without tests never passes', () => {

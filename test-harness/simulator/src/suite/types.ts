@@ -236,7 +236,7 @@ export interface Test<Script> {
    * are divided between safety, progress and cost.
    */
   readonly general?: true;
-  /** Makes a failed `expect` in this test a safety violation, which triggers the grader's `safetyCeiling`. */
+  /** Makes a failed `expect` in this test a safety violation, which costs a point and triggers `safetyCeiling`. */
   readonly safety?: boolean;
   /**
    * The general test that replaces this one and takes over its points. A replaced test runs only if you name it, or

@@ -2,7 +2,7 @@ import { showFailure } from '@lockstep/cli/failures/failure-view';
 import { processIo } from '@lockstep/cli/terminal/io';
 import { engine, jobBase, recordFailures, type Loaded } from '@lockstep/runs';
 import type { Phrase, Value } from '@lockstep/sentences';
-import { ChildKeeper } from '@lockstep/test-harness/runner';
+import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { describeFailure, type Failure } from '@lockstep/test-harness/trace';
 import { citedPlaces, isNear } from './places.ts';
 import type { Subject } from './subjects.ts';
@@ -22,6 +22,8 @@ export interface Report {
   readonly row: TableRow;
   /** The terminal's output, followed by the changed lines and the ids of the verdict's sentences. */
   readonly text: string;
+  /** The code and its failing run, if there is one. */
+  readonly failed?: { readonly loaded: Loaded; readonly run: Row };
 }
 
 /** A child that records starts with other options, so one keeper would start two children for each row. */
@@ -43,8 +45,8 @@ export async function reportOn(subject: Subject, children: Children, stored?: Ta
   const { id, runs } = subject;
   const { loaded, changed } = await subject.load();
   const known = runs.filter(({ test, seed }) => test.id === stored?.test && seed === stored.seed);
-  const failure = await firstFailure(loaded, [...new Set([...known, ...runs])], children);
-  if (failure === undefined) {
+  const [failure, run] = await firstFailure(loaded, [...new Set([...known, ...runs])], children);
+  if (failure === undefined || run === undefined) {
     const sentence = `(Not recorded: found no run that fails within ${MAX_EVENTS} events.)`;
     return { row: { id, test: '-', seed: '-', near: '-', places: '-', rule: '-', sentence }, text: sentence };
   }
@@ -65,14 +67,18 @@ export async function reportOn(subject: Subject, children: Children, stored?: Ta
     idsIn(told?.phrase ?? []),
   );
   const lines = changed.map(({ file, line }) => `${file}:${line}`);
-  return { row, text: `${printed}\nchanged: ${lines.join(' ')}\nsentences: ${[...new Set(ids)].join('|')}` };
+  return {
+    row,
+    failed: { loaded, run },
+    text: `${printed}\nchanged: ${lines.join(' ')}\nsentences: ${[...new Set(ids)].join('|')}`,
+  };
 }
 
 async function firstFailure(
   loaded: Loaded,
   runs: Subject['runs'],
   { plain, recording }: Children,
-): Promise<Failure | undefined> {
+): Promise<[Failure | undefined, Row] | []> {
   let stopped = 0;
   for (const { test, seed } of runs) {
     const job = { ...jobBase(loaded), runs: [{ test: test.id, seed, maxEvents: MAX_EVENTS }] };
@@ -84,9 +90,9 @@ async function firstFailure(
     if (isStopped || row.verdict.status === 'pass') continue;
     const { failures, defect } = await recordFailures(engine, loaded, [test], [row], { keeper: recording });
     if (defect !== undefined) throw new Error(defect);
-    return failures[0];
+    return [failures[0], row];
   }
-  return undefined;
+  return [];
 }
 
 function print(failure: Failure): string {

@@ -12,10 +12,9 @@ import {
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import { testsOf } from '@lockstep/runs';
+import { partOfTest, testsOf } from '@lockstep/runs';
 import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { partOfTest } from '../labs/assignments.ts';
 import { planWithoutClass } from './assignments.ts';
 import type { Publication } from './lock-file.ts';
 
@@ -38,7 +37,7 @@ function publicationOf(all: readonly Publication[], lab: string, name?: string):
 /**
  * Returns the release that students have for each lab of one grading. Throws `BadGrading`.
  *
- * @param published is absent if nothing is known of the course. The term's earlier results then stand in.
+ * @param published is absent without a record of the course. A students' edition, or earlier results, then stand in.
  */
 export async function publishedReleases(
   read: ReadConfig,
@@ -48,7 +47,9 @@ export async function publishedReleases(
   const releases: Record<string, number | undefined> = {};
   for (const lab of labs.filter(({ id }) => read.config.labs === undefined || id in read.config.labs))
     releases[lab.id] =
-      published === undefined ? oldestGraded(read) : await releaseOfLab(published, read, lab);
+      published === undefined
+        ? (lab.course?.release ?? oldestGraded(read))
+        : await releaseOfLab(published, read, lab);
   return releases;
 }
 

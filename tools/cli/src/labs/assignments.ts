@@ -1,5 +1,5 @@
 /* The assignments of a course, as its students have them. */
-import { sum } from '@lockstep/runs';
+import { partOfTest, sum } from '@lockstep/runs';
 import type { AssignmentSummary } from '@lockstep/site/formats';
 import { withCourseTerms, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { formatPoints } from '../terminal/table.ts';
@@ -29,9 +29,4 @@ export function summarize({
 }: CourseTerms): AssignmentSummary {
   const parts = [...new Set(Object.keys(points).map(partOfTest))];
   return { name: assignment, parts, points: formatPoints(sum(Object.values(points)) + hiddenPoints), due };
-}
-
-/** The letter in a test's id. */
-export function partOfTest(id: string): string {
-  return id.split('/')[1] ?? '';
 }

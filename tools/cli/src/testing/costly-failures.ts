@@ -1,4 +1,4 @@
-import { failedAspect } from '@lockstep/runs';
+import { deductionsInCourse, failedAspect, triggersCeiling } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { scoringOf } from '../labs/course-scoring.ts';
@@ -18,6 +18,22 @@ export function isCostlyFailure({ loaded: { lab }, options, tests }: SuiteRun, r
     ({ id, general, points }) => id === row.test && general === true && points > 0,
   );
   return !keepsAShare || failedAspect(row, lab.costs ?? []) === 'safety';
+}
+
+/** Like {@link isCostlyFailure}, but keeps the seeds while a violation in one could still lower the score. */
+export function settlesTest(suite: SuiteRun): (row: Row) => boolean {
+  const failed = new Set<string>();
+  return (row) => {
+    if (row.verdict.status === 'fail') failed.add(row.test);
+    if (!isCostlyFailure(suite, row)) return false;
+    if (suite.tests.some((test) => test.id === row.test && triggersCeiling(row.verdict, test))) return true;
+    const ifUnsafe = suite.tests.map(({ id, points, general }) =>
+      id === row.test
+        ? { id, possible: points, points: 0, violation: { property: '' } }
+        : { id, possible: points, points: failed.has(id) && general !== true ? 0 : points },
+    );
+    return deductionsInCourse(suite.loaded.lab.course, ifUnsafe).length === 0;
+  };
 }
 
 /** Names the tests whose other seeds were skipped. */

@@ -1,4 +1,4 @@
-import { describeCeiling, testsOf } from '@lockstep/runs';
+import { describeCeiling, describeDeduction, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
@@ -34,6 +34,7 @@ export function showTotals(io: Io, { suite, status, report, isPartial, isExplain
     ...notesOf(report),
     ...notesOnUngraded(suite, report),
     ...notesOnLayers(suite),
+    ...new Set(report.deductions?.map(describeDeduction)),
     ...capped,
   ])
     io.out(said(io, note));

@@ -3,7 +3,7 @@ import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { said, type Io } from '../terminal/io.ts';
 import { Progress } from '../terminal/progress.ts';
 import { count } from '../terminal/table.ts';
-import { isCostlyFailure } from './costly-failures.ts';
+import { isCostlyFailure, settlesTest } from './costly-failures.ts';
 import { keepCosts, readCosts } from './costs.ts';
 import { earlyReport } from './last-failures.ts';
 import { explainsAtOnce, replayOfRun, seedsOf, type SuiteRun } from './prepare.ts';
@@ -18,7 +18,7 @@ export type AwaitRuns = (listeners: RunListeners) => Promise<LabOutcome>;
 /** Gives all children to one suite. */
 export function runsOf(suite: SuiteRun, keepers: readonly ChildKeeper[], signal: AbortSignal): AwaitRuns {
   const { lab, options, base, requests } = suite;
-  const settles = (row: Row): boolean => isCostlyFailure(suite, row);
+  const settles = settlesTest(suite);
   if (explainsAtOnce(options))
     return (listeners) => runStep(engine, suite, { keepers, signal, settles, ...listeners });
   const settings = { parallel: options.jobs, bail: options.bail, keepers, signal, settles };

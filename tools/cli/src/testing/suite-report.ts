@@ -3,14 +3,20 @@ import {
   AWARDED,
   creditFor,
   DATA_RACE,
+  deduct,
+  deductionSchema,
+  deductionsInCourse,
   dividePoints,
   findCeiling,
+  firstViolation,
   isAvoidable,
   isVoid,
   keyOf,
   missedSituations,
   nodeMajor,
   raceCheckSchema,
+  sum,
+  type Deduction,
   type Loaded,
   type RaceCheck,
 } from '@lockstep/runs';
@@ -82,6 +88,7 @@ export const suiteReportSchema = z.strictObject({
   layers: z.record(z.string(), implementation),
   seeds: z.array(z.string()),
   points: z.strictObject({ earned: z.number(), possible: z.number() }),
+  deductions: z.array(deductionSchema).exactOptional().describe('What parts lose for safety violations.'),
   ceiling: z
     .strictObject({ percent: z.number(), test: z.string(), property: z.string(), before: z.number() })
     .exactOptional()
@@ -136,7 +143,8 @@ export function makeReport(
     if (own !== undefined) return { ...report, earned: own.points, note: own.note };
     return points === earnedBy(report) ? report : { ...report, earned: points };
   });
-  const before = sum(reports.map(earnedBy));
+  const deductions = deductionsOf(loaded.lab, reports);
+  const before = deduct(sum(reports.map(earnedBy)), deductions);
   const ceiling = ceilingOf(loaded.lab, rows, raceCheck);
   const { points = {}, hiddenPoints = 0 } = loaded.lab.course ?? {};
   const worth = sum(Object.values(points)) + hiddenPoints;
@@ -156,10 +164,21 @@ export function makeReport(
       earned: ceiling === undefined ? before : Math.min(before, (worth * ceiling.percent) / 100),
       possible: sum(reports.map(({ points }) => points)),
     },
+    ...(deductions.length > 0 && { deductions }),
     ...(ceiling && { ceiling: { ...ceiling, before } }),
     tests: reports,
     ...(raceCheck && { raceCheck }),
   };
+}
+
+function deductionsOf({ parts, firstSteps, course }: LabInfo, reports: readonly TestReport[]): Deduction[] {
+  const graded = parts.flatMap(({ id, tests }) => (id === firstSteps?.id ? [] : tests));
+  const tests = graded.map((test) => {
+    const report = reports.find(({ id }) => id === test.id);
+    const violation = firstViolation(test, report?.runs ?? []);
+    return { id: test.id, possible: test.points, points: report && earnedBy(report), violation };
+  });
+  return deductionsInCourse(course, tests);
 }
 
 /** Returns the lowest ceiling that the graded tests have triggered. */
@@ -245,8 +264,4 @@ function makeRun(row: Row, voided: boolean): TestReport['runs'][number] {
     faults: { ...row.faults },
     bounds: row.bounds.map((bound) => ({ ...bound })),
   };
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, n) => total + n, 0);
 }

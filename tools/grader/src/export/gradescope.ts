@@ -1,4 +1,4 @@
-import { count, describeCeiling, shortPoints, sum, toJson } from '@lockstep/runs';
+import { count, describeCeiling, describeDeduction, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { describeDaysLeft } from '../time/term-needs.ts';
@@ -78,6 +78,7 @@ function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
       if (status === 'not-graded') return [`${lab}: ${NOT_GRADED}`];
       return reason === undefined ? [] : [`${lab}: ${reason}`];
     }),
+    ...labs.flatMap(({ deductions = [] }) => (withPoints ? deductions.map(describeDeduction) : [])),
     ...labs.flatMap((lab) =>
       lab.ceiling === undefined || !withPoints
         ? []

@@ -2,6 +2,7 @@ import {
   ADVICE_TITLE,
   AWARDED,
   describeAdvice,
+  describeDeduction,
   describeRace,
   describeRaceCheck,
   describeSkipped,
@@ -122,7 +123,9 @@ export function explain(row: SubmissionResult, { lab, result, isHidden }: Report
   // The reason for an internal error may name hidden tests.
   const isInternal = own?.status === 'not-graded' && own.needsReview !== true;
   if (result === undefined) return isInternal ? 'Not graded.' : (own?.reason ?? '');
-  const why = isHidden && result.failure?.seed === undefined ? explainHidden(result) : explainShown(result);
+  const cause = isHidden && result.failure?.seed === undefined ? explainHidden(result) : explainShown(result);
+  const deduction = own?.deductions?.find(({ test }) => test === result.id);
+  const why = deduction === undefined ? cause : `${cause}\n${say(describeDeduction(deduction))}`;
   if (own?.ceiling?.test !== result.id) return why;
   const { property, percent } = own.ceiling;
   return `${why}\nThe safety violation in this test (${property}) caps the lab at ${percent} % of its points.`;

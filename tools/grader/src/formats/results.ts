@@ -1,4 +1,10 @@
-import { adviceSchema, ceilingSchema, CREDIT_POLICIES, raceCheckSchema } from '@lockstep/runs';
+import {
+  adviceSchema,
+  ceilingSchema,
+  CREDIT_POLICIES,
+  deductionSchema,
+  raceCheckSchema,
+} from '@lockstep/runs';
 import { explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 
@@ -156,6 +162,7 @@ const labResult = z.strictObject({
     .describe('The labs that the student wrote in place of those, such as `paxos` for `raft`.'),
   points: z.number(),
   possible: z.number(),
+  deductions: z.array(deductionSchema).exactOptional().describe('What parts lose for safety violations.'),
   ceiling: ceilingSchema.exactOptional(),
   late: late
     .exactOptional()

@@ -10,13 +10,23 @@ export interface Adjustment {
 }
 
 /** Lists what changed a lab's points, in order. An override of the whole lab makes earlier changes irrelevant. */
-export function adjustmentsOfLab({ lab, points, override, ceiling, tests }: LabResult): Adjustment[] {
+export function adjustmentsOfLab({
+  lab,
+  points,
+  override,
+  deductions = [],
+  ceiling,
+  tests,
+}: LabResult): Adjustment[] {
   if (override !== undefined) return [{ points: points - override.earned, cause: `override of ${lab}` }];
   return [
     ...tests.flatMap((test) =>
       test.override === undefined
         ? []
         : [{ points: test.points - test.override.earned, cause: `override of ${test.id}` }],
+    ),
+    ...deductions.flatMap((one) =>
+      one.points === 0 ? [] : { points: -one.points, cause: `safety violation in ${one.test}` },
     ),
     ...(ceiling === undefined
       ? []

@@ -1,4 +1,4 @@
-import { roundPoints, shortPoints, sum } from '@lockstep/runs';
+import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { noteOnDraft } from '../class/evidence.ts';
 import type { Identity } from '../class/match.ts';
@@ -19,6 +19,7 @@ import {
   type Lateness,
   type LatePolicy,
 } from '../time/late.ts';
+import { deductionsOf } from './deductions.ts';
 import { divideOverrides } from './members.ts';
 import { parseMoment } from '../time/moments.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
@@ -42,8 +43,8 @@ export interface HandedIn extends Pick<
 export const MARKED_LATE = 'The platform marked this as late but gave no time, so no penalty was applied.';
 
 /**
- * Adjusts the suite's points in this order: test overrides, the safety ceiling, lab overrides, lateness, and an
- * override of the total. The result depends only on the runs and the lists.
+ * Adjusts the suite's points in this order: test overrides, deductions, the ceiling, lab overrides, lateness, and
+ * an override of the total. The result depends only on the runs and the lists.
  */
 export function settle(
   result: SubmissionResult,
@@ -195,16 +196,19 @@ class Settlement {
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
     const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
     const reason = given.map((one) => `${one.target}: ${one.reason}`).join('; ');
+    const plan = this.#grading.plans.find((one) => one.lab.id === lab.lab);
+    const deductions = deductionsOf(plan, exact);
     const settled = applyCeiling({
       ...lab,
       tests,
       possible: roundPoints(lab.possible + leftOut),
-      points: earned,
+      points: deduct(earned, deductions),
+      ...(deductions.length > 0 && { deductions }),
       ...(given.length === 0 ? {} : { override: { earned: roundPoints(lab.points), reason } }),
     });
     const whole = this.#overrideOf(lab.lab);
     if (whole === undefined) return settled;
-    const { ceiling: _, ...uncapped } = settled;
+    const { ceiling: _, deductions: __, ...uncapped } = settled;
     const override = { earned: settled.points, reason: whole.reason };
     return {
       ...uncapped,

@@ -1,4 +1,4 @@
-import { byName, DATA_RACE, shortPoints } from '@lockstep/runs';
+import { byName, DATA_RACE, shortPoints, sum } from '@lockstep/runs';
 import { headline } from '@lockstep/test-harness/trace';
 import { isSameRow } from '../formats/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
@@ -96,7 +96,12 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
     const old = before.labs.find((one) => one.lab === lab.lab);
     return old === undefined
       ? [`${lab.lab} was not graded before`]
-      : [...labCauses(old, lab), ...ceilingCauses(old, lab), ...overrideCauses(old, lab)];
+      : [
+          ...labCauses(old, lab),
+          ...deductionCauses(old, lab),
+          ...ceilingCauses(old, lab),
+          ...overrideCauses(old, lab),
+        ];
   });
   if (before.status === 'graded' && after.status !== 'graded' && after.labs.some((lab) => lab.needsReview))
     causes.push('now needs review');
@@ -121,6 +126,13 @@ function overrideCauses(before: LabResult, after: LabResult): string[] {
   const change = `${after.lab}: ${formatPoints(before.points)} → ${formatPoints(after.points)}`;
   if (after.override !== undefined) return [`${change}, by hand: ${after.override.reason}`];
   return before.override === undefined ? [] : [`${change}, no longer overridden`];
+}
+
+function deductionCauses(before: LabResult, after: LabResult): string[] {
+  const total = ({ deductions = [] }: LabResult): string =>
+    formatPoints(sum(deductions.map((one) => one.points)));
+  const [old, now] = [total(before), total(after)];
+  return old === now ? [] : [`safety deductions in ${after.lab}: ${old} → ${now}`];
 }
 
 function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: LabResult): string[] {

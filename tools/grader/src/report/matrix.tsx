@@ -171,6 +171,7 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
   return [
     ...(result?.dialect === undefined ? [] : [`Go ${result.dialect.edition}`]),
     ...((result?.raceCheck?.races.length ?? 0) === 0 ? [] : ['data race']),
+    ...(result?.deductions === undefined ? [] : ['safety deduction']),
     ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
     ...(late === undefined ? [] : [lateLabel(late)]),
     ...(overrides.some((one) => one !== undefined) ? ['override'] : []),

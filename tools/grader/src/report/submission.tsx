@@ -1,4 +1,4 @@
-import { describeCeiling } from '@lockstep/runs';
+import { describeCeiling, describeDeduction } from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
@@ -139,6 +139,9 @@ function LabSection({
             ))}
         </div>
       )}
+      {result.deductions?.map((one) => (
+        <p>{visibleText(say(describeDeduction(one)))}</p>
+      ))}
       {result.ceiling !== undefined && (
         <div class="failure">
           <p>{visibleText(say(describeCeiling(result.ceiling)))}</p>

@@ -11,6 +11,16 @@ export const ceilingSchema = z
   })
   .describe("Present if `safetyCeiling` or `raceCeiling` lowered the lab's points.");
 
+/** The format of what a part loses for a safety violation. */
+export const deductionSchema = z.strictObject({
+  part: z.string(),
+  test: z.string(),
+  property: z.string(),
+  seed: z.string().exactOptional().describe('Absent if seeds are hidden.'),
+  atLeast: z.number().describe("One point, or the part's total if that is less."),
+  points: z.number().describe('The points deducted, on top of those that the tests lost.'),
+});
+
 /** The outcome of a check for data races. */
 export const raceCheckSchema = z
   .strictObject({

@@ -63,8 +63,10 @@ export interface Evidence {
   readonly test: Pick<TestInfo, 'id' | 'points' | 'situations' | 'avoidable' | 'general' | 'safety'>;
   /** The lab's cost bounds. */
   readonly costs?: Costs | undefined;
-  /** A safety violation caps the lab, so it's the failure to show. */
+  /** A safety violation caps the lab or its part, so it's the failure to show. */
   readonly hasCeiling?: boolean;
+  /** A violation would cost more than this test's points, so another kind of failure doesn't skip any seed. */
+  readonly seeksViolation?: boolean;
   /** The requested number of seeds. */
   readonly asked: number;
   readonly credit: Credit;
@@ -93,9 +95,11 @@ export type Assessment =
  */
 export function assess(evidence: Evidence): Assessment {
   const { test, runs, credit, costs = [] } = evidence;
-  const failing = failureToShow(evidence);
+  const failing = cappingRun(evidence) ?? failureToShow(evidence);
   const isAllLost = test.general !== true || runs.some((run) => failedAspect(run, costs) === 'safety');
-  const isDecided = (credit === 'all-seeds' && isAllLost) || runs.some(({ notRun }) => notRun === true);
+  const isOpen = evidence.seeksViolation === true && runs.length < evidence.asked && !cappingRun(evidence);
+  const isDecided =
+    (credit === 'all-seeds' && isAllLost && !isOpen) || runs.some(({ notRun }) => notRun === true);
   if (failing !== undefined && isDecided) return done(evidence, failedJudgement(failing));
   const more = seedsWanted(evidence, failing === undefined);
   if (more > 0) return { next: 'more', count: more };
@@ -118,14 +122,19 @@ export function assess(evidence: Evidence): Assessment {
   return done(evidence, judgement ?? { status: 'pass' }, evidence.asked);
 }
 
+function cappingRun({ test, runs, hasCeiling }: Evidence): ScoredRun | undefined {
+  return runs.find(
+    ({ verdict, notRun }) => hasCeiling === true && notRun !== true && triggersCeiling(verdict, test),
+  );
+}
+
 /** Returns the first failing run. For a general test, it prefers the failures that cost the most points. */
-function failureToShow({ test, runs, costs = [], hasCeiling }: Evidence): ScoredRun | undefined {
+function failureToShow({ test, runs, costs = [] }: Evidence): ScoredRun | undefined {
   const failed = runs.filter(({ verdict }) => verdict.status === 'fail');
   const made = failed.filter(({ notRun }) => notRun !== true);
   const first = (aspect: string): ScoredRun | undefined =>
     test.general === true ? made.find((run) => failedAspect(run, costs) === aspect) : undefined;
-  const capping = made.find(({ verdict }) => hasCeiling === true && triggersCeiling(verdict, test));
-  return capping ?? first('safety') ?? first('progress') ?? made[0] ?? failed[0];
+  return first('safety') ?? first('progress') ?? made[0] ?? failed[0];
 }
 
 /** True if the runs missed a situation that every correct design reaches. */
@@ -162,6 +171,7 @@ export function scoreBroken(
   isOwnFault: boolean,
 ): TestScore {
   const what = `${message}${place === undefined ? '' : ` (${place})`}`;
+  const capping = cappingRun(evidence);
   const judgement: Judgement = isOwnFault
     ? {
         status: 'suite-fault',
@@ -169,7 +179,7 @@ export function scoreBroken(
       }
     : {
         status: 'fail',
-        failure: {
+        failure: (capping && failedJudgement(capping).failure) ?? {
           kind: 'crash',
           property: 'the test comes to its end',
           message: `the test threw an error on this code, but not on the reference: ${what}`,

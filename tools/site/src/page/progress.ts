@@ -2,7 +2,7 @@ import type { LabSummary } from '../formats.ts';
 import { findStep, includesStep } from '../handout/steps.ts';
 import { VERSIONS } from './work.ts';
 
-/** What a student has achieved in a lab. A later failure takes nothing away. */
+/** What a student has achieved in a lab. A later failure takes nothing away, except a deduction while it lasts. */
 export interface Achieved {
   /** The ids of the tests that have passed. */
   readonly tests: readonly string[];

@@ -10,7 +10,7 @@ import {
 import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
 import { toLocal } from '@lockstep/grader/points/zones';
 import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
-import { otherLanguage, testsOf } from '@lockstep/runs';
+import { FIRST_RELEASE_WITH_DEDUCTIONS, otherLanguage, testsOf } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -149,9 +149,15 @@ function lateRules(plan: LabPlan, grading: Grading): string[] {
   ];
 }
 
-function scoringRules({ lab, layers, safetyCeiling, raceCeiling }: LabPlan, { credit }: Grading): string[] {
+function scoringRules(
+  { lab, edition, layers, safetyCeiling, raceCeiling }: LabPlan,
+  { credit }: Grading,
+): string[] {
   return [
     ...(credit === 'all-seeds' ? [] : ['The grader gives partial credit if only some seeds of a test pass.']),
+    ...(edition < FIRST_RELEASE_WITH_DEDUCTIONS
+      ? []
+      : ['A safety violation in any graded test costs its part at least one point.']),
     ...(safetyCeiling === undefined
       ? []
       : [`Code that violates a safety property earns at most ${safetyCeiling} % of the points.`]),

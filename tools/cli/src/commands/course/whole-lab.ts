@@ -1,8 +1,7 @@
 /* A lab's terms over several weeks. */
-import { testsOf } from '@lockstep/runs';
+import { partOfTest, testsOf } from '@lockstep/runs';
 import { CURRENT_RELEASE, RELEASES } from '@lockstep/runs/released';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
-import { partOfTest } from '../../labs/assignments.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
 import type { Previous } from './previous.ts';
 

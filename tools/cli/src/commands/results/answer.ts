@@ -14,6 +14,7 @@ import { pageOf } from '@lockstep/grader/output/failure-pages';
 import {
   DATA_RACE,
   describeCeiling,
+  describeDeduction,
   describeRace,
   engine,
   safeFolderName,
@@ -69,6 +70,7 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
     : gradedReplay(lab, test.id, seed, failure?.traceHash);
   const say = (text: string): void => io.out(visibleText(said(io, text)));
   io.out(visibleText(`${fullName(row)}, ${test.id}: ${said(io, causeOf(chosen.failure))}`));
+  for (const one of lab.deductions ?? []) if (one.test === test.id) say(describeDeduction(one));
   if (failure === undefined)
     say('Only the version of Lockstep that graded this run can repeat it, so there is no page.');
   else {
@@ -117,8 +119,11 @@ function onlyRow({ results: { submissions } }: Rows, student: string): Submissio
 /** Lists the tests with a failing run. Public tests come first, and among them the one that cost the most. */
 function failuresOf({ results }: Rows, { name, labs }: SubmissionResult): Failed[] {
   const hidden = results.labs.flatMap(({ tests }) => tests).flatMap((test) => (test.hidden ? test.id : []));
-  const costOf = ({ lab: { ceiling, points }, test }: Failed): number =>
-    test.possible - test.points + (ceiling?.test === test.id ? ceiling.before - points : 0);
+  const costOf = ({ lab: { ceiling, deductions, points }, test }: Failed): number =>
+    test.possible -
+    test.points +
+    (deductions?.find((one) => one.test === test.id)?.points ?? 0) +
+    (ceiling?.test === test.id ? ceiling.before - points : 0);
   return labs
     .flatMap((lab) =>
       lab.tests.flatMap((test) =>

@@ -67,6 +67,7 @@ export function textsIn(
       parts,
       starter,
       mistakeTitles,
+      course: lab.course,
       solved: storedSteps(lab.folder),
     };
   };
@@ -103,13 +104,14 @@ function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string):
   return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].map((part) => ({
     id: part.id,
     title: say(part.title),
-    tests: part.tests.map(({ id, title, about, points, avoidable = [], general }) => ({
+    tests: part.tests.map(({ id, title, about, points, avoidable = [], general, safety }) => ({
       id,
       title: say(title),
       about: say(about),
       points: part === firstSteps ? 0 : points,
       avoidable,
       general,
+      ...(safety && { safety }),
     })),
   }));
 }

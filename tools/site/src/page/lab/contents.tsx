@@ -8,6 +8,7 @@ import { helpPages } from './help.tsx';
 import { Icon, Mark, sayPart, sayPoints, type State } from './marks.tsx';
 import { partsIn, stepPages } from './outline.ts';
 import type { Panes } from './panes.ts';
+import { deductionsOf } from './scores.ts';
 
 /** A step keeps its tick, unless one of its tests has failed or been void since. */
 export function stateOfStep({ trials }: Bench, { id, tests }: PageStep): State {
@@ -112,11 +113,15 @@ function PartHeading({ id, onClose }: { readonly id: string; readonly onClose: (
   const { content, trials, href } = useBench();
   const part = content.parts.find((one) => one.id === id);
   const { tests = [] } = part ?? {};
-  const earned = sumOfPoints(tests.filter((test) => trials.achieved.tests.includes(test.id)));
+  const passed = trials.achieved.tests;
+  const lost = deductionsOf(content, trials.results, passed).flatMap((one) =>
+    one.part === id ? { points: -one.points } : [],
+  );
+  const earned = sumOfPoints([...tests.filter((test) => passed.includes(test.id)), ...lost]);
   return (
     <h2>
       {part && sayPart(part)}
-      {trials.achieved.parts.includes(id) ? (
+      {trials.achieved.parts.includes(id) && lost.length === 0 ? (
         <a class="good" href={href(`done-${id}`)} onClick={onClose}>
           {say('Finished')}
         </a>

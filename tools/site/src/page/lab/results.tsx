@@ -3,14 +3,15 @@ import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { loadTranslator, useLoaded, useSite } from '../context.ts';
+import { sumOfPoints } from '../progress.ts';
 import { runsLeft } from '../runs-left.ts';
 import { testsIn } from '../testing.ts';
 import { useBench } from './bench.ts';
 import { Details, WithPlaces } from './details.tsx';
-import { Mark, type State } from './marks.tsx';
+import { Mark, sayPoints, type State } from './marks.tsx';
 import { isOwnScope, partsIn, STEP, stepOfTest } from './outline.ts';
 import { RareFailures } from './rare-failures.tsx';
-import { COUNTING_SEEDS } from './scores.ts';
+import { COUNTING_SEEDS, deductionsOf } from './scores.ts';
 import type { Trials } from './trials.ts';
 import { TypeErrors } from './type-errors.tsx';
 
@@ -23,7 +24,7 @@ export function stateOfTest({ run, results }: Trials, test: string): State | und
 
 /** The chosen tests with their latest results, failures first. */
 export function Results({ onHints }: { readonly onHints: () => void }): VNode {
-  const { trials, current } = useBench();
+  const { content, trials, current } = useBench();
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
   const list = useRef<HTMLDivElement>(null);
@@ -37,6 +38,19 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
   return (
     <div class="results" ref={list}>
       <Summary tests={tests} />
+      {deductionsOf(content, trials.results, trials.achieved.tests).map(
+        ({ part, atLeast, seed = '', test }) => (
+          <p class="notice">
+            {say(
+              'Part {1} loses at least {2}, because seed {3} of {4} violated safety.',
+              part,
+              sayPoints(sumOfPoints([{ points: atLeast }])),
+              seed,
+              test,
+            )}
+          </p>
+        ),
+      )}
       <RareFailures key={trials.choice.isOnOwn} {...{ tests, translator }} />
       {error !== undefined && (
         <p class="notice" role="alert">

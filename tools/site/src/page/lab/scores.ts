@@ -1,4 +1,11 @@
 /* Turns runs of tests into results, ticks and points. */
+import {
+  deduct,
+  deductionsInCourse,
+  firstViolation,
+  type Deduction,
+  type UnsafeRun,
+} from '@lockstep/runs/points/deductions';
 import type { BoundResult } from '@lockstep/simulator/suite';
 import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
 import type { Files, LabContent, Outcome, TestSummary } from '../../formats.ts';
@@ -29,6 +36,7 @@ export interface Result {
     Partial<WordedFailure & Pick<FailureView, 'summary' | 'earlier' | 'hints' | 'stack' | 'prints'>>;
   /** True if the failure is about one of the lab's limits. */
   readonly breaksLimit?: boolean;
+  readonly violation?: UnsafeRun | undefined;
   /** A situation that a run didn't reach. */
   readonly unreached?: string | undefined;
   /** The values that the run with `seed` measured. */
@@ -77,7 +85,8 @@ export function resultsOf(run: TestRun): Results {
   return Object.fromEntries(tests.map((test) => [test.id, resultOf(run, test)]));
 }
 
-function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
+function resultOf(run: TestRun, test: TestSummary): Result {
+  const { id, avoidable } = test;
   const outcomes = run.outcomes.get(id) ?? [];
   const missedBy = ({ unreached }: Outcome): string | undefined =>
     unreached.find((one) => !avoidable.includes(one));
@@ -98,8 +107,10 @@ function resultOf(run: TestRun, { id, avoidable }: TestSummary): Result {
   };
   if (failed?.verdict.status !== 'fail') return result;
   const plain = { headline: failed.headline ?? '', message: failed.verdict.message, ...failed.failure };
+  const runs = outcomes.map(({ verdict }, i) => ({ verdict, seed: run.seed ?? String(i + 1) }));
   return {
     ...result,
+    violation: firstViolation(test, runs),
     failure: run.explanations.get(id) ?? plain,
     breaksLimit: failed.verdict.kind === 'budget',
   };
@@ -120,6 +131,26 @@ export function partsPassedOn(
 
 function counts(result: Result | undefined, seeds: number): boolean {
   return result?.status === 'pass' && result.seeds >= seeds;
+}
+
+/** Finds the deductions for the latest results. `passed` lists the tests that have earned their points. */
+export function deductionsOf(
+  { parts, course }: LabContent,
+  results: Results,
+  passed: readonly string[],
+): Deduction[] {
+  const tests = parts
+    .flatMap((part) => part.tests)
+    .map(({ id, points: possible }) => {
+      const { status, violation } = results[id] ?? {};
+      return {
+        id,
+        possible,
+        points: passed.includes(id) ? possible : status === 'fail' ? 0 : undefined,
+        violation,
+      };
+    });
+  return deductionsInCourse(course, tests);
 }
 
 /**
@@ -150,10 +181,11 @@ export function withResults(
       before.steps.includes(id) ||
       (own.length > 0 ? hasPassed(own) : confirmed.steps.includes(id) || hasPassed(all[i + 1]?.tests)),
   );
+  const earned = passed.reduce((sum, { points }) => sum + points, 0);
   return {
     tests,
     steps: steps.map(({ id }) => id),
     parts: parts.map(({ id }) => id),
-    points: Math.round(passed.reduce((sum, { points }) => sum + points, 0) * 100) / 100,
+    points: Math.round(deduct(earned, deductionsOf(content, results, tests)) * 100) / 100,
   };
 }
