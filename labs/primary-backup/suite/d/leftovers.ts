@@ -119,17 +119,23 @@ export const oldRequests = defineTest<Cluster>({
   async run(cluster) {
     const { world, disk, storage } = cluster;
     disk.patienceMs = SLOW_PASS_MS;
-    storage.losesCall = (request, node) => (request && node === 'n1' ? 'calls' : undefined);
+    let latest = 0;
+    storage.losesCall = (request, node) => {
+      latest = Math.max(latest, request?.id ?? 0);
+      return request && node === 'n1' ? 'calls' : undefined;
+    };
     const working = world.spawn(() => disk.pass(1, 1));
     await world.sleep(100);
     cluster.isolate('n1', 'peers', 'storage');
     await working;
+    // A client's retry may wait at n1 until it's live again, and the guest then makes new writes.
+    const lastOld = latest;
     await rejoin(cluster, 'n1');
     await world.sleep(CONFIRMED_MS);
     await failOver(cluster);
     let id: number | undefined;
     storage.losesCall = (request) => {
-      if (request?.operation === 'write') id ??= request.id;
+      if (request?.operation === 'write' && request.id <= lastOld) id ??= request.id;
       return undefined;
     };
     await world.sleep(BACK_OFF_MS);
