@@ -89,7 +89,7 @@ function addResultOptions(command: Command): Command {
         "for an autograder whose time is up: run nothing, and fail the runs that aren't stored",
       ).conflicts(['fresh', 'dryRun']),
     )
-    .option('--until-decided', 'stop a test at its first failing seed, if all seeds must pass')
+    .option('--until-decided', 'stop a failed test once the score is decided, if all seeds must pass')
     .addOption(
       new Option(
         '--hardest-first <results.json>',
