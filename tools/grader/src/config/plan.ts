@@ -94,14 +94,7 @@ const FIRST_RELEASE_WITH_MOVED_TESTS = 12;
 export function planLab(input: PlanInput): LabPlan {
   const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE, extraPart } = input;
   const patterns = config.tests ?? ['*'];
-  // A course's lab already has the tests of its release, with the teacher's points.
-  const isAsPublished = input.lab.course?.release === release;
-  const own = classTests(
-    input.lab,
-    config,
-    isAsPublished ? CURRENT_RELEASE : release,
-    input.namedTests ?? [],
-  );
+  const own = classTests(input.lab, config, release, input.namedTests ?? []);
   const [lab, whole] = [own.apply(input.lab), own.apply(input.whole)];
   const all = testsOf(whole);
   const ours = [...all, ...(whole.replaced ?? [])];

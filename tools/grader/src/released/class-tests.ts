@@ -49,7 +49,9 @@ export function classTests(
   namedTests: readonly string[],
 ): ClassTests {
   const patterns = config.tests ?? ['*'];
-  const knownThen = RELEASES[release - 1]?.[current.id]?.tests;
+  // A course's lab already has the tests of its release, with the teacher's points.
+  const knownThen =
+    current.course?.release === release ? undefined : RELEASES[release - 1]?.[current.id]?.tests;
   const then = (one: LabInfo): LabInfo => (knownThen === undefined ? one : asReleased(one, release));
   const lab = then(current);
   const { replaced = [] } = lab;

@@ -156,7 +156,7 @@ function explanationOf({
     'The range next to a count is the 95 % confidence interval of the pass rate.',
     ...(submissions.some(hasTestOverride) ? ['“*” marks points that an override has set.'] : []),
     ...(untilDecided === true
-      ? ['Each test stopped soon after its first failing seed, which decides its points.']
+      ? ['Each failed test stopped once more seeds could no longer change the score.']
       : []),
   ];
 }
