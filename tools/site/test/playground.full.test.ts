@@ -149,7 +149,7 @@ test('the scissors appear under the mouse, with the focus, and after a first tap
 
 test('a click reaches a message all along its way', async ({ open }) => {
   const tab = await open('#/playground/kv/executed-twice/recording');
-  for (let atMs = 412; atMs < 450; atMs += 4) {
+  for (let atMs = 332; atMs < 370; atMs += 4) {
     await seek(tab, atMs);
     expect(
       await tab.read(`((it) => {

@@ -78,7 +78,7 @@ describe.each(Object.keys(SOLUTIONS))('the playground of %s', (lab) => {
   });
 
   test('a move never changes the past, and no moves make our code fail', { tags: 'ci' }, async () => {
-    const player = new Player(lab, challenges[0]?.id);
+    const player = new Player(lab, challenges.find(({ ignores }) => ignores === undefined)?.id);
     const choices = fc.array(fc.nat(), { minLength: 1, maxLength: 8, size: 'max' });
     const property = fc.asyncProperty(choices, fc.constantFrom(3, 50, 220), async (picks, gapMs) => {
       const clicks: Click[] = [];

@@ -10,7 +10,12 @@ import { evaluate, outcomesOf, savedTest, workedCode } from './saved.ts';
 import { SOLUTIONS } from './solutions.ts';
 
 test('a saved test reads like one written by hand', async () => {
-  expect(await savedTest('kv', 'executed-twice')).toMatchInlineSnapshot(`
+  const clicks: Click[] = [
+    [250, 'c1: Append'],
+    [550, 'Drop n1 → c1'],
+    [1_350, 'c1: Read'],
+  ];
+  expect(await savedTest('kv', 'lost-reply', [1_700, ...clicks])).toMatchInlineSnapshot(`
     "import { test, uniformDelay } from '@lockstep/lab-kv/test';
 
     const options = { servers: 3, settings: { clients: 2 }, network: uniformDelay(40, 40) };
@@ -25,13 +30,12 @@ test('a saved test reads like one written by hand', async () => {
       const append = c1.append('x', '<a>');
       await cluster.drop({ from: leader, to: 'c1', isReply: true, where: () => cluster.hasCommitted('<a>') });
       await append;
-      await cluster.sleep(202);
-      const get = c1.get('x');
-      await cluster.sleep(350);
+      await cluster.sleep(458);
+      await c1.get('x');
+      await cluster.sleep(108);
 
       // All faults end, and the system must work again.
       cluster.heal();
-      await get;
       const clerk = cluster.clerk();
       await clerk.get('x');
     });

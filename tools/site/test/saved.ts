@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { asTest } from '../src/playground/as-test.ts';
-import { workedSteps } from '../src/worked-solution.ts';
+import { workedSteps, type WorkedStep } from '../src/worked-solution.ts';
 import { codeOf, labOf, optionsOf, Player } from './player.ts';
 import { SOLUTIONS } from './solutions.ts';
 
@@ -26,17 +26,26 @@ const BUGS: Record<string, readonly [file: string, find: string, replace: string
 
 /** Loads the last step of a lab's worked solution, with a bug like the reference's of that name. */
 export async function workedCode(id: string, bug?: string): Promise<Implementation> {
-  const { folder: labFolder, entry } = labOf(id);
-  const files = { ...workedSteps(readSolution(labFolder)).at(-1)?.after };
+  const files = { ...workedStepsOf(id).at(-1)?.after };
   if (bug !== undefined) {
     const [file = '', find = '', replace = ''] = BUGS[bug] ?? [];
     if (files[file]?.includes(find) !== true) throw new Error(`${bug} doesn't fit the worked solution`);
     files[file] = files[file].replace(find, replace);
   }
+  return codeOfFiles(id, files);
+}
+
+/** Returns the code of each step of a lab. */
+export function workedStepsOf(id: string): WorkedStep[] {
+  return workedSteps(readSolution(labOf(id).folder));
+}
+
+/** Loads a solution to a lab. */
+export async function codeOfFiles(id: string, files: WorkedStep['after']): Promise<Implementation> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-worked-'));
   try {
     for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, path), text);
-    return await codeOf(id, undefined, join(folder, entry));
+    return await codeOf(id, undefined, join(folder, labOf(id).entry));
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -45,7 +45,7 @@ export const SOLUTIONS: Record<string, Record<string, Solution>> = {
   zab: LOG,
   kv: {
     'lost-reply': [1_300, [250, 'c1: Append'], [550, 'Drop n1 → c1']],
-    'executed-twice': [1_700, [250, 'c1: Append'], [550, 'Drop n1 → c1'], [1_350, 'c1: Read']],
+    'executed-twice': [1_700, [250, 'c1: Append'], [390, 'Drop n1 → c1'], [1_350, 'c1: Read']],
     'stale-read': [
       1_500,
       ...links(250, 'Cut', 'n1', 'n2', 'n3'),
