@@ -25,13 +25,17 @@ export function checkSiteText(name: string, document: string): string[] {
   });
 }
 
-/** Checks the English handouts and the course page. */
+/** Checks the English handouts and the course's pages. */
 export async function checkHandouts(root: string): Promise<string[]> {
   const handouts = (await discoverLabs()).map(({ folder, firstSteps, parts }) => ({
     path: join(folder, 'README.md'),
     parts: firstSteps === undefined ? parts : [firstSteps, ...parts],
   }));
-  return [...handouts, { path: join(root, 'docs/course.md'), parts: [] }]
+  const pages = ['course', 'short-course'].map((name) => ({
+    path: join(root, `docs/${name}.md`),
+    parts: [],
+  }));
+  return [...handouts, ...pages]
     .filter(({ path }) => existsSync(path))
     .flatMap(({ path, parts }) => {
       const [name, text] = [relative(root, path), readFileSync(path, 'utf8')];

@@ -43,6 +43,11 @@ function handout(lab: LabInfo, given?: CourseTerms, references: string[] = [], n
   return unmarked(courseHandout(readFileSync(join(lab.folder, name), 'utf8'), lab, setting));
 }
 
+test.each(['README.md', 'README.zh-CN.md'])("a course's %s doesn't offer the short course", (name) => {
+  expect(readFileSync(join(kv.folder, name), 'utf8')).toMatch(/short course|短课程/);
+  expect(handout(kv, undefined, [], name)).not.toMatch(/short.course|短课程/);
+});
+
 describe("a course with the teacher's settings", () => {
   test("gives each test the grader's points", async () => {
     const { plans } = await makeGrading({ labs: [raft], read, seeds: 1, withSuites: loadSuites });

@@ -109,6 +109,21 @@ export interface LabSummary {
   readonly assignments?: readonly AssignmentSummary[] | undefined;
 }
 
+/** The name of the short course's document, and the first piece of its addresses. */
+export const SHORT_COURSE = 'short-course';
+
+/** A stop of the short course: one step of a lab, on our code. */
+export interface Stop {
+  readonly lab: string;
+  readonly step: string;
+  readonly title: string;
+}
+
+/** The name of a stop's content and of its saved work. */
+export function stopId(lab: string): string {
+  return `short-${lab}`;
+}
+
 /** An assignment that a course has released. */
 export interface AssignmentSummary {
   readonly name: string;
@@ -129,6 +144,7 @@ export interface StepSummary {
 export interface Catalogue {
   readonly labs: readonly LabSummary[];
   readonly demos: readonly ShownRun[];
+  readonly stops?: readonly Stop[];
   /** The page's translated texts, keyed by the English text. */
   readonly words: Readonly<Record<string, string>>;
 }
@@ -196,6 +212,10 @@ export interface PageStep extends StepSummary {
   /** HTML that appears once the step has passed. */
   readonly whenDone?: string | undefined;
   readonly hasHints: boolean;
+  /** The functions at which the editor may open, best first. `nth` counts among a file's functions of that name. */
+  readonly opensAt?:
+    | readonly { readonly path: string; readonly name: string; readonly nth: number }[]
+    | undefined;
 }
 
 /** One page of a handout: a step, or a section without steps. */
@@ -221,6 +241,8 @@ export interface LabContent {
   /** The ids of the steps whose worked solution the site has. */
   readonly solved?: readonly string[];
   readonly course?: CourseTerms | undefined;
+  /** Set if this is only the lab's stop. `starter` is then our code before that step. */
+  readonly stop?: Stop;
 }
 
 /** The anchor of the section in which a reference's README argues that it's correct. */

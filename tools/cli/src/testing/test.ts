@@ -54,7 +54,6 @@ async function testWith(
   recorder: ChildKeeper | undefined,
 ): Promise<number> {
   let options = first;
-  const { range, announce } = options;
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
   const once = async (signal: AbortSignal): Promise<number> => {
@@ -85,7 +84,7 @@ async function testWith(
     if (ran !== undefined) await explainFirst(io, ran, signal);
     const tested = ran && (await withRaces(io, ran, signal, { keepers, built }));
     if (tested === undefined || signal.reason === CODE_CHANGED) {
-      announce('The code changed; running again.');
+      options.announce('The code changed; running again.');
       return EXIT.interrupted;
     }
     checkTypes();
@@ -94,7 +93,7 @@ async function testWith(
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
     if (whole.status === EXIT.ok && options.seed === undefined) passed = suite;
     const start = tested.failures.length > 1 && tested.isExplained !== true ? tested : undefined;
-    await showEnd(io, [whole], range, signal, start);
+    await showEnd(io, [whole], options.range, signal, start);
     showIfOurs(io, [lab], options);
     await showTypeErrors(whole.status === EXIT.failed);
     if (signal.aborted) return EXIT.interrupted;

@@ -9,7 +9,9 @@ import {
   type LabContent,
   type Part,
 } from '../formats.ts';
+import { changedBy } from '../functions.ts';
 import { sectionsOf, testsWithoutStep, WHEN_DONE, type Section, type Step } from '../handout/steps.ts';
+import type { WorkedStep } from '../worked-solution.ts';
 import {
   anchorOf,
   findLimits,
@@ -30,6 +32,7 @@ export interface Handout {
   readonly original: string | undefined;
   readonly parts: readonly Part[];
   readonly starter: Files;
+  readonly worked?: readonly WorkedStep[];
 }
 
 /** A sentence that only lists tests. A step's page shows its tests anyway. */
@@ -62,7 +65,7 @@ export function renderHandout(handout: Handout, setting: Setting): Pick<LabConte
       renderText(text, path ?? '', inLab, actions);
     if (first !== undefined)
       return section.steps.map((step) =>
-        stepPage(step, section, step === first ? anchors : [], parts, render),
+        stepPage(step, section, step === first ? anchors : [], handout, render),
       );
     const id =
       i === 0 ? 'overview' : anchorOf((own.length === english.length ? english : own)[i]?.title ?? '');
@@ -76,7 +79,7 @@ function stepPage(
   { id, title, part, text, tests }: Step,
   section: Section,
   anchors: readonly string[],
-  parts: readonly Part[],
+  { parts, worked = [] }: Handout,
   render: (text: string, actions: Action[]) => { readonly html: string },
 ): HandoutPage {
   const actions: Action[] = [];
@@ -97,6 +100,7 @@ function stepPage(
     preface,
     whenDone,
     hasHints: /<details(?! class="design")/.test(html),
+    opensAt: worked.filter((one) => one.id === id).map(changedBy)[0],
   };
   return { id: `step-${id}`, title, anchors: [...anchors, ...anchorsIn(text)], html, actions, step };
 }

@@ -57,7 +57,7 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
 
 @media (max-width: 560px) {
   .top { column-gap: .6rem; font-size: 13px; }
-  .top .brand svg,
+  .top .brand svg, .top [href="#/short-course"],
   .top :is([href^="#/playground"], [href^="#/lab/"], [href^="#/lesson"], [href="#/go"]) { display: none; }
 }
 @media (max-width: 900px) {

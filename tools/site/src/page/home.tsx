@@ -1,5 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
+import { SHORT_COURSE } from '../formats.ts';
 import { playgroundAsset, type Guide } from '../playground/guide.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { useLoaded, useSite } from './context.ts';
@@ -25,6 +26,7 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
         <Facts />
       </div>
       <Assignments />
+      <ShortCourse />
       <Labs />
       <Lessons />
       <Method />
@@ -121,6 +123,18 @@ function Facts(): VNode {
         </p>
       )}
     </div>
+  );
+}
+
+function ShortCourse(): VNode | null {
+  return useSite().stops?.[0] === undefined ? null : (
+    <section>
+      <h2>{say('Every system in a weekend')}</h2>
+      <p class="soft">
+        {say('After your first evening, add one missing idea to each of our systems.')}{' '}
+        <a href={`#/${SHORT_COURSE}`}>{say('Take the short course')}&nbsp;→</a>
+      </p>
+    </section>
   );
 }
 

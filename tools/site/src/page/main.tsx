@@ -1,6 +1,6 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import type { Catalogue, Document, ShownRun } from '../formats.ts';
+import { SHORT_COURSE, type Catalogue, type Document, type ShownRun } from '../formats.ts';
 import { COURSE_LESSON } from '../lesson/lesson.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';
@@ -11,6 +11,7 @@ import { PlaygroundPage } from './playground/page.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
 import { SharedPage } from './shared.tsx';
+import { Stops } from './stops.tsx';
 import { say, setWords } from '@lockstep/viewer/page/words';
 import { Picker } from './work-menu.tsx';
 import { VERSIONS } from './work.ts';
@@ -77,9 +78,8 @@ function App(): VNode {
 }
 
 function Links({ hash }: { readonly hash: string }): VNode {
-  const lab = useSite().labs.find(
-    ({ id }) => id === /^#\/(?:lab|lesson|playground)\/([^/]*)/.exec(hash)?.[1],
-  );
+  const { labs, stops = [] } = useSite();
+  const lab = labs.find(({ id }) => id === /^#\/(?:lab|lesson|playground)\/([^/]*)/.exec(hash)?.[1]);
   const lesson = lab?.id ?? COURSE_LESSON;
   const link = (href: string, label: string): VNode => (
     <a href={href} aria-current={`${hash}/`.startsWith(`${href}/`) ? 'page' : undefined}>
@@ -97,6 +97,7 @@ function Links({ hash }: { readonly hash: string }): VNode {
         Lockstep
       </a>
       {hasAsset('en/course.json') && link('#/course', say('Course'))}
+      {!lab && stops.length > 0 && link(`#/${SHORT_COURSE}`, say('Short course'))}
       {lab && link(`#/lab/${lab.id}`, lab.title)}
       {hasLesson(lesson) && link(`#/lesson/${lesson}`, say('Lesson'))}
       {link(lab ? `#/playground/${lab.id}` : '#/playground', say('Playground'))}
@@ -108,18 +109,19 @@ function Links({ hash }: { readonly hash: string }): VNode {
 /** Routes are in the URL's fragment, so any static server can host the site at any path. */
 function Route({ hash, file }: { readonly hash: string; readonly file: File | undefined }): VNode {
   const site = useSite();
-  const { labs } = site;
+  const { labs, stops = [] } = site;
   const [, page, ...path] = hash.split('/').map((piece) => new URLSearchParams(`x=${piece}`).get('x') ?? '');
   const [name, anchor] = path;
-  const lab = page === 'lab' ? labs.find(({ id }) => id === name) : undefined;
+  const isStop = page === SHORT_COURSE && stops.some((stop) => stop.lab === name);
+  const lab = page === 'lab' || isStop ? labs.find(({ id }) => id === name) : undefined;
   useEffect(() => void (document.title = lab === undefined ? 'Lockstep' : `${lab.title} · Lockstep`), [lab]);
   if (lab !== undefined)
     return (
       <Mounted<typeof import('./lab/main.tsx')>
-        key={lab.id}
+        key={`${page}/${lab.id}`}
         name="lab-page.js"
         place={anchor}
-        show={(module, root) => module.showLab(root, site, lab, anchor)}
+        show={(module, root) => module.showLab(root, site, { lab, anchor, isStop })}
         close={(module, root) => module.closeLab(root)}
       />
     );
@@ -134,7 +136,8 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
         close={(module, root) => module.close(root)}
       />
     );
-  if (page === 'course' || page === 'go') return <DocumentPage key={page} name={page} anchor={name} />;
+  if (page === 'course' || page === 'go' || (page === SHORT_COURSE && stops.length > 0))
+    return <DocumentPage key={page} name={page} anchor={name} />;
   if (page === 'playground') return <PlaygroundPage path={path} />;
   if (page === 'run') return <SharedPage key={hash} source={hash} />;
   if (page === 'file' && file !== undefined) return <SharedPage key={file} source={file} />;
@@ -153,6 +156,7 @@ function DocumentPage({
   return (
     <main class="home">
       {value === undefined ? <Waiting error={error} /> : <Reading text={value} anchor={anchor} />}
+      {value !== undefined && name === SHORT_COURSE && <Stops />}
     </main>
   );
 }

@@ -80,7 +80,7 @@ export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
     );
   const save = (): void => attempt(downloadWork(lab, work));
   const open = (files: File[]): void => attempt(openWork(work, lab.entry, files));
-  const safety = VERSIONS.safety(lab.id);
+  const safety = VERSIONS.safety(work.lab);
   return (
     <>
       <div class="work-menu">
@@ -101,7 +101,7 @@ export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
           <Picker label={say('Open folder')} onPick={open} />
         </div>
       </div>
-      {safety === 'stored' && <BackupReminder lab={lab.id} onDownload={save} />}
+      {safety === 'stored' && <BackupReminder lab={work.lab} onDownload={save} />}
       {safety !== 'stored' && (
         <p class="notice" role="alert">
           {say("This browser's storage is full or blocked. Download your work before you close this tab.")}

@@ -34,6 +34,7 @@ addEventListener('beforeunload', (event) => {
 
 /** A student's files for one lab. */
 export interface Work {
+  /** The name under which the work and its progress are saved. A lab's stop has its own. */
   readonly lab: string;
   /** Returns the current files, including changes that haven't been rendered yet. */
   files(): Files;

@@ -71,6 +71,7 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
   const named = Object.entries(standIns).reduce(withStandIn, stock);
   const lacking = [
     ...lacks,
+    'short-course',
     ...(ownLayers.length > 0 ? ['our-layers'] : []),
     ...(ownLayers.length > 0 || terms !== undefined ? ['default-grading'] : []),
   ];

@@ -1,7 +1,16 @@
-import { renderDocument, renderHandout, type Setting } from '@lockstep/site';
-import { renderText } from '@lockstep/site/build/markdown';
+import {
+  readStops,
+  renderDocument,
+  renderHandout,
+  stopContent,
+  workedSteps,
+  type Setting,
+} from '@lockstep/site';
+import { readDocument, renderText } from '@lockstep/site/build/markdown';
 import {
   API_FOLDER,
+  SHORT_COURSE,
+  stopId,
   type Catalogue,
   type Document,
   type LabContent,
@@ -18,7 +27,7 @@ import { scoringOf } from '../../labs/course-scoring.ts';
 import { findHandout } from '../../labs/handout-order.ts';
 import { readMistakes } from '../../labs/mistakes.ts';
 import { starterFiles } from '../../labs/starter.ts';
-import { storedSteps } from '../../labs/stored.ts';
+import { readSolution, storedSteps } from '../../labs/stored.ts';
 import { submissionCompilerOptions } from '../../labs/submission-types.ts';
 import { contractFiles } from '../../labs/work-settings.ts';
 import type { Language } from '../../language/language.ts';
@@ -43,7 +52,7 @@ export function textsIn(
 ): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
-  const documents = ['course', 'go'].flatMap((name) => {
+  const documents = ['course', SHORT_COURSE, 'go'].flatMap((name) => {
     const path = findDocument(name, language);
     return path === undefined ? [] : [{ name, path }];
   });
@@ -59,7 +68,7 @@ export function textsIn(
   const contentOf = (lab: LabInfo): LabContent => {
     const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
-    const handout = { title: say(lab.title), path, original, parts, starter };
+    const handout = { title: say(lab.title), path, original, parts, starter, worked: workedOf(lab) };
     const titles = readMistakes(lab.folder).map(({ title }) => [title, say(title)]);
     const mistakeTitles = language === 'en' ? {} : Object.fromEntries(titles);
     return {
@@ -72,6 +81,7 @@ export function textsIn(
     };
   };
   const contents = new Map(labs.map((lab) => [lab.id, contentOf(lab)]));
+  const stops = stopsOf(language, labs, contents, settingOf);
   const catalogue: Catalogue = {
     labs: labs.map((lab) => ({
       id: lab.id,
@@ -85,6 +95,7 @@ export function textsIn(
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),
     demos: shown.demos(say),
+    stops: stops.flatMap(([, { stop }]) => stop ?? []),
     words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...io.page?.words, ...siteWords(language) },
   };
   const contracts = Object.entries(contractFiles(io)).map(([path, text]) => [`${API_FOLDER}/${path}`, text]);
@@ -96,8 +107,28 @@ export function textsIn(
     ['catalogue.json', catalogue],
     ['types.json', types],
     ...documents.map(({ name, path }) => [`${name}.json`, renderPage(name, path, settingOf(name))] as const),
-    ...[...contents].map(([id, content]) => [`${id}.json`, content] as const),
+    ...[...contents, ...stops].map(([id, content]) => [`${id}.json`, content] as const),
   ]);
+}
+
+function workedOf({ folder }: LabInfo): ReturnType<typeof workedSteps> {
+  return storedSteps(folder).length === 0 ? [] : workedSteps(readSolution(folder));
+}
+
+/** Returns the content of each stop whose lab and solution the site has. */
+function stopsOf(
+  language: Language,
+  labs: readonly LabInfo[],
+  contents: ReadonlyMap<string, LabContent>,
+  settingOf: (lab: string) => Setting,
+): (readonly [id: string, LabContent])[] {
+  const document = findDocument(SHORT_COURSE, language);
+  return (document === undefined ? [] : readStops(document)).flatMap((stop) => {
+    const steps = labs.filter(({ id }) => id === stop.lab).flatMap(workedOf);
+    const [whole, code] = [contents.get(stop.lab), steps.find(({ id }) => id === stop.step)?.before];
+    const content = whole && code && stopContent(stop, whole, code, settingOf(stop.lab));
+    return content ? [[stopId(stop.lab), content] as const] : [];
+  });
 }
 
 function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string): Part[] {
@@ -121,9 +152,12 @@ function stepSummaries(content: LabContent | undefined): StepSummary[] {
   return steps.map(({ id, part, points }) => ({ id, part, points }));
 }
 
-/** Go solutions run only on the command line, so their page keeps its commands. */
 function renderPage(name: string, path: string, setting: Setting): Document {
+  // Each stop shows its own section.
+  if (name === SHORT_COURSE)
+    return renderText(readDocument(path, setting).replace(/^## [^]*/m, ''), path, setting);
   if (name !== 'go') return renderDocument(path, setting);
+  // Go solutions run only on the command line, so their page keeps its commands.
   return renderText(textOf(path), path, { ...setting, actionOf: () => undefined });
 }
 

@@ -21,7 +21,7 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
   const place = useRef<HTMLDivElement>(null);
   const latest = useRef({ bench, opened, lines });
   latest.current = { bench, opened, lines };
-  const viewpoints = useMemory<Record<string, Viewpoint | undefined>>(`viewpoints/${lab.id}`, {});
+  const viewpoints = useMemory<Record<string, Viewpoint | undefined>>(`viewpoints/${work.lab}`, {});
   const hasTests = Object.keys(work.files()).some(isOwnTestFile);
   const { value, error } = useLoaded(async (): Promise<readonly [Editor, Types]> => {
     const [module, types] = await Promise.all([
@@ -113,6 +113,7 @@ function FileTabs({ path, isReadOnly }: { readonly path: string; readonly isRead
           type="button"
           key={name}
           title={name}
+          ref={name === path ? reveal : null}
           aria-pressed={name === path}
           onClick={() => open({ path: name })}
         >
@@ -121,6 +122,10 @@ function FileTabs({ path, isReadOnly }: { readonly path: string; readonly isRead
       ))}
     </div>
   );
+}
+
+function reveal(tab: HTMLElement | null): void {
+  tab?.scrollIntoView({ block: 'nearest' });
 }
 
 function FileActions({ path }: { readonly path: string }): VNode {

@@ -48,7 +48,7 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
         {tab(say('Timeline'), panes.side === 'run', toTimeline, {
           disabled: panes.wanted === undefined && shown === undefined,
         })}
-        <span class="score">
+        <span class="score" hidden={content.stop !== undefined}>
           <b key={trials.achieved.points}>{trials.achieved.points}</b> /{' '}
           {sayPoints(sumOfPoints(steps.map(({ step }) => step)))}
         </span>
@@ -92,6 +92,7 @@ export function Contents({ page, onClose }: { readonly page: string; readonly on
       <p class="soft">
         {say('{1} of {2} steps done.', steps.length - left.length, steps.length)}{' '}
         {left.length > 0 &&
+          !content.stop &&
           say('Points left: {1}.', sumOfPoints([...steps, { points: -trials.achieved.points }]))}
       </p>
       {content.pages.slice(0, end).map((one, i, pages) => {

@@ -1,11 +1,15 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { ARGUMENT_ANCHOR, type Part } from '../../formats.ts';
+import { ARGUMENT_ANCHOR, SHORT_COURSE, type PageStep, type Part } from '../../formats.ts';
+import { useSite } from '../context.ts';
 import { sumOfPoints } from '../progress.ts';
+import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';
 import { downloadWork } from '../work-menu.tsx';
 import { useBench } from './bench.ts';
 import { Icon, Mark, sayPart } from './marks.tsx';
 import { destinationOf, pageToContinue, stepPages } from './outline.ts';
+import { PlaygroundLinks } from './playground-links.tsx';
+import { Text } from './text.tsx';
 
 /** Bits of colour that fly out of their parent's middle, once. */
 export function Confetti({ count }: { readonly count: number }): VNode {
@@ -21,10 +25,77 @@ export function Confetti({ count }: { readonly count: number }): VNode {
   );
 }
 
+function Medal(): VNode {
+  return (
+    <div class="medal burst">
+      <Mark state="pass" />
+      <Confetti count={44} />
+    </div>
+  );
+}
+
+/** The page that says what a step has achieved. If that text leads to the short course, so does the main button. */
+export function Milestone({
+  step,
+  isFinished,
+}: {
+  readonly step: PageStep;
+  readonly isFinished: boolean;
+}): VNode {
+  const { content, href } = useBench();
+  const [page, next] = content.pages.slice(content.pages.findIndex((one) => one.step === step));
+  if (!isFinished) return <h1>{say("{1} isn't finished yet", page?.title ?? '')}</h1>;
+  const { whenDone: html = '' } = step;
+  const isEvening = html.includes(`"#/${SHORT_COURSE}"`);
+  return (
+    <div class="finished">
+      <Medal />
+      <h1>{isEvening ? say('Your first evening is done') : say('Step passed')}</h1>
+      <Text text={{ html, actions: page?.actions ?? [] }} />
+      <p class="onward">
+        {isEvening && <Onward href={`#/${SHORT_COURSE}`} label={say('Take the short course')} />}
+        {next && (
+          <a class="button" href={href(next.id)}>
+            {say('Next: {1}', next.title)}
+          </a>
+        )}
+      </p>
+      <PlaygroundLinks step={step.id} />
+    </div>
+  );
+}
+
+function FinishedStop(): VNode {
+  const next = useSite().stops?.find((stop) => !hasPassed(stop));
+  return (
+    <div class="finished">
+      <Medal />
+      <h1>{next ? say('Step passed') : say('You have finished the short course')}</h1>
+      <p class="onward">
+        <Onward
+          href={next ? hrefOfStop(next) : '#/'}
+          label={next ? say('Next: {1}', next.title) : say('Choose a whole lab')}
+        />
+      </p>
+      <Stops />
+    </div>
+  );
+}
+
+function Onward({ href, label }: { readonly href: string; readonly label: string }): VNode {
+  return (
+    <a class="button filled" href={href}>
+      <span>{label}</span>
+      <Icon name="next" />
+    </a>
+  );
+}
+
 /** The page that follows a finished part. */
 export function Finished({ part, isFinished }: { readonly part: Part; readonly isFinished: boolean }): VNode {
   const { lab, content, work, trials, href } = useBench();
   if (!isFinished) return <h1>{say("{1} isn't finished yet", sayPart(part))}</h1>;
+  if (content.stop) return <FinishedStop />;
   const { achieved } = trials;
   const steps = stepPages(content).map(({ step }) => step);
   const next = pageToContinue(content, achieved.steps);
@@ -40,10 +111,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
   const title = part.id === '0' ? say('First steps done') : say('Part {1} is done', part.id);
   return (
     <div class="finished">
-      <div class="medal burst">
-        <Mark state="pass" />
-        <Confetti count={44} />
-      </div>
+      <Medal />
       <h1>{isLabDone ? say('You have finished {1}', lab.title) : title}</h1>
       <p class="soft">
         {part.id === '0' ? say('Your code runs. From here on, the tests earn points.') : part.title}
@@ -57,12 +125,12 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
         ))}
       </dl>
       <p class="onward">
-        <a class="button filled" href={next === undefined ? '#/' : href(next.id)}>
-          <span>
-            {nextPart ? sayPart(nextPart) : next ? say('Next: {1}', next.title) : say('Choose another lab')}
-          </span>
-          <Icon name="next" />
-        </a>
+        <Onward
+          href={next === undefined ? '#/' : href(next.id)}
+          label={
+            nextPart ? sayPart(nextPart) : next ? say('Next: {1}', next.title) : say('Choose another lab')
+          }
+        />
         {part.id !== '0' && (
           <a class="button" href={`#/playground/${lab.id}/free/own`}>
             {say('Play with your code')}

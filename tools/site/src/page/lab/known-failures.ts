@@ -30,11 +30,11 @@ export interface OtherSeeds {
 
 /** Remembers rare failures, repeats them after each run of the tests, and looks for new ones on request. */
 export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
-  const { lab, trials, work } = useBench();
+  const { trials, work } = useBench();
   const { run } = trials;
   // A run from before the layers were switched belongs to the other list.
   const [earlier] = useState(run);
-  const known = useMemory<OtherSeeds['known']>(`known/${lab.id}${trials.choice.isOnOwn ? '/own' : ''}`, {});
+  const known = useMemory<OtherSeeds['known']>(`known/${work.lab}${trials.choice.isOnOwn ? '/own' : ''}`, {});
   const [passed, setPassed] = useState<OtherSeeds['passed']>();
   const [beganAt, setBeganAt] = useState(0);
   const { start, stop, ...state } = useBackgroundRuns();

@@ -1,7 +1,7 @@
 /* The entry point of the module with a lab's page. It has its own copy of Preact, so it renders into its own root. */
 import { setWords } from '@lockstep/viewer/page/words';
 import { render, type VNode } from 'preact';
-import type { LabContent, LabSummary } from '../../formats.ts';
+import { stopId, type LabContent, type LabSummary } from '../../formats.ts';
 import { loadJson } from '../assets.ts';
 import { SiteContext, useLoaded, useSite, type Site } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
@@ -10,12 +10,18 @@ import { Workbench } from './workbench.tsx';
 
 document.head.append(Object.assign(document.createElement('style'), { textContent: LAB_STYLE }));
 
+interface Address {
+  readonly lab: LabSummary;
+  readonly anchor: string | undefined;
+  readonly isStop: boolean;
+}
+
 /** Shows a lab in `root`, or moves to another of its pages. */
-export function showLab(root: Element, site: Site, lab: LabSummary, anchor: string | undefined): void {
+export function showLab(root: Element, site: Site, address: Address): void {
   setWords(site.words);
   render(
     <SiteContext.Provider value={site}>
-      <Lab lab={lab} anchor={anchor} />
+      <Lab {...address} />
     </SiteContext.Provider>,
     root,
   );
@@ -26,11 +32,14 @@ export function closeLab(root: Element): void {
   render(null, root);
 }
 
-function Lab({ lab, anchor }: { readonly lab: LabSummary; readonly anchor: string | undefined }): VNode {
+function Lab({ lab, anchor, isStop }: Address): VNode {
   const { language } = useSite();
   const load = (id: string): Promise<LabContent> => loadJson(`${language}/${id}.json`);
   const layers = lab.layers.map((id) => lab.standIns?.[id] ?? id);
-  const { value, error } = useLoaded(() => Promise.all([load(lab.id), ...layers.map(load)]), []);
+  const { value, error } = useLoaded(
+    () => Promise.all([load(isStop ? stopId(lab.id) : lab.id), ...layers.map(load)]),
+    [],
+  );
   if (value === undefined) return <Waiting error={error} />;
   const [content, ...below] = value;
   return <Workbench lab={lab} anchor={anchor} content={content} below={below} />;

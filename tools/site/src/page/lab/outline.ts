@@ -39,6 +39,22 @@ export function stepAt(
   return kind === undefined || page === undefined ? undefined : { kind, page };
 }
 
+/** The steps that end with a page of their own, such as the first evening's last. */
+export function milestones(content: LabContent): PageStep[] {
+  return stepPages(content).flatMap(({ step }) => (step.whenDone === undefined ? [] : step));
+}
+
+/** The page that follows these newly finished steps and parts. A lab with a milestone has none for its first steps. */
+export function endingAfter(
+  content: LabContent,
+  { steps, parts }: Record<'steps' | 'parts', readonly string[]>,
+): string | undefined {
+  const ids = milestones(content).map(({ id }) => id);
+  const last =
+    parts.findLast((id) => id !== '0' || ids.length === 0) ?? ids.findLast((id) => steps.includes(id));
+  return last && `done-${last}`;
+}
+
 /** The step before another. */
 export function stepBefore(content: LabContent, page: StepPage): StepPage | undefined {
   const steps = stepPages(content);
@@ -59,7 +75,11 @@ export function limitsPage({ pages }: LabContent): HandoutPage | undefined {
 export function destinationOf(content: LabContent, anchor: string | undefined): Destination | undefined {
   if (anchor === undefined) return undefined;
   const { pages, parts } = content;
-  const ids = [...pages.map(({ id }) => id), ...HELP_PAGES, ...parts.map(({ id }) => `done-${id}`)];
+  const ids = [
+    ...pages.map(({ id }) => id),
+    ...HELP_PAGES,
+    ...[...parts, ...milestones(content)].map(({ id }) => `done-${id}`),
+  ];
   if (ids.includes(anchor)) return { page: anchor };
   const about = stepAt(content, anchor);
   if (about?.kind === 'hints') return { page: about.page.id, target: '.text details, .stuck' };

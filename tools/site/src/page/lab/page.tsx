@@ -3,25 +3,27 @@ import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { HandoutPage } from '../../formats.ts';
 import { useBench } from './bench.ts';
-import { Finished } from './finished.tsx';
+import { Finished, Milestone } from './finished.tsx';
 import { HelpPage } from './help.tsx';
 import { Icon } from './marks.tsx';
 import { useMemory } from './memory.ts';
-import { stepAt, type Destination, type StepPage } from './outline.ts';
+import { milestones, stepAt, type Destination, type StepPage } from './outline.ts';
 import { Step, StepFooter } from './step.tsx';
 import { Text } from './text.tsx';
 import { Worked } from './worked.tsx';
 
 /** The open page of the handout, above the buttons that lead on. */
 export function Page({ destination }: { readonly destination: Destination }): VNode {
-  const { lab, content, trials, current, href } = useBench();
+  const { lab, content, work, trials, current, href } = useBench();
   const { page: id } = destination;
   const at = content.pages.findIndex((one) => one.id === id);
   const page = content.pages[at];
   const sheet = useRef<HTMLDivElement>(null);
-  const savePlace = usePlace(lab.id, destination, sheet);
+  const savePlace = usePlace(work.lab, destination, sheet);
   const part = content.parts.find((one) => id === `done-${one.id}`);
-  const isFinished = part !== undefined && trials.achieved.parts.includes(part.id);
+  const milestone = milestones(content).find((one) => id === `done-${one.id}`);
+  const { parts, steps } = trials.achieved;
+  const isFinished = part ? parts.includes(part.id) : steps.includes(milestone?.id ?? '');
   const [previous, next] = page === undefined ? [] : [content.pages[at - 1], content.pages[at + 1]];
   const isAside = page === undefined || at > content.pages.findLastIndex(({ step }) => step !== undefined);
   const worked = page === undefined ? stepAt(content, id) : undefined;
@@ -38,8 +40,9 @@ export function Page({ destination }: { readonly destination: Destination }): VN
           </>
         )}
         {part !== undefined && <Finished part={part} isFinished={isFinished} />}
+        {milestone !== undefined && <Milestone step={milestone} isFinished={isFinished} />}
         {worked !== undefined && <Worked page={worked.page} isStart={worked.kind === 'start'} />}
-        {(page ?? part ?? worked) === undefined && <HelpPage id={id} />}
+        {(page ?? part ?? milestone ?? worked) === undefined && <HelpPage id={id} />}
       </div>
       {page?.step !== undefined ? (
         <StepFooter page={page as StepPage} back={<Back page={previous} />} next={next} />

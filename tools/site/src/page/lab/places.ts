@@ -1,5 +1,6 @@
 /* Finds places in the student's code. */
 import type { Files, HandoutPage, Paste } from '../../formats.ts';
+import { functionsIn, isSameFunction } from '../../functions.ts';
 
 /** A file for the editor to show, and the lines to jump to. */
 export interface Opened {
@@ -43,17 +44,21 @@ export function placeOfPaste({ path, code, replaces }: Paste, files: Files): Ope
   return { path, line: lineAt(text, start), lastLine: lineAt(text, end - 1) };
 }
 
-/** Returns where the work of a step starts: at its first open sample, or at a method of its part that isn't written. */
-export function startOfWork({ actions, step }: HandoutPage, files: Files): Opened | undefined {
+/**
+ * Returns where the work of a step starts: at its first open sample, or at a function that our solution changes. A site
+ * without that solution looks for a stub that the step names.
+ */
+export function startOfWork({ actions, html, step }: HandoutPage, files: Files): Opened | undefined {
   for (const action of actions)
     if ('paste' in action && stateOfPaste(action.paste, files) === 'open')
       return placeOfPaste(action.paste, files);
-  const unwritten = new RegExp(`NotImplemented\\(.*\\bpart ${step?.part === '0' ? '[0A]' : step?.part}\\b`);
-  for (const [path, text] of Object.entries(files)) {
-    const at = text.search(unwritten);
-    if (at >= 0) return { path, line: lineAt(text, at) };
-  }
-  return undefined;
+  const declared = functionsIn(files);
+  const [start] =
+    step?.opensAt?.flatMap((wanted) => declared.filter((one) => isSameFunction(one, wanted))) ??
+    declared.filter(
+      ({ name, text }) => text.includes('NotImplemented') && RegExp(`<code>${name}\\b`).test(html),
+    );
+  return start && { path: start.path, line: start.line };
 }
 
 function textOf(files: Files, path: string): string {

@@ -65,7 +65,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
           return <Row key={test.id} {...{ test, translator, isOpen, onToggle, onHints }} />;
         })}
       </ul>
-      <p class="small-print">
+      <p class="small-print" hidden={trials.own.content.stop !== undefined}>
         {say(
           'These results are for practice. The grader decides your points: ' +
             'it uses other seeds, and may have more tests.',

@@ -1,23 +1,21 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import type { HandoutPage } from '../../formats.ts';
-import { includesStep } from '../../handout/steps.ts';
-import { playgroundAsset, type Guide } from '../../playground/guide.ts';
-import { loadJson } from '../assets.ts';
-import { useLoaded } from '../context.ts';
+import { SHORT_COURSE, type HandoutPage } from '../../formats.ts';
 import { useBench } from './bench.ts';
 import { stateOfStep } from './contents.tsx';
 import { Confetti } from './finished.tsx';
 import { Stuck } from './help.tsx';
 import { Icon, Mark, sayPart, sayPoints, shortcut } from './marks.tsx';
 import { STEP, stepPages, testsOfStep, type StepPage } from './outline.ts';
+import { PlaygroundLinks } from './playground-links.tsx';
 import { stateOfTest } from './results.tsx';
 import { COUNTING_SEEDS } from './scores.ts';
 import { Text } from './text.tsx';
 
 /** A step: its text and hints, the tests that it must pass, and where to get more help. */
 export function Step({ page }: { readonly page: StepPage }): VNode {
-  const { content, trials, justDone } = useBench();
+  const { content, trials } = useBench();
+  const { stop } = content;
   const { step } = page;
   const part = content.parts.find(({ id }) => id === step.part);
   const siblings = stepPages(content).filter((one) => one.step.part === step.part);
@@ -26,22 +24,28 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
   return (
     <>
       <p class="eyebrow">
-        {part && sayPart(part)} <span>{say('{1} of {2}', siblings.indexOf(page) + 1, siblings.length)}</span>
+        {stop?.title ?? (part && sayPart(part))}{' '}
+        {!stop && <span>{say('{1} of {2}', siblings.indexOf(page) + 1, siblings.length)}</span>}
       </p>
       <h1>
-        {step.part !== '0' && <span class="number">{step.id}</span>}
+        {step.part !== '0' && !stop && <span class="number">{step.id}</span>}
         {page.title}
       </h1>
-      {step.preface !== '' && siblings[0] === page && <div class="preface">{preface}</div>}
+      {stop && (
+        <a class="button" href={`#/lesson/${stop.lab}`}>
+          {say('First, watch the five-minute lesson')}
+        </a>
+      )}
+      {step.preface !== '' && siblings[0] === page && <div class={stop ? 'given' : 'preface'}>{preface}</div>}
       <div class="text">
         <Text text={page} />
       </div>
       {step.whenDone !== undefined && trials.achieved.steps.includes(step.id) && (
-        <div class="text learned" ref={justDone.includes(step.id) ? reveal : null}>
+        <div class="text learned">
           <Text text={{ html: step.whenDone, actions: page.actions }} />
         </div>
       )}
-      <PlaygroundLinks step={step.id} />
+      {!stop && <PlaygroundLinks step={step.id} />}
       <section class="goals">
         <h2>{step.tests.length > 0 ? say('Tests to pass') : say('Tests that must still pass')}</h2>
         <ul>
@@ -67,30 +71,6 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
       )}
       <Stuck page={page} />
     </>
-  );
-}
-
-function reveal(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'center' });
-}
-
-/** The challenges that show this step's problem, or free play. */
-function PlaygroundLinks({ step }: { readonly step: string }): VNode | null {
-  const { lab } = useBench();
-  const { value: guide } = useLoaded(() => loadJson<Guide>(playgroundAsset(lab.id)), []);
-  if (guide === undefined) return null;
-  const all = [{ id: 'free', title: say('Free play'), steps: guide.steps }, ...guide.challenges];
-  const links = all.filter(({ steps }) => includesStep(steps, step));
-  if (links.length === 0) return null;
-  return (
-    <p class="to-playground">
-      {say('Try it in the playground:')}
-      {links.map(({ id, title }) => (
-        <a class="button" href={`#/playground/${lab.id}/${id}`}>
-          {say(title)}
-        </a>
-      ))}
-    </p>
   );
 }
 
@@ -142,7 +122,11 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
         {isRunning ? say('Running…') : isDone ? say('Test again') : say('Test this step')}
       </button>
       {next !== undefined && (
-        <a class={`button next ${isDone ? 'filled' : ''}`} href={href(next.id)} title={next.title}>
+        <a
+          class={`button next ${isDone ? 'filled' : ''}`}
+          href={content.stop ? `#/${SHORT_COURSE}` : href(next.id)}
+          title={content.stop ? say('Short course') : next.title}
+        >
           {say('Next')}
           <Icon name="next" />
         </a>

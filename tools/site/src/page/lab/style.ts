@@ -75,6 +75,7 @@ const HANDOUT = `
 .sheet :is(p, li, td) code, .sheet kbd { padding: .08em .3em; border-radius: .3em; background: #8882;
   font-size: .87em; }
 .preface { color: var(--soft); }
+.given { margin: .9rem 0; padding: .1rem .9rem; background: var(--panel); border-left: 4px solid var(--link); }
 .learned { padding: .1rem .9rem; background: var(--good-tint); border-left: 4px solid var(--good); }
 .sample { margin: .9rem 0; border: 1px solid var(--line); border-radius: .55rem; overflow: hidden; }
 .sample figcaption { display: flex; flex-wrap: wrap; align-items: center; gap: .1rem; padding: .2rem .3rem .2rem .8rem;
@@ -158,7 +159,7 @@ const REWARDS = `
 .finished dd { margin: 0; font-size: 1.35rem; font-weight: 700; } .finished dt { color: var(--soft); font-size: 13px; }
 .finished dl div:first-child dd { color: var(--good); }
 .finished .onward { display: flex; flex-wrap: wrap; justify-content: center; gap: .5rem; }
-.finished :is(h2, ul) { text-align: left; }
+.finished :is(h2, ul, .reading, .stops) { text-align: left; } .finished .stops { gap: .4rem; }
 .finished li { display: flex; gap: .5rem; margin: .25rem 0; font-size: 14px; }
 .finished li .icon { margin-top: .22em; color: var(--good); }
 @keyframes lab-spin { to { rotate: 1turn; } }

@@ -78,14 +78,15 @@ export function useTrials(
   work: Work,
 ): Trials {
   const testing = useTesting(useSite().labs);
-  const choice = useMemory(`choice/${lab.id}`, FIRST_CHOICE);
-  const results = useMemory<Results>(`results/${lab.id}`, {});
+  const saved = { ...lab, id: work.lab };
+  const choice = useMemory(`choice/${work.lab}`, FIRST_CHOICE);
+  const results = useMemory<Results>(`results/${work.lab}`, {});
   const [isConfirming, setConfirming] = useState(false);
   const subjects = useRef(new Map<string, Subject>());
   const earn = (confirmed: Pick<Achieved, 'parts' | 'steps'>): Achieved => {
     // Read it again, because another tab may have added to it.
-    const now = withResults(achievedIn(lab), content, results.get(), confirmed);
-    saveAchieved(lab.id, now);
+    const now = withResults(achievedIn(saved), content, results.get(), confirmed);
+    saveAchieved(work.lab, now);
     return now;
   };
   const [achieved, setAchieved] = useState(() => earn(NOTHING));
@@ -109,7 +110,7 @@ export function useTrials(
     return [run, now];
   };
   const start: Trials['start'] = async (step) => {
-    const [before, subject] = [achievedIn(lab), subjectOf()];
+    const [before, subject] = [achievedIn(saved), subjectOf()];
     setConfirming(false);
     let [run, now] = await runOnce(subject, step);
     const due = run && now && partToConfirm(content, now, run);
@@ -122,19 +123,18 @@ export function useTrials(
     const steps = now.steps.filter((id) => !before.steps.includes(id));
     return { run, steps, parts: now.parts.filter((id) => !before.parts.includes(id)) };
   };
-  const { run, stop } = testing;
   return {
-    ...useLatest(results.get(), run, subjectOf, work, choice.get()),
-    run,
-    stop,
+    ...useLatest(results.get(), testing.run, subjectOf, work, choice.get()),
+    ...testing,
     start,
     achieved,
     own,
     isConfirming,
     wanted: (asked) => {
+      const { run } = testing;
       const live = run?.isRunning === true && run.outcomes.has(asked.test) ? run.subject : undefined;
       const subject =
-        live ?? subjects.current.get(asked.test) ?? subjectOf(savedCode(lab, results.get()[asked.test]));
+        live ?? subjects.current.get(asked.test) ?? subjectOf(savedCode(saved, results.get()[asked.test]));
       return { subject, runs: [asked], name: say('your code') };
     },
     choice: choice.get(),

@@ -1,7 +1,14 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { OWN_TESTS, type Files, type LabContent, type LabSummary } from '../../formats.ts';
+import {
+  OWN_TESTS,
+  SHORT_COURSE,
+  stopId,
+  type Files,
+  type LabContent,
+  type LabSummary,
+} from '../../formats.ts';
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
 import { failureToShow, testsIn } from '../testing.ts';
@@ -13,6 +20,7 @@ import { Controls } from './controls.tsx';
 import { useMemory } from './memory.ts';
 import {
   destinationOf,
+  endingAfter,
   partsIn,
   STEP,
   stepAt,
@@ -39,15 +47,15 @@ interface Props {
 
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
-  const work = useWork(lab.id, content.starter);
+  const work = useWork(content.stop ? stopId(lab.id) : lab.id, content.starter);
   const trials = useTrials(lab, content, below, work);
-  const href = (page: string): string => `#/lab/${lab.id}/${page}`;
+  const href = (page: string): string => `#/${content.stop ? SHORT_COURSE : 'lab'}/${lab.id}/${page}`;
   const destination = destinationOf(content, anchor) ??
-    destinationOf(content, lastPlaceIn(lab.id)?.page) ?? { page: content.pages[0]?.id ?? 'api' };
-  const current = currentStep(lab, content, destination.page, trials);
-  const panes = usePanes(lab.id, destination.page, (asked) => trials.wanted(asked));
+    destinationOf(content, lastPlaceIn(work.lab)?.page) ?? { page: content.pages[0]?.id ?? 'api' };
+  const current = currentStep(work.lab, content, destination.page, trials);
+  const panes = usePanes(work.lab, destination.page, (asked) => trials.wanted(asked));
   // The open file, and the last step that the editor and the choice of tests have moved to.
-  const file = useMemory(`file/${lab.id}`, { path: lab.entry, step: '' });
+  const file = useMemory(`file/${work.lab}`, { path: lab.entry, step: '' });
   const [opened, setOpened] = useState<Opened>({ path: file.get().path });
   const [justDone, setJustDone] = useState<readonly string[]>([]);
   const [solution, showSolution] = useState<Files>();
@@ -67,12 +75,12 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     // A step's text stays in view, unless the student has the timeline open anyway.
     const failed = scope !== STEP || panes.sideNow() === 'run' ? failureToShow(finished.run) : undefined;
     panes.setRun(failed);
-    if (finished.parts.length > 0 && failed === undefined && isInAddress(lab))
-      location.hash = href(`done-${finished.parts.at(-1)}`);
+    const ending = endingAfter(content, finished);
+    if (ending !== undefined && failed === undefined && isInAddress(href(''))) location.hash = href(ending);
     else if (finished.steps.length > 0 && failureToShow(finished.run) === undefined) panes.turnTo('page');
   };
   useLayoutEffect(() => {
-    saveLastPlace(lab.id, destination.page, current?.step.id);
+    saveLastPlace(work.lab, destination.page, current?.step.id);
     const isEntered = destination.page === current?.id || file.get().step === '';
     if (isEntered && current !== undefined && file.get().step !== current.id) {
       file.note({ step: current.id });
@@ -82,7 +90,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
         : startOfWork(current, work.files());
       if (start !== undefined) open({ ...start, isQuiet: true });
     }
-    if (anchor === destination.page || !isInAddress(lab)) return;
+    if (anchor === destination.page || !isInAddress(href(''))) return;
     // A link to a heading or to the hints has done its job. From here on, Back and reload restore the scroll position.
     if (destination.target !== undefined) panes.turnTo('page');
     location.replace(href(destination.page));
@@ -109,21 +117,22 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
 }
 
 /** After Back, the address changes a moment before the lab closes. A redirect in that moment would undo Back. */
-function isInAddress(lab: LabSummary): boolean {
-  return `${location.hash}/`.startsWith(`#/lab/${lab.id}/`);
+function isInAddress(route: string): boolean {
+  return `${location.hash}/`.startsWith(route);
 }
 
 /** Returns the open step. On any other page, it's the last step that was open, or the next one if that is done. */
 function currentStep(
-  lab: LabSummary,
+  lab: string,
   content: LabContent,
   page: string,
   { achieved }: Trials,
 ): StepPage | undefined {
   const steps = stepPages(content);
   const left = steps.filter(({ step }) => !achieved.steps.includes(step.id));
-  const last = stepAt(content, `step-${lastPlaceIn(lab.id)?.step}`)?.page;
-  return stepAt(content, page)?.page ?? left.find((one) => one === last) ?? left[0] ?? steps.at(-1);
+  const last = stepAt(content, `step-${lastPlaceIn(lab)?.step}`)?.page;
+  const open = steps.find(({ step }) => page === `done-${step.id}`) ?? stepAt(content, page)?.page;
+  return open ?? left.find((one) => one === last) ?? left[0] ?? steps.at(-1);
 }
 
 /** The share of the window that each pane has, in percent. A timeline, a diff and a failure need more room. */
@@ -135,7 +144,7 @@ function Layout(props: {
   readonly opened: Opened;
 }): VNode {
   const { panes, destination, opened } = props;
-  const { lab, trials, current, run, open } = useBench();
+  const { lab, work, trials, current, run, open } = useBench();
   const sizes = useMemory('sizes', SIZES);
   const left = panes.side === 'run' || destination.page.startsWith('solution-') ? 'run' : 'page';
   const lower = useRef<'results' | 'failure'>('results');
@@ -149,9 +158,9 @@ function Layout(props: {
   useSkipLink(toEditor);
   // The playground leaves this note when it adds a test.
   useEffect(() => {
-    const path = VERSIONS.note(`new-test/${lab.id}`);
+    const path = VERSIONS.note(`new-test/${work.lab}`);
     if (typeof path !== 'string' || path === '') return;
-    VERSIONS.setNote(`new-test/${lab.id}`, '');
+    VERSIONS.setNote(`new-test/${work.lab}`, '');
     open({ path });
     run({ scope: OWN_TESTS, seed: undefined });
   }, []);

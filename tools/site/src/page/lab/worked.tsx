@@ -24,7 +24,7 @@ export function Worked({ page, isStart }: { readonly page: StepPage; readonly is
   );
   const worked = steps.find(({ id }) => id === source?.step.id);
   const adopt = (files: Files): void => {
-    if (!steps.some(({ after }) => isSame(after, work.files()))) VERSIONS.keep(lab.id);
+    if (!steps.some(({ after }) => isSame(after, work.files()))) VERSIONS.keep(work.lab);
     work.save(files, true);
     location.hash = href(page.id);
   };

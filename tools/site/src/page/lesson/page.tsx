@@ -2,13 +2,15 @@ import { Reel } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { stopId } from '../../formats.ts';
 import { COURSE_LESSON, type Clip, type RecordedLesson } from '../../lesson/lesson.ts';
 import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
-import { hasFirstEvening } from '../progress.ts';
+import { hasFirstEvening, lastPlaceIn } from '../progress.ts';
 import { isMotionReduced, usePlayback } from '../playground/playback.ts';
 import { Stage } from '../playground/stage.tsx';
+import { hrefOfStop } from '../stops.tsx';
 import { Figures } from './figures.tsx';
 import { hasOwnLesson } from './link.ts';
 import { Pointer } from './pointer.tsx';
@@ -148,13 +150,15 @@ function Caption({ clip }: { readonly clip: Clip }): VNode {
 
 /** A lab's lesson leads to its challenges and its first step. The course's lesson leads to the others. */
 function Ending({ id }: { readonly id: string }): VNode {
-  const { labs } = useSite();
+  const { labs, stops = [] } = useSite();
+  const begun = stops.filter(({ lab }) => lab === id && lastPlaceIn(stopId(lab)) !== undefined);
   const { value: guide } = useLoaded(() => loadJson<Guide>(playgroundAsset(id)), []);
   const isFirstEvening = id === COURSE_LESSON && hasFirstEvening(labs);
   const links =
     id === COURSE_LESSON
       ? labs.filter(hasOwnLesson).map((lab) => [`#/lesson/${lab.id}`, lab.title])
       : [
+          ...begun.map((stop) => [hrefOfStop(stop), say('Back to: {1}', say('Short course'))]),
           [`#/playground/${id}/${guide?.challenges[0]?.id ?? ''}`, say('Try the challenges')],
           ...labs.filter((lab) => lab.id === id).map(() => [`#/lab/${id}/start`, say('Start the lab')]),
         ];

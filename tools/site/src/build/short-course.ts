@@ -1,0 +1,44 @@
+import { readFileSync } from 'node:fs';
+import { LIMITS_ANCHOR, type Files, type LabContent, type Stop } from '../formats.ts';
+import { siteText } from '../handout/site-text.ts';
+import { sectionsOf } from '../handout/steps.ts';
+import { renderText, type Setting } from './markdown.ts';
+
+/** A stop as the document describes it. */
+export interface WrittenStop extends Stop {
+  readonly text: string;
+  /** The first file and the first function that the text names. */
+  readonly path: string;
+  readonly name: string;
+}
+
+/** Reads the short course. Each section with a command `new LAB FOLDER --step N` is a stop. */
+export function readStops(document: string): WrittenStop[] {
+  return sectionsOf(readFileSync(document, 'utf8'), []).flatMap(({ title, text }) => {
+    const [, lab, step = ''] = /lockstep new (\S+) \S+ --step ([\w.]+)/.exec(text) ?? [];
+    const [path = '', name = ''] = [/`([\w-]+\.ts)`/, /`(\w+)`/].map((pattern) => pattern.exec(text)?.[1]);
+    return lab === undefined ? [] : { lab, step, title, text: siteText(text), path, name };
+  });
+}
+
+/** Cuts a lab down to one step without points, which begins with the code in `starter`. */
+export function stopContent(
+  { text, path, name, ...stop }: WrittenStop,
+  whole: LabContent,
+  starter: Files,
+  setting: Setting,
+): LabContent | undefined {
+  const page = whole.pages.find(({ step }) => step?.id === stop.step);
+  // A teacher may have edited the handout.
+  if (page?.step === undefined) return undefined;
+  const preface = renderText(text, '', { ...setting, starter }).html;
+  const step = { ...page.step, points: 0, preface, opensAt: [{ path, name, nth: 0 }] };
+  const tests = whole.parts.flatMap((part) => part.tests).filter(({ id }) => step.tests.includes(id));
+  return {
+    ...whole,
+    stop,
+    starter,
+    pages: [{ ...page, step }, ...whole.pages.filter(({ anchors }) => anchors.includes(LIMITS_ANCHOR))],
+    parts: [{ id: step.part, title: stop.title, tests: tests.map((test) => ({ ...test, points: 0 })) }],
+  };
+}
