@@ -94,7 +94,9 @@ test('a failure comes with its type error, its swallowed error and its prints', 
   await tab.run('raft/0/three-servers');
   await tab.text('.type-errors', 'does not exist');
   await tab.text('.results .evidence', 'caught TypeError');
-  expect(await tab.text('.results', 'What some of your lines did')).toMatch(/ → .*raft\.ts:\d+/s);
+  expect(await tab.text('.results', 'What some of your lines did')).toMatch(
+    /left at .*voteGranted.*raft\.ts:\d+/,
+  );
   await tab.text('.results .prints', '<b>asked</b>');
 });
 
