@@ -87,11 +87,33 @@ const HEAD =
 
 /** Generates the page that describes every file format from the schemas. */
 export function schemaPage(): string {
-  return [HEAD, ...FORMATS.map(describeFormat)].join('\n');
+  const described: Described = new Map();
+  return [HEAD, ...FORMATS.map((format) => describeFormat(format, described))].join('\n');
 }
 
-function describeFormat({ version, what, schema }: Format): string {
-  return `## ${version}\n\n${what}\n\n${fieldsOf(toNode(z.toJSONSchema(schema)), 0).join('\n')}\n`;
+/** Maps the fields of an object to the place where the page lists them. */
+type Described = Map<string, string>;
+
+/** An object with more lines than this is described only once. */
+const REPEATED_LINES = 4;
+
+function describeFormat({ version, what, schema }: Format, described: Described): string {
+  const lines = fieldsOf(toNode(z.toJSONSchema(schema)), 0);
+  const path: string[] = [];
+  for (const [i, line] of lines.entries()) {
+    const indent = line.indexOf('-');
+    path.splice(indent / 2, Infinity, line.split('`')[1] ?? '');
+    const count = [...lines.slice(i + 1), '-'].findIndex((next) => next.indexOf('-') <= indent);
+    if (count <= REPEATED_LINES) continue;
+    const fields = lines
+      .slice(i + 1, i + 1 + count)
+      .map((one) => one.slice(indent))
+      .join();
+    const place = described.get(fields);
+    if (place !== undefined) lines.splice(i + 1, count, `${' '.repeat(indent + 2)}- the fields of ${place}`);
+    else described.set(fields, `\`${path.join('.')}\` in [${version}](#${version.replace('/', '')})`);
+  }
+  return `## ${version}\n\n${what}\n\n${lines.join('\n')}\n`;
 }
 
 /** The part of JSON Schema that our schemas use. */
