@@ -122,7 +122,10 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   const { host } = await startNode(parent, settings);
   const peers = settings.place.group.servers.filter((id) => id !== settings.id);
   const { restored, place } = settings;
-  const earlier = await readParts(restored, place.group.name);
+  const earlier = await readParts(restored, place.group.name).catch((error: Error) => {
+    // A refusal would also stop the running servers, which may hold the last good copy.
+    throw new Error(`${error.message} Put back a copy, or take a backup before the cluster stops.`);
+  });
   const roster = await enroll(host, settings, earlier.length, parent);
   const meter = new UsageMeter(settings.maxBytes);
   const recorder = new Recorder(meter);

@@ -94,6 +94,8 @@ export interface ClusterEvents {
   died?(id: NodeId, ending: Ending): void;
   /** A server has lost its disk. It rejoins with an empty one after the next election. */
   diskLost?(id: NodeId): void;
+  /** A server of a user's Dynamo has lost its disk, so it isn't started. */
+  keptDown?(id: NodeId): void;
   /** A server's disk is damaged, lost or new. The event repeats while the server waits. */
   recovery?(id: NodeId, recovery: Recovery): void;
   /** The servers of a new group were started, or those of a removed group were stopped. */
@@ -290,8 +292,8 @@ class ClusterRun {
       started: (id, pid) => events?.started?.(id, pid),
       ended: (id, ending) => this.#noteEnd(id, ending),
     };
-    const isWhole = options.machines === undefined && options.system !== 'dynamo';
-    this.#lostDisks = new LostDisks(options.data, isWhole ? topology.groups : []);
+    const whole = options.machines === undefined ? topology.groups : [];
+    this.#lostDisks = new LostDisks(options.data, whole, options.system === 'dynamo');
     if (program === undefined) {
       this.#processes = new Embedded(processOptions, (error) => this.#fail(error));
       return;
@@ -350,9 +352,16 @@ class ClusterRun {
 
   /** Starts a process if it should run. */
   #start(settings: Settings): void {
-    const prepare = (): Settings => {
+    const { system, code, events } = this.#options;
+    const prepare = (): Settings | undefined => {
       if (settings.role !== 'server') return settings;
-      return { ...settings, hasLostDisk: this.#lostDisks.mustReplace(settings.id, settings.place.group) };
+      const { id, place } = settings;
+      if (system !== 'dynamo')
+        return { ...settings, hasLostDisk: this.#lostDisks.mustReplace(id, place.group) };
+      if (code[system]?.source === 'reference' || !this.#lostDisks.mustStayDown(id, place.group))
+        return settings;
+      this.#failedStarts.set(id, MAX_FAILED_STARTS);
+      return void events?.keptDown?.(id);
     };
     this.#processes.start(settings.id, () =>
       this.#shouldRun(settings.id) ? this.#failing(prepare) : undefined,
@@ -416,6 +425,7 @@ class ClusterRun {
         this.#failing(() => this.#lostDisks.noteStarted(id));
         return this.#lookForLeaders();
       case 'listening':
+        if (this.#options.system === 'dynamo') this.#failing(() => this.#lostDisks.noteStarted(id));
         return events?.listening?.(news.port, id);
       case 'answered':
         this.#answered.set(id, news);

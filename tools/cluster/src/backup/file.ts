@@ -95,31 +95,40 @@ export interface CheckedBackup {
  * @throws {@link ClusterRefused} if the file is damaged or isn't a backup.
  */
 export async function checkBackup(file: string): Promise<CheckedBackup> {
+  return { file, header: (await readVerified(file)).header };
+}
+
+/** Reads one group's entries from a backup, and verifies its checksum. */
+export async function readGroup(file: string, group: string): Promise<Uint8Array[]> {
+  const { data } = await readVerified(file, group);
+  if (data === undefined) throw new ClusterRefused(`${file} has no data for ${group}.`);
+  return splitEntries(data);
+}
+
+/** Returns the same bytes that it has hashed, because a second read could differ. */
+async function readVerified(
+  file: string,
+  group?: string,
+): Promise<{ header: BackupHeader; data: Buffer | undefined }> {
   return reading(file, async (input, size) => {
-    const { header, start } = await readHeader(input, file);
-    const end = start + header.groups.reduce((sum, { bytes }) => sum + bytes, 0);
+    const { header, head } = await readHeader(input, file);
+    const end = head.length + header.groups.reduce((sum, { bytes }) => sum + bytes, 0);
     if (size !== end + SUM_BYTES)
       throw new ClusterRefused(`${file} is damaged: it has ${size} bytes instead of ${end + SUM_BYTES}.`);
-    const hash = createHash('sha256');
-    for (let position = 0; position < end; position += CHUNK_BYTES)
-      hash.update(await readAt(input, position, Math.min(CHUNK_BYTES, end - position)));
+    const hash = createHash('sha256').update(head);
+    let position = head.length;
+    let data: Buffer | undefined;
+    for (const part of header.groups) {
+      if (part.group === group) hash.update((data = await readAt(input, position, part.bytes)));
+      else
+        for (let done = 0; done < part.bytes; done += CHUNK_BYTES)
+          hash.update(await readAt(input, position + done, Math.min(CHUNK_BYTES, part.bytes - done)));
+      position += part.bytes;
+    }
     const sum = (await readAt(input, end, SUM_BYTES)).toString('latin1');
     if (sum !== `${hash.digest('hex')}\n`)
       throw new ClusterRefused(`${file} is damaged: its checksum does not match.`);
-    return { file, header };
-  });
-}
-
-/** Reads one group's entries from a backup. */
-export async function readGroup(file: string, group: string): Promise<Uint8Array[]> {
-  return reading(file, async (input) => {
-    const { header, start } = await readHeader(input, file);
-    let position = start;
-    for (const part of header.groups) {
-      if (part.group === group) return splitEntries(await readAt(input, position, part.bytes));
-      position += part.bytes;
-    }
-    throw new ClusterRefused(`${file} has no data for ${group}.`);
+    return { header, data };
   });
 }
 
@@ -140,7 +149,7 @@ async function reading<T>(file: string, read: (input: FileHandle, size: number) 
 async function readHeader(
   input: FileHandle,
   file: string,
-): Promise<{ readonly header: BackupHeader; readonly start: number }> {
+): Promise<{ readonly header: BackupHeader; readonly head: Buffer }> {
   const text = (await readAt(input, 0, MAX_HEADER_BYTES)).toString('latin1');
   if (!text.startsWith(FIRST_LINE)) throw new ClusterRefused(`${file} is not a Lockstep backup.`);
   const end = text.indexOf('\n', FIRST_LINE.length);
@@ -149,7 +158,7 @@ async function readHeader(
       Buffer.from(text.slice(FIRST_LINE.length, end), 'latin1').toString(),
     ) as BackupHeader;
     if (end > 0 && header.groups.every(({ bytes }) => Number.isSafeInteger(bytes) && bytes >= 0))
-      return { header, start: end + 1 };
+      return { header, head: Buffer.from(text.slice(0, end + 1), 'latin1') };
   } catch {
     // Fall through, and report the header as damaged.
   }

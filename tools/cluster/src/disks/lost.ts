@@ -27,11 +27,13 @@ export class LostDisks {
   readonly #made: Set<NodeId>;
 
   /** @param groups the groups that run entirely in this folder. If the list is gone, one disk speaks for its group. */
-  constructor(data: string, groups: readonly ReplicaGroup[]) {
+  constructor(data: string, groups: readonly ReplicaGroup[], isDynamo: boolean) {
     this.#data = data;
     const list = join(data, DISKS_MADE);
     const used = groups.flatMap(({ servers }) => (servers.some((id) => this.#hasDisk(id)) ? servers : []));
-    if (!existsSync(list)) writeFileSync(list, used.join('\n'), { flush: true });
+    // Up to 1.6.0, Dynamo's list stayed empty. The line break keeps a new list from looking like that.
+    if (!existsSync(list) || (isDynamo && readFileSync(list).length === 0))
+      writeFileSync(list, `\n${used.join('\n')}`, { flush: true });
     this.#made = new Set(readFileSync(list, 'utf8').split('\n'));
   }
 
@@ -62,6 +64,20 @@ export class LostDisks {
           'folder.',
       );
     return true;
+  }
+
+  /**
+   * True if a server of a user's Dynamo has lost its disk. The lab never takes a disk away, so correct code would
+   * reuse its counters, and the others would ignore its new writes.
+   *
+   * @throws {@link ClusterRefused} if no server is left.
+   */
+  mustStayDown(id: NodeId, { servers }: ReplicaGroup): boolean {
+    if (servers.every((each) => this.isLost(each)))
+      throw new ClusterRefused(
+        'All disks are gone. For an empty cluster, choose another folder with --data.',
+      );
+    return this.isLost(id);
   }
 
   #hasDisk(id: NodeId): boolean {

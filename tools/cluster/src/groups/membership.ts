@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { keepFile } from '../backup/file.ts';
 import { ClusterRefused } from '../messages.ts';
 
@@ -31,8 +32,12 @@ export function runningGroups({ members, changing }: Membership): readonly numbe
 /** Reads the groups from a cluster's folder, if they have ever changed there. */
 export async function readMembership(data: string): Promise<Membership | undefined> {
   const file = join(data, FILE);
+  if (!existsSync(file)) return undefined;
   try {
-    return existsSync(file) ? (JSON.parse(await readFile(file, 'utf8')) as Membership) : undefined;
+    const { checksum, ...membership } = JSON.parse(await readFile(file, 'utf8'));
+    // Up to 1.6.0, the file had no checksum.
+    if (checksum === undefined || checksum === crc32(JSON.stringify(membership))) return membership;
+    throw new Error('its checksum does not match');
   } catch (error) {
     throw new ClusterRefused(`${file} can't be read: ${(error as Error).message}.`);
   }
@@ -41,6 +46,7 @@ export async function readMembership(data: string): Promise<Membership | undefin
 /** Stores the groups atomically and durably. */
 export async function writeMembership(data: string, membership: Membership): Promise<void> {
   const file = join(data, FILE);
-  await writeFile(`${file}.new`, `${JSON.stringify(membership)}\n`);
+  const checksum = crc32(JSON.stringify(membership));
+  await writeFile(`${file}.new`, `${JSON.stringify({ ...membership, checksum })}\n`);
   await keepFile(`${file}.new`, file);
 }

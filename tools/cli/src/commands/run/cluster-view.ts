@@ -76,6 +76,11 @@ export class ClusterView implements ClusterEvents {
     this.#say(`${id} stopped and will be restarted: ${describeEnding(ending)}`);
   }
 
+  keptDown(id: string): void {
+    this.#say(`${id} has lost its disk and stays down: on an empty disk, your Dynamo could lose new writes`);
+    this.#say('to run all servers again, put that disk back and restart, or choose a new folder with --data');
+  }
+
   recovery(id: string, recovery: Recovery): void {
     if (recovery.step === 'damaged') this.damaged.add(id);
     else this.damaged.delete(id);
@@ -150,10 +155,13 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
     case 'upgrade':
       return said(io, `${id} is waiting for you to upgrade Lockstep on ${servers}`);
     case 'majority':
-      return said(
-        io,
-        `${servers} have no data, so ${id} can't rejoin: restore a backup into new folders on all nodes`,
-      );
+      return [
+        said(
+          io,
+          `${servers} have no data, so ${id} can't rejoin: restore a backup into new folders on all nodes`,
+        ),
+        said(io, 'if the cluster has never served, stop all nodes and remove all their folders instead'),
+      ].join('\n');
     case 'agreement':
       return said(io, `${id} is waiting for the others to accept its new disk`);
     case 'election':
