@@ -47,6 +47,8 @@ export class Audit {
   readonly intended: readonly string[];
   readonly findings: Findings;
   usesGlobals = false;
+  /** The first crash. It counts even if the script has just ended. */
+  crash: Violation | undefined;
 
   constructor({ intended = [], confirmed, findings }: Subject, isRecorded: boolean) {
     this.findings = findings;
@@ -75,6 +77,7 @@ export class Audit {
   /** Fails the run in a thread of its own, so that the user's code can't catch the failure. */
   end(violation: Violation, origin?: unknown): void {
     const { world } = this;
+    if (violation.kind === 'crash') this.crash ??= this.at(origin, violation);
     void world?.spawn(() => world.fail(this.at(origin, violation)));
   }
 

@@ -12,6 +12,7 @@ import workers from 'node:worker_threads';
 import { TOOLING } from './errors.ts';
 import { CLOCKS, dateMs, FUNCTIONS, uptimeMs, type Machine } from './globals/functions.ts';
 import { timerOf } from './globals/timers.ts';
+import { noteRealWork } from './real-work.ts';
 
 // Jest fixes a module's named exports at its first `import`, so we leave that import to `loadLibrary`.
 const builtin = createRequire(process.execPath);
@@ -25,6 +26,7 @@ const TIME =
 const TIMER = 'cluster.sleep()';
 const DISK = 'host.disk, or read the file before you call simulate()';
 const NETWORK = 'host.serve() and host.peer()';
+const CRASH = 'cluster.crash() in the script, or throw an error';
 
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate'];
 const CLEARS = ['clearTimeout', 'clearInterval', 'clearImmediate'];
@@ -58,6 +60,19 @@ const TRAPPED: readonly (readonly [prefix: string, owner: object, names: string[
   ['dns.', dns.promises, functionsOf(dns.promises), NETWORK],
   ['child_process.', childProcess, functionsOf(childProcess), 'another node'],
   ['', workers, ['Worker'], 'another node'],
+  ['process.', process, ['exit', 'reallyExit', 'abort', 'execve'], CRASH],
+];
+
+/** These start real work without creating an asynchronous resource. */
+const UNANNOUNCED: readonly (readonly [prefix: string, owner: object, names: string[]])[] = [
+  ['BroadcastChannel.', workers.BroadcastChannel.prototype, ['postMessage']],
+  ['MessagePort.', workers.MessagePort.prototype, ['postMessage']],
+  ['Atomics.', Atomics, ['waitAsync']],
+  [
+    'WebAssembly.',
+    Object(Reflect.get(globalThis, 'WebAssembly')),
+    ['compile', 'compileStreaming', 'instantiate', 'instantiateStreaming'],
+  ],
 ];
 
 /** These parts of Node only pass on the user's call. */
@@ -83,7 +98,7 @@ export async function withTraps<Result>(body: () => Promise<Result>): Promise<Re
   if ('clock' in setImmediate || setImmediate.name.startsWith('bound #'))
     throw new Error('simulate() has its own virtual time. Turn the fake timers off.');
   if (users++ === 0) {
-    restorers = TRAPPED.flatMap(([prefix, owner, names, instead]) =>
+    restorers = [...TRAPPED, ...UNANNOUNCED].flatMap(([prefix, owner, names, instead]) =>
       names.flatMap((name) => trap(owner, name, prefix + name, instead) ?? []),
     );
     restorers.push(trapTimeOrigin());
@@ -146,8 +161,8 @@ export function isSimulating(): boolean {
   return report !== undefined;
 }
 
-/** Wraps a function, and returns a way to undo that. */
-function trap(owner: object, name: string, label: string, instead: string): (() => void) | undefined {
+/** Wraps a function, and returns a way to undo that. Without `instead`, a call goes ahead and counts as real work. */
+function trap(owner: object, name: string, label: string, instead?: string): (() => void) | undefined {
   const real: unknown = Reflect.get(owner, name);
   if (typeof real !== 'function') return undefined;
   const simulated = FUNCTIONS[label];
@@ -178,8 +193,10 @@ function trapTimeOrigin(): () => void {
 }
 
 /** Returns the node that answers a call, or `undefined` if the real function does. Throws if the call is forbidden. */
-function machineFor(label: string, instead: string, callee: Function): Machine | undefined {
+function machineFor(label: string, instead: string | undefined, callee: Function): Machine | undefined {
+  if (instead === CRASH && isSimulating()) refuseExit(label);
   if ((report ?? running) === undefined || isCalledByTooling(callee)) return undefined;
+  if (instead === undefined) return void noteRealWork(label);
   if (running !== undefined && label in (isLooking ? CLOCKS : FUNCTIONS)) {
     if (isLooking) return running;
     running.onUse();
@@ -190,6 +207,11 @@ function machineFor(label: string, instead: string, callee: Function): Machine |
   const advice =
     isLooking && !(label in CLOCKS) ? 'Conditions and inspect() must not change anything' : `Use ${instead}`;
   return refuse(`${label}() isn't simulated${isLooking ? ' here' : ''}. ${advice}.`, callee);
+}
+
+/** Refuses a call that could end the process, even if Node or the test runner makes it. */
+export function refuseExit(label: string): never {
+  return refuse(`${label}() isn't simulated. Use ${CRASH}.`, refuseExit);
 }
 
 function refuse(message: string, callee: Function): never {

@@ -15,8 +15,9 @@ import { brief } from './brief.ts';
 import { SimulatedCluster } from './cluster.ts';
 import { usersFrames } from './errors.ts';
 import { forwardingRejections } from './forward-rejections.ts';
-import type { Machine } from './globals/functions.ts';
+import { dateOffsets, type Machine } from './globals/functions.ts';
 import { guarded, isSimulating, runOn } from './guard.ts';
+import { keepingProcess } from './keep-process.ts';
 import { OpenRejections } from './open-rejections.ts';
 import { REAL_WORK, realWork, takeRealWork, watchingRealWork } from './real-work.ts';
 import { findBadPrefix, type BadPrefix, type Entry } from './history.ts';
@@ -93,13 +94,14 @@ async function execute(
     if (!isSimulating() && !audit.isIntended(REAL_WORK))
       subject.onEscape(choice.seed, realWork(node, origin ?? new Error('resumed')));
   };
-  const { clients } = nodesOf(subject);
+  const { servers, clients } = nodesOf(subject);
+  const offsets = dateOffsets(choice.seed, [...servers, ...clients]);
   const lab: Lab<Boot, SimulatedCluster> = {
     ...LAB,
     parts: [{ id: OWN_PART, title: '', tests: [testOf(subject, audit)] }],
     extraNodes: () => clients.map((id) => ({ id, role: 'client' })),
     boot: (context) =>
-      start(subject, context, machines, {
+      start(subject, context, machines, offsets.get(context.host.id) ?? 0, {
         audit,
         needsAnswers: Boolean(subject.faults),
         noteActivity: (origin) => noteActivity(context.host.id, origin),
@@ -133,18 +135,25 @@ async function execute(
   const lastStates = cluster && hasStates ? statesOf(cluster) : [];
   const { suspectCrashes } = rejections;
   const { history = [], operationsDuringFaults = 0 } = cluster ?? {};
-  return { ...result, history, operationsDuringFaults, audit, suspectCrashes, thrown, lastStates };
+  const verdict = verdictOf(result, audit);
+  return { ...result, verdict, history, operationsDuringFaults, audit, suspectCrashes, thrown, lastStates };
+}
+
+function verdictOf({ verdict, simulatedMs }: RunResult, { crash }: Audit): Run['verdict'] {
+  return verdict.status === 'pass' && crash ? { ...crash, status: 'fail', atMs: simulatedMs } : verdict;
 }
 
 async function start(
   { server, client = server }: SimulationOptions,
   context: BootContext,
   machines: Map<NodeId, Machine>,
+  dateOffsetMs: number,
   watch: Omit<HostWatch, 'isAlive'>,
 ): Promise<Boot> {
   const { audit, noteActivity } = watch;
   const { id, clock, random } = context.host;
-  const machine = { id, clock, random, bootMs: clock.now(), onUse: () => void (audit.usesGlobals = true) };
+  const onUse = (): void => void (audit.usesGlobals = true);
+  const machine = { clock, random, bootMs: clock.now(), dateOffsetMs, onUse };
   machines.set(id, machine);
   runOn(machine);
   let boot: Boot | undefined;
@@ -166,8 +175,14 @@ function watchers(
   rejections: OpenRejections,
   machines: ReadonlyMap<NodeId, Machine>,
 ): Pick<RunOptions, 'guard' | 'onNodeEvent' | 'afterEvent'> {
+  const where = (): string => (audit.node === undefined ? 'In the script' : `On ${audit.node}`);
+  const uncaught = (error: unknown): void =>
+    audit.end(
+      { kind: 'crash', property: 'no crash', message: `${where()}, nothing caught ${brief(error)}` },
+      error,
+    );
   const refused = (error: Error): void => {
-    const message = `${audit.node === undefined ? 'In the script' : `On ${audit.node}`}, ${error.message}`;
+    const message = `${where()}, ${error.message}`;
     audit.end({ kind: 'crash', property: REAL_MACHINE, message }, error);
     // A condition may have asked a node that reads the time. If so, a second execution gets further.
     audit.findings.bindsClocks = true;
@@ -175,7 +190,9 @@ function watchers(
   return {
     guard(slice) {
       rejections.listen();
-      forwardingRejections(() => guarded(() => watchingRealWork(slice), refused));
+      forwardingRejections(() =>
+        guarded(() => keepingProcess(() => watchingRealWork(slice), uncaught), refused),
+      );
     },
     onNodeEvent(node) {
       audit.node = node;
@@ -183,8 +200,8 @@ function watchers(
     },
     afterEvent() {
       runOn(undefined);
-      const origin = takeRealWork();
-      if (origin !== undefined) audit.report(realWork(audit.node, origin));
+      const work = takeRealWork();
+      if (work !== undefined) audit.report(realWork(audit.node, work.origin, work.kind));
       audit.node = undefined;
       return true;
     },

@@ -156,6 +156,27 @@ test("a crash ends a node's timers and resets its uptime, and the date goes on",
   });
 });
 
+test("nodes' dates differ by 1 to 100 ms, in an order that the seed decides", async () => {
+  const orders = new Set<string>();
+  await simulate({
+    servers: 2,
+    clients: 1,
+    seeds: 40,
+    server: () => ({ date: Date.now() }),
+    client: () => ({ date: Date.now() }),
+    invariants: {
+      'close, but distinct'({ servers, clients }) {
+        const dates = [...servers, ...clients].map(({ date }) => date);
+        if (dates.length === 3)
+          orders.add(dates.map((date) => dates.filter((other) => other < date).length).join());
+        return new Set(dates).size === dates.length && Math.max(...dates) - Math.min(...dates) <= 100;
+      },
+    },
+    script: (cluster) => cluster.sleep(1),
+  });
+  expect(orders.size).toBe(6);
+});
+
 test("conditions and reports read each node's own date", async () => {
   const running = simulate({
     ...QUICK,

@@ -1,23 +1,41 @@
-/* Answers the usual functions for time and randomness from a node's Host. Dates and UUIDs are the same as in a lab. */
-import type { Host } from '@lockstep/api';
+/* Answers the usual functions for time and randomness from a node's Host. UUIDs are the same as in a lab. */
+import type { Host, NodeId } from '@lockstep/api';
 import { wallClockMs } from '@lockstep/simulator/suite';
-import { EPOCH_MS, wallClockOffsetMs } from '../../../../test-harness/runner/src/compartment/globals/date.ts';
+import { crc32 } from 'node:zlib';
+import { EPOCH_MS } from '../../../../test-harness/runner/src/compartment/globals/date.ts';
 import { makeUuid } from '../../../../test-harness/runner/src/compartment/globals/random.ts';
 import { firstTick, NodeTimer, ticks } from './timers.ts';
 
 /** One boot of a node. */
-export interface Machine extends Pick<Host, 'id' | 'clock' | 'random'> {
+export interface Machine extends Pick<Host, 'clock' | 'random'> {
   /** The clock's reading at the boot. */
   readonly bootMs: number;
+  /** See {@link dateOffsets}. */
+  readonly dateOffsetMs: number;
   /** Called whenever the node uses one of these functions. */
   readonly onUse: () => void;
 }
 
 type Simulated = (machine: Machine, ...args: never[]) => unknown;
 
+const MAX_OFFSET_MS = 100;
+
+/**
+ * Returns how many ms each node's date is ahead. It makes no choice in the run, so only code that reads a date is
+ * affected. The offsets differ, because code may seed a generator with its date.
+ */
+export function dateOffsets(seed: string, ids: readonly NodeId[]): Map<NodeId, number | undefined> {
+  const unused: number[] = [];
+  const take = (id: NodeId): number | undefined => {
+    if (unused.length === 0) unused.push(...Array(MAX_OFFSET_MS + 1).keys());
+    return unused.splice(crc32(`${id} ${seed}`) % unused.length, 1)[0];
+  };
+  return new Map(ids.map((id) => [id, take(id)]));
+}
+
 /** Returns the time of day, which goes on after a crash. */
-export const dateMs = ({ id, clock }: Machine): number =>
-  EPOCH_MS + wallClockOffsetMs(id) + wallClockMs(clock);
+export const dateMs = ({ dateOffsetMs, clock }: Machine): number =>
+  EPOCH_MS + dateOffsetMs + wallClockMs(clock);
 /** A real process never sees 0, and libraries use that for "not set". */
 export const uptimeMs = ({ clock, bootMs }: Machine): number => clock.now() - bootMs + 1;
 
