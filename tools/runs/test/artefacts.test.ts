@@ -8,7 +8,7 @@ const RUN = { test: 'raft/B/rejoin', seed: '1' };
 
 it.each([
   ['in full', 1000, 1e5, [RUN]],
-  ['thinly', 100_000, 1e7, [{ ...RUN, thinUntil: 98_500 }]],
+  ['thinly', 100_000, 1e7, [{ ...RUN, thinUntil: 98_500, samplesFloods: true }]],
   ['only in a replay', 500_000, 1e7, []],
   ['only in a replay', 1000, 1e9, []],
 ])('a timeout in Go is recorded %s after %i messages with %i bytes', async (_, messages, bytes, expected) => {

@@ -60,8 +60,8 @@ export interface AskedRun {
   readonly plan?: unknown;
   /** Plays this script in the playground. `test` is then only a name for messages. */
   readonly script?: Script;
-  /** The length of a failing run. A long one is recorded thinly. */
-  readonly events?: number | undefined;
+  /** How the run ended before. A long failure is recorded thinly. */
+  readonly known?: Pick<Outcome, 'events' | 'verdict'>;
 }
 
 /** The outcome of a run. */

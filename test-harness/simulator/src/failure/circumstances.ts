@@ -19,7 +19,7 @@ export function circumstancesOf(recording: Recording): Told[] {
 function gapsOf({ trace = [] }: Recording): Told[] {
   const total = trace.at(-1)?.sequence ?? 0;
   if (total - (trace[0]?.sequence ?? 1) < trace.length) return [];
-  const note = say('thinned', { count: total - trace.length, total });
+  const note = say('thinned', { count: trace.length, total });
   return [{ message: String(note), phrase: cutPhrase(note) }];
 }
 

@@ -49,6 +49,8 @@ export interface RunOptions {
   readonly record?: boolean;
   /** Until this many events have run, the trace leaves out most of the repeated ones. */
   readonly thinUntil?: number;
+  /** With `thinUntil`, explainers get only a sample of a flood's calls. */
+  readonly samplesFloods?: boolean;
   /** A range of virtual time that `thinUntil` doesn't apply to. */
   readonly fullRange?: { readonly fromMs: number; readonly toMs: number };
   /** Called during a long run with the act that it repeats most. It must not affect the run. */

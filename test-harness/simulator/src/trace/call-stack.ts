@@ -242,7 +242,7 @@ class WatchedFrame extends Frame {
   /** An expression has evaluated its last operand, and is about to make these changes. */
   watch<T>(operand: T, ...changes: readonly (readonly [site: number, probe: Probe | undefined])[]): T {
     this.#watcher.settle();
-    if (this.#watcher.log === undefined) return operand;
+    if (this.#watcher.ignores(changes[0]?.[0] ?? 0)) return operand;
     for (const [site, probe] of changes) {
       const { line = 0, change } = this.#stack.table.statements[site] ?? {};
       // Without a probe, we can't tell whether the change happens or throws.

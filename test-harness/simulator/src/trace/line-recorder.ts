@@ -82,17 +82,16 @@ export class LineRecorder {
     this.#watcher.skimmed = stack.table.statements.map(() => 0);
   }
 
-  /** A node's step begins. In an omitted step, we only follow the calls. */
+  /** A node's step begins. In an omitted step, we follow only calls and rare changes. */
   begin(node: NodeId, nowMs = 0, isOmitted = false): void {
     this.#stack.suspended = this.#suspended.get(node) ?? new Map<Frame, number>();
     this.#suspended.set(node, this.#stack.suspended);
     this.#stack.nowMs = nowMs;
     this.#node = node;
     this.#stack.top = this.#stack.message = undefined;
-    this.#watcher.isSkimming = isOmitted;
-    if (isOmitted) return;
     this.changes.step = { node, atMs: nowMs };
-    this.#watcher.begin(this.changes);
+    this.#watcher.begin(this.changes, isOmitted);
+    if (isOmitted) return;
     this.#hasEvents = false;
     this.#slot = { step: { ran: new Set(), actions: [] } };
     this.#stack.ran = this.#slot.step.ran;

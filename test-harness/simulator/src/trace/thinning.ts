@@ -1,4 +1,5 @@
 import type { RunOptions } from '../suite/run.ts';
+import type { Verdict } from '../suite/verdict.ts';
 
 /** A run with at most this many events is recorded in full. */
 const SHORT_RUN_EVENTS = 15_000;
@@ -18,12 +19,19 @@ const ALLOWANCE = { atFirst: 2000, share: 1 / 100 };
 /** The first few of any kind of event stay even without an allowance. */
 const ALWAYS_KEPT = 2;
 
-/** After this many similar calls without a pause, the record keeps one in 19. A prime doesn't lock onto a cycle. */
-const FLOOD = { calls: 300, pauseUs: 10_000, weight: 19 };
+/**
+ * After this many similar calls without a pause, the record keeps two in a row of every 37. A pair shows whether a
+ * reply leads to the next call, and a prime doesn't lock onto a cycle.
+ */
+const FLOOD = { calls: 300, pauseUs: 10_000, period: 37 };
 
-/** Returns the options for recording a run whose length is known. */
-export function thinningFor(events: number, lastEvents = 0): Pick<RunOptions, 'thinUntil'> {
-  return events > SHORT_RUN_EVENTS ? { thinUntil: events - Math.max(lastEvents, LAST_EVENTS) } : {};
+type Options = Pick<RunOptions, 'thinUntil' | 'fullRange' | 'samplesFloods'>;
+
+/** Returns the options for recording a run again. Any one message can be the cause of a safety violation. */
+export function thinningFor(events: number, verdict: Verdict, lastEvents = 0): Options {
+  if (events <= SHORT_RUN_EVENTS) return {};
+  const samplesFloods = verdict.status === 'pass' || verdict.kind !== 'safety';
+  return { thinUntil: events - Math.max(lastEvents, LAST_EVENTS), samplesFloods };
 }
 
 interface Moment {
@@ -37,13 +45,15 @@ type Counts = Record<'all' | 'second' | 'content' | keyof typeof KEPT_PER_SECOND
 export class Thinning {
   readonly #until: number;
   readonly #range: RunOptions['fullRange'];
+  readonly #samplesFloods: boolean;
   readonly #counts = new Map<string, Counts>();
   readonly #floods = new Map<string, { calls: number; lastUs: number }>();
   #kept = 0;
 
-  constructor(until: number, range?: RunOptions['fullRange']) {
-    this.#until = until;
-    this.#range = range;
+  constructor({ thinUntil = 0, fullRange, samplesFloods = false }: Options) {
+    this.#until = thinUntil;
+    this.#range = fullRange;
+    this.#samplesFloods = samplesFloods;
   }
 
   /** False where everything is recorded. */
@@ -77,11 +87,13 @@ export class Thinning {
 
   /** Returns how many calls this one stands for in the record. Explainers need all calls, except those of a flood. */
   weigh(key: string, isOmitted: boolean, { nowUs }: Moment): number {
+    if (!this.#samplesFloods) return 1;
     let flood = this.#floods.get(key);
     if (flood === undefined || nowUs - flood.lastUs >= FLOOD.pauseUs)
       this.#floods.set(key, (flood = { calls: 0, lastUs: nowUs }));
     flood.lastUs = nowUs;
     if (!isOmitted || ++flood.calls < FLOOD.calls) return 1;
-    return (flood.calls - FLOOD.calls) % FLOOD.weight === 0 ? FLOOD.weight : 0;
+    const turn = (flood.calls - FLOOD.calls) % FLOOD.period;
+    return turn === 1 ? FLOOD.period - 1 : Number(turn === 0);
   }
 }

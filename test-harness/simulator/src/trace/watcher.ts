@@ -23,8 +23,8 @@ interface Reading {
 /** How many changes one site can note in a step. A loop may make millions. */
 const MAX_REPEATS = 12;
 
-/** A function that was called this often, and never sent, wrote or waited, only computes. */
-const QUIET_CALLS = 100;
+/** In the steps that a trace leaves out, we stop watching a function or a change once it has run this often. */
+const COMMON = 100;
 
 /** How many lines of its stack a note keeps. */
 const MAX_LINES = 2;
@@ -40,19 +40,30 @@ export class Watcher {
   isReading = false;
   /** Set during a step that the trace leaves out. */
   isSkimming = false;
-  /** How often each function was called in such steps, by its first statement. */
+  /** How often each function or change has run in such steps, by its statement. */
   skimmed: number[] = [];
+  #isOmitted = false;
   readonly #counts = new Map<number | ChangeSite, number>();
   readonly #pending: (() => void)[] = [];
 
-  begin(log: ChangeLog): void {
+  begin(log: ChangeLog, isOmitted = false): void {
+    this.isSkimming = this.#isOmitted = isOmitted;
     this.log = log;
-    this.#counts.clear();
+    if (this.#counts.size > 0) this.#counts.clear();
   }
 
   /** True if a call needs no frame. Most calls only compute, and frames cost more than they do. */
   skips(start: number): boolean {
-    return this.isSkimming && (this.skimmed[start] = (this.skimmed[start] ?? 0) + 1) > QUIET_CALLS;
+    return this.isSkimming && this.#isCommon(start);
+  }
+
+  /** Code that polls does its real work in steps that the trace leaves out. So their rare changes still count. */
+  ignores(site: number): boolean {
+    return this.log === undefined || (this.#isOmitted && this.#isCommon(site));
+  }
+
+  #isCommon(statement: number): boolean {
+    return (this.skimmed[statement] = (this.skimmed[statement] ?? 0) + 1) > COMMON;
   }
 
   /** A fact names a line of this function, so it always gets a frame. */
@@ -62,7 +73,7 @@ export class Watcher {
 
   /** The code has left at the condition on this line, or has skipped its branch. */
   decided(frame: Frame, kind: CodeNote['kind'], line: number): void {
-    if (this.log !== undefined && this.#count(line) === 1)
+    if (this.log !== undefined && !this.#isOmitted && this.#count(line) === 1)
       this.log.add({ kind, stack: stackAt(frame, line) });
   }
 

@@ -38,8 +38,8 @@ const ENGLISH = {
   'repeated call': '{node} called {method} {count} times in {time} of virtual time{at}.',
   'repeated timer': '{node} set a {ms} ms timer {count} times in {time} of virtual time{at}.',
   thinned: [
-    'This run is long, so {count} of its {total} events have no details here. ',
-    '`lockstep replay` shows any range with --from and --to.',
+    "This run is long, so we recorded {count} of its {total} events in detail, and a flood's counts may be estimates. ",
+    'A replay shows any range with --from and --to.',
   ],
   // Messages.
   request: '{method} {body}',

@@ -147,6 +147,7 @@ export class CallFailure extends NodeWork {
         say('unavailable', { method: name, node: callee.id }),
       );
       if (fact !== undefined) world.facts?.waits.timedOut(fact);
+      else world.facts?.waits.wakes();
     }
     this.#call.fail('unavailable', `no reply to ${this.#call.name} from ${this.#call.callee.id}`);
   }

@@ -360,7 +360,7 @@ class TimerWork extends NodeWork {
       world.recorder?.lines?.timerFires(this.#setBy);
       world.cause = world.trace('timer', this.node.id, text);
     }
-    if (this.#owner.hasScheduler && this.#work === undefined) world.facts?.waits.schedulerWakes();
+    if (this.#owner.hasScheduler && this.#work === undefined) world.facts?.waits.wakes();
     world.facts?.waits.end(this);
   }
 }

@@ -204,6 +204,7 @@ export abstract class Message extends NodeWork {
   traceDelivery(world: World): void {
     if (world.recorder === undefined) return;
     world.cause = this.record(world, 'deliver');
+    if (this.call.weight === 0) world.facts?.waits.wakes();
     if (!this.isOmitted(world))
       world.states?.received(this.node.id, this.content, this.textIn(world.recorder));
   }

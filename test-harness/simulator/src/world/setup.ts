@@ -54,8 +54,8 @@ export function buildWorld(
   engine: Engine,
   isExplained: boolean,
 ): World {
-  const { record, inspect, behaviors, implementation, thinUntil, fullRange, onRepeat } = options;
-  const thinning = thinUntil === undefined ? undefined : new Thinning(thinUntil, fullRange);
+  const { record, inspect, behaviors, implementation, thinUntil, onRepeat } = options;
+  const thinning = thinUntil === undefined ? undefined : new Thinning(options);
   const world = new World({
     chooser,
     engine,

@@ -57,8 +57,8 @@ export class WaitLog {
     this.#wake(wait, { node: wait.node, atMs: this.#world.nowUs / 1000, event: this.#world.cause });
   }
 
-  /** The current event is the timer of a node's own scheduler. */
-  schedulerWakes(): void {
+  /** The current event ends no recorded wait: it's a scheduler's timer, or a sample has left out its call. */
+  wakes(): void {
     this.#woken = { sequence: this.#world.sequence, event: this.#world.cause };
   }
 

@@ -79,7 +79,7 @@ it('a thin recording has every event of the range that was asked for', async () 
 
 it("a report estimates a flood's calls from a sample, and says so", async () => {
   const run = toyRun(steady, (world) => world.sleep(9000), { budget: { messages: 4000 } });
-  const result = await runSimulation({ ...run, record: true, inspect: true, thinUntil: Infinity });
+  const result = await runSimulation({ ...run, record: true, inspect: true, thinUntil: Infinity, samplesFloods: true });
   assert(result.verdict.status === 'fail');
   const { profile, rows } = describeFailure({
     verdict: result.verdict,
@@ -91,7 +91,7 @@ it("a report estimates a flood's calls from a sample, and says so", async () => 
     ['vote', 10],
   ]);
   expect(rows.map(({ text }) => text).join()).toMatch(
-    /typically 1\.0 ms apart.*estimates.*have no details here/,
+    /typically 1\.0 ms apart.*events in detail.*estimates/,
   );
 });
 

@@ -8,12 +8,6 @@ import { citedPlaces, isNear } from './places.ts';
 import type { Subject } from './subjects.ts';
 import type { TableRow } from './table.ts';
 
-/** Recording a flood takes minutes, so a run with more events is stopped. */
-const MAX_EVENTS = 15_000;
-
-/** The search for a failing run gives up once it has stopped this many. */
-const MAX_STOPPED = 2;
-
 /** These sentences only wrap another. */
 const WRAPPERS = ['explain/summary', 'explain/sentences', 'explain/with a line'];
 
@@ -47,7 +41,7 @@ export async function reportOn(subject: Subject, children: Children, stored?: Ta
   const known = runs.filter(({ test, seed }) => test.id === stored?.test && seed === stored.seed);
   const [failure, run] = await firstFailure(loaded, [...new Set([...known, ...runs])], children);
   if (failure === undefined || run === undefined) {
-    const sentence = `(Not recorded: found no run that fails within ${MAX_EVENTS} events.)`;
+    const sentence = '(Not recorded: found no run that fails.)';
     return { row: { id, test: '-', seed: '-', near: '-', places: '-', rule: '-', sentence }, text: sentence };
   }
   const printed = print(failure);
@@ -79,15 +73,12 @@ async function firstFailure(
   runs: Subject['runs'],
   { plain, recording }: Children,
 ): Promise<[Failure | undefined, Row] | []> {
-  let stopped = 0;
   for (const { test, seed } of runs) {
-    const job = { ...jobBase(loaded), runs: [{ test: test.id, seed, maxEvents: MAX_EVENTS }] };
+    const job = { ...jobBase(loaded), runs: [{ test: test.id, seed }] };
     const { rows, internalError } = await engine.runJob(job, () => undefined, { keeper: plain });
     const [row] = rows;
     if (row === undefined) throw new Error(internalError ?? `${test.id} gave no result`);
-    const isStopped = row.counters.events >= MAX_EVENTS;
-    if (isStopped && ++stopped === MAX_STOPPED) break;
-    if (isStopped || row.verdict.status === 'pass') continue;
+    if (row.verdict.status === 'pass') continue;
     const { failures, defect } = await recordFailures(engine, loaded, [test], [row], { keeper: recording });
     if (defect !== undefined) throw new Error(defect);
     return [failures[0], row];

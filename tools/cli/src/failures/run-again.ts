@@ -63,7 +63,7 @@ async function runWithLines(
   asked: AskedRun,
   loaded: Loaded,
   options: RunAgainOptions,
-  known?: Pick<Failure, 'traceHash' | 'events'>,
+  known?: Pick<Failure, 'traceHash' | 'events' | 'verdict'>,
 ): Promise<Row | undefined> {
   const isReference = loaded.source.kind === 'reference';
   const first =
@@ -71,7 +71,7 @@ async function runWithLines(
       ? undefined
       : await runOnce(asked, loaded, options, { inspect: true, record: false });
   const hash = (known ?? first)?.traceHash;
-  const thin = { ...asked, ...thinningOf(known?.events ?? first?.counters.events ?? 0, options) };
+  const thin = { ...asked, ...thinningOf(known ?? (first && { ...first, events: first.counters.events }), options) };
   const run = (settings?: Settings): Promise<Row | undefined> =>
     runOnce(thin, loaded, options, { inspect: true, ...settings });
   if (isReference) return run();
@@ -82,11 +82,11 @@ async function runWithLines(
   return plain?.traceHash === traced?.traceHash ? traced : plain;
 }
 
-function thinningOf(events: number, { listing }: RunAgainOptions): Partial<AskedRun> {
-  if (listing === undefined) return {};
+function thinningOf(run: (Pick<Row, 'verdict'> & Pick<Failure, 'events'>) | undefined, { listing }: RunAgainOptions): Partial<AskedRun> {
+  if (run === undefined || listing === undefined) return {};
   const { window, last = 0 } = listing;
   const fullRange = window && { ...window, toMs: Math.min(window.toMs, Number.MAX_VALUE) };
-  return { ...thinningFor(events, EVENTS_PER_ROW * last), ...(fullRange && { fullRange }) };
+  return { ...thinningFor(run.events, run.verdict, EVENTS_PER_ROW * last), ...(fullRange && { fullRange }) };
 }
 
 type Settings = Pick<Job, 'areFinite' | 'debug' | 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;

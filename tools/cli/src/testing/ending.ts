@@ -61,7 +61,7 @@ export async function showEnd(
   } of labs)
     notePassed(loaded, updatePassed(readSteps(lab), passedBy(loaded), report.tests));
   if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
-  if (signal.aborted) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
+  if (signal.aborted && labs.some(({ rows }) => rows.length > 0)) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
   const failed =
     labs.find(({ failures }) => failures.length > 0) ?? labs.find(({ status }) => status !== EXIT.ok);
   if (failed === undefined)

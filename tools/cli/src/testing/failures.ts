@@ -19,6 +19,9 @@ const AFTER_INTERRUPT_MS = 10_000;
 /** If a recording takes longer than this, the verdict's own sentence comes first. */
 const PATIENCE_MS = 1000;
 
+/** Only a busy machine delays the report on a shorter run, and a verdict alone may point at the wrong node. */
+const TINY_EVENTS = 2000;
+
 /** Records the failure to start with, and prints its report, unless that is done. */
 export async function explainFirst(
   io: Io,
@@ -88,7 +91,9 @@ export async function saveFailures(
   };
   const what = failing.length === 1 ? `recording ${failing[0]?.test}` : 'recording the failures';
   const progress = new Progress(io, said(io, what));
-  const known = isRecorded && failing[0] !== undefined ? earlyReport(io, failing[0]) : [];
+  const [first] = isRecorded ? failing : [];
+  const isTiny = first === undefined || (first.traceHash !== '' && first.counters.events < TINY_EVENTS);
+  const known = isTiny ? [] : earlyReport(io, first);
   const timer = setTimeout(() => known.forEach((line) => progress.above(line)), PATIENCE_MS);
   const failures = await record().finally(() => (clearTimeout(timer), progress.end()));
   const ordered = failing.flatMap((row) => failures.filter(({ test }) => test.id === row.test));

@@ -88,7 +88,7 @@ export async function testOnce(
     (options.bail || signal.aborted) && report.tests.some(({ runs }) => runs.length < seeds.length);
   const listed = isPartial ? report.tests.map(withoutPoints) : report.tests;
   if (explained !== undefined) showStepSummary(io, explained.failure, report.tests);
-  else
+  else if (rows.length > 0 || !signal.aborted)
     showSuite(io, loaded.lab, listed.filter(isShown), failing, {
       isFolded,
       isNamed: namesTests(options),

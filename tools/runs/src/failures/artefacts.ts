@@ -239,7 +239,7 @@ async function record(
       seed,
       // A run that came from a search may not have its seed's plan.
       ...(overrides && { overrides, plan }),
-      ...thinningFor(counters.events),
+      ...thinningFor(counters.events, row.verdict),
     };
   });
   // Calling `inspect()` takes time and doesn't affect verdicts, so only recorded runs do it.

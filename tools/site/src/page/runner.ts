@@ -118,7 +118,7 @@ export class Runner {
     this.#traced ??= loadCompiler().then((loaded) => loaded.compile(name, files, entry, true));
     const [plain, code] = await Promise.all([unrecorded ?? this.run(asked, false), this.#traced]);
     const traced =
-      plain.isFatal === true ? undefined : await this.run({ ...asked, events: plain.events }, true, code);
+      plain.isFatal === true ? undefined : await this.run({ ...asked, known: plain }, true, code);
     return traced?.traceHash === plain.traceHash ? traced : this.run(asked, true);
   }
 

@@ -92,7 +92,7 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
           plan,
           ...(overrides && { overrides }),
           ...(testFrames && { testFrames }),
-          ...thinningFor(asked.events ?? 0),
+          ...(asked.known && thinningFor(asked.known.events ?? 0, asked.known.verdict)),
           ...common,
         };
         const { probe, chosen } = chooseLayers(lab, test, loaded);

@@ -88,7 +88,7 @@ export function profileCount(run: FailedRun<unknown>, layers: readonly string[])
   const isPartial = factsOf(run, 'gap').some(({ atMs }) => atMs >= fromMs);
   // Two times without a node limit the timeline to the measured period.
   const period = {
-    evidence: [isSampled ? say('sampled', {}) : isPartial && say('partial', {})],
+    evidence: [isPartial && !isSampled && say('partial', {})],
     events: [{ atMs: fromMs }, { atMs: toMs }],
   };
   const writes = items.filter((item) => item.kind === 'wrote');
@@ -227,7 +227,7 @@ function rate({ calls: all, earlier }: Calls): Remark {
   const [calls = all] = largestFirst(all, ({ node, to }) => `${node} ${to}`);
   const call = calls[calls.length >> 1] ?? calls[0];
   const isUsual = (test: (one: Sent, before: Sent | undefined) => boolean): boolean =>
-    2 * calls.filter((one, i) => test(one, calls[i - 1])).length > calls.length;
+    2 * countOf(calls.filter((one, i) => test(one, calls[i - 1]))) > countOf(calls);
   const gaps = calls.slice(1).map(({ atMs }, i) => (atMs - (calls[i]?.atMs ?? 0)) / (calls[i]?.weight ?? 1));
   const reasons = [
     say('rate/gap', { gap: formatMs(gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? 0) }),

@@ -54,7 +54,6 @@ export const PROFILE = sentences('profile', {
   // Evidence.
   example: 'For example, {call}',
   'by node': 'Bytes on each disk: {nodes, }.',
-  sampled: 'These figures are estimates from a sample of the calls.',
   partial: 'These figures leave out some messages, because there were too many to record.',
 });
 

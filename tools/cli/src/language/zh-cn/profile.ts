@@ -52,6 +52,5 @@ export const PROFILE: Translation<typeof ENGLISH> = {
   'one key': '在 {node} 的磁盘上，"{key}" 占 {bytes} 字节{part}。',
   example: '例如，{call}',
   'by node': '各磁盘的字节数：{nodes、}。',
-  sampled: '以上数字是根据调用的抽样估算的。',
   partial: '消息太多，无法全部记录，以上数字只包含其中一部分。',
 };

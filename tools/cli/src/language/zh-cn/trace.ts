@@ -20,7 +20,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'repeated call': '{node} 在 {time} 的虚拟时间内调用了 {count} 次 {method}{at}。',
   'repeated timer': '{node} 在 {time} 的虚拟时间内设置了 {count} 次 {ms} ms 的定时器{at}。',
   thinned:
-    '这次运行很长，{total} 个事件中有 {count} 个在这里没有细节。`lockstep replay` 加上 --from 和 --to 可以显示任意一段。',
+    '这次运行很长，{total} 个事件中只详细记录了 {count} 个，消息洪流中的次数可能是估算值。重放时加上 --from 和 --to 可以显示任意一段。',
   'time passes': '等待结束',
   wakes: '在 {place} 等待了 {ms} ms',
   'passed on': '{call}',

@@ -29,7 +29,7 @@ export function System({
   const failedAtMs = cursor === opening && failure?.mistake !== undefined ? failure.atMs : undefined;
   const atUs = failedAtMs === undefined ? cursor.atUs : Math.round(failedAtMs * 1000);
   const still = useMemo(() => new Reel(film), [film]).at(atUs);
-  const time = formatTime(film.isSampled ? still.atUs : atUs, 1_000);
+  const time = formatTime(film.isSampled && failedAtMs === undefined ? still.atUs : atUs, 1_000);
   const { mistake, node } = failure ?? {};
   // A page opens at the step that decided the failure, which may come just before the verdict.
   const openingUs = useMemo(() => run.steps[firstStep(run)]?.opener.atUs ?? 0, [run]);
