@@ -7,7 +7,7 @@ test('the queue is linearizable', async () => {
   await simulate({
     server: startServer,
     client: startClient,
-    clients: 3,
+    clients: 4,
     model: queue,
     faults: 'harsh',
     async script(cluster) {
@@ -20,7 +20,12 @@ test('the queue is linearizable', async () => {
         backlog--;
         return cluster.record({ op: 'dequeue', key: 'q' }, () => cluster.client(id).dequeue());
       };
-      const work = (id: string) => () => (backlog < cluster.draw.integer(3, 6) ? produce(id) : consume(id));
+      // c4 only dequeues. The pauses expose bugs that need an idle server.
+      const work = (id: string) => async () => {
+        if (backlog >= cluster.draw.integer(3, 6)) await consume(id);
+        else if (id !== 'c4') await produce(id);
+        await cluster.sleep(cluster.draw.integer(0, 200));
+      };
       await cluster.repeat(6000, ...cluster.clients.map(work));
       while (backlog >= 0) await consume('c1');
     },
