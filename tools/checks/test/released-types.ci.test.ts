@@ -15,7 +15,7 @@ test('a program that compiled against a release still compiles, apart from the l
   expect([...releases.keys()]).toEqual(
     expect.arrayContaining(['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0']),
   );
-  expect(listed.length, 'known-breaks.txt gets no new line').toBeLessThanOrEqual(96);
+  expect(listed.length, 'known-breaks.txt gets no new line').toBeLessThanOrEqual(92);
   const advice = 'Restore the old type. Make a new member #private, or add a function instead.';
   expect(
     lines.filter((line) => !listed.includes(line)),
@@ -69,6 +69,11 @@ const CHANGES: [string, string, string | undefined][] = [
   ['function x(a: 1): { a: 1 }', 'function x(a: 1 | 2, b?: 1): { a: 1; b: 1 }', undefined],
   ['class x { #a; f(): x }', 'class x { #b; f(): x; #g(): void }', undefined],
   ["type x = 'a' | 'b'", "type x = 'a' | 'b' | 'c'", undefined],
+  [
+    'function x<K>(): ({ k: 1 } | { k: 2; a?: 1; b: 1 }) & { k: K }',
+    'function x<K>(): ({ k: 1; a?: 1 } | { k: 2; a?: 1; b: 1 }) & { k: K }',
+    undefined,
+  ],
 ];
 
 test('the check names each change that breaks a program, and no other', () => {

@@ -145,7 +145,7 @@ class Comparison {
         const twin = other.getProperty(member.name);
         if (twin === undefined) continue;
         const [a, b] = [this.#checker.getTypeOfSymbol(member), this.#checker.getTypeOfSymbol(twin)];
-        if (a.isLiteral() && !this.#checker.isTypeAssignableTo(a, b)) return 0;
+        if (tagOf(a).isLiteral() && !this.#checker.isTypeAssignableTo(tagOf(a), tagOf(b))) return 0;
         shared++;
       }
       return shared + 1 / (2 + other.getProperties().length);
@@ -242,6 +242,11 @@ class Comparison {
 
 function casesOf(type: ts.Type): readonly ts.Type[] {
   return type.isUnion() ? type.types : [type];
+}
+
+/** A type parameter may narrow a tag, as in `'vote' & Kind`. */
+function tagOf(type: ts.Type): ts.Type {
+  return (type.isIntersection() ? type.types.find((one) => one.isLiteral()) : undefined) ?? type;
 }
 
 function membersOf(type: ts.Type): ts.Symbol[] {
