@@ -114,6 +114,13 @@ test("a step's mistakes are listed without code, and with Chinese titles", async
   expect(await list('--lang', 'zh-CN')).not.toContain('leaves the old one running');
 });
 
+test.each(['mistakes', 'solution'])("`%s` takes the lab from the solution's folder", async (command) => {
+  const cwd = makeFolder();
+  await lockstep(['new', 'raft', '.'], { cwd });
+  const { out, err } = await lockstep([command, '--step', '1'], { cwd });
+  expect(out + err).toContain('solution raft --step 1');
+});
+
 test("a course's mistakes have only titles, and leave no gap for a reason", async () => {
   const titles = ['First', 'Second'].map((title) => ({ title, why: '', step: '2.2', test: '' }));
   const read = vi.spyOn(mistakes, 'readMistakes').mockReturnValue(titles);

@@ -113,7 +113,7 @@ function defaultFor(lab: LabInfo, code: Defaults['code']): string | undefined {
 }
 
 /** Returns the id of the only lab in `impl`, or around the current folder. */
-async function onlyLab(labs: readonly LabInfo[], impl: string | undefined): Promise<string> {
+export async function onlyLab(labs: readonly LabInfo[], impl?: string): Promise<string> {
   const place = impl === undefined ? placeAmong(labs) : { impl };
   if (place === undefined) throw new UsageError("Name a lab, such as raft, or go to your solution's folder.");
   const begun = place.lab === undefined ? [...(await findBegun(labs, place.impl, {})).keys()] : [place.lab];

@@ -1,4 +1,5 @@
 import { diffOf } from '@lockstep/site';
+import { onlyLab } from '../../code/choose-code.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, solutionTo } from '../../labs/choose-step.ts';
 import { EXIT } from '../../terminal/exit.ts';
@@ -12,8 +13,13 @@ export interface SolutionOptions {
 }
 
 /** Prints a warning, or with `--yes` a step's diff. Nothing else goes to standard output, so `git apply` accepts it. */
-export async function showSolution(io: Io, labId: string, options: SolutionOptions): Promise<number> {
-  const lab = findLab(await usableLabs(), labId);
+export async function showSolution(
+  io: Io,
+  labId: string | undefined,
+  options: SolutionOptions,
+): Promise<number> {
+  const labs = await usableLabs();
+  const lab = findLab(labs, labId ?? (await onlyLab(labs)));
   const { step, pieces, id, next } = chooseStep(io, lab, options.step);
   const [{ before }, { after }] = [solutionTo(lab, step), solutionTo(lab, pieces.at(-1) ?? step)];
   const title = pieces.map((piece) => piece.title).join('; ');
