@@ -1,10 +1,11 @@
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { WrittenFailure } from '../src/failures/write-failures.ts';
 import { scriptedFirst, shortestFailures } from '../src/testing/pick-failure.ts';
 import { inHandoutOrder } from '../src/labs/handout-order.ts';
 import { earlyReport, LastFailures } from '../src/testing/last-failures.ts';
+import { whileRecording } from '../src/testing/early-verdict.ts';
 import { firstUnwritten } from '../src/testing/unwritten.ts';
 import { showCauses } from '../src/testing/causes.ts';
 import type { TestReport } from '../src/testing/suite-report.ts';
@@ -401,6 +402,30 @@ describe('after a save with --watch', () => {
     expect(orderAfter(fixed, { ...fixed, verdict: { status: 'pass' } }, failing('raft/A/one', '2'))).toBe(
       'one1 two1 one2 two2',
     );
+  });
+
+  test.each([
+    ['at tick (raft.ts:3:1)\nat boot (raft.ts:9:1)', '  no. at tick (raft.ts:3:1)'],
+    ['s0: 1 × [busy loop]\n  at tick (raft.go:3)', '  no.'],
+  ])('an early report quotes the first line of %j only if that names a place', (stack, line) => {
+    expect(earlyReport(quietIo().io, failing('raft/A/one', '2', 5, { stack }))[1]).toBe(line);
+  });
+
+  test.each([
+    [1100, 2000, ['✗ raft/A/one, seed 2: no agreement', '  no.']],
+    [900, 2000, []],
+    [1100, 1999, []],
+  ])('a recording that takes %i ms for %i events first prints %j', async (ms, events, expected) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { io, said } = quietIo();
+    await whileRecording({ ...io, err: (text) => io.out(text) }, 'recording', async (onVerdict) => {
+      onVerdict(failing('raft/A/one', '2', events));
+      await vi.advanceTimersByTimeAsync(ms);
+      io.out('recorded');
+    });
+    vi.runAllTimers();
+    expect(said).toEqual([...expected, 'recorded']);
   });
 
   test("a failure is reported early, unless the code isn't written yet", () => {

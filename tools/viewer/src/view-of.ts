@@ -78,6 +78,9 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
   const first = trace[0]?.sequence ?? 1;
   const known = new Phrases(phrases).addEvents(trace);
   const empty = failure && emptyReplies(failure.verdict.kind, trace, lines?.files);
+  const unrecorded = failure?.traceHash
+    ? 'This run has no recording, so there are no events to list.'
+    : 'The run crashed its process, so there is no recording.';
   const roles = new Set(states.flatMap(([, , , name, value]) => (isRoleState(name) ? (value ?? []) : [])));
   return {
     ...facts,
@@ -93,7 +96,7 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
     ...(film === undefined || film.frames.length === 0 ? {} : { film }),
     why,
     notes: [
-      ...(trace.length === 0 ? ['The run crashed its process, so there is no recording.'] : []),
+      ...(trace.length === 0 ? [unrecorded] : []),
       ...(trace.at(-1)?.phrase?.id === 'trace/test cut short'
         ? ["The test stopped early, because it can't go on without a node that you crashed."]
         : []),

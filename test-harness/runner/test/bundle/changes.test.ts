@@ -14,7 +14,7 @@ function programOf(body: string): string {
     return [error, term, reads, log, map, set, this.#vote, this.state]; } })().step(); })()`;
 }
 
-async function run(body: string): Promise<{ result: unknown; notes: string[] }> {
+async function run(body: string, isOmitted = false): Promise<{ result: unknown; notes: string[] }> {
   const statements: Statement[] = [];
   const { js, enterName } = instrumentLines(
     programOf(body).slice('return '.length),
@@ -23,7 +23,7 @@ async function run(body: string): Promise<{ result: unknown; notes: string[] }> 
   );
   const stack = new CallStack({ files: [], statements });
   const recorder = new LineRecorder(stack);
-  recorder.begin('n1');
+  recorder.begin('n1', 0, isOmitted);
   const result: unknown = await compileFunction(`return ${js}`, [enterName])(stack.enter);
   const own = recorder.changes.notes.filter(({ stack: [line] }) => line === 4);
   return {
@@ -76,6 +76,12 @@ test('a long loop makes few notes, and leaves no outdated value as the last one'
   const { notes } = await run('while (term < 1000) term++;');
   expect(notes.length).toBeLessThan(20);
   expect(notes.at(-1)).toBe('term undefined undefined');
+});
+
+test('an omitted step keeps a rare change, but no branch', async () => {
+  const body =
+    'if (term > 5) term = 0; this.state.n++;';
+  expect((await run(body, true)).notes).toEqual(['state.n 1 2']);
 });
 
 test('watching changes no state and no error message, and runs no getter', async () => {

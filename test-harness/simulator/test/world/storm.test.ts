@@ -3,6 +3,7 @@ import { circumstancesOf } from '../../src/failure/circumstances.ts';
 import { describeFailure } from '../../src/failure/index.ts';
 import type { RunResult } from '../../src/suite/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
+import { Thinning, thinningFor } from '../../src/trace/thinning.ts';
 import { toyRun } from './toy.ts';
 import type { ToyProgram } from './toy.ts';
 
@@ -79,7 +80,13 @@ it('a thin recording has every event of the range that was asked for', async () 
 
 it("a report estimates a flood's calls from a sample, and says so", async () => {
   const run = toyRun(steady, (world) => world.sleep(9000), { budget: { messages: 4000 } });
-  const result = await runSimulation({ ...run, record: true, inspect: true, thinUntil: Infinity, samplesFloods: true });
+  const result = await runSimulation({
+    ...run,
+    record: true,
+    inspect: true,
+    thinUntil: Infinity,
+    samplesFloods: true,
+  });
   assert(result.verdict.status === 'fail');
   const { profile, rows } = describeFailure({
     verdict: result.verdict,
@@ -90,9 +97,19 @@ it("a report estimates a flood's calls from a sample, and says so", async () => 
     ['echo', 30],
     ['vote', 10],
   ]);
-  expect(rows.map(({ text }) => text).join()).toMatch(
-    /typically 1\.0 ms apart.*events in detail.*estimates/,
-  );
+  expect(rows.map(({ text }) => text).join()).toMatch(/typically 1\.0 ms apart.*events in detail.*estimates/);
+});
+
+it("a flood's calls are sampled, except in a safety failure", () => {
+  const kept = (kind: 'safety' | 'liveness'): number => {
+    const thinning = new Thinning(
+      thinningFor(50_000, { status: 'fail', kind, property: '', message: '', atMs: 1 }),
+    );
+    const moments = Array.from({ length: 1000 }, (_, i) => ({ sequence: i, nowUs: i }));
+    return moments.filter((moment) => thinning.weigh('echo', true, moment) > 0).length;
+  };
+  expect(kept('safety')).toBe(1000);
+  expect(kept('liveness')).toBeLessThan(400);
 });
 
 it.each([

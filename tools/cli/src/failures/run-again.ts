@@ -14,6 +14,8 @@ export interface DebuggerStop {
 /** Options for {@link runAgain}. */
 export interface RunAgainOptions {
   readonly signal?: AbortSignal | undefined;
+  /** Gets the result of the plain run, if one comes before the recording. */
+  readonly onVerdict?: (row: Row) => void;
   /** If set, a long run is recorded thinly, except for the part that will be listed. */
   readonly listing?: { readonly window?: Window | undefined; readonly last?: number | undefined } | undefined;
 }
@@ -43,9 +45,9 @@ export function runRecorded(
   loaded: Loaded,
   asked: AskedRun,
   signal?: AbortSignal,
-  listing?: RunAgainOptions['listing'],
+  options?: Omit<RunAgainOptions, 'signal'>,
 ): Promise<Row | undefined> {
-  return runWithLines(asked, loaded, { signal, listing });
+  return runWithLines(asked, loaded, { ...options, signal });
 }
 
 /** Executes one run once a debugger has attached. Returns `undefined` if interrupted. */
@@ -70,8 +72,12 @@ async function runWithLines(
     known || isReference
       ? undefined
       : await runOnce(asked, loaded, options, { inspect: true, record: false });
+  if (first !== undefined) options.onVerdict?.(first);
   const hash = (known ?? first)?.traceHash;
-  const thin = { ...asked, ...thinningOf(known ?? (first && { ...first, events: first.counters.events }), options) };
+  const thin = {
+    ...asked,
+    ...thinningOf(known ?? (first && { ...first, events: first.counters.events }), options),
+  };
   const run = (settings?: Settings): Promise<Row | undefined> =>
     runOnce(thin, loaded, options, { inspect: true, ...settings });
   if (isReference) return run();
@@ -82,7 +88,10 @@ async function runWithLines(
   return plain?.traceHash === traced?.traceHash ? traced : plain;
 }
 
-function thinningOf(run: (Pick<Row, 'verdict'> & Pick<Failure, 'events'>) | undefined, { listing }: RunAgainOptions): Partial<AskedRun> {
+function thinningOf(
+  run: (Pick<Row, 'verdict'> & Pick<Failure, 'events'>) | undefined,
+  { listing }: RunAgainOptions,
+): Partial<AskedRun> {
   if (run === undefined || listing === undefined) return {};
   const { window, last = 0 } = listing;
   const fullRange = window && { ...window, toMs: Math.min(window.toMs, Number.MAX_VALUE) };

@@ -6,21 +6,14 @@ import { writeFailures, type WriteOptions, type WrittenFailure } from '../failur
 import { testIds } from '../labs/choose.ts';
 import { asInternalError } from '../terminal/internal-error.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
-import { said, type Io } from '../terminal/io.ts';
-import { Progress } from '../terminal/progress.ts';
+import type { Io } from '../terminal/io.ts';
 import { blameLayer } from './blame-layer.ts';
-import { earlyReport } from './last-failures.ts';
+import { whileRecording } from './early-verdict.ts';
 import { isOwnRun, type SuiteRun } from './prepare.ts';
 import type { Tested } from './results.ts';
 
 /** After Ctrl-C, the user waits at most this long for a report. */
 const AFTER_INTERRUPT_MS = 10_000;
-
-/** If a recording takes longer than this, the verdict's own sentence comes first. */
-const PATIENCE_MS = 1000;
-
-/** Only a busy machine delays the report on a shorter run, and a verdict alone may point at the wrong node. */
-const TINY_EVENTS = 2000;
 
 /** Records the failure to start with, and prints its report, unless that is done. */
 export async function explainFirst(
@@ -90,12 +83,10 @@ export async function saveFailures(
     return [...ofLab.failures, ...ofUser.failures];
   };
   const what = failing.length === 1 ? `recording ${failing[0]?.test}` : 'recording the failures';
-  const progress = new Progress(io, said(io, what));
-  const [first] = isRecorded ? failing : [];
-  const isTiny = first === undefined || (first.traceHash !== '' && first.counters.events < TINY_EVENTS);
-  const known = isTiny ? [] : earlyReport(io, first);
-  const timer = setTimeout(() => known.forEach((line) => progress.above(line)), PATIENCE_MS);
-  const failures = await record().finally(() => (clearTimeout(timer), progress.end()));
+  const failures = await whileRecording(io, what, (onVerdict) => {
+    if (isRecorded && failing[0] !== undefined) onVerdict(failing[0]);
+    return record();
+  });
   const ordered = failing.flatMap((row) => failures.filter(({ test }) => test.id === row.test));
   return writeFailures(io, ordered, loaded, { hasPages: isRecorded, isRare });
 }

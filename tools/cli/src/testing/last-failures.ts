@@ -39,7 +39,8 @@ export function earlyReport(io: Io, row: Row, command?: string): string[] {
   if (verdict.status === 'pass' || isNotImplemented(row)) return [];
   const { name, summary } = describeFailure({ verdict, seed }, (text) => said(io, text));
   const title = `✗ ${said(io, `${test}, seed ${visibleText(seed)}: `)}${name}`;
-  const text = `${summary} ${verdict.stack?.split('\n')[0] ?? ''}`;
+  // A list of goroutines begins with a heading, not with a place.
+  const text = `${summary} ${verdict.stack?.match(/^.*:\d.*/)?.[0] ?? ''}`;
   return [
     io.errColors.red(title),
     ...wrap(visibleText(text.trim()), io.columns - 2).map((line) => `  ${line}`),

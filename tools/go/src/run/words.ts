@@ -25,12 +25,12 @@ const ENGLISH = {
   'not implemented/Start': 'Start() on {node} returned index -1 and true, as the skeleton does',
   'not implemented/clerk': '{operation} on {node} returned without sending an RPC, as the skeleton does',
   spins: [
-    'The loop at {place} on {node} runs without blocking. That costs no points, but makes tests slow. ',
-    'Wait on a channel or a sync.Cond, or sleep for 10 ms.',
+    'The loop at {place} on {node} runs without blocking. That makes tests slow. ',
+    'Wait on a channel or a sync.Cond, or sleep for 10 ms without holding a lock.',
   ],
   polls: [
-    '{node} polls at {place}: it woke there {count} times in {time}. That costs no points, but makes tests slow. ',
-    'Wait on a channel or a sync.Cond, or sleep for 10 ms.',
+    '{node} polls at {place}: it woke there {count} times in {time}. That makes tests slow. ',
+    'Wait on a channel or a sync.Cond, or sleep for 10 ms without holding a lock.',
   ],
   blank: '{name} ({place}) is still empty, as in the skeleton, and this test needs it.',
   'no Save': 'No server has saved anything in its Persister. Begin with persist() and readPersist().',

@@ -41,7 +41,7 @@ export function renderFailurePage(
       </p>
       <h2>What happened</h2>
       {timeline === null ? (
-        <p class="soft">The run killed its process, so there is no recording.</p>
+        <p class="soft">This run has no recording, so there are no events to list.</p>
       ) : (
         <pre>{[...timeline, timelineLegend()].join('\n')}</pre>
       )}

@@ -13,6 +13,9 @@ export function firstStep(run: Run): number {
       (one) => one.opener.atUs === atUs && one.opener.kind !== 'violation' && one.node === (node ?? one.node),
     );
     if (step >= 0) return step;
+    // A thin recording may lack the mistake's event, and the nearest step may have nothing to do with it.
+    const earlier = why.findLast((one) => one.node === node && one.atUs <= atUs);
+    if (failure?.event !== undefined && earlier !== undefined) return run.stepOf(earlier.sequence);
     if (failure?.mistake !== undefined) return run.stepAt(atUs);
   }
   const path = failure?.waitLine === undefined ? [] : why.map(({ sequence }) => run.stepOf(sequence));

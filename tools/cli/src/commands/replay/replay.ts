@@ -16,7 +16,7 @@ import { EXIT } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { whileRecording } from '../../testing/early-verdict.ts';
 import { checkReplayed, rememberReplayed } from './replayed.ts';
 import { requestOf, type Listing, type ReplayOptions, type ReplayRequest } from './request.ts';
 import { failureOfShared, readSharedRun } from './shared-run.ts';
@@ -50,8 +50,8 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
   const wanted = await runOfFile(io, failure, file, choice);
   if (request.shrinks)
     return interruptible((signal) => shrinkAndShow(io, failure, wanted.loaded, file, signal));
-  const row = await execute(io, wanted, stop, (signal) =>
-    runAgain(failure, wanted.loaded, { signal, listing }),
+  const row = await execute(io, wanted, stop, (signal, onVerdict) =>
+    runAgain(failure, wanted.loaded, { signal, listing, onVerdict }),
   );
   if (row === undefined) return EXIT.interrupted;
   const again = makeFailure(row, wanted.context);
@@ -69,8 +69,8 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
 
 async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Promise<number> {
   const { loaded, asked, context } = wanted;
-  const row = await execute(io, wanted, request.stop, (signal) =>
-    runRecorded(loaded, asked, signal, request.listing),
+  const row = await execute(io, wanted, request.stop, (signal, onVerdict) =>
+    runRecorded(loaded, asked, signal, { listing: request.listing, onVerdict }),
   );
   if (row === undefined) return EXIT.interrupted;
   const failure = makeFailure(row, context);
@@ -102,10 +102,12 @@ function execute(
   io: Io,
   { loaded, asked }: WantedRun,
   stop: DebuggerStop | undefined,
-  record: (signal: AbortSignal) => Promise<Row | undefined>,
+  record: (signal: AbortSignal, onVerdict: (row: Row) => void) => Promise<Row | undefined>,
 ): Promise<Row | undefined> {
   if (stop === undefined)
-    return interruptible((signal) => whileSaying(io, `recording ${asked.test}`, record(signal)));
+    return interruptible((signal) =>
+      whileRecording(io, `recording ${asked.test}`, (onVerdict) => record(signal, onVerdict)),
+    );
   io.err(
     said(io, 'Waiting for a debugger: attach an editor to the address below, or open chrome://inspect.'),
   );

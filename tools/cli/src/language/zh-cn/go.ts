@@ -65,9 +65,9 @@ export const GO: Translation<typeof ENGLISH> = {
   'contract/ErrMaybe': '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的是版本 {found}',
   restarted: '{node} 重启了。',
   spins:
-    '{node} 上 {place} 处的循环一直运行，从不阻塞。这不扣分，但会让测试变慢。请等待 channel 或 sync.Cond，或者休眠 10 ms。',
+    '{node} 上 {place} 处的循环一直运行，从不阻塞。这会让测试变慢。请等待 channel 或 sync.Cond，或者在不持有锁时休眠 10 ms。',
   polls:
-    '{node} 在 {place} 处轮询：{time} 内在那里醒来了 {count} 次。这不扣分，但会让测试变慢。请等待 channel 或 sync.Cond，或者休眠 10 ms。',
+    '{node} 在 {place} 处轮询：{time} 内在那里醒来了 {count} 次。这会让测试变慢。请等待 channel 或 sync.Cond，或者在不持有锁时休眠 10 ms。',
   blank: '{name}（{place}）还和框架代码一样是空的，而这个测试需要它。',
   'no Save': '没有任何服务器在 Persister 中保存过内容。请先写 persist() 和 readPersist()。',
   'no snapshots': '没有任何服务器在 Persister 中保存过快照，所以日志只增不减。',
