@@ -79,8 +79,7 @@ test('a long loop makes few notes, and leaves no outdated value as the last one'
 });
 
 test('an omitted step keeps a rare change, but no branch', async () => {
-  const body =
-    'if (term > 5) term = 0; this.state.n++;';
+  const body = 'if (term > 5) term = 0; this.state.n++;';
   expect((await run(body, true)).notes).toEqual(['state.n 1 2']);
 });
 

@@ -1,5 +1,5 @@
 import { cacheFolderHere, closedToCompiler, sandboxedCompiler } from '@lockstep/test-harness/programs';
-import { MissingCompiler } from '@lockstep/test-harness/runner';
+import { MissingCompiler, osWalls } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -76,7 +76,7 @@ async function compileNow(
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
   try {
     chmodSync(folder, 0o755);
-    const [code, out, cache] = [join(folder, 'code'), join(folder, 'out'), join(cacheFolderHere(), 'go')];
+    const [code, out, cache] = [join(folder, 'code'), join(folder, 'out'), buildCache()];
     writeFiles(code, workspace);
     const program = join(go.root, 'bin', GO);
     const target = join(out, 'solution.wasm');
@@ -91,6 +91,11 @@ async function compileNow(
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/** Returns the folder of Go's cache. In bubblewrap, root can't write to a cache that the other user has filled. */
+export function buildCache(walls = osWalls(), uid = process.getuid?.()): string {
+  return join(cacheFolderHere(), uid === 0 && !walls.includes('other-user') ? 'go-as-root' : 'go');
 }
 
 /** Writes files into a folder, and creates the folders that they need. */
