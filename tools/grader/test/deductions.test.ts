@@ -1,3 +1,4 @@
+import { firstViolation } from '@lockstep/runs';
 import { expect, test } from 'vitest';
 import { comparePoints, exportResults, graderSeed, renderReport, type GradingConfig } from '../src/index.ts';
 import { makeLab, makeTest, rowOf, ToyClass, type How, type Script } from './helpers.ts';
@@ -42,6 +43,16 @@ test.each<[string, number, ...Parameters<typeof grade>]>([
   ['a bonus stays', 21, { free: 'fail' }, {}, {}, 'toy/A/small,2.25'],
 ])('with a violation, %s', async (_, points, ...input) => {
   expect((await grade(...input)).points).toBe(points);
+});
+
+test.each([
+  ['durability', true],
+  ['size of metadata', false],
+  ['bounded lag', false],
+  ['shutdown', false],
+])('a wrong result counts, but a stated limit does not: %s', (property, counts) => {
+  const verdict = { status: 'fail', kind: 'safety', property, message: '', atMs: 0 } as const;
+  expect(firstViolation(undefined, [{ verdict }]) !== undefined).toBe(counts);
 });
 
 test('the report, the exports and a comparison explain a deduction', async () => {

@@ -14,12 +14,15 @@ export type Ceiling = z.infer<typeof ceilingSchema>;
 /** Judges report misuse of a lab's API, such as a malformed reply, under this property. It isn't a safety property. */
 const API_MISUSE = 'contract';
 
+/** Stated limits that released tests report as `safety`. Another kind would change a general test's points. */
+const LIMITS: ReadonlySet<string> = new Set(['size of metadata', 'bounded lag', 'shutdown']);
+
 /** A test has waited in vain, which is a missed deadline. */
 const NO_MESSAGE = 'world/check/no message';
 
 /** True if a failure is a wrong result, and not a matter of time, cost or the lab's API. */
 export function isUnsafe({ kind, property }: Pick<ScoredFailure, 'kind' | 'property'>): boolean {
-  return kind === 'safety' && property !== API_MISUSE;
+  return kind === 'safety' && property !== API_MISUSE && !LIMITS.has(property);
 }
 
 /** True if a run triggers the ceiling. An `expect` may check anything, so it counts only if its test says so. */

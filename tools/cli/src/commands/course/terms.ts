@@ -157,7 +157,7 @@ function scoringRules(
     ...(credit === 'all-seeds' ? [] : ['The grader gives partial credit if only some seeds of a test pass.']),
     ...(edition < FIRST_RELEASE_WITH_DEDUCTIONS
       ? []
-      : ['A safety violation in any graded test costs its part at least one point.']),
+      : ['A safety violation costs its part at least one point, even in a test without points.']),
     ...(safetyCeiling === undefined
       ? []
       : [`Code that violates a safety property earns at most ${safetyCeiling} % of the points.`]),
