@@ -124,7 +124,9 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   const { restored, place } = settings;
   const earlier = await readParts(restored, place.group.name).catch((error: Error) => {
     // A refusal would also stop the running servers, which may hold the last good copy.
-    throw new Error(`${error.message} Put back a copy, or take a backup before the cluster stops.`);
+    throw new Error(
+      `${error.message} Put back a copy of that file, or take a backup now and restore it into a new folder.`,
+    );
   });
   const roster = await enroll(host, settings, earlier.length, parent);
   const meter = new UsageMeter(settings.maxBytes);

@@ -31,6 +31,21 @@ const ticks = createHook({
   },
 });
 
+/**
+ * Real work can't be cancelled, so its callback may throw or exit before the report is ready. If it does, this prints
+ * `text` and fails the process. Returns a function that stops watching.
+ */
+export function printIfInterrupted(text: () => string): () => void {
+  const stop = (): void => void realProcess.off('exit', print).off('uncaughtExceptionMonitor', print);
+  const print = (): void => {
+    stop();
+    realProcess.stderr.write(`${text()}\n`);
+    realProcess.exitCode ||= 1;
+  };
+  realProcess.on('exit', print).on('uncaughtExceptionMonitor', print);
+  return stop;
+}
+
 /** Runs simulated code. Exceptions in Node's own callbacks go to `listener`, and signals and exits are refused. */
 export function keepingProcess(body: () => void, listener: (error: unknown) => void): void {
   const { _fatalException, _kill, exitCode } = realProcess;

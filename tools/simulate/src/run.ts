@@ -33,6 +33,8 @@ export const REAL_MACHINE = 'real machine';
 export interface Subject extends SimulationOptions {
   /** Called if real work resumes a node's code. That can happen after its run has ended. */
   readonly onEscape: (seed: string, problem: Problem) => void;
+  /** Called as soon as code starts real work that isn't intended. */
+  readonly onRealWork?: (seed: string, problem: Problem) => void;
   readonly findings: Findings;
   /** A suspicion that no seed has cleared. It fails the run. */
   readonly confirmed?: string;
@@ -119,7 +121,7 @@ async function execute(
   };
   const result = await runSimulation({
     ...choice,
-    ...watchers(audit, rejections, machines),
+    ...watchers(audit, rejections, machines, (problem) => subject.onRealWork?.(choice.seed, problem)),
     lab: lab as Lab,
     test: TEST,
     inspect: choice.record === true,
@@ -174,6 +176,7 @@ function watchers(
   audit: Audit,
   rejections: OpenRejections,
   machines: ReadonlyMap<NodeId, Machine>,
+  onRealWork: (problem: Problem) => void,
 ): Pick<RunOptions, 'guard' | 'onNodeEvent' | 'afterEvent'> {
   const where = (): string => (audit.node === undefined ? 'In the script' : `On ${audit.node}`);
   const uncaught = (error: unknown): void =>
@@ -201,7 +204,11 @@ function watchers(
     afterEvent() {
       runOn(undefined);
       const work = takeRealWork();
-      if (work !== undefined) audit.report(realWork(audit.node, work.origin, work.kind));
+      if (work !== undefined) {
+        const problem = realWork(audit.node, work.origin, work.kind);
+        if (!audit.isIntended(REAL_WORK)) onRealWork(problem);
+        audit.report(problem);
+      }
       audit.node = undefined;
       return true;
     },

@@ -3,6 +3,7 @@ import { violationOf, type Findings, type Problem } from './audit.ts';
 import { usersFrames } from './errors.ts';
 import { withTraps } from './guard.ts';
 import { countReturns } from './history.ts';
+import { printIfInterrupted } from './keep-process.ts';
 import { checkOptions, seedsOf } from './options.ts';
 import { REAL_WORK } from './real-work.ts';
 import { REAL_MACHINE, run, type Run, type RunChoice, type Subject } from './run.ts';
@@ -24,9 +25,12 @@ export async function simulate<Server, Client = never, Input = never, Output = n
   let escape: SimulationFailure | undefined;
   const onEscape = (seed: string, problem: Problem): void =>
     void (escape ??= unrepeatable(seed, problem, simulation));
+  let stopWatching: (() => void) | undefined;
+  const onRealWork = (seed: string, problem: Problem): void =>
+    void (stopWatching ??= printIfInterrupted(() => unrepeatable(seed, problem, simulation).message));
   const findings: Findings = { warnings: new Map(), unused: new Set(options.intended), bindsClocks: false };
   try {
-    const summary = await withTraps(() => runSeeds({ ...simulation, onEscape, findings }));
+    const summary = await withTraps(() => runSeeds({ ...simulation, onEscape, onRealWork, findings }));
     for (const name of findings.unused)
       warn(`The option intended lists '${name}', but no seed had that problem.`);
     if (escape === undefined) return summary;
@@ -35,6 +39,7 @@ export async function simulate<Server, Client = never, Input = never, Output = n
     if (escape === undefined || (error instanceof SimulationFailure && error.property === REAL_WORK))
       throw error;
   } finally {
+    stopWatching?.();
     for (const problem of findings.warnings.values()) warn(describe(problem, simulation));
   }
   throw escape;

@@ -61,15 +61,27 @@ test.each<[string, () => unknown]>([
   await expect(running).rejects.toThrow(`On n1, process.${name}() isn't simulated`);
 });
 
-test('a saved process.exit fails the run, and the process goes on', async () => {
+function inOwnProcess(server: string): Promise<{ stdout: string }> {
   const program = `
     import { simulate } from '${new URL('../src/index.ts', import.meta.url).href}';
+    import { gzip } from 'node:zlib';
     const { exit } = process;
     process.chdir(${JSON.stringify(process.cwd())});
-    const error = await simulate({ server: () => exit(3), script: (c) => c.sleep(1) }).catch((error) => error);
+    const error = await simulate({ server: () => ${server}, script: (c) => c.sleep(1) }).catch((error) => error);
     process.nextTick(console.log, error.message);`;
   const args = ['--import', 'tsx', '--input-type=module', '--eval', program];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname });
+  return promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname });
+}
+
+test.each(['exit(0)', 'missing()'])('%s in the callback of real work fails with a seed', async (call) => {
+  await expect(inOwnProcess(`gzip('text', () => ${call})`)).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/Seed 1 failed: n\d started real asynchronous work \(ZLIB\)/),
+  });
+});
+
+test('a saved process.exit fails the run, and the process goes on', async () => {
+  const { stdout } = await inOwnProcess('exit(3)');
   expect(stdout).toContain("process.exit() isn't simulated");
 });
 
