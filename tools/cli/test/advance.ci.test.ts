@@ -38,3 +38,22 @@ test('without --advance, a watch keeps testing its step', async () => {
   const out = await watch(makeFolder(), ['0.1', '0.2']);
   expect(out.match(/(?<=✓ )kv\S+/g)).toEqual(['kv/0/put-and-get', 'kv/0/put-and-get']);
 });
+
+test.each([
+  ['raft', 'short/raft', '5b', 'en', /--watch\n.*next stop is "Consistency.*short-course\.md:\d+\)\.\s*$/s],
+  ['raft', 'short/raft', '5b', 'zh-CN', /下一站是“一致性/],
+  ['dynamo', 'short/dynamo', '8b', 'en', /last stop/],
+  ['raft', 'short/raft', '5a', 'en', /--advance.*Work on step 5b/s],
+  ['raft', 'work/raft', '5b', 'en', /--advance.*Work on step 6/s],
+])(
+  'only a stop leads on through the short course: %s in %s at %s (%s)',
+  async (lab, folder, step, language, ending) => {
+    const cwd = makeFolder();
+    const run = async (command: string): Promise<string> =>
+      (await lockstep(`${command} ${folder} --step ${step} --lang ${language}`.split(' '), { cwd })).out;
+    const advice = await run(`new ${lab}`);
+    const steps = workedSteps(readSolution(join(ROOT, 'labs', lab)));
+    writeFiles(join(cwd, folder), steps.find(({ id }) => id === step)?.after ?? {});
+    expect(advice + (await run(`test ${lab} --seeds 1 --jobs 1 --impl`))).toMatch(ending);
+  },
+);

@@ -131,8 +131,8 @@ test("a course's mistakes have only titles, and leave no gap for a reason", asyn
 
 test('the first evening ends with what was learned and where to go next', async () => {
   const work = await workAt('kv', '3');
-  expect(await work.run('--step 2')).toMatch(/labs\/raft\/README\.md.* Next: .* --step 3a/);
-  expect(await work.run('--step 2.1')).not.toMatch(/raft/i);
+  expect(await work.run('--step 2')).toMatch(/exactly once.*docs\/short-course\.md.* Next: .* --step 3a/);
+  expect(await work.run('--step 2.1')).not.toMatch(/raft|short course/i);
 });
 
 test("a full score points to the questions and to the reference's argument", { tags: 'full' }, async () => {

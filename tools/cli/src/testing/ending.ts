@@ -6,6 +6,7 @@ import { notePassed, passedBy } from '../code/passed-tests.ts';
 import { replayCommand } from '../failures/failure-view.ts';
 import { commandName } from '../labs/assignments.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
+import { afterStop } from '../labs/documents.ts';
 import { readSteps, showStep } from '../labs/handout-order.ts';
 import { outdatedInstallation } from '../system/installation.ts';
 import { EXIT } from '../terminal/exit.ts';
@@ -61,7 +62,8 @@ export async function showEnd(
   } of labs)
     notePassed(loaded, updatePassed(readSteps(lab), passedBy(loaded), report.tests));
   if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
-  if (signal.aborted && labs.some(({ rows }) => rows.length > 0)) io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
+  if (signal.aborted && labs.some(({ rows }) => rows.length > 0))
+    io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
   const failed =
     labs.find(({ failures }) => failures.length > 0) ?? labs.find(({ status }) => status !== EXIT.ok);
   if (failed === undefined)
@@ -115,6 +117,8 @@ function showStepAfter(io: Io, suite: SuiteRun): void {
   if (options.impl === undefined || done === undefined) return;
   showAchievement(io, lab, done);
   if (next !== undefined && options.advance === true) return;
+  const onward = afterStop(io, options.impl, done.id);
+  if (onward !== undefined) return io.out(onward);
   if (next !== undefined) showStep(io, lab, next);
   io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
 }

@@ -18,12 +18,13 @@ import {
   type StepSummary,
   type Types,
 } from '@lockstep/site/formats';
-import { dependencyFolder, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { dependencyFolder, type LabInfo } from '@lockstep/test-harness/runner';
 import type { PhraseOfText } from '@lockstep/test-harness/trace';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { summarize } from '../../labs/assignments.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
+import { findDocument } from '../../labs/documents.ts';
 import { findHandout } from '../../labs/handout-order.ts';
 import { readMistakes } from '../../labs/mistakes.ts';
 import { starterFiles } from '../../labs/starter.ts';
@@ -159,12 +160,6 @@ function renderPage(name: string, path: string, setting: Setting): Document {
   if (name !== 'go') return renderDocument(path, setting);
   // Go solutions run only on the command line, so their page keeps its commands.
   return renderText(textOf(path), path, { ...setting, actionOf: () => undefined });
-}
-
-function findDocument(name: string, language: Language): string | undefined {
-  return [language, '']
-    .map((folder) => join(REPO_ROOT, 'docs', folder, `${name}.md`))
-    .find((path) => existsSync(path));
 }
 
 function textOf(path: string | undefined): string {
