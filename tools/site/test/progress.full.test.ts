@@ -20,7 +20,7 @@ test("a student types Raft's first steps and part A, one step at a time", async 
   await tab.text('.finished', 'First steps done');
   for (const title of ['The contract', 'The simulated world', 'A structure', 'Keep the leader'])
     await next(tab, title);
-  await tab.text('.cm-activeLine', 'AppendEntries, as a heartbeat');
+  await tab.text('.cm-activeLine', 'async appendEntries(');
   await write(tab, RAFT_STEPS['1']);
   await testStep(tab);
   await tab.text('.score', '5 / 100');

@@ -33,6 +33,7 @@ const challenge = z.strictObject({
   steps: texts.default([]),
   opening: opening.partial().optional(),
   bug: z.string().optional(),
+  hasCrashes: z.boolean().optional(),
   losesDisks: z.boolean().optional(),
   ignores: texts.optional(),
   breaks: texts.optional(),

@@ -34,6 +34,8 @@ export interface Challenge {
   readonly opening?: Partial<Opening>;
   /** A bug from the lab's catalogue, which our code gets. */
   readonly bug?: string;
+  /** False if the player can't crash machines, because correct code would lose its data. */
+  readonly hasCrashes?: boolean;
   /** True if code without that bug loses its disk in each crash instead. */
   readonly losesDisks?: boolean;
   /** Replaces the guide's list, for example if a judge would end the run before a client sees the bug. */

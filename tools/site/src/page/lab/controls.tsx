@@ -27,16 +27,14 @@ export function Controls(): VNode {
         onChange={({ currentTarget }) => trials.choose({ scope: currentTarget.value })}
       >
         <option value={STEP}>{say('Step {1}: {2}', current?.step.id ?? '', current?.title ?? '')}</option>
-        {content.parts.map((part) => (
-          <option value={part.id}>{sayPart(part)}</option>
-        ))}
-        <option value={ALL}>{say('All graded parts')}</option>
+        {!content.stop && content.parts.map((part) => <option value={part.id}>{sayPart(part)}</option>)}
+        {!content.stop && <option value={ALL}>{say('All graded parts')}</option>}
         <optgroup label={say('One test')}>
           {content.parts.flatMap(({ tests }) => tests.map(({ id }) => <option>{id}</option>))}
         </optgroup>
       </select>
       <Seeds />
-      {lab.layers.length > 0 && (
+      {lab.layers.length > 0 && !content.stop && (
         <label>
           <input
             type="checkbox"

@@ -55,7 +55,7 @@ export function Milestone({
       <p class="onward">
         {isEvening && <Onward href={`#/${SHORT_COURSE}`} label={say('Take the short course')} />}
         {next && (
-          <a class="button" href={href(next.id)}>
+          <a class={isEvening ? 'button' : 'button filled'} href={href(next.id)}>
             {say('Next: {1}', next.title)}
           </a>
         )}

@@ -152,7 +152,7 @@ const REWARDS = `
 .finished { text-align: center; } .sheet:has(.finished) { overflow-x: hidden; }
 .medal { margin: 1.5rem 0 1.7rem; font-size: 3.6rem; --reach: 15rem; }
 .medal .mark { box-shadow: 0 0 0 .7rem var(--good-tint); } .medal .confetti i { width: 7px; height: 12px; }
-.sheet .finished h1 { margin: 0; font-size: 1.8rem; }
+.sheet .finished h1 { margin: 0 0 .6rem; font-size: 1.8rem; }
 .finished dl { display: flex; margin: 1.3rem 0; border: 1px solid var(--line); border-radius: .7rem; }
 .finished dl div { flex: 1; display: flex; flex-direction: column-reverse; padding: .7rem .2rem; line-height: 1.35; }
 .finished dl div + div { border-left: 1px solid var(--line); }

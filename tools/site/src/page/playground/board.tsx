@@ -19,6 +19,7 @@ interface Props {
   readonly take: Take;
   readonly playback: Playback;
   readonly isBusy?: boolean;
+  readonly hasCrashes?: boolean;
   /** Absent if the run can't be changed. */
   readonly act?: Act | undefined;
   /** What to show above the picture. */
@@ -28,7 +29,8 @@ interface Props {
 }
 
 /** A run at one time: the picture, the controls, the table and the events so far. */
-export function Board({ guide, take, playback, isBusy = false, act, tools, children }: Props): VNode {
+export function Board(props: Props): VNode {
+  const { guide, take, playback, isBusy = false, hasCrashes = true, act, tools, children } = props;
   const { nowMs } = playback;
   const lines = useMemo(() => linesOf(take), [take]);
   const still = useMemo(() => new Reel(take.film), [take]).at(nowMs * 1000);
@@ -43,9 +45,9 @@ export function Board({ guide, take, playback, isBusy = false, act, tools, child
     (): Act | undefined => act && ((action) => latest.current?.(action)),
     [act === undefined],
   );
-  const controls = useMemo(() => steady && controlsFor(steady), [steady]);
+  const controls = useMemo(() => steady && controlsFor(steady, hasCrashes), [steady]);
   const table = useMemo(
-    () => <Table still={still} buttonsOf={steady && ((...row) => buttonsOf(steady, ...row))} />,
+    () => <Table still={still} buttonsOf={steady && ((...row) => buttonsOf(steady, hasCrashes, ...row))} />,
     [still, steady],
   );
   const count = lines.findLastIndex(({ atMs }) => atMs <= nowMs) + 1;
@@ -86,18 +88,25 @@ export function Board({ guide, take, playback, isBusy = false, act, tools, child
   );
 }
 
-function controlsFor(act: Act): Controls {
-  return {
+function controlsFor(act: Act, hasCrashes = true): Partial<Controls> {
+  const { onToggleMachine, onToggleWire }: Controls = {
     onToggleMachine: (node, isDown) => act({ call: [isDown ? 'restart' : 'crash', node] }),
     onToggleWire: (ends, isCut) => act({ call: [isCut ? 'mendLink' : 'cutLink', ...ends] }),
   };
+  return hasCrashes ? { onToggleMachine, onToggleWire } : { onToggleWire };
 }
 
-function buttonsOf(act: Act, { offers = [] }: Row<string>, node: string | undefined, isDown: boolean): VNode {
+function buttonsOf(
+  act: Act,
+  hasCrashes: boolean,
+  { offers = [] }: Row<string>,
+  node: string | undefined,
+  isDown: boolean,
+): VNode {
   return (
     <>
-      {node !== undefined && (
-        <button type="button" onClick={() => controlsFor(act).onToggleMachine(node, isDown)}>
+      {hasCrashes && node !== undefined && (
+        <button type="button" onClick={() => controlsFor(act).onToggleMachine?.(node, isDown)}>
           {isDown ? say('Restart') : say('Crash')}
         </button>
       )}

@@ -1,7 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { referenceAsset, type Files, type LabSummary } from '../../formats.ts';
+import { referenceAsset, type Files, type LabContent, type LabSummary } from '../../formats.ts';
 import { playgroundAsset, type Challenge, type Guide } from '../../playground/guide.ts';
 import { scriptOf, type Take } from '../../playground/take.ts';
 import { hasAsset, loadJson } from '../assets.ts';
@@ -108,9 +108,9 @@ function Brief({ sources, ...place }: Place & { readonly sources: readonly Sourc
       )}
       {source === 'own' && (
         <p class="soft">
-          {isUnsolvable
-            ? say('We add this bug only to our code. If you can solve this here, your code has it too.')
-            : say(guide.needs)}{' '}
+          {isUnsolvable &&
+            say('We add this bug only to our code. If you can solve this here, your code has it too.')}{' '}
+          {challenge?.opening?.servers !== 1 && say(guide.needs)}{' '}
           <a href={`#/lab/${lab}`}>{say('Edit your code')}</a>
         </p>
       )}
@@ -124,6 +124,7 @@ function Player({
 }: Place & { readonly onSolved: (challenge: Challenge) => void }): VNode {
   const { lab, guide, challenge, source } = place;
   const summary = useSite().labs.find(({ id }) => id === lab);
+  const { value: layers, error } = useLoaded(async () => summary && ownLayers(summary), []);
   if (source === 'recording' && challenge) return <Tour lab={lab} guide={guide} challenge={challenge} />;
   const files = source === 'own' ? VERSIONS.list(lab)[0]?.files : undefined;
   const toLab = (
@@ -140,6 +141,12 @@ function Player({
         </div>
       </div>
     );
+  if (layers === undefined)
+    return (
+      <div class="board">
+        <Waiting error={error} />
+      </div>
+    );
   const next = challenge && guide.challenges[guide.challenges.indexOf(challenge) + 1];
   const onward = next ? (
     <a class="primary" href={hrefOf({ ...place, challenge: next })}>
@@ -151,7 +158,7 @@ function Player({
   return (
     <Live
       guide={guide}
-      setup={setupOf(place, summary, files)}
+      setup={setupOf(place, layers, files)}
       challenge={challenge}
       onward={onward}
       onSolved={onSolved}
@@ -159,21 +166,27 @@ function Player({
   );
 }
 
+/** Where the site lacks our lower layer, the student's runs. On the first evening, that's still the starter. */
+async function ownLayers({ layers, standIns }: LabSummary): Promise<Record<string, Files>> {
+  const own: Record<string, Files> = {};
+  for (const id of layers.filter((one) => !hasAsset(referenceAsset(one)))) {
+    const lab = standIns?.[id] ?? id;
+    own[id] = VERSIONS.list(lab)[0]?.files ?? (await loadJson<LabContent>(`en/${lab}.json`)).starter;
+  }
+  return own;
+}
+
 function setupOf(
   { lab, guide, challenge }: Place,
-  { layers, standIns }: LabSummary,
+  layers: Record<string, Files>,
   files: Files | undefined,
 ): Setup {
   // We can patch only our own code.
   const bug =
     files === undefined && hasAsset(referenceAsset(lab, challenge?.bug ?? '')) ? challenge?.bug : undefined;
-  const below = layers.flatMap((id) => {
-    const own = hasAsset(referenceAsset(id)) ? undefined : VERSIONS.list(standIns?.[id] ?? id)[0]?.files;
-    return own === undefined ? [] : [[id, own] as const];
-  });
   return {
     ...scriptOf(guide, challenge, 0),
-    subject: { lab, files, bug, layers: Object.fromEntries(below) },
+    subject: { lab, files, bug, layers },
     losesDisks: challenge?.losesDisks === true && bug === undefined,
   };
 }

@@ -44,13 +44,10 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
       isGoal={solved !== undefined}
     />
   );
+  const hasCrashes = challenge?.hasCrashes ?? true;
   const tools = (
     <>
-      <span>
-        {isWaiting
-          ? say('Paused. Click a server, a link or a button.')
-          : say('Click a server, a link or a message.')}
-      </span>
+      <span>{invitation(isWaiting, hasCrashes)}</span>
       <button type="button" disabled={undo === undefined} onClick={undo}>
         {say('Undo')}
       </button>
@@ -71,6 +68,7 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
       take={take}
       playback={playback}
       isBusy={isBusy}
+      hasCrashes={hasCrashes}
       act={hasFailed || isTooLong ? undefined : act}
       tools={tools}
     >
@@ -90,6 +88,13 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
       )}
     </Board>
   );
+}
+
+function invitation(isWaiting: boolean, hasCrashes: boolean): string {
+  if (!hasCrashes) return say('Click a button, a link or a message.');
+  return isWaiting
+    ? say('Paused. Click a server, a link or a button.')
+    : say('Click a server, a link or a message.');
 }
 
 /** The recorded solution to a challenge. */

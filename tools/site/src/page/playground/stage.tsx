@@ -13,7 +13,7 @@ interface Props {
   readonly still: Still;
   readonly nowMs: number;
   /** Absent if the run can't be changed. */
-  readonly controls?: Controls | undefined;
+  readonly controls?: Partial<Controls> | undefined;
   readonly onPick?: (id: string) => void;
   readonly pickedId?: string | undefined;
 }

@@ -21,7 +21,7 @@ interface Props {
   /** Returns the share of a node's timer that is left. */
   readonly timerOf?: (node: string) => number;
   /** It must stay the same object, or else the whole picture is rendered in each frame. */
-  readonly controls?: Controls | undefined;
+  readonly controls?: Partial<Controls> | undefined;
   readonly onPick?: (id: string) => void;
   readonly pickedId?: string | undefined;
 }
@@ -72,7 +72,7 @@ function shapesOf(
   still: Still,
   machines: ReadonlyMap<string, Machine<string>>,
   blamed: readonly (string | undefined)[],
-  controls: Controls | undefined,
+  controls: Partial<Controls> | undefined,
 ): VNode {
   return (
     <g>
