@@ -6,7 +6,7 @@ import { compile, compileTests } from '../src/compiler/compile.ts';
 import { isOwnTestFile, OWN_TESTS } from '../src/formats.ts';
 import { asTest } from '../src/playground/as-test.ts';
 import { codeOf, Player, type Click } from './player.ts';
-import { evaluate, outcomesOf, savedTest, workedCode } from './saved.ts';
+import { codeOfFiles, evaluate, outcomesOf, savedTest, workedCode, workedStepsOf } from './saved.ts';
 import { SOLUTIONS } from './solutions.ts';
 
 test('a saved test reads like one written by hand', async () => {
@@ -117,6 +117,13 @@ test.for([
 test('a leader that is about to be replaced is not taken for its successor', { tags: 'ci' }, async () => {
   const text = await savedTest('raft', 'new-leader', [900, [250, 'n3: Time out'], [600, 'n3: Write']]);
   expect(await outcomesOf('raft', text, await codeOf('raft'), 3)).toEqual(['pass', 'pass', 'pass']);
+});
+
+test("the first evening's saved test fits a store without our extra round trip", { tags: 'ci' }, async () => {
+  const text = await savedTest('kv', 'executed-twice');
+  const { before, after } = workedStepsOf('kv').find(({ id }) => id === '2.2')!;
+  expect(await outcomesOf('kv', text, await codeOfFiles('kv', after), 1)).toEqual(['pass']);
+  expect(await outcomesOf('kv', text, await codeOfFiles('kv', before), 1)).toEqual(['exactly once']);
 });
 
 const ONE_PER_LAB = ['two-leaders', 'executed-twice', 'moved-retry', 'diverged', 'lost-work'];

@@ -48,10 +48,13 @@ class Writer {
 
   linesOf(step: Step): string[] {
     if (step.kind === 'drop') {
-      const { message, after, isAwaited } = step;
+      const { message, after, answers, isAwaited } = step;
       const where = after === undefined ? '' : `, where: () => cluster.hasCommitted(${literal(after)})`;
       const fields = `from: ${this.#value(message.from)}, to: ${this.#value(message.to)}`;
+      const carries = `(body) => JSON.stringify([body]).includes(${literal(answers)})`;
+      const request = `to: ${this.#value(message.from)}, where: ${carries}`;
       return [
+        ...(answers === undefined ? [] : [`await cluster.next({ ${request} });`]),
         `${isAwaited ? 'await' : 'void'} cluster.drop({ ${fields}, isReply: ${message.isReply}${where} });`,
       ];
     }

@@ -5,6 +5,8 @@ import { LEEWAY_MS, LOOK_MS, type Happening, type Message, type Script, type Tak
 /** A shorter pause after a milestone is the player's reaction time. A longer one is part of the scenario. */
 const REACTION_MS = 100;
 
+const TOKEN = /<\w+>/;
+
 /** What a saved test needs of the run that the player saw. */
 export type Played = Pick<Take, 'happenings' | 'messages' | 'verdict'>;
 
@@ -16,6 +18,8 @@ export type Step =
       readonly message: Message;
       /** The write whose commit the message follows. */
       readonly after: unknown;
+      /** The token, such as `<a>`, of the request that the message answers. */
+      readonly answers: string | undefined;
       readonly isAwaited: boolean;
     };
 
@@ -51,9 +55,10 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
       const after = method === 'committed' && typeof value === 'string' ? value : undefined;
       // The message may be sent in the very event that commits, so the drop must be waiting already.
       if (after !== undefined) steps.pop();
-      if (!isFirst) pauseUntil(one.atMs - LEEWAY_MS, 1);
+      const answers = isFirst ? undefined : tokenAnsweredBy(message, take, sinceMs);
+      if (!isFirst && answers === undefined) pauseUntil(one.atMs - LEEWAY_MS, 1);
       const isAwaited = messageOf(next) === undefined || (next?.atMs ?? 0) - one.atMs > LEEWAY_MS;
-      steps.push({ kind: 'drop', message, after, isAwaited });
+      steps.push({ kind: 'drop', message, after, answers, isAwaited });
     } else if (one.kind === 'milestone' || one.kind === 'returned') {
       const isSuperseded =
         one.kind === 'milestone' && next?.kind === 'milestone' && next.call[0] === one.call[0];
@@ -116,6 +121,17 @@ function hurried(steps: readonly Step[]): Step[] {
     const isUrgent = method === 'elected' && next?.[0] === 'steer' && calls[i - 1]?.[0] !== 'world.timeOut';
     return isUrgent ? [{ kind: 'call', action: { call: ['world.timeOut', winner] } }, step] : [step];
   });
+}
+
+/** Returns a token if this is the first reply since a request carried it. Designs differ in what they send earlier. */
+function tokenAnsweredBy(reply: Message, take: Played | undefined, sinceMs: number): string | undefined {
+  const earlier = take?.messages.filter(({ atMs }) => atMs >= sinceMs && atMs < reply.atMs) ?? [];
+  const request = earlier.find(
+    ({ from, to, body }) => from === reply.to && to === reply.from && TOKEN.test(body),
+  );
+  if (!reply.isReply || request === undefined) return undefined;
+  const isFirst = !earlier.some((other) => precedes(other, reply) && other.atMs >= request.atMs);
+  return isFirst ? TOKEN.exec(request.body)?.[0] : undefined;
 }
 
 /** True if a drop of the second message could take the first instead. */
