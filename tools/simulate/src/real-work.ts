@@ -22,7 +22,12 @@ const FRAMES = 40;
 interface Work {
   /** Node's name for the resource, or the function that started the work. */
   readonly kind: string;
-  readonly resource: { readonly ondone?: unknown; readonly _destroyed?: boolean; unref?(): void };
+  readonly resource: {
+    readonly ondone?: unknown;
+    readonly _destroyed?: boolean;
+    unref?(): void;
+    hasRef?(): boolean;
+  };
   readonly origin: Error;
 }
 
@@ -66,6 +71,8 @@ export function takeRealWork(): Work | undefined {
 /** False for any kind that we don't know, such as an addon's. */
 function hasEnded({ kind, resource, origin }: Work): boolean {
   if (kind === 'Timeout' || kind === 'Immediate') return resource._destroyed === true;
+  // A port keeps the process alive once it listens. Sending is noted separately.
+  if (kind === 'MESSAGEPORT') return resource.hasRef?.() !== true;
   // In Node 24, a job of WebCrypto has no callback.
   return (
     CRYPTO_JOB.test(kind) &&

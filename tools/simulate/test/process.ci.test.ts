@@ -87,6 +87,7 @@ test('a saved process.exit fails the run, and the process goes on', async () => 
 
 test.each<[string, () => unknown]>([
   ['MESSAGEPORT', () => new BroadcastChannel('election')],
+  ['MESSAGEPORT', () => new MessageChannel().port1.on('message', ignore)],
   ['BroadcastChannel.postMessage', () => early.broadcast.postMessage(1)],
   ['MessagePort.postMessage', () => early.port.postMessage(1)],
   ['FSREQPROMISE', () => saved.stat('.')],
@@ -107,6 +108,7 @@ test.each<[string, () => unknown]>([
 test.each<[string, () => unknown]>([
   ['reading a blob', () => new Blob(['text']).text()],
   ['an unused resolver', () => new Resolver()],
+  ['an unused channel', () => new MessageChannel()],
   ['a histogram of delays', () => monitorEventLoopDelay()],
   ["a signal's listener", () => process.on('SIGHUP', ignore).off('SIGHUP', ignore)],
   ['signal 0', () => process.kill(process.pid, 0)],
