@@ -60,22 +60,19 @@ describe('the launcher', () => {
     await expect(running).rejects.toMatchObject({ code: 141 });
   });
 
-  it.runIf(process.platform === 'linux')(
-    "doesn't report a full disk as a failed test",
-    { tags: 'ci' },
-    async () => {
-      const running = promisify(execFile)('sh', [
-        '-c',
-        '"$0" "$1" --version > /dev/full',
-        process.execPath,
-        LAUNCHER,
-      ]);
-      await expect(running).rejects.toMatchObject({
-        code: 2,
-        stderr: expect.stringContaining("Can't write the output"),
-      });
-    },
-  );
+  it("doesn't report a full disk as a failed test", { tags: 'ci' }, async ({ skip }) => {
+    skip(process.platform !== 'linux', 'Only Linux has /dev/full');
+    const running = promisify(execFile)('sh', [
+      '-c',
+      '"$0" "$1" --version > /dev/full',
+      process.execPath,
+      LAUNCHER,
+    ]);
+    await expect(running).rejects.toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("Can't write the output"),
+    });
+  });
 
   it('builds where the links in node_modules look like folders, as they do under Wine', async () => {
     const { inputs } = await bundleCommandLine({ preserveSymlinks: true });

@@ -121,7 +121,7 @@ test('a leader that is about to be replaced is not taken for its successor', { t
 
 test("the first evening's saved test fits a store without our extra round trip", { tags: 'ci' }, async () => {
   const text = await savedTest('kv', 'executed-twice');
-  const { before, after } = workedStepsOf('kv').find(({ id }) => id === '2.2')!;
+  const { before = {}, after = {} } = workedStepsOf('kv').find(({ id }) => id === '2.2') ?? {};
   expect(await outcomesOf('kv', text, await codeOfFiles('kv', after), 1)).toEqual(['pass']);
   expect(await outcomesOf('kv', text, await codeOfFiles('kv', before), 1)).toEqual(['exactly once']);
 });

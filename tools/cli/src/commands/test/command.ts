@@ -70,11 +70,10 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
   withRunOptions(withSeedOptions(command));
   withRaceOptions(command)
     .addOption(envOption())
-    .addHelpText(
-      'before',
-      () =>
-        `${said(io, 'Examples:')}\n${EXAMPLES.map(([words, what]) => `  # ${said(io, what)}\n  ${nextCommand(io, words)}`).join('\n')}\n`,
-    )
+    .addHelpText('before', () => {
+      const examples = EXAMPLES.map(([words, what]) => `  # ${said(io, what)}\n  ${nextCommand(io, words)}`);
+      return [said(io, 'Examples:'), ...examples, ''].join('\n');
+    })
     .addHelpText(
       'after',
       `\n${said(io, 'The flags of go test work too: -run, -race, -count, -failfast and -v.')}`,
