@@ -74,7 +74,7 @@ export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): 
     .hook('preAction', (_, command) => expandHome(command))
     .exitOverride()
     .configureOutput({
-      writeOut: (text) => io.out(text.trimEnd()),
+      writeOut: (text) => io.out(text.replace(/\n$/, '')),
       writeErr: (text) => io.err(text.trimEnd()),
       outputError: (text, write) => write(translateError(text, say)),
     })

@@ -1,5 +1,6 @@
 import { visibleText } from '@lockstep/test-harness/text';
 import { CommanderError } from 'commander';
+import { resolve, sep } from 'node:path';
 import { withGoFlags } from './commands/test/go-flags.ts';
 import { brokenLabs } from './labs/broken-labs.ts';
 import { languageIn, languageOf, type Language } from './language/language.ts';
@@ -43,7 +44,7 @@ async function runProgram(args: readonly string[], io: Io): Promise<number> {
     await program.parseAsync(withGoFlags(args), { from: 'user' });
     return status;
   } catch (error) {
-    const failed = statusFor(error, io);
+    const failed = statusFor(unusablePath(error, args) ?? error, io);
     const hint = failed === EXIT.usage ? listHint(args) : undefined;
     if (hint !== undefined) io.err(said(io, `To name several, use commas without spaces: ${hint}`));
     return failed;
@@ -55,6 +56,16 @@ async function withLanguage(io: Io, language: Language): Promise<Io> {
   if (language === 'en') return io;
   const { speech } = await import('./language/translate.ts');
   return { ...io, ...speech(language) };
+}
+
+/** If the system refuses a path that the user named, that isn't an internal error. */
+function unusablePath(error: unknown, args: readonly string[]): UsageError | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const { code = '', path }: NodeJS.ErrnoException = error;
+  if (path === undefined || !['EACCES', 'EPERM', 'EROFS', 'ENOTDIR'].includes(code)) return undefined;
+  const values = args.map((arg) => arg.replace(/^--[\w-]+=/, ''));
+  const named = values.find((value) => (resolve(path) + sep).startsWith(resolve(value) + sep));
+  return named === undefined ? undefined : new UsageError(`Can't access ${named}: ${error.message}`);
 }
 
 function statusFor(error: unknown, io: Io): number {

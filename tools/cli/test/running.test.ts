@@ -67,6 +67,17 @@ describe('lockstep labs', () => {
 });
 
 describe('lockstep test', () => {
+  test('sets the examples apart in its help', async () => {
+    expect((await lockstep(['test', '--help'], { cwd: makeFolder() })).out).toContain('3A\n\nUsage:');
+  });
+
+  test.each(['--json file/x', '--junit=file/x'])('names the unusable path in %s', async (flag) => {
+    const cwd = makeFolder();
+    writeFileSync(join(cwd, 'file'), '');
+    const { status, err } = await lockstep(['test', 'raft', '--test', ELECTION, ...flag.split(' ')], { cwd });
+    expect([status, err]).toEqual([2, expect.stringMatching(/Can't (access|write) file.x/)]);
+  });
+
   test('passes the reference, and suggests no search after a few tests', async () => {
     const cwd = makeFolder();
     const { status, out } = await lockstep(['test', 'raft', '--test', ELECTION, '--seeds', '2'], { cwd });
