@@ -14,7 +14,8 @@ export function rivals(run: LogRun): Finding[] {
       .flatMap(({ returned }) => (returned !== undefined && returned.atMs <= atMs ? returned.reply : []))
       // A one-way message always gets an empty reply.
       .filter(({ value }) => value !== undefined && value !== null);
-    return { replies, rounds: phases.flatMap((calls) => describeRound(calls, atMs)) };
+    const requests = phases.flat().flatMap(({ received }) => received ?? []);
+    return { requests, replies, rounds: phases.flatMap((calls) => describeRound(calls, atMs)) };
   });
   const [early = [], late = []] = campaigns.map(({ replies }) => replies);
   const both = early.flatMap((one) =>
@@ -26,7 +27,12 @@ export function rivals(run: LogRun): Finding[] {
       .map((two) => ({ one, two })),
   );
   const nodes = listNodes(both.map(({ one }) => one.node));
-  const [restart = []] = both
+  // If votes travel as calls of their own, any server that both winners reached may have given them.
+  const [first = [], second = []] = campaigns.map(({ requests }) => requests);
+  const reached = first.flatMap((one) =>
+    second.filter(({ node }) => node === one.node).map((two) => ({ one, two })),
+  );
+  const [restart = []] = (early.length + late.length > 0 ? both : reached)
     .map(({ one, two }) =>
       describeRestart(run, one.node, Math.min(one.atMs, two.atMs), Math.max(one.atMs, two.atMs)),
     )

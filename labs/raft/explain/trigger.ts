@@ -17,7 +17,7 @@ export function trigger(run: LogRun): Finding[] {
   if (kind !== 'safety' || property === 'contract') return [];
   const bootMs = restartOf(run, node)?.atMs ?? 0;
   const events = observationsOf(run, 'restored').filter((one) => one.node === node && one.atMs >= bootMs);
-  const evidence = [handling(run, node, run.endMs), describeSnapshot(run, node)];
+  const evidence = [handling(run, node, run.endMs), describeSnapshot(run, node), unfinishedWrite(run)];
   return evidence.some(Boolean) || events.length > 0 ? [{ evidence, events: events.slice(-1) }] : [];
 }
 
@@ -40,4 +40,16 @@ function describeSnapshot(run: LogRun, node: NodeId): Evidence | undefined {
     (one) => one.node === node && one.seen.index + 1 === index,
   );
   return at && { at, sentence: say(`snapshot/${at.seen.kind}`, { node, index: at.seen.index }) };
+}
+
+/** Shows the write of a server that the violation says was counted too early. Other rows are about the one that counted. */
+function unfinishedWrite(run: LogRun): Evidence | undefined {
+  const culprit = run.violation.phrase?.values['culprit'];
+  const named: unknown[] =
+    typeof culprit === 'object' && 'id' in culprit ? Object.values(culprit.values).flat() : [];
+  const at = factsOf(run, 'wrote').findLast(
+    ({ node, durableMs, lostMs }) => named.includes(node) && (durableMs ?? lostMs) === undefined,
+  );
+  const keys = at?.entries.slice(0, 3).map(([key]) => quote(key)) ?? [];
+  return at && { at, sentence: say('still writing', { node: at.node, keys }) };
 }

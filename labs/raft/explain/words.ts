@@ -64,6 +64,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
     '{node} crashed with several writes in flight, and kept {kept} but lost {lost}, so its log has a gap.',
   'rule of writes': 'Writes that overlap can survive a crash in any combination.',
   unread: '{node} restarted with {keys, } on its disk, but never read that back.',
+  'still writing': "{node} began to write {keys, }, and hadn't finished when the run ended.",
   booting: "{node} hadn't finished booting yet.",
   // Reads.
   unconfirmed:

@@ -37,9 +37,10 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
   const start = noteAt(called, say('called', { node: called.node, call: callOf(pending) }));
   const all = store.callsOf(pending);
   const calls = all.filter(({ atMs }) => atMs >= recentMs(store));
-  if (all.length === 0 && factsOf(run, 'gap').length > 0) return { evidence: [start] };
   if (calls.length === 0) {
     const others = store.calls.filter(({ node, atMs }) => node === called.node && atMs >= recentMs(store));
+    // A gap in the record may hide a request, but the calls that it does have were made.
+    if (all.length + others.length === 0 && factsOf(run, 'gap').length > 0) return { evidence: [start] };
     const busy = outcomesOf(run, store.toLeaders(others)).slice(0, 2);
     const summary = describeLull(operation, all.at(-1), others.length > 0, run.endMs);
     return { summary, evidence: [start, ...outcomesOf(run, all.slice(-1)), ...busy] };

@@ -50,6 +50,7 @@ export const RAFT_EXPLAIN: Translation<typeof ENGLISH> = {
   'left a gap': '{node} 崩溃时有多个写入尚未完成，{kept} 保留了下来，{lost} 却丢失了，因此日志出现空洞。',
   'rule of writes': '同时进行的写入，任何一个都可能在崩溃中丢失。',
   unread: '{node} 重启时磁盘上有 {keys、}，但它一直没有读取。',
+  'still writing': '{node} 开始写入 {keys、}，到运行结束时仍未完成。',
   booting: '{node} 还没有完成启动。',
   unconfirmed: '{node} 最后一批得到多数派回复的调用，是在读取开始前 {time} 发出的。',
   'no disk': '没有任何服务器写过磁盘。',
