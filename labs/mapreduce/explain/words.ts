@@ -49,7 +49,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   cut: ', and the copy was cut at byte {cut}',
   'first of a split': ', and starts exactly where its split starts',
   'last of a file': ", and is the file's last line",
-  unreturned: "{node} called the application for {argument}, and that call threw or didn't end.",
+  unreturned: '{node} called the application for {argument}, and had no result when the run ended.',
   changed: "In the coordinator's progress(), {name} went from {before} to {after}.",
   'disk lost': 'The test destroyed the disk of {node}.',
   crashed: '{node} crashed.',

@@ -147,7 +147,7 @@ describe("the report on a job that doesn't end", () => {
     [
       'a crash',
       half().map('n2', ['bb cc'], false).crash('n2'),
-      /^The job is stuck after n2 began map 1, attempt 1[^]*threw or didn't end[^]*n2 crashed/,
+      /^The job is stuck after n2 began map 1, attempt 1[^]*had no result[^]*n2 crashed/,
     ],
     [
       'a refused rename',

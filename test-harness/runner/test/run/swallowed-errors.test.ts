@@ -23,9 +23,7 @@ test.each([
   'slip().then(String, String);',
   'await Promise.allSettled([slip()]);',
 ])('the error that `%s` swallows is reported with both lines', async (statement) => {
-  expect(await reportAfter(statement)).toMatch(
-    /Possibly unrelated: At echo\.ts:3, n\d caught TypeError.*\(echo\.ts:1\)/,
-  );
+  expect(await reportAfter(statement)).toMatch(/"At echo\.ts:3, n\d caught TypeError.*\(echo\.ts:1\)/);
 });
 
 test.each([

@@ -31,6 +31,8 @@ const MAX_ROWS = 12;
 /** Once a finding names the cause, the terminal needs only this many rows. */
 const MAIN_ROWS = 6;
 
+const ALWAYS_SHOWN = ['explain/caught', 'explain/aside'];
+
 /** The facts for which no single line stands. The step of a reply has the lines of whatever the node did next. */
 const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned', 'read'];
 
@@ -121,7 +123,9 @@ function minorRows(rows: readonly Evidence[], lead: Finding | undefined): Eviden
   // The evidence for a stall is the list of waits.
   if (lead === undefined || lead.stall !== undefined) return [];
   const kept = [...evidenceOf(lead), rows.find(({ line }) => line !== undefined)];
-  return rows.slice(MAIN_ROWS).filter((row) => !kept.includes(row) && row.sentence.id !== 'explain/aside');
+  return rows
+    .slice(MAIN_ROWS)
+    .filter((row) => !kept.includes(row) && !ALWAYS_SHOWN.includes(row.sentence.id));
 }
 
 function byTime({ at: a }: Evidence, { at: b }: Evidence): number {

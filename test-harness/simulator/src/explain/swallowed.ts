@@ -3,7 +3,6 @@ import { groupBy } from '../trace/group-by.ts';
 import type { Caught } from '../trace/record.ts';
 import { LineIndex } from '../trace/source-lines.ts';
 import { factsOf } from './facts.ts';
-import { aside } from './mistakes.ts';
 import { say } from './words.ts';
 
 /** How many places with a caught error a report names. */
@@ -36,6 +35,7 @@ export function swallowedErrors(run: FailedRun<unknown>): Finding[] {
     const line = { id: originOf(at), name: index.nameOf(originOf(at)) };
     const place = line.id === at.line ? '' : say('place', { frame: line.name });
     const sentence = say('caught', { node: at.node, error: at.error, place, catcher: index.nameOf(at.line) });
-    return { evidence: [{ ...aside(sentence, at), line }] };
+    // Without a node, the row doesn't draw the timeline to this step.
+    return { evidence: [{ at: { atMs: at.atMs }, sentence, line }] };
   });
 }

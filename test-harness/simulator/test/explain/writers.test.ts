@@ -189,7 +189,7 @@ test('each place with a caught error gets one row, and none opens the report', (
   }));
   const run = runOf({ caught, lines: { files, steps: [], events: [] } });
   const findings = swallowedErrors(run);
-  const row = { evidence: [{ sentence: { id: 'explain/aside' } }] };
+  const row = { evidence: [{ sentence: { id: 'explain/caught' } }] };
   expect(findings).toMatchObject([row, row]);
   expect(findings.flatMap(Object.keys)).toEqual(['evidence', 'evidence']);
 });

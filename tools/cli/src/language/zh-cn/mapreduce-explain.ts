@@ -42,7 +42,7 @@ export const MAPREDUCE_EXPLAIN: Translation<typeof ENGLISH> = {
   cut: '，传入的文本在第 {cut} 字节处被截断',
   'first of a split': '，恰好从所在分片的开头开始',
   'last of a file': '，是文件的最后一行',
-  unreturned: '{node} 用 {argument} 调用了应用，这次调用抛出了异常或没有结束。',
+  unreturned: '{node} 用 {argument} 调用了应用，到运行结束时仍没有得到结果。',
   changed: '协调者的 progress() 中，{name} 从 {before} 变为 {after}。',
   'disk lost': '测试销毁了 {node} 的磁盘。',
   crashed: '{node} 崩溃了。',
