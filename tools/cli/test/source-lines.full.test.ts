@@ -79,6 +79,7 @@ test('a value on the page leads to the step and the line that set it', async (co
   const page = await browser.newPage();
   await page.goto(pathToFileURL(join(cwd, `${FILE}.html`)).href);
   expect(await textOf(page, '.node dl > div:has(.writer)')).toMatch(/mood\s*"<i>"\s*raft\.ts:8/);
+  expect(await page.$eval('.node .writer', (one) => one.getAttribute('title'))).toContain('leaves out');
   await page.setViewport({ width: 390, height: 700 });
   await page.click('.node .writer');
   expect(await textOf(page, '.listing [aria-current]', 'mood')).toContain('after(2');

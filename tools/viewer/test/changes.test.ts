@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastChanges } from '../src/page/changes.tsx';
+import { lastChanges, stepOfChange } from '../src/page/changes.tsx';
 
 test("a card doesn't show the changes of a later step at the same instant", () => {
   const steps = ['n1', 'n2', 'n3'].map((node, sequence) => ({
@@ -21,4 +21,10 @@ test("a card doesn't show the parts of a value that was replaced since", () => {
   const run = { steps: [], view: { trace: [], states: [], lines: { changes } } };
   const names = lastChanges(run as never, 'n1', { step: 0, atUs: 5 }).map(([, , , name]) => name);
   expect(names).toEqual(['queue[1]', 'queue', 'queued']);
+});
+
+test("another node's step at the same instant isn't the step of a change", () => {
+  const run = { steps: ['n1', 'n2'].map((node) => ({ node, opener: { atUs: 5 } })) };
+  const steps = ['n2', 'n3'].map((node) => stepOfChange(run as never, [5, node, 7, 'term', '1']));
+  expect(steps).toEqual([1, undefined]);
 });

@@ -2,6 +2,7 @@ import type { LineChange, SourcePlace } from '@lockstep/simulator/trace';
 import type { Ref, VNode } from 'preact';
 import { useCallback, useEffect, useImperativeHandle, useMemo, useState } from 'preact/hooks';
 import type { Rerunner } from '../what-if.ts';
+import { stepOfChange } from './changes.tsx';
 import { cursorAtStep, cursorAtTime, neighbour, isTyping, type Cursor } from './cursor.ts';
 import { firstStep } from './first-step.ts';
 import { About, Head } from './head.tsx';
@@ -115,9 +116,8 @@ function useChange(
 ): { change: LineChange | undefined; onChange: (change: LineChange) => void } {
   const [change, setChange] = useState<LineChange>();
   const onChange = (next: LineChange): void => {
-    const [atUs, node] = next;
-    const step = run.steps.findIndex((one) => one.node === node && one.opener.atUs === atUs);
-    move(step < 0 ? cursorAtTime(run, atUs) : cursorAtStep(run, step));
+    const step = stepOfChange(run, next);
+    move(step === undefined ? cursorAtTime(run, next[0]) : cursorAtStep(run, step));
     // With a copy, a second click opens the line again.
     setChange([...next]);
   };

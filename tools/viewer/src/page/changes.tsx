@@ -38,6 +38,12 @@ export function lastChanges({ view, steps }: Run, node: string, cursor: Cursor):
     .filter(([, , , name]) => !isReplaced(name) && seen.size < seen.add(name).size);
 }
 
+/** Finds the step that made a change. A saved page has only some steps. */
+export function stepOfChange({ steps }: Run, [atUs, node]: LineChange): number | undefined {
+  const step = steps.findIndex((one) => one.node === node && one.opener.atUs === atUs);
+  return step < 0 ? undefined : step;
+}
+
 /** Links a value of a node's card to its writer, if the code last set that name to that value. */
 export function Writer({
   writers,
@@ -51,11 +57,16 @@ export function Writer({
   const change = writers.changes.find(([, , , own]) => own === name || own.endsWith(`.${name}`));
   if (change === undefined || ![value, `"${value}"`].includes(change[4] ?? undefined)) return null;
   const [atUs, , line] = change;
+  const time = formatTime(atUs, 10);
   return (
     <button
       type="button"
       class="link writer"
-      title={say('Set at {1}', formatTime(atUs, 10))}
+      title={
+        stepOfChange(writers.run, change) === undefined
+          ? say('Set at {1}, in a step that this page leaves out', time)
+          : say('Set at {1}', time)
+      }
       onClick={() => writers.onChange(change)}
     >
       {visibleText(writers.run.lines.nameOf(line))}
