@@ -78,7 +78,7 @@ const ENGLISH = {
   member: '{group} ({servers })',
   'configurations/not empty': 'Configuration 0 must be empty, but it is {content}',
   'configurations/wrong':
-    'Configuration {number} {complaint}. Before {operation}: {before}. After it: {after}.',
+    'Configuration {number} {complaint}. Before {operation}: {before}. A later query returned: {after}.',
   owners: '{parts; }',
   'group with shards': 'group {group} has shards {shards, }',
   'group with a shard': 'group {group} has shard {shards, }',

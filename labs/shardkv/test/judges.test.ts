@@ -141,7 +141,7 @@ describe('configurations', () => {
         ['d', uneven],
       ),
     ).toContain(
-      `Before join(2 3): group 1 has shards ${upTo(12)}. After it: group 1 has shards ${upTo(11)}; ` +
+      `Before join(2 3): group 1 has shards ${upTo(12)}. A later query returned: group 1 has shards ${upTo(11)}; ` +
         'group 2 has shard 11; groups without a shard: 1.',
     );
   });

@@ -132,6 +132,9 @@ export function describeKind(
   if (calls.length === 1)
     return say('call', { from: last.node, to: last.to, request: requestOf(last), outcome, notes });
   const to = listNodes(calls.map((call) => call.to));
+  const quoted = quoteBriefly(last.reply?.value);
+  const areMixed =
+    fateOf(last) === 'answered' && calls.some(({ reply }) => quoteBriefly(reply?.value) !== quoted);
   return say('calls', {
     from: sendersOf(calls),
     to: to.length > 5 ? [...to.slice(0, 4), '…'] : to,
@@ -139,7 +142,11 @@ export function describeKind(
     method: methodOf(last),
     place: placeOf(last.lines?.slice(0, 1) ?? []),
     outcome,
-    notes: [say('first call', { at: formatMs(calls[0].atMs) }), ...notes],
+    notes: [
+      say('first call', { at: formatMs(calls[0].atMs) }),
+      areMixed ? say('mixed replies', {}) : [],
+      notes,
+    ].flat(),
   });
 }
 

@@ -28,6 +28,7 @@ export const FOLLOW = sentences('follow', {
   'request missing': 'but nothing arrived{fault}',
   'request late': 'but the call timed out before the request arrived{fault}',
   'first call': ', counting from {at}',
+  'mixed replies': '; earlier replies had other values',
   'last request': '; the last request was {request}',
   'of a node': '{node} ({amount})',
   'handling a request': '{node} was handling {request} from {from}{age}.',

@@ -50,5 +50,6 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   'changed to': '{node} 的 {name} 从 {before} 变为 {after}',
   'still nil': '{node} 启动以来，{name} 一直是 nil。',
   'first call': '（从 {at} 起计）',
+  'mixed replies': '；更早的回复有不同的值',
   'last request': '；最后一个请求是 {request}',
 };

@@ -38,7 +38,7 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
   members: '包含的组是 {parts、}',
   member: '{group}（{servers }）',
   'configurations/not empty': '配置 0 必须为空，实际是 {content}',
-  'configurations/wrong': '配置 {number} {complaint}。{operation} 之前：{before}。之后：{after}。',
+  'configurations/wrong': '配置 {number} {complaint}。{operation} 之前：{before}。后来的查询返回：{after}。',
   owners: '{parts；}',
   'group with shards': '组 {group} 有分片 {shards、}',
   'group with a shard': '组 {group} 有分片 {shards、}',
