@@ -6,8 +6,8 @@ import { WebKit } from './webkit.ts';
 
 const [ROUTE, EXAMPLE] = ['#/lab/raft/step-1', 'any-answer'];
 const TITLE = "the steps that led to a failure name the student's lines";
-/** The return of a handler, a line after an `await`, and a call. */
-const LINES = /raft\.ts:32\b.*raft\.ts:44\b.*raft\.ts:63\b/s;
+/** The return of a handler, and a line after an `await`. A reply doesn't get the line of the next call, 44. */
+const LINES = /^(?!.*raft\.ts:44\b).*raft\.ts:32\b.*raft\.ts:63\b/s;
 
 testWithFirefox()(TITLE, async ({ openLab }) => {
   const tab = await openLab(ROUTE, EXAMPLE);
