@@ -42,7 +42,7 @@ function describeSnapshot(run: LogRun, node: NodeId): Evidence | undefined {
   return at && { at, sentence: say(`snapshot/${at.seen.kind}`, { node, index: at.seen.index }) };
 }
 
-/** Shows the write of a server that the violation says was counted too early. Other rows are about the one that counted. */
+/** Shows the unfinished write of a server that the violation says was counted too early. */
 function unfinishedWrite(run: LogRun): Evidence | undefined {
   const culprit = run.violation.phrase?.values['culprit'];
   const named: unknown[] =
