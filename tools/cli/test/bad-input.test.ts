@@ -1,5 +1,5 @@
 import { writeWhole } from '@lockstep/grader';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { run } from '../src/run.ts';
@@ -155,6 +155,15 @@ test('a write that fails leaves no temporary file', () => {
   const folder = makeFolder({ 'taken/file': '' });
   expect(() => writeWhole(join(folder, 'taken'), 'text')).toThrow('rename');
   expect(readdirSync(folder)).toEqual(['taken']);
+});
+
+test('a report is written through a link that the user names, and the link stays', async () => {
+  const folder = makeFolder({ 'real.xml': 'old' });
+  const link = join(folder, 'link.xml');
+  symlinkSync('real.xml', link);
+  await lockstep(['test', 'raft', ...ONE_RUN, '--junit', link], { cwd: folder });
+  expect(lstatSync(link).isSymbolicLink()).toBe(true);
+  expect(readFileSync(join(folder, 'real.xml'), 'utf8')).toContain('<testsuite');
 });
 
 test('results in another folder get advice to name it, not to grade again', async () => {

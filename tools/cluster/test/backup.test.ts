@@ -1,7 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Host } from '@lockstep/api';
@@ -21,7 +22,11 @@ test("a cluster starts from a backup, or from a standby's folder", async () => {
   firstAt = first.at;
   await first.redis.set('x', 'in the backup');
   await first.redis.incr('n');
-  await takeBackup(first.at, file);
+  execFileSync('mkfifo', [join(folder, 'pipe')]);
+  await expect(takeBackup(first.at, join(folder, 'pipe'))).rejects.toThrow('is not a regular file');
+  writeFileSync(file, 'an older backup');
+  symlinkSync(file, join(folder, 'latest'));
+  await takeBackup(first.at, join(folder, 'latest'));
   await first.redis.set('x', 'too late');
   const data = join(folder, 'standby');
   const stop = new AbortController();

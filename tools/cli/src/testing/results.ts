@@ -1,14 +1,14 @@
-import { toJson, writeWhole } from '@lockstep/runs';
+import { toJson } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { resolve } from 'node:path';
 import { notesOnChecks } from '../code/hidden-checks.ts';
 import { remember } from '../code/known-failures.ts';
 import type { WrittenFailure } from '../failures/write-failures.ts';
 import { testIds } from '../labs/choose.ts';
 import { inOurNames } from '../labs/course-tests.ts';
 import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
-import { EXIT, UsageError } from '../terminal/exit.ts';
+import { writeOutput } from '../system/write-output.ts';
+import { EXIT } from '../terminal/exit.ts';
 import { faultOf } from '../terminal/internal-error.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';
@@ -169,13 +169,6 @@ function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]):
 
 /** Writes the files of `--json` and `--junit`. */
 export function writeReports(report: SuiteReport, { json, junit }: TestRequest): void {
-  const write = (path: string, contents: string): void => {
-    try {
-      writeWhole(resolve(path), contents);
-    } catch (error) {
-      throw new UsageError(`Can't write ${path}: ${(error as Error).message}`);
-    }
-  };
-  if (json !== undefined) write(json, toJson(report));
-  if (junit !== undefined) write(junit, toJUnit(report));
+  if (json !== undefined) writeOutput(json, toJson(report));
+  if (junit !== undefined) writeOutput(junit, toJUnit(report));
 }

@@ -1,4 +1,5 @@
 import { Redis } from 'ioredis';
+import { realpathSync, statSync } from 'node:fs';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
 import type { BackupOffer } from './command.ts';
 import { writeBackup, type BackupHeader } from './file.ts';
@@ -100,8 +101,11 @@ function explained({ message }: Error): Error {
 export async function takeBackup(at: ClientAddress, file: string): Promise<BackupHeader> {
   let source: BackupSource | undefined;
   try {
+    // A finished backup is renamed into place, which would replace a link or a device.
+    const found = statSync(file, { throwIfNoEntry: false });
+    if (found?.isFile() === false) throw new Error(`${file} is not a regular file`);
     source = await BackupSource.connect(at);
-    return await source.write(await source.offer(), file);
+    return await source.write(await source.offer(), found === undefined ? file : realpathSync(file));
   } catch (error) {
     throw new ClusterRefused(`Could not back up ${at.host}:${at.port}: ${(error as Error).message}.`);
   } finally {

@@ -16,7 +16,7 @@ import {
   type Mutant,
   type Outcome,
 } from '@lockstep/mutants';
-import { homeSeed, toJson, writeWhole } from '@lockstep/runs';
+import { homeSeed, toJson } from '@lockstep/runs';
 import {
   buildSources,
   readReference,
@@ -33,6 +33,7 @@ import * as z from 'zod';
 import { chooseCode } from '../../code/choose-code.ts';
 import { loadLayers } from '../../code/layers.ts';
 import { chooseTests, generalOf, usableLabs } from '../../labs/choose.ts';
+import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
@@ -288,7 +289,7 @@ function writeJson(
       };
     }),
   };
-  writeWhole(resolve(file), toJson(report));
+  writeOutput(file, toJson(report));
 }
 
 function show(io: Io, outcomes: readonly Outcome[], result: Account, list: string): void {

@@ -9,11 +9,11 @@ import {
   type Exported,
   type ExportFormat,
 } from '@lockstep/grader';
-import { writeWhole } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, realpathSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { speechOf } from '../../grading/speech.ts';
+import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { renderTable } from '../../terminal/table.ts';
@@ -47,7 +47,7 @@ export function exportCommand(io: Io, format: string | undefined, options: Expor
   const { content, notes, changes } = make(format, { ...options, ...speechOf(io) });
   if (changes !== undefined) showChanges(io, changes);
   for (const note of notes) io.err(visibleText(said(io, note)));
-  if (options.to !== undefined) write(options.to, content);
+  if (options.to !== undefined) writeOutput(options.to, content);
   else if (typeof content === 'string') io.out(forTerminal(content));
   else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
   if (options.to !== undefined) io.err(visibleText(said(io, `The export is in ${options.to}.`)));
@@ -107,13 +107,5 @@ function notesOnSettings(results: Results, folder: string): string[] {
   } catch (error) {
     if (error instanceof BadGrading) return [];
     throw error;
-  }
-}
-
-function write(file: string, content: string | Uint8Array): void {
-  try {
-    writeWhole(resolve(file), content);
-  } catch (error) {
-    throw new UsageError(`Can't write ${file}: ${(error as Error).message}`);
   }
 }

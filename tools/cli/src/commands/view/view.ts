@@ -16,6 +16,7 @@ import { viewFor } from '../../failures/view-for.ts';
 import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
 import { inLanguage } from '../../language/page-language.ts';
 import { openInBrowser } from '../../system/open.ts';
+import { writeOutput } from '../../system/write-output.ts';
 import { BrokenWork, EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
@@ -87,21 +88,22 @@ function viewOfRow(io: Io, { context, file }: WantedRun, row: Row, impl: string 
 async function write(io: Io, file: string, shown: RunView, out: string | undefined): Promise<number> {
   // If the run now passes, use another file name, so that we don't overwrite the page that shows the failure.
   const beside = shown.failure === undefined ? file.replace(/(\.json)?$/, '.passes') : file;
-  const path = writePage(out, beside, await renderRunPage(shown));
+  const page = await renderRunPage(shown);
+  if (out !== undefined) writeOutput(out, page);
+  const path = out === undefined ? writeBeside(beside, page) : resolve(out);
   io.out(said(io, `Wrote the page to ${shortPath(path)}`));
   if (out === undefined && !(await openInBrowser(path)))
     io.out(said(io, "Couldn't start a browser. Open the page yourself."));
   return EXIT.ok;
 }
 
-/** Writes the page and returns its path. The default is next to the failure file, or else a temporary folder. */
-function writePage(out: string | undefined, file: string, page: string): string {
-  const path = resolve(out ?? file.replace(/(\.json)?$/, '.html'));
+/** Writes the page next to the failure file, or else to a temporary folder. Returns its path. */
+function writeBeside(file: string, page: string): string {
+  const path = resolve(file.replace(/(\.json)?$/, '.html'));
   try {
     writeWhole(path, page);
     return path;
-  } catch (error) {
-    if (out !== undefined) throw new UsageError(`Can't write ${out}: ${(error as Error).message}`);
+  } catch {
     const elsewhere = join(mkdtempSync(join(tmpdir(), 'lockstep-view-')), basename(path));
     writeWhole(elsewhere, page);
     return elsewhere;
