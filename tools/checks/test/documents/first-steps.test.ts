@@ -106,7 +106,7 @@ test('the first steps of the Raft handout make the first two tests pass', async 
   expect(second.out).toContain('2 of 2 tests passed');
   expect(second.out).toMatch(/Next: .* test raft --impl work --part A --watch/);
   expect(first.out).toMatch(/step 0.2, "Ask for votes" \(.*README.md:\d+\)/);
-  expect(second.out).not.toContain('Work on step');
+  expect(second.out).not.toMatch(/Work on step|You have finished this lab/);
 });
 
 const OTHERS = ['mapreduce', 'primary-backup', 'kv', 'shardkv', 'paxos', 'zab', 'dynamo'];

@@ -85,9 +85,11 @@ export async function showEnd(
   if (failed === undefined) {
     showLogHint(io, only.suite);
     if (options.step !== undefined) return showStepAfter(io, only.suite);
-    const isFullScore = testsOf(loaded.lab).every(({ id }) => only.report.tests.some((one) => one.id === id));
+    // With `--part 0`, the loaded lab has only that part.
+    const whole = loaded.lab.dialect === undefined ? lab : loaded.lab;
+    const isFullScore = testsOf(whole).every(({ id }) => only.report.tests.some((one) => one.id === id));
     if (isFullScore && options.impl !== undefined) showAfterwards(io, lab);
-    showNext(io, loaded.lab.dialect === undefined ? lab : loaded.lab, only.report, options);
+    showNext(io, whole, only.report, options);
   }
 }
 
