@@ -126,10 +126,13 @@ function languageOption(): Option {
 /** Translates the titles and descriptions in the help, but not the names of commands and options. */
 function helpIn(say: (text: string) => string, lacks: readonly string[]): Partial<Help> {
   const help = new Help();
+  // Commander's own minimum leaves the options of `test` unwrapped at 60 columns.
+  help.minWidthToWrap = 20;
   const translated = (text: string, description: string): string =>
     say(description) + translateNotes(text.slice(description.length), say);
   return {
     displayWidth,
+    minWidthToWrap: help.minWidthToWrap,
     visibleCommands: (command) =>
       help.visibleCommands(command).filter((one) => command.parent !== null || !lacks.includes(one.name())),
     // Commander breaks lines only at spaces, and Chinese has none.

@@ -12,3 +12,14 @@ test.each([
   await labs(processIo({ env: {}, stdout: screen, stderr: screen }), {}, lab);
   expect([text.includes('Raft'), text.includes('raft/A/initial-election')]).toEqual([true, hasTests]);
 });
+
+test("a lab's tests fit a terminal of 80 columns, and a pipe gets one line for each", async () => {
+  const linesOf = async (isTTY: boolean) => {
+    let text = '';
+    const screen = { isTTY, columns: 80, write: (more: string) => (text += more) };
+    await labs(processIo({ env: { NO_COLOR: '1' }, stdout: screen, stderr: screen }), {}, 'raft');
+    return text.trimEnd().split('\n').slice(2);
+  };
+  expect((await linesOf(true)).filter((line) => line.length > 80)).toEqual([]);
+  expect((await linesOf(false)).filter((line) => !/^(Part | {2}raft\/)/.test(line))).toEqual([]);
+});

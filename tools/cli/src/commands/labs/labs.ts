@@ -1,11 +1,15 @@
 import { engine, ownLayersOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
+import { wrap } from '@lockstep/test-harness/text';
 import * as z from 'zod';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { nextCommand } from '../../terminal/shell.ts';
 import { count, formatPoints, renderTable } from '../../terminal/table.ts';
+
+/** A narrower column would break most words. */
+const NARROWEST = 12;
 
 /** The format version of `lockstep labs --json`. */
 export const LABS_VERSION = 'lockstep-labs/1';
@@ -100,9 +104,17 @@ function showLab(io: Io, lab: LabInfo): void {
   io.out(`${io.colors.bold(lab.id)}  ${said(io, lab.title)}: ${said(io, head)}`);
   for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
+  const idWidth = Math.max(...parts.flatMap((part) => part.tests.map(({ id }) => `  ${id}`.length)));
+  const room = io.columns - idWidth - '  points  '.length;
+  const fitted = (text: string, width: number): string[] =>
+    io.isTerminal === true ? wrap(said(io, text), Math.max(width, NARROWEST)) : [said(io, text)];
   const rows = parts.flatMap((part) => [
-    [io.colors.bold(said(io, `Part ${part.id}: ${part.title}`)), '', ''],
-    ...part.tests.map(({ id, title, points: worth }) => [`  ${id}`, formatPoints(worth), said(io, title)]),
+    ...fitted(`Part ${part.id}: ${part.title}`, idWidth).map((line) => [io.colors.bold(line), '', '']),
+    ...part.tests.map(({ id, title, points: worth }) => [
+      `  ${id}`,
+      formatPoints(worth),
+      fitted(title, room).join('\n'),
+    ]),
   ]);
   const columns = [
     { title: said(io, 'test') },
