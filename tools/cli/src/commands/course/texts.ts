@@ -55,6 +55,8 @@ ${rows.join('\n')}
 \`npx lockstep test ${id} --part A --watch\` reruns a part every time you save. When a test fails, it shows
 what broke, when and on which server, and prints a command that replays the exact run.
 
+\`npx lockstep site\` opens the labs in a browser, with each system's five-minute lesson and its playground.
+
 On GitHub, each push tests every lab, and cancels the run of the push before it. In a private repository, that uses the
 owner's Actions minutes: about one for a lab that you haven't begun, and two to five for a finished one. To skip
 the run, put \`[skip ci]\` in your commit message.
