@@ -66,7 +66,7 @@ export const FIGURE_2 = sentences('figure-2', {
     "{node} denied {candidate} its vote in term {term}, although it hadn't voted in that term and the ",
     "candidate's log was up to date.",
   ],
-  'own log': '{node} was still in term {own}, and its log {logs, or }.',
+  'own log': 'When {node} got that request, it was in term {own}, and its log {logs, or }.',
   'rule/denied': [
     'Each term starts with a free vote, for the first candidate whose log is at least as up to date (Figure 2, ',
     'RequestVote rule 2).',

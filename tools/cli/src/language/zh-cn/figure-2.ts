@@ -46,7 +46,7 @@ export const FIGURE_2: Translation<typeof ENGLISH> = {
   'wrong/outdated': '{node} 投票给了日志只到{last}的 {candidate}，但它自己的日志早已到达{entry}。',
   'rule/outdated': '候选人最后一个条目的任期必须更新，或者任期相同而索引不更小（图 2，RequestVote 规则 2）。',
   'wrong/denied': '{node} 在任期 {term} 尚未投票，{candidate} 的日志也足够新，它却拒绝投票。',
-  'own log': '{node} 当时还在任期 {own}，它的日志{logs，或}。',
+  'own log': '{node} 收到那个请求时在任期 {own}，它的日志{logs，或}。',
   'rule/denied': '每个任期都可以重新投票，应投给第一个日志不比自己旧的候选人（图 2，RequestVote 规则 2）。',
   'wrong/hasty': '{node} 接受领导者 {leader} 的请求后仅 {gap}，就发起了选举。',
   'rule/hasty': '收到当前领导者的请求后要重置选举定时器，原来的超时不能再触发（§5.2）。',
