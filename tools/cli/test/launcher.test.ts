@@ -79,7 +79,7 @@ describe('the launcher', () => {
     expect(inputs).toContain('node_modules/@lockstep/site/src/index.ts');
   });
 
-  it('loads only the command that was called', { tags: 'full' }, async () => {
+  it('loads only the command that was called', { tags: 'ci' }, async () => {
     const files = new Map((await bundleCommandLine()).files);
     const loaded = new Set<string>();
     const load = (name = ''): void => {

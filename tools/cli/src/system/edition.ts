@@ -1,13 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { findRoot } from '../../../../test-harness/runner/src/places.mjs';
+import { join } from 'node:path';
+import { ROOT } from './installation.ts';
 
 /** The file at the root of a students' edition that lists the commands that it lacks. */
 export const LACKING_COMMANDS = 'lacking-commands.json';
 
-/** Lists the commands that this edition lacks. It doesn't load the runner, because `--help` needs it. */
+/** Lists the commands that this edition lacks. */
 export function lackingCommands(): readonly string[] {
-  const file = join(findRoot(dirname(fileURLToPath(import.meta.url))), LACKING_COMMANDS);
+  const file = join(ROOT, LACKING_COMMANDS);
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as string[]) : [];
 }

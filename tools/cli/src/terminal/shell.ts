@@ -1,6 +1,7 @@
-import { IS_CHECKOUT, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join, relative, resolve } from 'node:path';
+import { isCheckout } from '../../../../test-harness/runner/src/places.mjs';
+import { ROOT } from '../system/installation.ts';
 import type { Io } from './io.ts';
 
 const LAUNCHER = 'tools/cli/bin/lockstep.mjs';
@@ -9,9 +10,9 @@ const LAUNCHER = 'tools/cli/bin/lockstep.mjs';
 export function ownCommand(): string {
   if (isOnPath(process.env['PATH'])) return 'lockstep';
   // `npx` finds an installed package only from inside the project that has it in `node_modules`.
-  const project = IS_CHECKOUT ? REPO_ROOT : resolve(REPO_ROOT, '../..');
+  const project = isCheckout(ROOT) ? ROOT : resolve(ROOT, '../..');
   if (isInside(project, process.cwd())) return 'npx lockstep';
-  return `node ${shellWord(join(REPO_ROOT, LAUNCHER))}`;
+  return `node ${shellWord(join(ROOT, LAUNCHER))}`;
 }
 
 /** True if the shell's `lockstep` is this one. The folders that npm adds to the PATH last only for one command. */
@@ -21,7 +22,7 @@ function isOnPath(path = ''): boolean {
   if (folder === undefined) return false;
   // On Windows, npm writes a script beside its node_modules instead of a link.
   const targets = [join(folder, 'lockstep'), join(folder, 'node_modules/lockstep', LAUNCHER)];
-  const own = realpathSync(join(REPO_ROOT, LAUNCHER));
+  const own = realpathSync(join(ROOT, LAUNCHER));
   return targets.some((target) => existsSync(target) && realpathSync(target) === own);
 }
 
