@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from './installation.ts';
+import { ROOT } from '../terminal/root.ts';
 
 /** The file at the root of a students' edition that lists the commands that it lacks. */
 export const LACKING_COMMANDS = 'lacking-commands.json';

@@ -1,13 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { findRoot } from '../../../../test-harness/runner/src/places.mjs';
+import { ROOT } from '../terminal/root.ts';
 
 /** The file at the root of a students' edition that has the name of its tarball. */
 export const TARBALL_NAME = 'tarball.txt';
-
-/** The root of the clone or the package. Unlike the runner's `REPO_ROOT`, it's cheap enough to load for `--help`. */
-export const ROOT = findRoot(dirname(fileURLToPath(import.meta.url)));
 
 /** True if this is the students' edition of a course. */
 export function isStudentEdition(): boolean {

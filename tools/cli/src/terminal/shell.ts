@@ -1,8 +1,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join, relative, resolve } from 'node:path';
 import { isCheckout } from '../../../../test-harness/runner/src/places.mjs';
-import { ROOT } from '../system/installation.ts';
 import type { Io } from './io.ts';
+import { ROOT } from './root.ts';
 
 const LAUNCHER = 'tools/cli/bin/lockstep.mjs';
 
