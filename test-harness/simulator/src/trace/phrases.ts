@@ -39,6 +39,11 @@ export class Phrases {
     return text;
   }
 
+  /** Forgets the phrase of a text that the recording no longer has. */
+  remove(text: string): void {
+    this.#byText.delete(text);
+  }
+
   /** Stores the phrases of these events. For a lost message it stores the reason. */
   addEvents(events: readonly TraceEvent[]): this {
     for (const event of events) {

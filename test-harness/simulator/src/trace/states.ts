@@ -31,9 +31,9 @@ export type StateChange = readonly [
 
 /**
  * How many changes a recording keeps. When there are twice this many, the older half is merged into one initial
- * state.
+ * state. With its phrase and its JSON, a change needs about 1 KB, and a run child has 256 MiB for the whole recording.
  */
-const CAPACITY = 400_000;
+const CAPACITY = 100_000;
 
 /** The maximum length of a name, a shortened value, or the start of a change's description. */
 const MAX_VALUE = 200;
@@ -63,6 +63,7 @@ export class StateRecorder {
   readonly #recorder: Recorder;
   readonly #now = new Map<NodeId, Map<string, string>>();
   #changes: StateChange[] = [];
+  #foldAt = 2 * CAPACITY;
   #messages = 0;
   /** The last trace event before the current simulation event. */
   #before = 0;
@@ -137,14 +138,26 @@ export class StateRecorder {
     const anchor = sequence > this.#before ? this.#before + 1 : sequence;
     const change = [anchor, this.#nowUs(), node, name, text ?? null] as const;
     this.#changes.push(news === undefined ? change : [...change, news]);
-    if (this.#changes.length > 2 * CAPACITY) {
-      this.#changes = folded(this.#changes, this.#changes[CAPACITY]?.[0] ?? 0);
-      this.#long.from = 0;
-    }
+    if (this.#changes.length > this.#foldAt) this.#foldOlderHalf();
     if (text !== undefined && text.length > MAX_VALUE) this.#long.characters += text.length;
     if (this.#long.characters > LONG_VALUES)
       this.#long = { characters: 0, from: shortenOldValues(this.#changes, LONG_VALUES, this.#long.from) };
   }
+
+  #foldOlderHalf(): void {
+    const kept = folded(this.#changes, this.#changes.at(-CAPACITY)?.[0] ?? 0);
+    const used = new Set(kept.flatMap(textsOf));
+    for (const text of this.#changes.flatMap(textsOf))
+      if (!used.has(text)) this.#recorder.phrases.remove(text);
+    this.#changes = kept;
+    // Little is saved if the values are all still set, or if one event has set them.
+    this.#foldAt = 2 * Math.max(CAPACITY, kept.length);
+    this.#long.from = 0;
+  }
+}
+
+function textsOf([, , , , value, news]: StateChange): string[] {
+  return [value ?? '', news ?? ''];
 }
 
 /**

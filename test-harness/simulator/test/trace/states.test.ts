@@ -67,6 +67,28 @@ describe('values for the page', () => {
     expect(recorder.phrases.entries(news).map(([, { values }]) => values['index'])).toEqual([1, 2]);
   });
 
+  it(
+    'of a very long run keep the present values, the latest changes and only their phrases',
+    { tags: 'ci' },
+    () => {
+      const recorder = new Recorder();
+      const states = new StateRecorder(recorder, () => 0);
+      states.crash('n2');
+      for (let index = 1; index <= 210_000; index++) {
+        states.begin();
+        recorder.add({ atUs: 0, kind: 'timer', parent: 0, text: '' });
+        states.set('n1', 'raft/commitIndex', index, say('commits', { index }));
+      }
+      const changes = states.changesSince([]);
+      expect(changes.length).toBeLessThan(120_000);
+      expect(changes[0]?.slice(2, 4)).toEqual(['n2', 'machine/down']);
+      const texts = changes
+        .map(([, , , , value, news]) => news ?? value)
+        .filter((text) => !/^\d/.test(text!));
+      expect(recorder.phrases.entries().map(([text]) => text)).toEqual(texts);
+    },
+  );
+
   it('follow inspect(), and show its error if it throws', () => {
     const shown: unknown[] = [];
     const answers = [{ keys: new Map([['k', 1]]) }, { keys: new Map([['k', 1]]) }];
