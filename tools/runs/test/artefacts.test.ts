@@ -5,6 +5,14 @@ import type { Engine } from '../src/running/engine.ts';
 import type { Loaded } from '../src/running/implementation.ts';
 
 const RUN = { test: 'raft/B/rejoin', seed: '1' };
+const loaded = {
+  lab: { dialect: { id: 'go' } },
+  bundle: {},
+  source: { kind: 'folder' },
+  layers: {},
+  suites: [],
+} as unknown as Loaded;
+const verdict = { status: 'fail', kind: 'liveness', property: 'agreement', message: '', atMs: 0 };
 
 it.each([
   ['in full', 1000, 1e5, [RUN]],
@@ -17,14 +25,6 @@ it.each([
     runIdentity: () => '',
     runJob: ({ runs }: Job) => asked.push(...runs),
   } as unknown as Engine;
-  const loaded = {
-    lab: { dialect: { id: 'go' } },
-    bundle: {},
-    source: { kind: 'folder' },
-    layers: {},
-    suites: [],
-  } as unknown as Loaded;
-  const verdict = { status: 'fail', kind: 'liveness', property: 'agreement', message: '', atMs: 0 };
   const row = {
     ...RUN,
     verdict,
@@ -35,4 +35,23 @@ it.each([
   };
   const { failures } = await recordFailures(engine, loaded, [], [row as unknown as Row]);
   expect([asked, failures.length]).toEqual([expected, 1]);
+});
+
+it.each([
+  ['fills the heap', 'crash', 'bounded memory/full', 'liveness'],
+  ['uses up the time of a run', 'hang', 'yields control/run', 'liveness'],
+  ['hangs in one event, as inspect() can', 'hang', 'yields control/event on node', 'hang'],
+])('if the recording of a timeout %s, the report has the right verdict', async (_, kind, id, expected) => {
+  const row = { ...RUN, verdict, traceHash: 'a', counters: { events: 1 }, reached: [], bounds: [] };
+  const lost = {
+    ...row,
+    verdict: { ...verdict, kind, phrase: { id: `runner/${id}`, values: {} } },
+    traceHash: '',
+  };
+  const engine = {
+    runIdentity: () => '',
+    runJob: (_job: Job, onRow: (row: unknown) => void) => onRow(lost),
+  } as unknown as Engine;
+  const { failures } = await recordFailures(engine, loaded, [], [row as unknown as Row]);
+  expect(failures.map((failure) => failure.verdict.kind)).toEqual([expected]);
 });

@@ -104,7 +104,7 @@ export async function recordFailures(
   }
   for await (const [row, again] of recordEach(engine, loaded, repeatable, options)) {
     if (again === undefined || again.traceHash === row.traceHash || again.traceHash === '') {
-      add(again ?? row, row);
+      add(again === undefined || isTooCostly(again) ? row : again, row);
       continue;
     }
     if (isOfRelease(row)) {
@@ -196,6 +196,13 @@ async function retrace(
 
 function isOutOfMemory({ verdict, notRun }: Row): boolean {
   return verdict.status === 'fail' && notRun !== true && verdict.phrase?.id === 'runner/bounded memory/full';
+}
+
+/** True if a recording used up the memory or the time of a whole run. That says nothing about the code. */
+function isTooCostly(recorded: Row): boolean {
+  const { verdict, traceHash } = recorded;
+  if (traceHash !== '' || verdict.status === 'pass') return false;
+  return !canBeRetraced(recorded) || verdict.phrase?.id === 'runner/yields control/run';
 }
 
 /** Identifies a run, and the time and place at which it was stopped. */
