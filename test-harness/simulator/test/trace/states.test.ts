@@ -83,8 +83,8 @@ describe('values for the page', () => {
       expect(changes.length).toBeLessThan(120_000);
       expect(changes[0]?.slice(2, 4)).toEqual(['n2', 'machine/down']);
       const texts = changes
-        .map(([, , , , value, news]) => news ?? value)
-        .filter((text) => !/^\d/.test(text!));
+        .map(([, , , , value, news]) => news ?? value ?? '')
+        .filter((text) => !/^\d/.test(text));
       expect(recorder.phrases.entries().map(([text]) => text)).toEqual(texts);
     },
   );
