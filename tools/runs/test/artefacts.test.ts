@@ -2,17 +2,11 @@ import type { AskedRun, Job, Row } from '@lockstep/test-harness/runner';
 import { expect, it } from 'vitest';
 import { recordFailures } from '../src/failures/artefacts.ts';
 import type { Engine } from '../src/running/engine.ts';
-import type { Loaded } from '../src/running/implementation.ts';
+import { ReferenceShelf, type Loaded } from '../src/running/implementation.ts';
+import { engine as local } from '../src/running/local-engine.ts';
 
 const RUN = { test: 'raft/B/rejoin', seed: '1' };
-const loaded = {
-  lab: { dialect: { id: 'go' } },
-  bundle: {},
-  source: { kind: 'folder' },
-  layers: {},
-  suites: [],
-} as unknown as Loaded;
-const verdict = { status: 'fail', kind: 'liveness', property: 'agreement', message: '', atMs: 0 };
+const shelf = new ReferenceShelf(local, await local.discoverLabs('raft'));
 
 it.each([
   ['in full', 1000, 1e5, [RUN]],
@@ -25,6 +19,14 @@ it.each([
     runIdentity: () => '',
     runJob: ({ runs }: Job) => asked.push(...runs),
   } as unknown as Engine;
+  const loaded = {
+    lab: { dialect: { id: 'go' } },
+    bundle: {},
+    source: { kind: 'folder' },
+    layers: {},
+    suites: [],
+  } as unknown as Loaded;
+  const verdict = { status: 'fail', kind: 'liveness', property: 'agreement', message: '', atMs: 0 };
   const row = {
     ...RUN,
     verdict,
@@ -41,17 +43,43 @@ it.each([
   ['fills the heap', 'crash', 'bounded memory/full', 'liveness'],
   ['uses up the time of a run', 'hang', 'yields control/run', 'liveness'],
   ['hangs in one event, as inspect() can', 'hang', 'yields control/event on node', 'hang'],
-])('if the recording of a timeout %s, the report has the right verdict', async (_, kind, id, expected) => {
-  const row = { ...RUN, verdict, traceHash: 'a', counters: { events: 1 }, reached: [], bounds: [] };
-  const lost = {
-    ...row,
-    verdict: { ...verdict, kind, phrase: { id: `runner/${id}`, values: {} } },
-    traceHash: '',
-  };
-  const engine = {
-    runIdentity: () => '',
-    runJob: (_job: Job, onRow: (row: unknown) => void) => onRow(lost),
-  } as unknown as Engine;
-  const { failures } = await recordFailures(engine, loaded, [], [row as unknown as Row]);
-  expect(failures.map((failure) => failure.verdict.kind)).toEqual([expected]);
-});
+] as const)(
+  'if the recording of a timeout %s, the report has the right verdict',
+  async (_, kind, id, expected) => {
+    const loaded: Loaded = {
+      lab: shelf.lab('raft'),
+      bundle: await shelf.bundle('raft'),
+      source: { kind: 'reference' },
+      layers: {},
+      suites: [],
+    };
+    const verdict = {
+      status: 'fail',
+      kind: 'liveness',
+      property: 'agreement',
+      message: '',
+      atMs: 0,
+    } as const;
+    const counters = { calls: 0, messages: 0, bytes: 0, events: 1, timers: 0, diskWrites: 0, diskBytes: 0 };
+    const row: Row = {
+      ...RUN,
+      verdict,
+      counters,
+      traceHash: 'a',
+      reached: [],
+      bounds: [],
+      faults: {},
+      plan: null,
+      simulatedMs: 0,
+      wallMs: 0,
+    };
+    const phrase = { id: `runner/${id}`, values: {} };
+    const lost: Row = { ...row, verdict: { ...verdict, kind, phrase }, traceHash: '' };
+    const runJob: Engine['runJob'] = (_job, onRow) => {
+      onRow(lost);
+      return Promise.resolve({ rows: [lost], cpuMs: 0 });
+    };
+    const { failures } = await recordFailures({ ...local, runJob }, loaded, [], [row]);
+    expect(failures.map((failure) => failure.verdict.kind)).toEqual([expected]);
+  },
+);

@@ -39,7 +39,7 @@ export class Phrases {
     return text;
   }
 
-  /** Forgets the phrase of a text that the recording no longer has. */
+  /** Removes the phrase of a text. */
   remove(text: string): void {
     this.#byText.delete(text);
   }
