@@ -3,11 +3,13 @@ import { shardOf } from '@lockstep/api';
 import {
   contains,
   describeSession,
+  findText,
   hasString,
   nameOf,
   noteAt,
   quote,
   valueOf,
+  versionMade,
 } from '@lockstep/test-harness/explain';
 import type { Anomaly, Finding, Operation, Replied, Stamp } from '@lockstep/test-harness/explain';
 import type { Group } from '../src/settings.ts';
@@ -28,7 +30,8 @@ export function* explainHandover(
   const writer = store.groupWith(acknowledged?.node ?? write?.copies[0]?.node) ?? reader;
   const untilMs = answer.atMs;
   const strangers = [acknowledged, answer].flatMap((one) => explainOwner(store, key, one));
-  if (strangers.length > 0) return yield* strangers.slice(0, 1);
+  if (strangers.length > 0)
+    return yield* [...strangers.slice(0, 1), explainDeparture(store, key, writer, missed)];
   const isBetween = ({ atMs }: Stamp): boolean => atMs > (write?.called.atMs ?? untilMs) && atMs <= untilMs;
   const hasMoved = entriesAbout(store, reader, key).some(isBetween);
   const isReconfigured = store.loggedBy(reader).some(({ entry }) => isBetween(entry));
@@ -102,4 +105,30 @@ function explainTransfer(
     return [{ summary, evidence: [arrival, ...session].map((sentence) => noteAt(carrier, sentence)) }];
   }
   return isRepeated ? [] : [{ summary: say('value left behind', values) }];
+}
+
+/** If a group applied a write after its log had reassigned the shard, shows the shard's arrival without that write. */
+function explainDeparture(
+  store: ShardRun,
+  key: string,
+  writer: Group,
+  write: Operation | undefined,
+): Finding {
+  const [copy] = write?.copies ?? [];
+  if (write === undefined || copy === undefined) return {};
+  const shard = shardOf(key);
+  const logged = store.loggedBy(writer).filter(({ entry }) => entry.atMs <= copy.atMs);
+  const owned = logged.findLastIndex(({ configuration }) => configuration.shards[shard] === writer.id);
+  const moved = logged[owned + 1];
+  const owner = store.shardGroups.find(({ id }) => id === moved?.configuration.shards[shard]);
+  if (owned < 0 || moved === undefined || owner === undefined) return {};
+  // The owner may still be finishing an earlier move. A key that already existed travels with its shard.
+  const isNew = versionMade(write, key) === 1;
+  for (const entry of entriesAbout(store, owner, key)) {
+    const at = isNew || findText(entry.command, key) ? store.proposalOf(entry) : undefined;
+    if (at === undefined || at.atMs < moved.entry.atMs) continue;
+    if (contains(entry.command, valueOf(write, key))) break;
+    return { evidence: [noteAt(at, say('arrived without', { node: at.node, shard, write: nameOf(write) }))] };
+  }
+  return {};
 }

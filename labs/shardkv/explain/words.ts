@@ -28,6 +28,7 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'without the value': ', without the missing value',
   'request arrived': 'The request for {key} reached {node}.',
   'shard arrived': 'Group {id} applied index {index}: shard {shard}, with {write}.',
+  'arrived without': '{node} logged an entry about shard {shard}, without {write}.',
   committed: '{operation}, the last operation on {key}, committed.',
   aborted: '{operation}, the last operation on {key}, aborted.',
   // Stalls.

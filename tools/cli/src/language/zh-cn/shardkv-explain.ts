@@ -25,6 +25,7 @@ export const SHARDKV_EXPLAIN: Translation<typeof ENGLISH> = {
   command: '{command}{notes}',
   'request arrived': '对 {key} 的请求到达 {node}。',
   'shard arrived': '组 {id} 应用了索引 {index}：分片 {shard}，其中有 {write}。',
+  'arrived without': '{node} 记录了一个关于分片 {shard} 的条目，其中没有 {write}。',
   aborted: '{key} 上的最后一个操作 {operation} 中止了。',
   'last configuration': '组 {id} 应用了它的最后一个配置：{number}。',
   'new leader': '{node} 成为组 {id} 在任期 {term} 的领导者。',
