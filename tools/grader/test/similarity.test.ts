@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { copySources, exportResults, findSubmissions, type Baseline } from '../src/index.ts';
-import { fingerprintsOf, scan } from '../src/similarity/fingerprints.ts';
+import { fingerprintsOf, printsOfFile, scan } from '../src/similarity/fingerprints.ts';
 import { findMatches } from '../src/similarity/matches.ts';
 import { groupsOf, Rings } from '../src/similarity/rings.ts';
 import type { Files } from '../src/similarity/tokens.ts';
@@ -26,6 +26,17 @@ const SOLUTIONS = [
   'examples/submissions/raft/ticks-and-messages',
 ].map(filesIn);
 const ORIGINALS = SOLUTIONS.map(printsOf);
+
+test('a file is parsed again only for another text, name or window', () => {
+  const code = 'if (a < b) f(a + 1, [b], -c); else g(!a, b * 2);'.repeat(3);
+  for (const text of [code, `while (a) ${code}`])
+    for (const path of ['a.ts', 'a.go'])
+      for (const window of [1, 4]) {
+        const prints = printsOfFile(path, text, window);
+        expect(new Set(prints.all)).toEqual(fingerprintsOf(scan(new Map([[path, text]])), window));
+        expect(printsOfFile(path, text, window)).toBe(prints);
+      }
+});
 
 test.each(Object.entries(DISGUISES))(
   'a copy that was %s matches its original, and nothing else',

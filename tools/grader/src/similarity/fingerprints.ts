@@ -1,4 +1,5 @@
 import { WinnowFilter } from '@dodona/dolos-core';
+import { createHash } from 'node:crypto';
 import { goTokens } from './go-tokens.ts';
 import type { Files, Token } from './tokens.ts';
 import { typeScriptTokens } from './typescript-tokens.ts';
@@ -38,7 +39,29 @@ export function fingerprintsOf(files: readonly ScannedFile[], window = WINDOW): 
   return new Set(files.flatMap((file) => fingerprintsIn(file, window).map(({ hash }) => hash)));
 }
 
+/** A file's distinct fingerprints. */
+export interface FilePrints {
+  readonly all: Uint32Array;
+  /** The parser gave up, so there are none. */
+  readonly isUnread: boolean;
+}
+
+/** The stages of our solution share files, and so do the submissions of a class. */
+const parsed = new Map<string, FilePrints>();
+
+/** Returns a file's fingerprints. Equal files are parsed once. */
+export function printsOfFile(path: string, text: string, window: number = WINDOW): FilePrints {
+  const key = `${window} ${path} ${createHash('sha256').update(text).digest('hex')}`;
+  const known = parsed.get(key);
+  if (known !== undefined) return known;
+  const files = scan(new Map([[path, text]]));
+  const all = Uint32Array.from(fingerprintsOf(files, window));
+  const prints = { all, isUnread: files.some(({ isUnread }) => isUnread) };
+  parsed.set(key, prints);
+  return prints;
+}
+
 /** Returns every fingerprint that this code can have, whatever a student writes around it. */
 export function allFingerprintsOf(files: Files): Set<number> {
-  return fingerprintsOf(scan(files), 1);
+  return new Set([...files].flatMap(([path, text]) => [...printsOfFile(path, text, 1).all]));
 }

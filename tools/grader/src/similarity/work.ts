@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { plainCode } from '../class/plain-code.ts';
-import { allFingerprintsOf, fingerprintsOf, scan } from './fingerprints.ts';
+import { allFingerprintsOf, printsOfFile } from './fingerprints.ts';
 import SKELETON from './go-skeleton.json' with { type: 'json' };
 import { LEAST_FINGERPRINTS, type Prints } from './matches.ts';
 import type { Files } from './tokens.ts';
@@ -32,16 +32,16 @@ export class GivenCode {
   subtractFrom(files: Files): Work {
     const own = (all: Iterable<number>): Prints =>
       Uint32Array.from(all).filter((hash) => !this.prints.has(hash));
-    const scanned = scan(files).map((file) => ({
-      ...file,
-      all: fingerprintsOf([file]),
-      digest: digestOf(file.text),
+    const scanned = [...files].map(([path, text]) => ({
+      path,
+      ...printsOfFile(path, text),
+      digest: digestOf(text),
     }));
     const all = new Set(scanned.flatMap((file) => [...file.all]));
     const [prints, isPartial] = [own(all), scanned.some(({ isUnread }) => isUnread)];
     const written = scanned.filter(({ digest }) => !this.#digests.has(digest));
     const isGiven = written.length === 0 || (all.size > 0 && prints.length === 0 && !isPartial);
-    const long = written.filter((file) => file.isUnread ?? own(file.all).length >= LEAST_FINGERPRINTS);
+    const long = written.filter((file) => file.isUnread || own(file.all).length >= LEAST_FINGERPRINTS);
     const whole = digestOf(
       written
         .map(({ digest }) => digest)
