@@ -52,7 +52,7 @@ export function keepOutput(root, indexFile, { inputs: read, output, began }) {
   // A package is installed as a whole, so its package.json stands for all its files. That halves the check's time.
   const inputs = [...new Set(read.map((input) => input.replace(INSTALLED, '$1/package.json')))];
   // If an input changed during the build, the output could contain either version.
-  if (inputs.some((input) => changedSince(root, input, began))) return;
+  if (inputs.some((input) => changedSince(lookAt(root, input), began))) return;
   const digests = Object.fromEntries(inputs.map((input) => [input, digestFile(root, input) ?? '']));
   replaceFile(indexFile, JSON.stringify({ inputs: digests, stamp: stampOf(root, inputs), output }));
   sweep(indexFile, output);
@@ -118,16 +118,16 @@ function look(path) {
 }
 
 /** Uses ctime, because copying a file can preserve its mtime. */
-function changedSince(root, input, ms) {
-  const found = lookAt(root, input);
+function changedSince(found, ms) {
   return found === undefined || found.changedMs >= ms;
 }
 
 /** Hashes the metadata of all inputs. Returns `undefined` if one changed too recently for that to be reliable. */
 function stampOf(root, inputs) {
   const settled = Date.now() - SETTLED_MS;
-  if (inputs.some((input) => changedSince(root, input, settled))) return undefined;
-  return digest(inputs.map((input) => lookAt(root, input).stamp).join('\n'));
+  const files = inputs.map((input) => lookAt(root, input));
+  if (files.some((file) => changedSince(file, settled))) return undefined;
+  return digest(files.map(({ stamp }) => stamp).join('\n'));
 }
 
 /** The content hashes computed so far, by path. */
