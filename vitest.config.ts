@@ -46,6 +46,10 @@ const LONGEST = [
   'test-harness/runner/test/run/run-job',
   'tools/chaos/test/chaos.test',
   'tools/cluster/test/cluster.test',
+  'tools/cluster/test/full-store.test',
+  'tools/queue/test/queue.test',
+  'libs/host/test/processes.test',
+  'libs/host/test/rpc/calls.test',
 ];
 
 /** These tests use real processes and depend on timing, so a full run does them last, on an idle machine. */
