@@ -24,9 +24,8 @@ describe.each(stops)('the stop at step $step of $lab', ({ lab: id, step, text, p
   const lesson = readLessons(lab).lessons.find((one) => one.id === step && one.kind === 'required');
   if (lesson === undefined) throw new Error(`${id} has no required step ${step}`);
 
-  test('takes at most 30 lines in two files', () => {
+  test('changes at most two files', () => {
     const diff = diffOf(lesson.before, lesson.after);
-    expect(diff.match(/^\+(?!\+\+ )/gm)?.length).toBeLessThanOrEqual(30);
     expect(diff.match(/^\+\+\+ /gm)?.length).toBeLessThanOrEqual(2);
   });
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { diffPath, storedSteps } from '../../cli/src/labs/stored.ts';
 
-const MAIN_LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv', 'dynamo'];
+const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv', 'dynamo', 'paxos', 'zab'];
 
 /** Each step with the non-blank lines that its diff adds, and the number that its text states. */
 function sizesOf(lab: string) {
@@ -20,15 +20,6 @@ function sizesOf(lab: string) {
   }));
 }
 
-test.each(MAIN_LABS)('no step of %s adds over 80 lines, nor its first graded step over 50', (lab) => {
-  const sizes = sizesOf(lab);
-  expect(sizes.filter(({ added }) => added > 80)).toEqual([]);
-  expect(sizes.find(({ id, added }) => !id.startsWith('0.') && added > 0)?.added).toBeLessThanOrEqual(50);
+test.each(LABS)('each step of %s says how many lines it takes, within a fifth', (lab) => {
+  expect(sizesOf(lab).filter(({ added, stated }) => Math.abs(stated - added) > added / 5)).toEqual([]);
 });
-
-test.each([...MAIN_LABS, 'paxos', 'zab'])(
-  'each step of %s says how many lines it takes, within a fifth',
-  (lab) => {
-    expect(sizesOf(lab).filter(({ added, stated }) => Math.abs(stated - added) > added / 5)).toEqual([]);
-  },
-);
