@@ -1,4 +1,5 @@
 import { makeGrading, readGradingConfig, testsOf } from '@lockstep/grader';
+import { siteText } from '@lockstep/site/handout/site-text';
 import { stepsOf } from '@lockstep/site/handout/steps';
 import { discoverLabs, withCourseTerms, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
@@ -46,6 +47,30 @@ function handout(lab: LabInfo, given?: CourseTerms, references: string[] = [], n
 test.each(['README.md', 'README.zh-CN.md'])("a course's %s doesn't offer the short course", (name) => {
   expect(readFileSync(join(kv.folder, name), 'utf8')).toMatch(/short course|短课程/);
   expect(handout(kv, undefined, [], name)).not.toMatch(/short.course|短课程/);
+});
+
+// A teacher's own lab needs neither a translation nor these links.
+const OUR_LABS = ['dynamo', 'kv', 'mapreduce', 'paxos', 'primary-backup', 'raft', 'shardkv', 'zab'];
+
+describe.each(OUR_LABS.map((id) => findLab(labs, id)))('the handout of $id', (lab) => {
+  test.each([
+    ['README.md', '| our code |'],
+    ['README.zh-CN.md', '| 我们的代码 |'],
+  ])('%s links to the library and the suite, except in a course and on the site', (name, label) => {
+    const stock = readFileSync(join(lab.folder, name), 'utf8');
+    const row = stock.split('\n').find((line) => line.startsWith(label));
+    expect(row).toContain(`(../../libs/${lab.id}/README.md)`);
+    expect(row).toContain('suite/README.md)');
+    expect(siteText(stock)).not.toContain(label);
+    expect(handout(lab, undefined, [], name)).not.toContain(label);
+    expect(handout(lab, undefined, [], name)).not.toMatch(/\]\([^)]*libs\//);
+  });
+
+  test("is linked from the library's README, as is the suite", () => {
+    const readme = readFileSync(join(ROOT, 'libs', lab.id, 'README.md'), 'utf8');
+    expect(readme).toContain(`(../../labs/${lab.id}/README.md)`);
+    expect(readme).toMatch(/\(\.\.\/\.\.\/labs\/[\w-]+\/suite\/README\.md\)/);
+  });
 });
 
 describe("a course with the teacher's settings", () => {

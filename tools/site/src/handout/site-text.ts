@@ -17,11 +17,18 @@ const LIST_ITEM = /^(?:[-*] |\d+\. )/;
 /** A sentence ends at a full stop outside of code. A table's row counts as one sentence. */
 const SENTENCE = /^\|.*\n?|(?:`[^`]*`|[^`])+?(?:[.?!](?:\s+|$(?![^]))|[。？！]|\n\n|$(?![^]))/gm;
 
+/** The row of a handout's first table that links to the lab's library and suite. */
+const OUR_CODE_ROW = /^\|.*\/libs\/[\w-]+\/README\.md\).*suite\/README\.md\).*\n/m;
+
+/** Removes a handout's links to our code. Neither the site nor a course has the library, which is a solution. */
+export function withoutOurCode(handout: string): string {
+  return handout.replace(OUR_CODE_ROW, '');
+}
+
 /** Returns the text of a document as the site shows it. */
 export function siteText(document: string): string {
   const lines: string[] = [];
-  for (const line of document
-    .replace(/\r\n?/g, '\n')
+  for (const line of withoutOurCode(document.replace(/\r\n?/g, '\n'))
     .replace(SPAN, '')
     .replace(VALUE_MARKER, '')
     .split('\n')) {

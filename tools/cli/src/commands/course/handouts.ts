@@ -1,4 +1,5 @@
 /* Makes a handout true for one course: its links, commands, parts and points. */
+import { withoutOurCode } from '@lockstep/site/handout/site-text';
 import {
   withCourseTerms,
   type CourseTerms,
@@ -68,7 +69,7 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
   const ownLayers = lab.layers
     .flatMap((id) => (references.includes(id) ? [] : (standIns[id] ?? id)))
     .filter((id) => !references.includes(id));
-  const named = Object.entries(standIns).reduce(withStandIn, stock);
+  const named = Object.entries(standIns).reduce(withStandIn, withoutOurCode(stock));
   const lacking = [
     ...lacks,
     'short-course',
