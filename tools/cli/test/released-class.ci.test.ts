@@ -61,6 +61,7 @@ test.each([
   { release: '5d3e282a', fixture: 'released-class-5d3e282a', students: ['ali', 'jdoe', 'okhan'] },
   { release: '6ab7c56d', fixture: 'released-class-6ab7c56d', students: ['jdoe', 'okhan'] },
   { release: 'ad442e77', fixture: 'released-class-ad442e77', students: ['jdoe', 'okhan'] },
+  { release: 'dc8a5375', fixture: 'released-class-dc8a5375', students: [] },
 ])(
   'a class graded by $release keeps its tests and points, and only corrected failures are run again',
   async ({ fixture, students }) => {
@@ -88,12 +89,20 @@ test.each([
   'class-5d3e282a/out',
   'class-6ab7c56d/out',
   'class-ad442e77/out',
+  'class-dc8a5375/out',
   'term-5d3e282a/results/second',
   'term-36863eb7/results/lab3a',
   'term-36863eb7/results/lab3b',
 ])('the results in released-%s open whole', (folder) => {
   const file = join(FIXTURES, `released-${folder}/results.json`);
   expect(readResults(file)).toMatchObject(JSON.parse(readFileSync(file, 'utf8')) as Results);
+});
+
+test('a deduction that dc8a5375 made is still explained in an export', async () => {
+  const cwd = makeFolder();
+  cpSync(join(FIXTURES, 'released-class-dc8a5375/out'), join(cwd, 'out'), { recursive: true });
+  const { out } = await lockstep(['results', 'export', 'junit', '--from', 'out'], { cwd });
+  expect(out).toContain('Part B loses at least 1 point, because seed f7974650b3874874');
 });
 
 test('a term that 5d3e282a graded keeps its points and late days, whichever assignment is regraded first', async () => {

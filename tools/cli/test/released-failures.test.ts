@@ -141,3 +141,29 @@ test('a failure that ad442e77 remembered is repeated after a fix, and replays on
   const { status, out } = await lockstep(['replay', file, '--recorded'], { cwd });
   expect([status, out]).toEqual([1, expect.stringMatching(/Trace hash: \w+, the same/)]);
 });
+
+describe('the failure with lines, recorded changes and prints that dc8a5375 stored', () => {
+  async function unpack(): Promise<string> {
+    const cwd = makeFolder();
+    await extract({ file: join(RELEASED, 'dc8a5375-raft-lines.tgz'), cwd });
+    return cwd;
+  }
+
+  test('opens whole, and has a page without its code', async () => {
+    const text = readFileSync(join(await unpack(), 'failure.json'), 'utf8');
+    const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
+    expect(parseFailure(text)).toMatchObject(stored);
+    const cwd = makeFolder({ 'failure.json': text });
+    await lockstep(['view', 'failure.json', '--out', 'page.html'], { cwd });
+    const page = pageData(join(cwd, 'page.html'));
+    expect(page).toContain('standing in term 2');
+    expect(page).toContain('if (term === this.currentTerm) return;');
+  });
+
+  test('replays with its hash, and shows the same change and prints', async () => {
+    const { status, out } = await lockstep(['replay', 'failure.json'], { cwd: await unpack() });
+    expect([status, out]).toEqual([1, expect.stringContaining('Trace hash: 6f5162c30d23fc8f, the same')]);
+    expect(out).toMatch(/currentTerm 2 → 1 \(\S*raft\.ts:142/);
+    expect(out).toContain('standing in term 2');
+  });
+});

@@ -1,6 +1,6 @@
 /*
- * Each sample is a term whose first week a release has graded. Ann's candidate doesn't record its own vote, which only
- * 1.6.0 tests, and Bob handed in the starter. The teacher has edited MapReduce's starter. To keep the samples small,
+ * Each sample is a term whose first week a release has graded. Ann's candidate doesn't record its own vote, which is tested
+ * since 1.6.0, and Bob handed in the starter. The teacher has edited MapReduce's starter. To keep the samples small,
  * their editions have only the terms, starters and original texts. Never regenerate or edit them.
  */
 import { readResults } from '@lockstep/grader';
@@ -60,6 +60,7 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
 test.each([
   ['36863eb7-f9bf7f42', { election: 20, log: 40 }],
   ['f9bf7f42', { election: 12, log: 24 }],
+  ['dc8a5375', { election: 12, log: 24 }],
 ])('after an upgrade from %s, a student earns the same at home as from the grader', upgrade);
 
 test('so does a student whose course has skipped a release', { tags: 'full' }, () =>
