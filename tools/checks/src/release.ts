@@ -39,7 +39,7 @@ const oneListPerLine = JSON.stringify(labs, undefined, 2).replace(/\[\n[^]*?\n *
 writeFileSync(join(ROOT, file), `${oneListPerLine}\n`);
 recordDeclarations(version, promised(importPaths(), [...releasedDeclarations().values()]));
 freezeLabs(version);
-for (const lab of await discoverLabs()) recordSolution(lab);
+for (const lab of await discoverLabs()) recordSolution(lab, version);
 await freezeGeneratedLab(version);
 console.log(`Wrote these, which you need to commit:
   ${file}: add it to RECORDS in releases.ts, in the same folder

@@ -1,6 +1,6 @@
 import { engine } from '@lockstep/runs';
 import type { Files } from '@lockstep/site/formats';
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReadConfig } from '@lockstep/grader';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ import { disguised, STYLES } from '../../grader/test/disguises.ts';
 import { RAFT_STEPS } from '../../site/test/student.ts';
 import { baselineOf } from '../src/grading/baseline.ts';
 import { findLab } from '../src/labs/choose.ts';
-import { workedUpTo } from '../src/labs/worked-parts.ts';
+import { recordSolution, workedUpTo } from '../src/labs/worked-parts.ts';
 import MAPREDUCE_1_5_0 from './fixtures/released-solution-36863eb7.json' with { type: 'json' };
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
@@ -72,10 +72,32 @@ test("another part A on the starter and the handout's samples matches nothing", 
   expect(await matchesIn('raft', [files])).toEqual([]);
 });
 
+test('a copy of a released solution is noticed after the solution has been rewritten', async () => {
+  // Paxos's solution stands in for a complete rewrite of Raft's.
+  const [raft, paxos] = [findLab(LABS, 'raft'), findLab(LABS, 'paxos')];
+  const [before, after] = [makeFolder(), makeFolder()];
+  cpSync(raft.folder, before, { recursive: true, filter: (path) => !path.endsWith('.br') });
+  recordSolution({ ...raft, folder: before }, '1.99.0');
+  cpSync(paxos.folder, after, { recursive: true });
+  cpSync(join(before, 'steps/released.json.br'), join(after, 'steps/released.json.br'));
+
+  const { known } = await baselineOf({ ...paxos, folder: after }, LABS, {
+    config: {},
+    folder: '.',
+  } as ReadConfig);
+  const copy = new Map(Object.entries(workedUpTo(raft, 'A').at(-1) ?? {}));
+  const code = new GivenCode([]);
+  const ours = known.map(({ files }) => code.subtractFrom(files).prints);
+  const { matches } = findMatches([code.subtractFrom(copy).prints], ours, () => false);
+  expect(matches.map(({ other, share }) => [known[other]?.title, share])).toEqual([
+    ['our worked solution from 1.99.0 up to part A', 1],
+  ]);
+});
+
 test('a solution that was released under 1.5.0 is no match, but its unreleased parts are', async () => {
   expect(await matchesIn('mapreduce', [MAPREDUCE_1_5_0, MAPREDUCE_1_5_0], 'C')).toEqual([]);
   expect(await matchesIn('mapreduce', [MAPREDUCE_1_5_0], 'B')).toEqual([
-    expect.stringContaining('our worked solution:'),
+    expect.stringMatching(/^our worked solution( from [\d.]+)?:/),
   ]);
 });
 

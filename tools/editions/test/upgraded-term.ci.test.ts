@@ -1,7 +1,7 @@
 /*
- * Each sample is a term whose first week a release has graded. Ann's candidate doesn't record its own vote, which is tested
- * since 1.6.0, and Bob handed in the starter. The teacher has edited MapReduce's starter. To keep the samples small,
- * their editions have only the terms, starters and original texts. Never regenerate or edit them.
+ * Each sample is a term whose first week a release has graded. Ann's candidate doesn't record its own vote, which is
+ * tested since 1.6.0, and Bob handed in the starter. The teacher has edited MapReduce's starter. To keep the samples
+ * small, their editions have only the terms, starters and original texts. Never regenerate or edit them.
  */
 import { readResults } from '@lockstep/grader';
 import { graderSeed } from '@lockstep/runs';

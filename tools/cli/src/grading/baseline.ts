@@ -11,9 +11,8 @@ import { engine } from '@lockstep/runs';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { releasedIn } from '../labs/solutions.ts';
-import { sourcesUpTo, workedUpTo } from '../labs/worked-parts.ts';
+import { sourcesUpTo, stagesOf, type Stage } from '../labs/worked-parts.ts';
 import { readFiles, readText } from '../system/read-files.ts';
 import { brokenLabs } from '../labs/broken-labs.ts';
 
@@ -46,7 +45,7 @@ async function ourCode(lab: LabInfo, labs: readonly LabInfo[]): Promise<KnownCod
     [...codeIn(folder)].map(([path, text]) => [`${basename(dirname(folder))}/${path}`, text] as const),
   );
   const known: KnownCode[] = [
-    ...workedParts(lab),
+    ...stagesOf(lab).map(knownStage),
     { title: 'our reference solution', name: 'lockstep-reference', files: new Map(reference) },
   ];
   const examples = join(REPO_ROOT, 'examples/submissions');
@@ -122,13 +121,18 @@ function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Fi
 }
 
 /** Later steps rewrite earlier ones, so a copy of one part may have little in common with the finished solution. */
-function workedParts(lab: LabInfo): KnownCode[] {
-  const all = [undefined, ...lab.parts.map(({ id }) => id)].map((part) => ({
-    title: part === undefined ? 'our worked solution' : `our worked solution up to part ${part}`,
-    name: part === undefined ? 'lockstep-worked-solution' : `lockstep-worked-part-${part}`,
-    files: new Map(Object.entries(workedUpTo(lab, part).at(-1) ?? {})),
-  }));
-  return all.filter((one) => one === all.find(({ files }) => isDeepStrictEqual(files, one.files)));
+function knownStage({ part, version, files }: Stage): KnownCode {
+  const title = part === undefined ? 'our worked solution' : `our worked solution up to part ${part}`;
+  const releasedTitle =
+    part === undefined
+      ? `our worked solution from ${version}`
+      : `our worked solution from ${version} up to part ${part}`;
+  const name = part === undefined ? 'lockstep-worked-solution' : `lockstep-worked-part-${part}`;
+  return {
+    title: version === undefined ? title : releasedTitle,
+    name: version === undefined ? name : `${name}-${version}`,
+    files: new Map(Object.entries(files)),
+  };
 }
 
 /** A snippet may be a whole file, some statements or some methods, so it's read both in a class and on its own. */

@@ -4,12 +4,28 @@ import type { Files } from '@lockstep/site/formats';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { partsOf, releasedSteps } from './solutions.ts';
 import { readSolution } from './stored.ts';
 
-/** Maps each part to its {@link sourcesUpTo} as of the last release. The students' edition leaves out this folder. */
+/** Holds a lab's {@link SolutionRecord}. The students' edition leaves out this folder. */
 const RECORD = 'steps/released.json.br';
+
+/** A worked solution at the end of a part, or of the whole lab. */
+export interface Stage {
+  readonly part?: string;
+  /** The release that had this code. Absent for today's code. */
+  readonly version?: string;
+  readonly files: Files;
+}
+
+/** What the releases so far have published of a worked solution. */
+interface SolutionRecord {
+  /** Each part's {@link sourcesUpTo}. */
+  readonly sources: Readonly<Record<string, readonly string[]>>;
+  readonly stages: readonly Stage[];
+}
 
 /** Returns the code after each step, up to the end of a part or of the lab. */
 export function workedUpTo(lab: LabInfo, part?: string): Files[] {
@@ -24,14 +40,31 @@ export function workedUpTo(lab: LabInfo, part?: string): Files[] {
 
 /** Returns the text of each file that releasing a part shows to students, in this version or an earlier one. */
 export function sourcesUpTo(lab: LabInfo, part: string): string[] {
-  const file = join(lab.folder, RECORD);
-  const json = existsSync(file) ? brotliDecompressSync(readFileSync(file)).toString() : '{}';
-  const earlier = (JSON.parse(json) as Record<string, string[]>)[part] ?? [];
+  const earlier = readRecord(lab).sources[part] ?? [];
   return [...new Set([...earlier, ...workedUpTo(lab, part).flatMap((files) => Object.values(files))])];
 }
 
+/** Lists the distinct stages of today's solution, and then the released stages that have been rewritten since. */
+export function stagesOf(lab: LabInfo): Stage[] {
+  const current = [undefined, ...lab.parts.map(({ id }) => id)].map((part) => ({
+    ...(part !== undefined && { part }),
+    files: workedUpTo(lab, part).at(-1) ?? {},
+  }));
+  const all = [...current, ...readRecord(lab).stages];
+  return all.filter((one) => one === all.find(({ files }) => isDeepStrictEqual(files, one.files)));
+}
+
 /** Adds this version's worked solution to the lab's record. */
-export function recordSolution(lab: LabInfo): void {
-  const record = Object.fromEntries(partsOf(lab).map((part) => [part, sourcesUpTo(lab, part)]));
+export function recordSolution(lab: LabInfo, version: string): void {
+  const record: SolutionRecord = {
+    sources: Object.fromEntries(partsOf(lab).map((part) => [part, sourcesUpTo(lab, part)])),
+    stages: stagesOf(lab).map((stage) => ({ version, ...stage })),
+  };
   writeFileSync(join(lab.folder, RECORD), brotliCompressSync(JSON.stringify(record)));
+}
+
+function readRecord(lab: LabInfo): SolutionRecord {
+  const file = join(lab.folder, RECORD);
+  if (!existsSync(file)) return { sources: {}, stages: [] };
+  return JSON.parse(brotliDecompressSync(readFileSync(file)).toString()) as SolutionRecord;
 }
