@@ -7,6 +7,9 @@ import { quietIo } from './run-cli.ts';
 function frameOf(property: string): string[] {
   const failure: Partial<Failure> = {
     verdict: { status: 'fail', kind: 'safety', property, message: '', node: 'n1', atMs: 2 },
+    source: { kind: 'reference' },
+    layers: {},
+    suites: [],
     trace: {
       nodes: ['n1'],
       total: 2,

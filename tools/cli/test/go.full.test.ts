@@ -36,6 +36,8 @@ describe('a student who writes Go', () => {
     for (const impl of ['mit', 'mit/src', 'mit/src/raft1', 'lab3a-handin.tar.gz', 'raft-submission.zip']) {
       const { err, out } = await lockstep(['test', 'raft', '--impl', impl, ...ONE], { cwd });
       expect(err + out, impl).toMatch(/interface of 2025[^]*index out of range[^]*raft1\/raft\.go:\d+/);
+      // An archive's files have no path.
+      expect(out.includes('(mit/src/raft1/raft.go:'), impl).toBe(impl.startsWith('mit'));
       hashes.add((JSON.parse(readFileSync(join(cwd, FILE), 'utf8')) as { traceHash: string }).traceHash);
     }
     expect(hashes.size).toBe(1);
@@ -86,7 +88,7 @@ describe('a student who writes Go', () => {
         else interrupt();
       },
     });
-    expect(err).toMatch(/raft1\/raft\.go:\d+:\d+: r\.later undefined/);
+    expect(err).toMatch(/mit\/src\/raft1\/raft\.go:\d+:\d+: r\.later undefined/);
     expect(out).toContain('1 of 1 test passed');
   });
 

@@ -20,7 +20,7 @@ test.each<[name: string, clue: RegExp, marked: number[]]>([
   ['paxos-5', /100 raft.accept calls.*acceptedUpTo: 0.*last request was {ballot: 6, first: 28/, []],
   ['paxos-7', /went to a timer on n2 \(paxos.ts:209\)/, []],
   ['primary-backup-1', /took 147 packets .* maxWaitingPackets is 64/, []],
-  ['primary-backup-3', /not a backup.*called from channel.ts:37/, [41]],
+  ['primary-backup-3', /not a backup.*called from impl\/channel.ts:37/, [41]],
   ['primary-backup-5', /again, although it had gone out \d+ ms before.*still in doubt/, []],
   ['shardkv-1', /moves 8 shards, although 4 would be enough/, []],
   ['zab-3', /applies "30" at index 2, but only n2, n3/, []],

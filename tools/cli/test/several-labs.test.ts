@@ -52,7 +52,7 @@ describe('lockstep test with several labs', () => {
     });
     const command = ['test', 'raft', 'mapreduce', '--impl', 'work', ...FEW];
     const { status, out, err } = await lockstep(command, { cwd });
-    expect(err).toContain('raft: raft.ts:1: Unexpected ";"');
+    expect(err).toContain('raft: work/raft/raft.ts:1: Unexpected ";"');
     expect(out).toMatch(/^raft +not run$/m);
     expect(out).toMatch(/^mapreduce +0 of 1 /m);
     expect(status).toBe(2);

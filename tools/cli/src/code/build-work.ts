@@ -8,6 +8,7 @@ import {
   type ReadOutcome,
 } from '@lockstep/test-harness/runner';
 import { basename } from 'node:path';
+import { withPaths } from './cited-files.ts';
 
 /** Reads the user's code for a lab. Like the grader, it searches an archive and ignores the entry's letter case. */
 export async function readWork(path: string, lab: LabInfo, wanted?: RegExp): Promise<ReadOutcome> {
@@ -28,5 +29,7 @@ export async function buildWork(
   options: Parameters<typeof buildSources>[2],
 ): Promise<BuildOutcome> {
   const read = await readWork(path, lab);
-  return read.ok ? buildSources(read.sources, lab, options) : read;
+  if (!read.ok) return read;
+  const built = await buildSources(read.sources, lab, options);
+  return built.ok ? built : { ...built, message: withPaths(built.message, [path]) };
 }

@@ -18,6 +18,7 @@ import { scoringOf, withHidden, withoutHidden } from '../labs/course-scoring.ts'
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
 import type { Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
+import { withPaths } from './cited-files.ts';
 import { withModule } from './own-work.ts';
 
 /** A submission in another language, ready to run. */
@@ -114,7 +115,8 @@ export async function loadOtherLanguage(
     const sources = (isForGrader && language.vendored?.(read.sources)) || read.sources;
     const building = language.build(sources, { ...lab, dialect }, options);
     const built = await (io === undefined ? building : whileSaying(io, 'compiling', building));
-    if (!built.ok) throw Object.assign(new BrokenWork(''), { message: visibleLines(built.message) });
+    if (!built.ok)
+      throw Object.assign(new BrokenWork(''), { message: visibleLines(withPaths(built.message, [path])) });
     return {
       lab: adapted,
       bundle: built.bundle,

@@ -6,7 +6,8 @@ import { dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
 import { testIds } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
-import { findSuites } from './failure-source.ts';
+import { shortPath } from '../terminal/shell.ts';
+import { findSuites, lookFor } from './failure-source.ts';
 import type { KnownFailure } from './known-failures.ts';
 import { loadSuites } from './load.ts';
 
@@ -49,22 +50,29 @@ export async function loadRecorded(
   for (const [id, { path, lab: other, hash }] of Object.entries(failure.layers)) {
     const reference = await shelf.bundleIfThere(id);
     const spare = reference === undefined ? {} : { reference };
-    if (path !== undefined) layers[id] = { bundle: readCode(file, hash), path, ...spare };
+    if (path !== undefined)
+      layers[id] = { bundle: readCode(file, hash), path: pathFromHere(path, file), ...spare };
     else if (other !== undefined) layers[id] = { bundle: await shelf.bundle(other), lab: other, ...spare };
     else layers[id] = { bundle: await shelf.bundle(id) };
   }
   const bundle = readCode(file, failure.implementation.hash);
-  const [whole, { dialect }] = [await loadSuites(lab, suites), failure];
+  const [whole, { dialect, source }] = [await loadSuites(lab, suites), failure];
   const language = dialect && (await otherLanguage());
   const extra = language?.extraPartOf?.(lab, dialect?.edition);
   const parts = extra ? [...whole.parts, extra.part] : dialect && language?.partsOf?.(lab, dialect);
   return {
     lab: { ...whole, ...(dialect && { dialect }), ...(parts && { parts }) },
-    source: failure.source,
+    source: source.path === undefined ? source : { ...source, path: pathFromHere(source.path, file) },
     bundle,
     layers,
     suites,
   };
+}
+
+/** A failure's paths start where its test ran, which may not be the current folder. */
+function pathFromHere(path: string, file: string): string {
+  const found = lookFor(path, file);
+  return found === undefined ? path : shortPath(resolve(found));
 }
 
 /** Replaces the student's code with the version that had a failure. Returns nothing if that isn't saved. */

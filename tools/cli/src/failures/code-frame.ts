@@ -1,6 +1,7 @@
 import type { Value } from '@lockstep/sentences';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
+  displayWidth,
   firstMistake,
   fit,
   isDeviceCall,
@@ -12,10 +13,14 @@ import {
 } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { codeFolders, findCitedFile, withPaths } from '../code/cited-files.ts';
 import { rowColumns, said, type Io } from '../terminal/io.ts';
 import { shortPath } from '../terminal/shell.ts';
 
 const MAX_CALLERS = 3;
+
+/** After a long path, a row still shows this much of its code. */
+const MIN_CODE_COLUMNS = 20;
 
 /** The lines of a frame, relative to the marked one. A wrong condition usually comes before its effect. */
 const OFFSETS = [-3, -2, -1, 0, 1];
@@ -39,14 +44,33 @@ export function showCodeFrame(io: Io, failure: Failure, admits?: (place: string)
   const culprit = culpritOf(failure, index);
   if (culprit === undefined) return;
   const { heading, line, callers } = culprit;
+  const folders = codeFolders(failure);
+  const placeOf = (id: number): string => visibleText(withPaths(index.nameOf(id), folders));
   io.out('');
-  io.out(`  ${said(io, heading)} ${io.colors.cyan(visibleText(index.nameOf(line)))}`);
+  io.out(`  ${said(io, heading)} ${io.colors.cyan(placeOf(line))}`);
   showAround(io, index, line);
   for (const id of callers.slice(0, MAX_CALLERS)) {
     if (admits?.(index.nameOf(id)) === false) break;
-    const row = `${said(io, `called from ${index.nameOf(id)}`)}  ${index.textOf(id).trim()}`;
-    io.out(`    ${fit(visibleText(row), rowColumns(io) - 4)}`);
+    io.out(withCode(io, `    ${said(io, `called from ${placeOf(id)}`)}  `, index.textOf(id)));
   }
+}
+
+/** Formats a line of code that has no heading. It starts with its path, or with its number if it has no path. */
+export function quotedLine(io: Io, index: LineIndex, id: number, folders: readonly string[]): string {
+  const { file, line } = index.placeOf(id);
+  const path = findCitedFile(file, folders);
+  if (path === undefined) return codeRow(io, index, id);
+  return withCode(
+    io,
+    `      ${visibleText(shortPath(path))}:${line} ${io.ascii ? '|' : '│'} `,
+    index.textOf(id),
+  );
+}
+
+/** Shortens only the code to fit the screen, because a shortened path wouldn't open. */
+function withCode(io: Io, place: string, code: string): string {
+  const room = Math.max(MIN_CODE_COLUMNS, rowColumns(io) - displayWidth(place));
+  return place + fit(visibleText(code.trim().replaceAll('\t', '  ')), room);
 }
 
 /** Prints the line at which a user's test failed, if the stack names one and its file is still there. */

@@ -16,11 +16,12 @@ import {
   type ReportRow,
 } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
+import { codeFolders, withPaths } from '../code/cited-files.ts';
 import { shortFailure } from '../code/output-folder.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
 import { renderTable, type Column } from '../terminal/table.ts';
-import { codeRow, culpritOf, showCodeFrame } from './code-frame.ts';
+import { culpritOf, quotedLine, showCodeFrame } from './code-frame.ts';
 import { PlaceLimit } from './few-places.ts';
 import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
 import { showPrints } from './prints.ts';
@@ -90,11 +91,13 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   );
   const more = report.rows.length < whole.rows.length ? ['The page has more evidence.'] : [];
   const remarks = [...more, ...(empty ? [empty] : [])].map((text) => ({ text: said(io, text) }));
-  showRows(io, [...report.rows, ...remarks], index);
-  for (const line of report.stack?.split('\n') ?? []) io.out(`${INDENT}${INDENT}${visibleText(line)}`);
+  const folders = codeFolders(failure);
+  showRows(io, [...report.rows, ...remarks], index, folders);
+  for (const frame of report.stack?.split('\n') ?? [])
+    io.out(`${INDENT}${INDENT}${visibleText(withPaths(frame, folders))}`);
   showCodeFrame(io, failure, limit?.admits);
   const ran = report.ran?.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0)) ?? [];
-  showRows(io, ran, index, `\n${INDENT}${said(io, 'Some of your lines that ran:')}`);
+  showRows(io, ran, index, folders, `\n${INDENT}${said(io, 'Some of your lines that ran:')}`);
   if (!report.isComplete || isAsked) {
     // The states show what is stuck, but rarely why something was wrong.
     if (isAsked || (verdict.kind !== 'safety' && firstMistake(verdict) === undefined))
@@ -132,7 +135,13 @@ function showProfile(io: Io, { heads, rows }: Profile): void {
   }
 }
 
-function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex, heading = ''): void {
+function showRows(
+  io: Io,
+  rows: readonly ReportRow[],
+  index: LineIndex,
+  folders: readonly string[],
+  heading = '',
+): void {
   if (rows.length > 0) io.out(heading);
   const times = rows.map(({ atMs }) => (atMs === undefined ? '-' : formatMs(atMs)));
   const width = Math.max(...times.map((time) => time.length));
@@ -140,7 +149,8 @@ function showRows(io: Io, rows: readonly ReportRow[], index: LineIndex, heading 
   for (const [i, { text, atMs, line = 0, isViolation }] of rows.entries()) {
     const label = atMs === undefined ? '- ' : `${times[i]?.padStart(width)}  `;
     paragraph(io, text, label, isViolation === true ? io.colors.red : undefined);
-    if (index.textOf(line) !== '' && !quoted.has(line)) io.out(io.colors.cyan(codeRow(io, index, line)));
+    if (index.textOf(line) !== '' && !quoted.has(line))
+      io.out(io.colors.cyan(quotedLine(io, index, line, folders)));
     quoted.add(line);
   }
 }

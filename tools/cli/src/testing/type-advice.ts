@@ -2,6 +2,7 @@ import { visibleText } from '@lockstep/test-harness/text';
 import { LineIndex } from '@lockstep/test-harness/trace';
 import { resolve } from 'node:path';
 import { readWork } from '../code/build-work.ts';
+import { withPaths } from '../code/cited-files.ts';
 import { codeRow } from '../failures/code-frame.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
@@ -29,18 +30,18 @@ export function startTypeCheck(
     const index = new LineIndex({ files, steps: [], events: [] });
     const folder = shortPath(resolve(impl));
     const missing = errors.filter(namesWhatIsMissing);
-    list(io, `${folder} uses names that don't exist, which will fail at run time:`, missing, index);
+    list(io, `${folder} uses names that don't exist, which will fail at run time:`, missing, index, folder);
     const others = errors.filter((error) => !namesWhatIsMissing(error));
     const found = `${count(others.length, 'type error')} in ${folder}`;
-    list(io, hasFailed ? `Check ${found} first:` : `${found} (the tests run anyway):`, others, index);
+    list(io, hasFailed ? `Check ${found} first:` : `${found} (the tests run anyway):`, others, index, folder);
   };
 }
 
-function list(io: Io, title: string, errors: readonly string[], index: LineIndex): void {
+function list(io: Io, title: string, errors: readonly string[], index: LineIndex, folder: string): void {
   if (errors.length === 0) return;
   io.err(io.errColors.yellow(said(io, title)));
   for (const error of errors.slice(0, MAX_TYPE_ERRORS)) {
-    io.err(`  ${visibleText(error)}`);
+    io.err(`  ${visibleText(withPaths(error, [folder]))}`);
     const [, file = '', line] = /^(.+?):(\d+):\d+: /.exec(error) ?? [];
     const id = index.idOf({ file, line: Number(line) });
     if (index.textOf(id) !== '') io.err(io.errColors.cyan(codeRow(io, index, id)));

@@ -30,6 +30,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { basename, join, resolve } from 'node:path';
 import * as z from 'zod';
+import { withPaths } from '../../code/cited-files.ts';
 import { chooseCode } from '../../code/choose-code.ts';
 import { loadLayers } from '../../code/layers.ts';
 import { chooseTests, generalOf, usableLabs } from '../../labs/choose.ts';
@@ -163,7 +164,7 @@ async function readSolution(impl: string, lab: LabInfo): Promise<ReferenceSource
   const read = await readSubmission({ name: basename(resolve(impl)), path: impl }, { isOwn: true });
   if (!read.ok) throw new UsageError(read.message);
   const built = await buildSources(read.sources, lab);
-  if (!built.ok) throw new UsageError(built.message);
+  if (!built.ok) throw new UsageError(withPaths(built.message, [impl]));
   return solutionSources(read.sources, lab);
 }
 

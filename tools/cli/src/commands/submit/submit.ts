@@ -10,6 +10,7 @@ import { basename, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
 import { failuresOfCode, knownFailures } from '../../code/known-failures.ts';
 import { layersToHandIn, loadLayers } from '../../code/layers.ts';
+import { withPaths } from '../../code/cited-files.ts';
 import { loadOtherLanguage } from '../../code/other-language.ts';
 import { isStarter } from '../../code/own-work.ts';
 import { commandName } from '../../labs/assignments.ts';
@@ -144,7 +145,8 @@ async function build(
   );
   if (problem !== undefined) throw new BrokenWork(problem);
   const built = await engine.buildSources(sources, lab);
-  if (!built.ok) throw Object.assign(new BrokenWork(''), { message: built.message });
+  if (!built.ok)
+    throw Object.assign(new BrokenWork(''), { message: withPaths(built.message, [join(path, folder)]) });
   const others =
     notes.length === 0 ? [] : [`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
   return { sources, bundle: built.bundle, versions: others };
