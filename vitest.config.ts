@@ -1,8 +1,13 @@
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import {
+  configDefaults,
+  defineConfig,
+  type Plugin,
+  type TestProjectInlineConfiguration,
+} from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
@@ -75,10 +80,14 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+function foldersIn(group: string): string[] {
+  return existsSync(join(root, group))
+    ? readdirSync(join(root, group)).map((name) => `${group}/${name}`)
+    : [];
+}
+
 function packageFolders(): string[] {
-  const nested = ['libs', 'labs', 'tools'].flatMap((group) =>
-    existsSync(join(root, group)) ? readdirSync(join(root, group)).map((name) => `${group}/${name}`) : [],
-  );
+  const nested = ['libs', 'labs', 'tools'].flatMap(foldersIn);
   return [...nested, 'test-harness', 'test-harness/simulator', 'test-harness/runner'].filter(
     (folder) => existsSync(join(root, folder, 'package.json')) && existsSync(join(root, folder, 'test')),
   );
@@ -103,9 +112,62 @@ function projectOf(folder: string): TestProjectInlineConfiguration {
   };
 }
 
+interface Manifest {
+  readonly name: string;
+  readonly dependencies?: Record<string, string>;
+  readonly nx?: { readonly name?: string; readonly implicitDependencies?: string[] };
+}
+
+function manifestOf(folder: string): Manifest {
+  return JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
+}
+
 function nxName(folder: string): string {
-  const manifest = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
+  const manifest = manifestOf(folder);
   return manifest.nx?.name ?? manifest.name;
+}
+
+/** Returns a lab's folder, and those of the labs and libraries that Nx says it depends on. */
+function foldersBehind(lab: string): string[] {
+  const packages = ['libs', 'labs']
+    .flatMap(foldersIn)
+    .filter((folder) => existsSync(join(root, folder, 'package.json')));
+  const found = new Set([lab]);
+  // A loop over a set also visits the members that it adds.
+  for (const folder of found) {
+    const { dependencies = {}, nx } = manifestOf(folder);
+    const names = [...Object.keys(dependencies), ...(nx?.implicitDependencies ?? [])];
+    for (const other of packages) if (names.includes(nxName(other))) found.add(other);
+  }
+  return [...found];
+}
+
+/**
+ * A lab's tests don't import the library that they test, or even their suite: the runner bundles both. So this plugin
+ * tells `--watch` about those files. It also tells the suites when `-t` is given, so that they leave out no test.
+ */
+function labSuites(): Plugin {
+  let isWatching = false;
+  return {
+    name: 'lab-suites',
+    configureVitest({ vitest, project }) {
+      isWatching = vitest.config.watch;
+      project.config.env['LOCKSTEP_BY_NAME'] = vitest.config.testNamePattern === undefined ? '' : '1';
+    },
+    transform(_code, file) {
+      const [group, lab] = relative(root, file).split(/[\\/]/);
+      if (!isWatching || group !== 'labs' || !file.endsWith('.test.ts')) return;
+      for (const folder of foldersBehind(`labs/${lab}`))
+        for (const source of sourcesIn(join(root, folder))) this.addWatchFile(source);
+    },
+  };
+}
+
+/** Lists a package's TypeScript files, without its tests. */
+function sourcesIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts') && !/^(test|node_modules)[\\/]/.test(path))
+    .map((path) => join(folder, path));
 }
 
 /**
@@ -124,6 +186,7 @@ const temporary = (process.env['LOCKSTEP_TESTS_FOLDER'] ??= makeTemporary());
 
 export default defineConfig(({ mode }) => ({
   root,
+  plugins: [labSuites()],
   test: {
     watch: false,
     env: { TMPDIR: temporary },

@@ -118,7 +118,7 @@ test("a suite's failure in vitest gives a command that tests the same folder", {
     { describe: (_, body) => body(), test: (name, body) => bodies.set(name, body) },
     { impl },
   );
-  await expect(bodies.get('initial-election')?.()).rejects.toThrow(`--impl ${JSON.stringify(impl)}`);
+  await expect(bodies.get('raft/A/initial-election')?.()).rejects.toThrow(`--impl ${JSON.stringify(impl)}`);
 });
 
 test("a point doesn't pass if LOCKSTEP_SWEEP_TESTS leaves it no test", { tags: 'ci' }, async () => {

@@ -31,7 +31,7 @@ export interface SuiteVitest extends Vitest {
 export interface SuiteTestsOptions {
   /** A submission's folder to test instead of the reference. */
   readonly impl?: string;
-  /** Runs only the first of the lab's general tests, which are slow, except in CI or if the seeds are chosen. */
+  /** Runs only the first of the lab's general tests, which are slow, except in CI or if seeds or tests are chosen. */
   readonly isSample?: boolean;
 }
 
@@ -45,7 +45,7 @@ export const STUCK_MS = 900_000;
 const SEED_TIMEOUT_MS = 60_000;
 
 /**
- * Defines a vitest test for each test in a lab's suite. The tests run in a child process, as they do everywhere else.
+ * Defines a vitest test for each test in a lab's suite, under its id. They run in a child process, as always.
  * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets the number of seeds, and
  * LOCKSTEP_FULL=1 uses 25, or 200 for the tests in LOCKSTEP_NEW_TESTS. They start at LOCKSTEP_FIRST_SEED.
  * With LOCKSTEP_TURN, only the tests of that turn get them, and the others get seed 1.
@@ -72,7 +72,7 @@ export async function suiteTests(
   const keeper = new ChildKeeper(afterAll === undefined ? 1 : undefined);
   afterAll?.(async () => keeper.close());
   const pinned = impl === undefined ? readTraceHashes(lab) : undefined;
-  const define = (one: TestInfo, ownSeeds: readonly string[], name: string): void => {
+  const define = (one: TestInfo, ownSeeds: readonly string[]): void => {
     const body = async (): Promise<void> => {
       const runs = ownSeeds.map((seed) => ({ test: one.id, seed }));
       const outcome = await runJob({ lab, ...bundles, runs }, () => undefined, { keeper });
@@ -85,26 +85,24 @@ export async function suiteTests(
       const where = impl === undefined ? '' : ` --impl ${JSON.stringify(impl)}`;
       throw new SuiteFailure(complaint.replace(/\nreplay: .*$/, (line) => line + where));
     };
-    test(name, body, STUCK_MS + ownSeeds.length * SEED_TIMEOUT_MS);
+    test(one.id, body, STUCK_MS + ownSeeds.length * SEED_TIMEOUT_MS);
   };
-  const isWhole = ['SEED', 'SEEDS', 'CI', 'FULL'].some((name) => process.env[`LOCKSTEP_${name}`]);
+  // vitest.config.ts sets this for `-t`, which may name any test that a report can print.
+  const isChosenByName = process.env['LOCKSTEP_BY_NAME'] === '1';
+  const isWhole =
+    isChosenByName || ['SEED', 'SEEDS', 'CI', 'FULL'].some((name) => process.env[`LOCKSTEP_${name}`]);
   const general = lab.parts.flatMap(({ tests }) => tests).filter((one) => one.general === true);
   const omitted = new Set(isSample && !isWhole ? general.slice(1) : []);
   for (const part of lab.parts) {
     describe(`part ${part.id}: ${part.title}`, () => {
-      for (const one of part.tests)
-        if (!omitted.has(one)) define(one, seedsOf(one), one.id.slice(`${lab.id}/${part.id}/`.length));
+      for (const one of part.tests) if (!omitted.has(one)) define(one, seedsOf(one));
     });
   }
-  if (pinned === undefined || process.env['LOCKSTEP_FULL'] !== '1') return;
+  if (pinned === undefined || !(isChosenByName || process.env['LOCKSTEP_FULL'] === '1')) return;
   const graded = new Set(lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
   describe('the tests outside the parts', () => {
     for (const one of everyTestOf(lab).filter(({ id }) => !graded.has(id)))
-      define(
-        one,
-        one.replacedBy === undefined ? [PINNED_SEED] : seedsOf(one).slice(0, REPLACED_SEEDS),
-        one.id,
-      );
+      define(one, one.replacedBy === undefined ? [PINNED_SEED] : seedsOf(one).slice(0, REPLACED_SEEDS));
   });
 }
 
@@ -143,6 +141,8 @@ async function bundlesOf(labs: readonly LabInfo[], lab: LabInfo, impl: string | 
 /** A failed test of the suite. The message explains it, and the harness's stack trace would only add noise. */
 class SuiteFailure extends Error {
   override readonly name = 'SuiteFailure';
+  /** Without this, vitest would turn the message's file names into paths that don't exist. */
+  readonly stacks = [];
 
   constructor(message: string) {
     super(message);
