@@ -97,7 +97,7 @@ const FLOORS = {
     'go',
   ],
   'tools/cli/src': [
-    'commands',
+    'commands|vitest',
     'grading|histories|testing',
     'failures',
     'code',

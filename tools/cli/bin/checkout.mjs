@@ -28,7 +28,11 @@ export async function bundleCommandLine(options = {}) {
   const { outputFiles, metafile } = await esbuild.build({
     // The launcher of an installed package loads `places` before anything else.
     // The paths are relative because esbuild would read a `*` in the root's path as a wildcard.
-    entryPoints: { main: './tools/cli/src/main.ts', places: './test-harness/runner/src/places.mjs' },
+    entryPoints: {
+      main: './tools/cli/src/main.ts',
+      places: './test-harness/runner/src/places.mjs',
+      'vitest-tests': './tools/cli/src/vitest/index.ts',
+    },
     bundle: true,
     splitting: true,
     write: false,

@@ -140,7 +140,7 @@ describe('tests in a work folder', () => {
         import { expect, test } from 'vitest';
         test('shards', () => expect(SHARDS).toBeGreaterThan(1));`,
     });
-    const vitest = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run'];
+    const vitest = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run', '.test.ts'];
     const { status, stderr } = spawnSync(process.execPath, vitest, {
       cwd: join(cwd, 'kv'),
       encoding: 'utf8',

@@ -7,14 +7,9 @@ import type { Io, Speech } from '../terminal/io.ts';
 import { translatedFiles } from './starter.ts';
 import { submissionCompilerOptions } from './submission-types.ts';
 
-/** Adds the settings for editors and vitest to the code of a work folder. */
+/** Adds the settings for editors to the code of a work folder. */
 export function withSettings(code: Files): Files {
-  return {
-    ...code,
-    'tsconfig.json': toJson(SETTINGS),
-    '.vscode/launch.json': toJson(launchSettings()),
-    [VITEST_FILE]: VITEST_SETTINGS,
-  };
+  return { ...code, 'tsconfig.json': toJson(SETTINGS), '.vscode/launch.json': toJson(launchSettings()) };
 }
 
 /** The sources of `@lockstep/api`, with comments in the user's language. */
@@ -39,17 +34,6 @@ const SETTINGS = {
   // Tests import more than the code may.
   exclude: ['**/*.lockstep.ts', '**/*.test.ts'],
 };
-
-/** The file with a work folder's settings for vitest. */
-export const VITEST_FILE = 'vitest.config.mjs';
-
-/** Without settings of its own, vitest would use those of a folder further up. */
-export const VITEST_SETTINGS = `import { fileURLToPath } from 'node:url';
-
-const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
-
-export default { resolve: { alias: { '@lockstep/api': api } } };
-`;
 
 /** A VS Code configuration that attaches to `lockstep replay --inspect-brk`. */
 function launchSettings(): object {

@@ -79,12 +79,22 @@ export function showSuite(
     io.out([...table.splice(0, heights[i]), ...new Set(namesAfter(line))].join('\n'));
   const remarks = [
     ...(hasRoom ? [] : unwritten),
-    ...(results.some(({ status }) => status === 'void') ? [said(io, VOID)] : []),
-    ...results.flatMap(noteOnVoidRun).map((note) => said(io, note)),
+    ...remarksOnVoidRuns(io, results),
     ...notesOnPoints(io, results),
   ];
   if (remarks.length > 0) io.out('');
   for (const line of remarks.flatMap((text) => wrap(text, io.columns))) io.out(line);
+}
+
+/** Says why tests that have no failure's report didn't pass: their work isn't begun, or their runs are void. */
+export function describeUnexplained(io: Io, tests: readonly TestReport[]): string[] {
+  const unpassed = tests.filter(({ status }) => status !== 'pass');
+  return [...unpassed.map((test) => resultOf(io, test, [])), ...remarksOnVoidRuns(io, tests)];
+}
+
+function remarksOnVoidRuns(io: Io, tests: readonly TestReport[]): string[] {
+  const explanation = tests.some(({ status }) => status === 'void') ? [VOID] : [];
+  return [...explanation, ...tests.flatMap(noteOnVoidRun)].map((text) => said(io, text));
 }
 
 /** A row of the table. A test's result comes later, because it depends on the room that the other cells leave. */

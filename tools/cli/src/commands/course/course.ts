@@ -19,6 +19,7 @@ import { importedLabs } from '../../labs/imported-labs.ts';
 import { COURSE_MISTAKES, readMistakes } from '../../labs/mistakes.ts';
 import { chooseParts, releasedDiffs, releasedIn, type ReleasedParts } from '../../labs/solutions.ts';
 import { starterFiles } from '../../labs/starter.ts';
+import { vitestFiles } from '../../labs/vitest-files.ts';
 import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { languageNamed } from '../../language/language.ts';
 import { translate } from '../../language/translate.ts';
@@ -109,7 +110,10 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const tarball = await packEdition(REPO_ROOT, { ...edition, texts }, join(target, 'lockstep'));
   const writes = new Map(update.writes);
   for (const lab of labs.filter((one) => !previous.labs.includes(one)))
-    for (const [name, text] of Object.entries(withSettings(starterFiles(io, lab))))
+    for (const [name, text] of Object.entries({
+      ...withSettings(starterFiles(io, lab)),
+      ...vitestFiles(lab),
+    }))
       if (!existsSync(join(target, 'work', lab.id, name)))
         writes.set(`work/${lab.id}/${name}`, Buffer.from(text));
   writeTogether(

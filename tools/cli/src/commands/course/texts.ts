@@ -55,6 +55,9 @@ ${rows.join('\n')}
 \`npx lockstep test ${id} --part A --watch\` reruns a part every time you save. When a test fails, it shows
 what broke, when and on which server, and prints a command that replays the exact run.
 
+To run the same tests in your editor's test explorer, install vitest with \`npm install --no-save vitest@4\`. You can
+then also run \`npx vitest\` in \`work/${id}\`.
+
 \`npx lockstep site\` opens the labs in a browser, with each system's five-minute lesson and its playground.
 
 On GitHub, each push tests every lab, and cancels the run of the push before it. In a private repository, that uses the

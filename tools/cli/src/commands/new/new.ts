@@ -11,7 +11,8 @@ import { withComments } from '../../labs/comments.ts';
 import { afterStop } from '../../labs/documents.ts';
 import { readSteps, showStep } from '../../labs/handout-order.ts';
 import { editedStarter, starterFiles } from '../../labs/starter.ts';
-import { refreshTypes, VITEST_FILE, VITEST_SETTINGS, withSettings } from '../../labs/work-settings.ts';
+import { removeOutdatedSettings, showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
+import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io, type Speech } from '../../terminal/io.ts';
 import { isInside, nextCommand, ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
@@ -36,6 +37,7 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
     io.out(
       said(io, 'To save two seconds on each command, run "npm run global" once, and then leave out "npx".'),
     );
+  showVitestAdvice(io, lab, target);
   showNext(io, lab, target);
   return EXIT.ok;
 }
@@ -95,8 +97,8 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
   const lab = findLab(await usableLabs(), labId);
   const target = resolve(folder);
   const { added, kept } = addFiles(target, {
-    'hidden.ts': (file) => writeFileSync(file, asHiddenTest(sampleFor(io, lab))),
-    'tsconfig.json': (file) => writeFileSync(file, suiteSettings(lab, target, REPO_ROOT)),
+    'hidden.ts': asHiddenTest(sampleFor(io, lab)),
+    'tsconfig.json': suiteSettings(lab, target, REPO_ROOT),
   });
   showWritten(io, target, { added, kept });
   io.out(said(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
@@ -117,10 +119,11 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
       `${shortPath(target)} has no ${lab.entry}. Create it first: ${nextCommand(io, `new ${lab.id} ${shown}`)}`,
     );
   const sample = 'tests/first.lockstep.ts';
+  removeOutdatedSettings(target);
   const written = addFiles(target, {
-    [sample]: (file) => writeFileSync(file, sampleFor(io, lab)),
-    'tests/tsconfig.json': (file) => writeFileSync(file, suiteSettings(lab, dirname(file), REPO_ROOT)),
-    [VITEST_FILE]: (file) => writeFileSync(file, VITEST_SETTINGS),
+    [sample]: sampleFor(io, lab),
+    'tests/tsconfig.json': suiteSettings(lab, join(target, 'tests'), REPO_ROOT),
+    ...vitestFiles(lab, target),
   });
   showWritten(io, target, written);
   io.out(said(io, `Next: write tests in ${join(shortPath(target), sample)}, and run`));
@@ -149,37 +152,31 @@ export interface Written {
   readonly kept: readonly string[];
 }
 
-/** Adds the code, editor settings and types to a folder. Only the types are overwritten. */
+/** Adds the code, editor settings and types to a folder. It overwrites nothing that the user has edited. */
 export function writeWork(
   io: Io,
   target: string,
   lab: LabInfo,
   code: Files = starterFiles(io, lab),
 ): Written {
-  const copies = Object.entries(withSettings(code)).map(([path, text]) => [
-    path,
-    (file: string) => writeFileSync(file, text),
-  ]);
-  const written = addFiles(target, Object.fromEntries(copies) as Makers);
+  removeOutdatedSettings(target);
+  const written = addFiles(target, { ...withSettings(code), ...vitestFiles(lab, target) });
   refreshTypes(io, target);
   return written;
 }
 
-/** For each path, a function that writes the file. */
-type Makers = Readonly<Record<string, (file: string) => void>>;
-
 /** Writes the files that don't exist yet. */
-function addFiles(target: string, makers: Makers): Written {
+function addFiles(target: string, files: Files): Written {
   const added: string[] = [];
   const kept: string[] = [];
   try {
-    for (const [path, make] of Object.entries(makers)) {
+    for (const [path, text] of Object.entries(files)) {
       const file = join(target, path);
       const isThere = existsSync(file);
       (isThere ? kept : added).push(path);
       if (isThere) continue;
       mkdirSync(dirname(file), { recursive: true });
-      make(file);
+      writeFileSync(file, text);
     }
   } catch (error) {
     throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);

@@ -1,0 +1,109 @@
+/*
+ * The two files that let vitest run a lab's graded tests in a work folder. They name only the lab, so they never go out
+ * of date. The plugin in ../vitest does the work.
+ */
+import { API_FOLDER, type Files } from '@lockstep/site/formats';
+import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { said, type Io } from '../terminal/io.ts';
+import { shortPath } from '../terminal/shell.ts';
+
+/** The file in which vitest finds the lab's tests. */
+export const LAB_TEST_FILE = 'lab.test.mjs';
+
+/** Without settings of its own, vitest would use those of a folder further up. */
+const SETTINGS_FILE = 'vitest.config.mjs';
+
+const PLUGIN = 'lockstep/vitest';
+
+const LAB_TEST = `// Run "npx vitest" in this folder.
+// The plugin in ${SETTINGS_FILE} then replaces this text with the lab's graded tests.
+throw new Error(
+  "vitest ran without Lockstep's plugin. Run it in the folder of ${LAB_TEST_FILE}. " +
+    'If that is where you are, delete ${SETTINGS_FILE}, and let "lockstep new" write it again.',
+);
+`;
+
+/** What releases up to 1.7.0 wrote. It lacks the plugin. */
+const OUTDATED_SETTINGS = `import { fileURLToPath } from 'node:url';
+
+const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
+
+export default { resolve: { alias: { '@lockstep/api': api } } };
+`;
+
+/**
+ * Returns the files for a work folder.
+ *
+ * @param folder where they go. Leave it out for a course, which installs Lockstep later.
+ */
+export function vitestFiles(lab: LabInfo, folder?: string): Files {
+  const settings = `import { fileURLToPath } from 'node:url';
+import { labTests } from ${quoted(pluginFor(folder))};
+
+const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
+
+export default {
+  plugins: [labTests(${quoted(lab.id)})],
+  resolve: { alias: { '@lockstep/api': api } },
+};
+`;
+  return { [SETTINGS_FILE]: settings, [LAB_TEST_FILE]: LAB_TEST };
+}
+
+/** Deletes the settings that an earlier release wrote, unless the user has changed them. */
+export function removeOutdatedSettings(folder: string): void {
+  if (settingsIn(folder) === OUTDATED_SETTINGS) rmSync(join(folder, SETTINGS_FILE));
+}
+
+/** Says how to run a work folder's tests with vitest, and what is missing for that. */
+export function showVitestAdvice(io: Io, lab: LabInfo, folder: string): void {
+  if (settingsIn(folder)?.includes('labTests') !== true) {
+    const [plugin, call] = [quoted(pluginFor(folder)), `labTests(${quoted(lab.id)})`];
+    return io.out(
+      said(
+        io,
+        `For the graded tests, import labTests from ${plugin} in vitest.config.mjs, and add ${call} to its plugins.`,
+      ),
+    );
+  }
+  io.out(
+    said(
+      io,
+      `You can also run the graded tests with "npx vitest" in ${shortPath(folder)}, or from your editor.`,
+    ),
+  );
+  if (resolvesFrom(folder, 'vitest/package.json')) return;
+  // The teacher's updates replace a course's package.json, so a student shouldn't change it.
+  const flag = lab.course === undefined ? '--save-dev' : '--no-save';
+  io.out(said(io, `For that, first install vitest: npm install ${flag} vitest@4`));
+}
+
+/** A folder outside any project can't import Lockstep by name, so it gets this installation's path. */
+function pluginFor(folder: string | undefined): string {
+  if (folder === undefined || resolvesFrom(folder, PLUGIN)) return PLUGIN;
+  return pathToFileURL(join(REPO_ROOT, 'tools/cli/bin/vitest.mjs')).href;
+}
+
+function resolvesFrom(folder: string, name: string): boolean {
+  try {
+    createRequire(join(folder, SETTINGS_FILE)).resolve(name);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Reads the folder's settings. Git may have changed their line endings. */
+function settingsIn(folder: string): string | undefined {
+  const file = join(folder, SETTINGS_FILE);
+  return existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\r\n', '\n') : undefined;
+}
+
+/** Quotes a lab's id or a URL, in which `%27` stands for a quote. */
+function quoted(text: string): string {
+  return `'${text.replaceAll("'", '%27')}'`;
+}

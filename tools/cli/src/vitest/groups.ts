@@ -1,0 +1,47 @@
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { loadOwnTests } from '../code/own-tests.ts';
+import { chooseTests } from '../labs/choose.ts';
+import { readSteps } from '../labs/handout-order.ts';
+import { said, type Io } from '../terminal/io.ts';
+
+/** A part or a step, which becomes a `describe` block. */
+export interface Group {
+  readonly name: string;
+  readonly groups: readonly Group[];
+  /** The ids of the tests that belong to none of `groups`. */
+  readonly tests: readonly string[];
+}
+
+/**
+ * Lists the tests that `lockstep test` runs on a folder, and those of the lab's first steps. They're grouped by part,
+ * and then by the handout's steps. The code in the folder needn't compile.
+ */
+export async function groupTests(io: Io, lab: LabInfo, folder: string): Promise<Group[]> {
+  const own = await loadOwnTests(lab, folder, {});
+  const parts = [lab.firstSteps, ...lab.parts, own?.part].filter((part) => part !== undefined);
+  const chosen = new Set(chooseTests({ ...lab, parts }, {}).map(({ id }) => id));
+
+  // A step's name starts in English in every language, so that `-t "step 1:"` works for everyone.
+  const steps = readSteps(lab, io.page?.tag).map(({ id, title, part, tests }) => ({
+    part,
+    name: `step ${id}: ${title}`,
+    groups: [],
+    tests: tests.filter((test) => chosen.has(test)),
+  }));
+  const inSteps = new Set(steps.flatMap(({ tests }) => tests));
+
+  const groups = parts.map((part): Group => {
+    const ids = part.tests.map(({ id }) => id);
+    return {
+      name: `part ${part.id}: ${said(io, part.title)}`,
+      groups: steps.filter((step) => step.part === part.id && hasTests(step)),
+      tests: ids.filter((id) => chosen.has(id) && !inSteps.has(id)),
+    };
+  });
+  return groups.filter(hasTests);
+}
+
+/** vitest counts an empty `describe` block as a failure. */
+function hasTests({ groups, tests }: Group): boolean {
+  return groups.length > 0 || tests.length > 0;
+}

@@ -1,0 +1,139 @@
+import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
+import { notePassed, passedBy } from '../code/passed-tests.ts';
+import { readSteps } from '../labs/handout-order.ts';
+import { EXIT, UsageError } from '../terminal/exit.ts';
+import { said } from '../terminal/io.ts';
+import { DEFAULT_SEEDS } from '../terminal/seed-option.ts';
+import { shortPath } from '../terminal/shell.ts';
+import { showTotals } from '../testing/ending.ts';
+import { explainFirst } from '../testing/failures.ts';
+import { updatePassed } from '../testing/finished-steps.ts';
+import { prepareSuite, type SuiteRun } from '../testing/prepare.ts';
+import { withKnownFailures } from '../testing/repeat-known.ts';
+import { requestOf, type TestFlags } from '../testing/request.ts';
+import { testOnce, type Tested } from '../testing/results.ts';
+import { runsOf } from '../testing/run-suite.ts';
+import { makeReport } from '../testing/suite-report.ts';
+import { describeUnexplained } from '../testing/suite-table.ts';
+import { startTypeCheck } from '../testing/type-advice.ts';
+import { framesIn, framesOfReport, ReportError } from './report-error.ts';
+import { ioInto, loadLab, type Target } from './target.ts';
+
+/** Runs a lab's tests on one version of the code, one at a time, as vitest asks for them. */
+export class LabRun {
+  readonly #target: Target;
+  readonly #suite: SuiteRun;
+  /** The child processes for runs. Starting new ones for each test would cost more than most tests do. */
+  readonly #keepers: readonly ChildKeeper[];
+  /** The child process that records failures. */
+  readonly #recorder = new ChildKeeper();
+  readonly #finished: Tested[] = [];
+
+  private constructor(target: Target, suite: SuiteRun) {
+    this.#target = target;
+    this.#suite = suite;
+    this.#keepers = Array.from({ length: suite.options.jobs }, () => new ChildKeeper());
+  }
+
+  /**
+   * Builds the code. Rejects with the compiler's message if that fails.
+   *
+   * @param ids all tests that vitest may ask for.
+   */
+  static async start(target: Target, ids: readonly string[]): Promise<LabRun> {
+    return withPlainErrors(target, async () => {
+      const { lab, labs } = await loadLab(target);
+      const seeds = seedsFrom(process.env);
+      const flags: TestFlags = {
+        seeds: DEFAULT_SEEDS,
+        firstSeed: 1,
+        ...seeds,
+        impl: shortPath(target.folder),
+        with: target.with,
+        test: ids.join(),
+      };
+      const request = requestOf(ioInto([], target), flags, (flag) => flag in seeds);
+      return new LabRun(target, await prepareSuite(labs, lab, request));
+    });
+  }
+
+  /** Runs one test with all seeds, as `lockstep test --test ID` does. Rejects with its report if it doesn't pass. */
+  async test(id: string, signal: AbortSignal): Promise<void> {
+    const suite = { ...narrowed(this.#suite, id), keepers: this.#keepers, recorder: this.#recorder };
+    const lines: string[] = [];
+    const io = ioInto(lines, this.#target);
+    const whole = await withPlainErrors(this.#target, async () => {
+      // vitest lists the results itself, so the table goes nowhere.
+      const tested = await testOnce(
+        ioInto([], this.#target),
+        suite,
+        runsOf(suite, this.#keepers, signal),
+        signal,
+      );
+      signal.throwIfAborted();
+      if (tested === undefined) throw new Error(`${id} has no result`);
+      await explainFirst(io, tested, signal);
+      if (tested.failures.length === 0) lines.push(...describeUnexplained(io, tested.report.tests));
+      return withKnownFailures(io, tested, signal);
+    });
+    this.#finished.push(whole);
+    const text = lines.join('\n').trim();
+    if (whole.status !== EXIT.ok)
+      throw new ReportError(text, framesOfReport(text, suite.loaded, whole.failures[0]?.failure));
+    // A pass can come with a remark, such as how well a fix was checked.
+    if (text !== '') console.log(text);
+  }
+
+  /** Stops the child processes, and prints the points of the tests that ran. */
+  async finish(): Promise<void> {
+    await Promise.all([...this.#keepers, this.#recorder].map((keeper) => keeper.close()));
+    if (this.#finished.length === 0) return;
+    const { lab, loaded, seeds } = this.#suite;
+    const tests = this.#finished.flatMap(({ suite }) => suite.tests);
+    const rows: Row[] = this.#finished.flatMap((tested) => tested.rows);
+    const report = makeReport(loaded, tests, seeds, rows);
+    notePassed(loaded, updatePassed(readSteps(lab), passedBy(loaded), report.tests));
+
+    const lines: string[] = [];
+    const io = ioInto(lines, this.#target);
+    const hasFailed = this.#finished.some(({ status }) => status !== EXIT.ok);
+    const status = hasFailed ? EXIT.failed : EXIT.ok;
+    showTotals(io, { suite: this.#suite, status, report, rows, failing: [], failures: [], isPartial: false });
+    // vitest doesn't check types, and a type error often explains a failure.
+    if (hasFailed)
+      await startTypeCheck({ ...io, err: io.out }, this.#suite, new AbortController().signal)(true);
+    // vitest would label the output of `console.log` with the last part's name.
+    process.stdout.write(`${lines.join('\n').trim()}\n\n`);
+  }
+}
+
+/** Returns the suite with only one of its tests. */
+function narrowed(suite: SuiteRun, id: string): SuiteRun {
+  const isOfTest = ({ test }: { readonly test: string }): boolean => test === id;
+  return {
+    ...suite,
+    options: { ...suite.options, test: id },
+    tests: suite.tests.filter((test) => test.id === id),
+    requests: suite.requests.filter(isOfTest),
+    own: { ...suite.own, requests: suite.own.requests.filter(isOfTest) },
+  };
+}
+
+/** vitest refuses options that it doesn't know, so variables stand in for `--seed` and `--seeds`. */
+function seedsFrom({ LOCKSTEP_SEED = '', LOCKSTEP_SEEDS = '' }: NodeJS.ProcessEnv): Partial<TestFlags> {
+  if (LOCKSTEP_SEED !== '') return { seed: LOCKSTEP_SEED };
+  if (LOCKSTEP_SEEDS === '') return {};
+  if (/^[1-9]\d{0,5}$/.test(LOCKSTEP_SEEDS)) return { seeds: Number(LOCKSTEP_SEEDS) };
+  throw new UsageError(`LOCKSTEP_SEEDS must be a number from 1 to 999999, not "${LOCKSTEP_SEEDS}".`);
+}
+
+/** An error that the user can fix needs its message, and not Lockstep's stack trace. */
+async function withPlainErrors<T>(target: Target, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const message = said(ioInto([], target), error.message);
+    throw new ReportError(message, framesIn(message, [target.folder]));
+  }
+}

@@ -1,0 +1,135 @@
+import { discoverLabs } from '@lockstep/test-harness/runner';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { createVitest } from 'vitest/node';
+import { groupTests, type Group } from '../src/vitest/groups.ts';
+import { lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
+import { runVitest, startVitest } from './run-vitest.ts';
+
+const ONE_SEED = { LOCKSTEP_SEED: '1' };
+
+/** Returns a work folder with the worked solution up to the step before `step`. */
+async function workAt(lab: string, step: string): Promise<string> {
+  const cwd = makeFolder();
+  await lockstep(['new', lab, 'work', '--step', step], { cwd });
+  return join(cwd, 'work');
+}
+
+describe('vitest in a work folder', () => {
+  test("gives the verdicts of lockstep test, and a failure's cited lines are its stack frames", async () => {
+    const cwd = await workAt('raft', '2');
+    const { status, output, results } = await runVitest(cwd, ['-t', 'part A:']);
+    await lockstep(['test', 'raft', '--impl', '.', '--part', 'A', '--json', '../usual.json'], { cwd });
+    const usual = JSON.parse(readFileSync(join(cwd, '../usual.json'), 'utf8'));
+
+    expect(status).toBe(1);
+    expect(Object.fromEntries(results.map((one) => [one.title, one.status === 'passed']))).toEqual(
+      Object.fromEntries(
+        usual.tests.map((one: { id: string; status: string }) => [one.id, one.status === 'pass']),
+      ),
+    );
+    expect(output).toContain(`${usual.points.earned} of ${usual.points.possible} points`);
+
+    const failed = results.find(({ title }) => title === 'raft/A/re-election');
+    expect(failed?.ancestorTitles).toEqual(['part A: Leader election', 'step 2: Step down']);
+    const [report = ''] = failed?.failureMessages ?? [];
+    expect(report).toMatch(/The rule[^]*Replay it/);
+    const [, marked] = /^ +> +(\d+) /m.exec(report) ?? [];
+    const frames = report.match(/(?<=^ {4}at ).*/gm) ?? [];
+    expect(frames[0]).toBe(`${join(cwd, 'raft.ts')}:${marked}:1`);
+    expect(frames.filter((frame) => !frame.startsWith(cwd))).toEqual([]);
+  });
+
+  test('reruns on each save, and shows a syntax error as a stack frame', async () => {
+    const cwd = await workAt('raft', '2');
+    const file = join(cwd, 'raft.ts');
+    const code = readFileSync(file, 'utf8');
+    const { child, output } = startVitest(cwd, ['--watch', '-t', 'raft/A/initial-election'], ONE_SEED);
+    onTestFinished(() => void child.kill());
+    await expect.poll(output).toMatch(/1 passed[^]*Waiting for file changes/);
+
+    writeFileSync(file, `const = 1;\n${code}`);
+    await expect.poll(output).toMatch(/❯ raft\.ts:1:\d+[^]*Tests failed/);
+
+    writeFileSync(file, `throw new Error('not yet');\n${code}`);
+    await expect.poll(output).toMatch(/raft\/A\/initial-election, seed 1[^]*not yet/);
+  });
+
+  test("runs a store on the student's own Raft if the settings name it", async () => {
+    const [cwd, raft] = [await workAt('kv', '9'), await workAt('raft', '2')];
+    appendFileSync(join(raft, 'raft.ts'), "throw new Error('my own Raft');");
+    const settings = readFileSync(join(cwd, 'vitest.config.mjs'), 'utf8');
+    const option = JSON.stringify({ with: [`raft=${raft}`] });
+    writeFiles(cwd, { 'vitest.config.mjs': settings.replace("labTests('kv')", `labTests('kv', ${option})`) });
+    const { status, output } = await runVitest(cwd, ['-t', 'kv/B/basic$'], ONE_SEED);
+    expect([status, output]).toEqual([1, expect.stringContaining('my own Raft')]);
+  });
+
+  test("fails without Lockstep's plugin, and doesn't pass an empty file", async () => {
+    const cwd = await workAt('raft', '2');
+    writeFiles(cwd, { 'vitest.config.mjs': 'export default {};' });
+    const { status, output } = await runVitest(cwd);
+    expect([status, output]).toEqual([1, expect.stringContaining("without Lockstep's plugin")]);
+  });
+
+  // The Vitest extension for VS Code lists tests with this call.
+  test('lets an editor list the tests without running the file', async () => {
+    const root = await workAt('raft', '2');
+    const vitest = await createVitest('test', { root, watch: false });
+    onTestFinished(() => vitest.close());
+    const [file] = await vitest.experimental_parseSpecifications(await vitest.globTestSpecifications());
+    const names = [...(file?.children.allTests() ?? [])].map(({ fullName }) => fullName);
+    expect(names).toContain('part A: Leader election > step 2: Step down > raft/A/re-election');
+  });
+});
+
+test('the groups of every lab have each of its graded tests exactly once', async () => {
+  const idsIn = ({ groups, tests }: Group): string[] => [...groups.flatMap(idsIn), ...tests];
+  for (const lab of await discoverLabs()) {
+    const ids = (await groupTests(quietIo().io, lab, makeFolder())).flatMap(idsIn);
+    const graded = lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id));
+    expect(ids.filter((id) => !id.includes('/0/')).sort()).toEqual(graded.sort());
+  }
+});
+
+describe('lockstep new in a folder of 1.7.0', () => {
+  const settings = `import { fileURLToPath } from 'node:url';
+
+const api = fileURLToPath(new URL('.lockstep-api/index.ts', import.meta.url));
+
+export default { resolve: { alias: { '@lockstep/api': api } } };
+`;
+
+  test('adds the graded tests, keeps the code, and says how to install vitest', async () => {
+    const cwd = makeFolder({ 'raft.ts': '// mine', 'vitest.config.mjs': settings.replaceAll('\n', '\r\n') });
+    const { out } = await lockstep(['new', 'raft', '.'], { cwd });
+    expect(out).toContain('npm install --save-dev vitest');
+    expect(readFileSync(join(cwd, 'vitest.config.mjs'), 'utf8')).toContain("labTests('raft')");
+    expect(readFileSync(join(cwd, 'raft.ts'), 'utf8')).toBe('// mine');
+  });
+
+  test('keeps settings that the student has edited, and says what to add', async () => {
+    const cwd = makeFolder({ 'vitest.config.mjs': `${settings}// mine` });
+    const { out } = await lockstep(['new', 'raft', '.'], { cwd });
+    expect(out).toContain("add labTests('raft') to its plugins");
+    expect(readFileSync(join(cwd, 'vitest.config.mjs'), 'utf8')).toContain('// mine');
+  });
+});
+
+test("submit and the grader ignore vitest's files", async () => {
+  const cwd = makeFolder({
+    'few.yaml': 'version: lockstep-grading/1\nlabs:\n  raft:\n    tests: [raft/A/initial-election]\n',
+  });
+  await lockstep(['new', 'raft', 'class/ann', '--step', '2'], { cwd });
+  const submitted = await lockstep(['submit', 'raft', 'class/ann', '--out', 'class/bob.zip'], { cwd });
+  const graded = await lockstep(['grade', 'class', '--config', 'few.yaml', '--seeds', '1'], { cwd });
+  expect([submitted.status, graded.status]).toEqual([0, 0]);
+  expect(submitted.out + graded.out).not.toMatch(/lab\.test|vitest\.config/);
+  expect(readFileSync(join(cwd, 'class/bob.zip'), 'latin1')).not.toContain('.mjs');
+});
+
+test("-t finds a test that the quick sample of a library's suite leaves out", async () => {
+  const { results } = await runVitest(ROOT, ['labs/raft/test/suite', '-t', 'raft/E/disk-worlds']);
+  expect(results).toMatchObject([{ title: 'raft/E/disk-worlds', status: 'passed' }]);
+});
