@@ -78,8 +78,9 @@ export class LabRun {
     });
     this.#finished.push(whole);
     const text = lines.join('\n').trim();
+    const [saved] = whole.failures;
     if (whole.status !== EXIT.ok)
-      throw new ReportError(text, framesOfReport(text, suite.loaded, whole.failures[0]?.failure));
+      throw new ReportError(text, saved === undefined ? [] : framesOfReport(text, saved.failure));
     // A pass can come with a remark, such as how well a fix was checked.
     if (text !== '') console.log(text);
   }
@@ -134,6 +135,6 @@ async function withPlainErrors<T>(target: Target, work: () => Promise<T>): Promi
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const message = said(ioInto([], target), error.message);
-    throw new ReportError(message, framesIn(message, [target.folder]));
+    throw new ReportError(message, framesIn(message));
   }
 }

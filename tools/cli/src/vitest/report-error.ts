@@ -1,7 +1,7 @@
-import type { Loaded } from '@lockstep/runs';
 import { LineIndex, type Failure } from '@lockstep/test-harness/trace';
-import { statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { codeFolders, findCitedFile } from '../code/cited-files.ts';
 import { culpritOf } from '../failures/code-frame.ts';
 
 /** A stack frame, as vitest passes it to reporters and editors. */
@@ -31,34 +31,24 @@ export class ReportError extends Error {
 }
 
 /** Returns the frames of a failure's report. Its marked line comes first, because an editor opens the first frame. */
-export function framesOfReport(report: string, loaded: Loaded, failure: Failure | undefined): Frame[] {
-  const index = new LineIndex(failure?.lines);
-  const culprit = failure && culpritOf(failure, index);
+export function framesOfReport(report: string, failure: Failure): Frame[] {
+  const index = new LineIndex(failure.lines);
+  const culprit = culpritOf(failure, index);
   const marked = culprit === undefined ? '' : index.nameOf(culprit.line);
-  const folders = [loaded.source, ...Object.values(loaded.layers)].flatMap(({ path }) => path ?? []);
-  return framesIn(`${marked}\n${report}`, folders);
+  return framesIn(`${marked}\n${report}`, codeFolders(failure));
 }
 
 /**
  * Finds the places in a text that exist in the current folder or in one of `folders`. Like a terminal that turns paths
  * into links, it reads the text, because a sentence or a compiler's message holds its places only as text.
  */
-export function framesIn(text: string, folders: readonly string[]): Frame[] {
+export function framesIn(text: string, folders: readonly string[] = []): Frame[] {
   const frames = new Map<string, Frame>();
   for (const [, name = '', line, column = '1'] of text.matchAll(PLACE)) {
-    const file = [...folders, '.'].map((folder) => resolve(folder, name)).find(isFile);
+    const file = existsSync(name) ? resolve(name) : findCitedFile(name, folders);
     const key = `${file}:${line}`;
     if (file === undefined || frames.has(key)) continue;
     frames.set(key, { method: '', file, line: Number(line), column: Number(column) });
   }
   return [...frames.values()];
-}
-
-function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch {
-    // The code under test may print anything, such as a name that is too long for a path.
-    return false;
-  }
 }
