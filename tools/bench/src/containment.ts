@@ -3,11 +3,15 @@
  * in this process with the same runs in a sandboxed child.
  */
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { Lab } from '@lockstep/test-harness/suite';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { runSimulation } from '@lockstep/test-harness/world';
 import { median, print } from './measure.ts';
 import { runReference } from './reference.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 const ROUNDS = 3;
 

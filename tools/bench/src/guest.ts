@@ -2,8 +2,12 @@
  * `nx run bench:guest` measures how fast the guest machine runs a compute-only program, and how long it takes to hash
  * the machine's state.
  */
+import { parseArgs } from 'node:util';
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import { median, print } from './measure.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 const speeds = Array.from({ length: 5 }, () => {
   const machine = createMachine({ image: guestImage('compute') });

@@ -2,9 +2,13 @@
  * `nx run bench:linearizability` times the checker on a thousand operations on one key, with different numbers of
  * clients. The checker needs no search if all written values are unique, and a full search if values repeat.
  */
+import { parseArgs } from 'node:util';
 import { check, formatNamed, HistoryReader } from '@lockstep/linearizability';
 import { historyOf } from './history.ts';
 import { print } from './measure.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 const LIMIT_MS = 20_000;
 

@@ -2,8 +2,12 @@
  * `nx run bench:primary-backup` measures how much replication slows down the key/value guest, in virtual time. It
  * tries three round-trip times between the servers.
  */
+import { parseArgs } from 'node:util';
 import { measureReference } from './reference.ts';
 import { print } from './measure.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 const measured = await measureReference('primary-backup');
 const alone = measured.get('alone') ?? {};

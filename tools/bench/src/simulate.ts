@@ -1,7 +1,11 @@
 /** `nx run bench:simulate` measures the speed and the memory of `simulate`, on a two-phase commit under faults. */
+import { parseArgs } from 'node:util';
 import { simulate } from '@lockstep/simulate';
 import { twoPhaseCommit } from '../../simulate/test/two-phase-commit.ts';
 import { print } from './measure.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 const simulation = twoPhaseCommit();
 const began = process.cpuUsage();

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { parseArgs } from 'node:util';
 import { filesIn } from './files.ts';
 import { checkLimits, readLimits } from './limits.ts';
 import { checkHandouts } from './steps.ts';
@@ -81,6 +82,8 @@ function linkTargets(line: string): string[] {
 }
 
 if (process.argv[1] === import.meta.filename) {
+  // There are no options, so this refuses any argument.
+  parseArgs({});
   const root = process.cwd();
   const problems = [
     ...checkDocuments(root),

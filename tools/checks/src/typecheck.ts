@@ -1,7 +1,8 @@
-/** Checks the types of the package whose folder is the argument, or else of the whole workspace. */
+/** Checks the types of the packages whose folders are the arguments, or else of the whole workspace. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import manifest from '../../../package.json' with { type: 'json' };
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -49,4 +50,6 @@ function check(configuration: string): boolean {
 }
 
 mkdirSync(CACHE, { recursive: true });
-process.exitCode = configurationsOf(process.argv[2]).every(check) ? 0 : 1;
+const { positionals: folders } = parseArgs({ allowPositionals: true });
+const configurations = folders.length === 0 ? configurationsOf(undefined) : folders.flatMap(configurationsOf);
+process.exitCode = configurations.every(check) ? 0 : 1;

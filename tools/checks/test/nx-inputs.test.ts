@@ -78,19 +78,6 @@ test("every file that a package's tests run is one of their inputs", () => {
   expect(missing).toEqual([]);
 });
 
-test('a cached run of a lab depends on the harness, the layers below it and the command line', () => {
-  const files = ['simulator/src/world/world.ts', 'runner/src/run/run-job.ts', 'src/suite.ts'];
-  for (const path of [
-    ...files.map((file) => `test-harness/${file}`),
-    'vitest.config.ts',
-    'libs/raft/src/rules.ts',
-    'labs/kv/lab.ts',
-    'tools/cli/bin/lockstep.mjs',
-    'tools/go/guest/go.mod',
-  ])
-    expect(changed(path), path).toContain('labs/kv:lab');
-});
-
 test('a change affects no lab that is independent of it', async () => {
   const { filterAffected } = load('nx/src/project-graph/affected/affected-project-graph');
   const labsAffectedBy = async (file: string): Promise<string[]> => {
@@ -121,9 +108,7 @@ test("a changed guide reruns the document checks and the tests that read or copy
 test('a handout defines the steps, so it is an input wherever its lab is one of all', () => {
   const tools = changed('labs/mapreduce/lab.ts').filter((target) => /^tools.*:test$/.test(target));
   expect(tools).toContain('tools/cli:test');
-  expect(changed('labs/mapreduce/README.md')).toEqual(
-    expect.arrayContaining([...tools, 'labs/mapreduce:lab']),
-  );
+  expect(changed('labs/mapreduce/README.md')).toEqual(expect.arrayContaining(tools));
 });
 
 test("every guide or example that a package's tests name is one of their inputs", () => {
@@ -157,10 +142,10 @@ test('packages have no circular dependencies', () => {
   expect(Object.keys(graph.nodes).filter((name) => below(name).has(name))).toEqual([]);
 });
 
-test('packages with tests have a cached test target; grading and benchmarks are not cached', () => {
+test('packages with tests have a cached test target; labs, grading and benchmarks are not cached', () => {
   for (const { data } of Object.values(graph.nodes))
     expect(data.targets['test']?.cache === true, data.root).toBe(
       existsSync(join(REPO_ROOT, data.root, 'test')),
     );
-  expect([...inputs.keys()].filter((target) => /:(grade|bench)$/.test(target))).toEqual([]);
+  expect([...inputs.keys()].filter((target) => /:(lab|grade|bench)$/.test(target))).toEqual([]);
 });

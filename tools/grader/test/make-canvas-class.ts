@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { makeCanvasClass } from './canvas-class.ts';
 
-const folder = resolve(REPO_ROOT, process.argv[2] ?? 'tmp/canvas');
+const folder = resolve(REPO_ROOT, parseArgs({ allowPositionals: true }).positionals[0] ?? 'tmp/canvas');
 makeCanvasClass(folder);
 process.stdout.write(`A class is in ${folder}. Grade it with\n`);
 process.stdout.write(

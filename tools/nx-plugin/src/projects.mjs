@@ -1,7 +1,9 @@
 // @ts-check
 // Nx loads this file for every command, so it's plain JavaScript and needs no compiler.
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { targetArguments } from './command-line.mjs';
 
 /** A project's checks read its own files, and the types of everything that it imports. */
 const TYPES = ['default', '^default', '{workspaceRoot}/{package-lock,tsconfig*}.json'];
@@ -16,6 +18,27 @@ export const createNodesV2 = [
   (files, _options, { workspaceRoot }) =>
     files.map((file) => [file, { projects: { [dirname(file)]: projectIn(dirname(file), workspaceRoot) } }]),
 ];
+
+/**
+ * Refuses a command line if Nx would drop a part of it. Turns off the cache if the target gets arguments, because they
+ * may name any file to read or to write, and a target's inputs can't cover that.
+ *
+ * @type {import('nx/src/devkit-exports').PreTasksExecution}
+ */
+export const preTasksExecution = async (_options, { argv }) => {
+  const args = await targetArguments(argv.slice(2), isConfiguration);
+  if (args.length > 0) process.env['NX_SKIP_NX_CACHE'] = 'true';
+};
+
+/** @param {string} name */
+function isConfiguration(name) {
+  /** @type {typeof import('nx/src/devkit-exports')} */
+  const { readCachedProjectGraph } = createRequire(import.meta.url)('nx/src/devkit-exports');
+  const targets = Object.values(readCachedProjectGraph().nodes).flatMap(({ data }) =>
+    Object.values(data.targets ?? {}),
+  );
+  return targets.some(({ configurations = {} }) => name in configurations);
+}
 
 /**
  * @param {string} folder

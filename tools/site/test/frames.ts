@@ -5,10 +5,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { startBrowser } from '../../viewer/test/browser.ts';
 import { READY, SLIDER } from './controls.ts';
 import { SOLUTIONS } from './solutions.ts';
 import { host, lockstep, Tab } from './tab.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 /** A task that a frame posts runs after that frame has been painted. */
 const MEASURE = `(async () => {

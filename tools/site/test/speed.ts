@@ -6,8 +6,12 @@ import { REPO_ROOT } from '@lockstep/runner';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { startBrowser, whyNot } from '../../viewer/test/browser.ts';
 import { host, lockstep, sourcesIn, Tab } from './tab.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 const EXAMPLE = 'examples/submissions/raft/async-loops';
 

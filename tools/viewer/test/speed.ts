@@ -7,10 +7,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import type { Page } from 'puppeteer-core';
 import { renderRunPage, type RunView } from '../src/index.ts';
 import { startBrowser } from './browser.ts';
 import { viewOfRun } from './sample-run.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 const EVENTS = 100_000;
 const TIMES = 60;

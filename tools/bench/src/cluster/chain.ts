@@ -11,6 +11,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { Reads, Size } from '@lockstep/cluster';
 import { measure } from './load.ts';
 import type { Op } from './load.ts';
@@ -94,7 +95,7 @@ function print(what: string, figure: string): void {
   process.stdout.write(`${what.padEnd(36)} ${figure}\n`);
 }
 
-const [asked] = process.argv.slice(2);
+const [asked] = parseArgs({ allowPositionals: true }).positionals;
 if (asked !== undefined && !Object.hasOwn(FIGURES, asked)) {
   process.stderr.write(`There is no figure "${asked}": choose from ${Object.keys(FIGURES).join(', ')}.\n`);
   process.exit(2);

@@ -3,6 +3,7 @@ import { inThisTurn, TURNS } from '@lockstep/test-harness/vitest';
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { ROOT } from '../files.ts';
 
 const EXPLORED = [
@@ -58,4 +59,5 @@ function passes(...args: readonly string[]): boolean {
   return spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'inherit' }).status === 0;
 }
 
-process.exitCode = SEARCHES[process.argv[2] ?? '']?.() === true ? 0 : 1;
+const [name = ''] = parseArgs({ allowPositionals: true }).positionals;
+process.exitCode = SEARCHES[name]?.() === true ? 0 : 1;

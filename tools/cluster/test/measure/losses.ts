@@ -6,9 +6,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import { Redis } from 'ioredis';
 import { followCluster, referenceCode, restoreBackup, takeBackup } from '../../src/index.ts';
 import { RunningCluster } from '../support/running-cluster.ts';
+
+// There are no options, so this refuses any argument.
+parseArgs({});
 
 /** How long to run before the failure and after the recovery. */
 const USUAL_MS = 2_000;

@@ -1,7 +1,13 @@
 import { Option, type Command } from 'commander';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { GradeOptions } from '../../grading/prepare.ts';
 import type { Io } from '../../terminal/io.ts';
 import { collect, GRADER_SEEDS, parseCount } from '../../terminal/options.ts';
+
+interface GradeFlags extends GradeOptions {
+  readonly examples?: string;
+}
 
 /** Adds `lockstep grade`. */
 export function addGrade(program: Command, io: Io, settle: (status: number) => void): void {
@@ -65,10 +71,29 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
       'also copy all sources, and our solutions, to this folder, for JPlag or Dolos',
     )
     .option('--fresh', 'run everything again, even if the --out folder has stored runs');
-  addResultOptions(command).action(async (paths: string[], options: GradeOptions) => {
+  addResultOptions(addExamplesOption(command)).action(async (given: string[], flags: GradeFlags) => {
+    const { paths, options } = orExamples(given, flags);
     const { grade } = await import('./grade.ts');
     settle(await grade(io, paths, options, command.getOptionValueSource('out') === 'default'));
   });
+}
+
+/** `nx grade` falls back on a lab's examples. It doesn't know our options, so it can't tell whether it has a path. */
+function addExamplesOption(command: Command): Command {
+  return command.addOption(new Option('--examples <folder>').hideHelp()).on('option:examples', () => {
+    for (const argument of command.registeredArguments) argument.argOptional();
+  });
+}
+
+/** Uses the examples if there is no path. Their expected scores hold only for a grading without settings. */
+function orExamples(
+  paths: string[],
+  { examples, ...options }: GradeFlags,
+): { paths: string[]; options: GradeOptions } {
+  if (paths.length > 0 || examples === undefined) return { paths, options };
+  const expect = join(examples, 'expected.json');
+  const isComparable = existsSync(expect) && options.config === undefined && options.dryRun !== true;
+  return { paths: [examples], options: isComparable ? { expect, ...options } : options };
 }
 
 function addResultOptions(command: Command): Command {

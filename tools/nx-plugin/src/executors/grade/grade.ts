@@ -1,41 +1,17 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { ExecutorContext } from 'nx/src/devkit-exports';
+import { argumentsOf, hasOption, type PassedOptions } from '../arguments.ts';
 import { runLockstep } from '../lockstep.ts';
 
-/** The options of `nx run <lab>:grade`. Each is passed to `lockstep grade` under the same name. */
-export interface GradeOptions {
-  readonly submissions?: readonly string[];
-  readonly expect?: string;
-  readonly seeds?: number;
-  readonly jobs?: number;
-  readonly out?: string;
-}
-
 /** Builds the arguments of `lockstep grade` for one lab. */
-export function gradeArguments(
-  lab: string,
-  options: GradeOptions,
-  exists: (path: string) => boolean,
-): string[] {
-  const examples = `examples/submissions/${lab}`;
-  const isExamples = options.submissions === undefined || options.submissions.length === 0;
-  const expected = options.expect ?? (isExamples ? `${examples}/expected.json` : undefined);
-  const args = ['grade', ...(isExamples ? [examples] : (options.submissions ?? [])), '--lab', lab];
-  if (expected !== undefined && (options.expect !== undefined || exists(expected)))
-    args.push('--expect', expected);
-  for (const name of ['seeds', 'jobs', 'out'] as const) {
-    const value = options[name];
-    if (value !== undefined) args.push(`--${name}`, String(value));
-  }
-  return args;
+export function gradeArguments(lab: string, args: readonly string[]): string[] {
+  // An assignment names its own lab, and the command refuses to get both.
+  const which = hasOption(args, '--assignment') ? [] : ['--lab', lab];
+  return ['grade', ...which, '--examples', `examples/submissions/${lab}`, ...args];
 }
 
-/** Grades submissions with the workspace's `lockstep`. */
-export async function grade(options: GradeOptions, context: ExecutorContext): Promise<{ success: boolean }> {
-  const lab = context.projectName;
-  if (lab === undefined) throw new Error('Grade a lab: nx run <lab>:grade');
-  const { root } = context;
-  const args = gradeArguments(lab, options, (path) => existsSync(join(root, path)));
-  return runLockstep(root, args);
+/** Runs `lockstep grade` on the project's lab. Without a path, it grades the lab's examples. */
+export async function grade(options: PassedOptions, context: ExecutorContext): Promise<{ success: boolean }> {
+  const { projectName: lab, root } = context;
+  if (lab === undefined) throw new Error('Name a lab, as in: nx grade raft');
+  return runLockstep(root, gradeArguments(lab, argumentsOf(options, context)));
 }

@@ -2,16 +2,12 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { ExecutorContext, TaskGraph } from 'nx/src/devkit-exports';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
+import type { PassedOptions } from '../arguments.ts';
+import { refusalOf } from './check-arguments.ts';
 import { countsFile, type Counts } from './counts.ts';
 import { progressReporter } from './progress.ts';
 import { skipsIn } from './skips.ts';
 import { stuckWorkersReporter } from './stuck-workers.ts';
-
-/** Options of the executor. */
-export interface TestOptions {
-  /** Arguments for vitest. */
-  readonly args?: readonly string[];
-}
 
 interface TaskResult {
   readonly success: boolean;
@@ -24,7 +20,7 @@ interface TaskResult {
  */
 export async function* testPackages(
   taskGraph: TaskGraph,
-  options: Readonly<Record<string, TestOptions>>,
+  options: Readonly<Record<string, PassedOptions>>,
   _overrides: object,
   context: ExecutorContext,
 ): AsyncGenerator<{ readonly task: string; readonly result: TaskResult }> {
@@ -35,18 +31,23 @@ export async function* testPackages(
 }
 
 /** Tests one package. Nx uses this with `--batch=false`. */
-export async function testPackage(options: TestOptions, context: ExecutorContext): Promise<TaskResult> {
+export async function testPackage(options: PassedOptions, context: ExecutorContext): Promise<TaskResult> {
   const { projectName: name = '' } = context;
-  return (await runVitest(context, [name], options))(name);
+  const result = (await runVitest(context, [name], options))(name);
+  // Nx prints this field only for a batch.
+  process.stdout.write(result.terminalOutput);
+  return result;
 }
 
 /** Runs vitest. The returned function gives a package's result, and writes its counts for Nx to cache. */
 async function runVitest(
   context: ExecutorContext,
   names: readonly string[],
-  { args = [] }: TestOptions = {},
+  { args = [] }: PassedOptions = {},
 ): Promise<(name: string) => TaskResult> {
   const { root, projectsConfigurations } = context;
+  const refusal = refusalOf(args, names[0] ?? '', root);
+  if (refusal !== undefined) return () => ({ success: false, terminalOutput: `${refusal}\n` });
   const folderOf = (name: string): string =>
     join(root, projectsConfigurations.projects[name]?.root ?? '', 'test/');
   const { filter, options } = parseCLI(['vitest', 'run', ...args]);

@@ -1,0 +1,92 @@
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { ExecutorContext } from 'nx/src/devkit-exports';
+import { describe, expect, test } from 'vitest';
+import { targetArguments } from '../src/command-line.mjs';
+import { argumentsOf } from '../src/executors/arguments.ts';
+import { gradeArguments } from '../src/executors/grade/grade.ts';
+
+describe('the arguments for lockstep', () => {
+  function passed(line: string, context: Partial<ExecutorContext> = {}): string {
+    return argumentsOf({ args: line.split(' ') }, { root: tmpdir(), ...context } as ExecutorContext).join(
+      ' ',
+    );
+  }
+
+  test.each([
+    '--step 1.10 --watch --advance',
+    '--seed 007 --no-race -count 3 --bail',
+    'class --config grading.yaml --student ann --student bob',
+    '--with raft=work/a,b --some-future-option=1',
+    '--suite',
+  ])('stay as they are: %s', (line) => {
+    expect(passed(line)).toBe(line);
+  });
+
+  test.each([
+    ['--submissions=class/ann,class/bob --seeds=3', 'class/ann class/bob --seeds=3'],
+    ['--submissions a --submissions b', 'a b'],
+    ['--with=raft=a,kv=b', '--with raft=a --with kv=b'],
+    ['--suite a.ts,b.ts', '--suite a.ts --suite b.ts'],
+    ['--bail=true --part A', '--bail --part A'],
+    ['--bail false --part A', '--part A'],
+    ['--part A --no-bail', '--part A'],
+  ])('may be spelled as in 1.7.0: %s', (line, expected) => {
+    expect(passed(line)).toBe(expected);
+  });
+
+  test('keep a comma that is part of a file name', () => {
+    const root = mkdtempSync(join(tmpdir(), 'nx-'));
+    writeFileSync(join(root, 'a,b.ts'), '');
+    expect(passed('--suite a,b.ts', { root })).toBe('--suite a,b.ts');
+  });
+
+  test("include the target's configured options, unless the command line overrides them", () => {
+    const target = {
+      options: { impl: 'work/kv', with: ['raft=a'], seeds: 9, bail: false, firstSeed: 4 },
+      configurations: { quick: { seeds: 1, bail: true } },
+    };
+    expect(passed('--impl=mine', { target })).toBe('--impl=mine --with raft=a --seeds 9 --first-seed 4');
+    expect(passed('--with raft=b', { target, configurationName: 'quick' })).toBe(
+      '--with raft=b --impl work/kv --seeds 1 --bail --first-seed 4',
+    );
+  });
+
+  test('name the lab to grade, unless an assignment does', () => {
+    expect(gradeArguments('raft', ['class']).join(' ')).toContain('--lab raft');
+    expect(gradeArguments('raft', ['class', '--assignment=week1'])).not.toContain('--lab');
+  });
+});
+
+describe("Nx's command line", () => {
+  const read = (line: string): Promise<string[]> => targetArguments(line.split(' '), (name) => name === 'ci');
+
+  test.each([
+    ['lint', ''],
+    ['test raft --skip-nx-cache --batch=false --parallel 1 -c ci', ''],
+    ['test --project raft', ''],
+    ['run raft -t test', ''],
+    ['run-many -t test lint -p raft kv --exclude zab --outputStyle stream', ''],
+    ['affected -t test --base main', ''],
+    ['affected -t test --stdin', ''],
+    ['lint raft ../other', '../other'],
+    ['run raft:lab --step 1 -count 3', '--step 1 -count 3'],
+    ['affected -t test --changed', '--changed'],
+    ['test raft -- suite -t figure-8 --exclude x', 'suite -t figure-8 --exclude x'],
+  ])('"%s" gives the target "%s"', async (line, expected) => {
+    expect((await read(line)).join(' ')).toBe(expected);
+  });
+
+  test.each([
+    ['lab raft --impl work/raft -- --step 1', '"--impl work/raft"'],
+    ['run-many -t lab --impl work -- --step 1', '"--impl work"'],
+    ['test raft -t figure-8', '"-t"'],
+    ['run raft:test -t figure-8', '"-t"'],
+    ['test raft --project kv', '"--project"'],
+    ['test raft --exclude=suite', '"--exclude=suite"'],
+    ['test raft -c other.config.ts', '"other.config.ts"'],
+  ])('"%s" is refused, because Nx would drop %s', async (line, dropped) => {
+    await expect(read(line)).rejects.toThrow(dropped);
+  });
+});
