@@ -1,3 +1,7 @@
+/*
+ * The network models that tests combine. A model gets each message's *fate*, and may add to its delay, mark it as lost,
+ * or add copies. It takes its random numbers from `draw`, so the seed decides everything.
+ */
 import type { NetworkModel } from './network-model.ts';
 
 /**
@@ -26,6 +30,7 @@ export function compose(...models: readonly NetworkModel[]): NetworkModel {
 
 type Refine = NetworkModel['request'];
 
+/** Makes a model that treats requests and replies alike. */
 function symmetric(name: string, effect: string, refine: Refine): NetworkModel {
   return { name, effects: [effect], request: refine, reply: refine, unreachable: () => undefined };
 }
@@ -84,11 +89,17 @@ export function longTailDelay(medianMs: number): NetworkModel {
     `long-tailed delay, median ${medianMs} ms`,
     `most messages take about ${medianMs} ms, but some take much longer`,
     (fate, draw) => {
-      const quantile = draw.below('jitter', 1000);
-      const factor = quantile < 900 ? (2 * quantile) / 900 : quantile < 990 ? 10 : 100;
+      const factor = longTailFactor(draw.below('jitter', 1000));
       fate.delayUs += Math.round(medianMs * 1000 * factor);
     },
   );
+}
+
+/** Turns a number below 1000 into a multiple of the median. */
+function longTailFactor(quantile: number): number {
+  // Nine messages in ten are spread evenly between no delay and twice the median.
+  if (quantile < 900) return (2 * quantile) / 900;
+  return quantile < 990 ? 10 : 100;
 }
 
 /** Delays a fraction `p` of the messages by up to `byMs`, so that later messages overtake them. */

@@ -1,6 +1,6 @@
 import type { Arrival } from '../suite/arrival.ts';
 import type { Call } from './call.ts';
-import type { NodeWork } from './node.ts';
+import type { NodeWork } from './node-work.ts';
 import { CODE } from './world.ts';
 
 /** Deep enough to reach the kind of a command in the first entry of a request. */

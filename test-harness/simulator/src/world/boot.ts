@@ -2,7 +2,9 @@ import type { Implementation } from '../suite/run.ts';
 import type { RaftContext } from '../boot/raft-below.ts';
 import type { BootContext } from '../suite/types.ts';
 import { say } from '../trace/words.ts';
-import { NodeWork, type Incarnation, type SimNode } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
+import { NodeWork } from './node-work.ts';
+import type { SimNode } from './node.ts';
 import { CODE, type World } from './world.ts';
 
 /** A boot's context. `exports` is set once the code has been evaluated. */

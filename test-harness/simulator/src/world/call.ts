@@ -3,7 +3,9 @@ import { cut, MAX_NAME } from '../trace/bounded.ts';
 import type { Sent } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
 import type { Account } from './accounts.ts';
-import { NodeWork, type Incarnation, type SimNode } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
+import { NodeWork } from './node-work.ts';
+import type { SimNode } from './node.ts';
 import { CODE, type World } from './world.ts';
 
 function ignore(): void {}

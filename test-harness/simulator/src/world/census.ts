@@ -1,7 +1,7 @@
 import type { RunOptions } from '../suite/run.ts';
 import { formatMs } from '../text/index.ts';
 import { say } from '../trace/words.ts';
-import type { Incarnation } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
 
 /** A count begins after this many events, and again whenever the run's length has doubled. Most runs end earlier. */
 const FIRST_EVENT = 20_000;

@@ -6,8 +6,8 @@ import { crossing } from './crossing.ts';
 import { recordDeviceCall } from './device-events.ts';
 import { makeDraw } from './draw.ts';
 import { MAX_NODES } from './network.ts';
-import { NodeWork } from './node.ts';
-import type { Incarnation } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
+import { NodeWork } from './node-work.ts';
 import { CODE, Scheduled } from './world.ts';
 import type { World } from './world.ts';
 

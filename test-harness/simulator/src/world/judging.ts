@@ -1,3 +1,10 @@
+/*
+ * A lab reports what its nodes do as *observations*, such as "n2 applied entry 7". Each *judge* sees all of them, and
+ * checks one property. The first violation ends the run.
+ *
+ * An *advisory* judge can't fail a run. It notices a likely cause, such as a vote for an outdated log. If the run fails
+ * later, the report starts from that cause.
+ */
 import { worded } from '@lockstep/sentences';
 import { propertyOf } from '../suite/properties.ts';
 import type { Judge, Moment, Observation, ScriptWorld } from '../suite/types.ts';
@@ -5,7 +12,7 @@ import { boundedViolation, type Explanation, type Verdict, type Violation } from
 import { textOf } from '../suite/words.ts';
 import { say } from '../trace/words.ts';
 import { copyValue } from './copy.ts';
-import type { Incarnation } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
 import { toVerdict } from './outcome.ts';
 import { reworded, rewordedViolation } from './reworded.ts';
 import type { Setup } from './setup.ts';
@@ -20,6 +27,7 @@ export class Judging {
   explanation: Explanation | undefined;
   readonly #setup: Setup;
   #judges: readonly Judge[] = [];
+  /** An advisory judge that notices work which the student hasn't begun. */
   #unbegun: UnbegunWatch | undefined;
   #isFinished = false;
 
@@ -59,9 +67,15 @@ export class Judging {
     return this.#setup.options.plantedViolation;
   }
 
-  /** @param incarnation the boot that made the observation, or `undefined` for a device. */
+  /**
+   * Shows an observation to all judges.
+   *
+   * @param incarnation the boot that made the observation, or `undefined` for a device.
+   */
   observe(world: World, incarnation: Incarnation | undefined, seen: Observation): void {
+    // A node's code may run on to the end of the event in which it crashed. Nobody could have seen that.
     if (incarnation?.alive === false) return;
+    // The judges keep what they see, and the node's code could change the original later.
     const copied = copyValue(seen, 'the observation');
     const copy = copied.value as Observation;
     world.hash.add(incarnation?.node.index ?? -1, CODE.observe, copied.hash);

@@ -3,7 +3,7 @@ import type { AwaitedFault, AwaitedMessage, HeldMessage, MessageAction } from '.
 import { ViolationError } from '../suite/verdict.ts';
 import { broken, say } from '../suite/words.ts';
 import { copyPlain } from './copy.ts';
-import type { Message } from './rpc.ts';
+import type { Message } from './message.ts';
 import type { World } from './world.ts';
 
 const DEFAULT_WITHIN_MS = 10_000;

@@ -1,3 +1,9 @@
+/*
+ * Says which links are up, and gives each message its own random numbers. A *link* is one direction between two nodes.
+ *
+ * A message's numbers depend only on the seed, its link and its position on that link. They don't come from one shared
+ * stream, so an extra message on one link doesn't change the fate of the messages on any other.
+ */
 import type { NodeId } from '@lockstep/api';
 import { SITE } from './chooser.ts';
 import type { Chooser } from './chooser.ts';
@@ -31,9 +37,11 @@ export class Network {
   readonly #ids: readonly NodeId[];
   /** 1 for each link that is up. */
   readonly #open = new Uint8Array(MAX_NODES * MAX_NODES).fill(1);
+  /** How many messages each link has carried. */
   readonly #numbers = new Uint32Array(MAX_NODES * MAX_NODES);
   readonly #disconnected = new Set<number>();
   readonly #blocked = new Set<number>();
+  /** During a partition, each node's group. */
   #groups: ReadonlyMap<number, number> | undefined;
   readonly #draw: LinkDraw;
   model: NetworkModel;
@@ -102,10 +110,12 @@ export class Network {
     this.#recompute();
   }
 
+  /** Every message looks its link up, and faults are rare. So the table is worked out in advance. */
   #recompute(): void {
     for (let from = 0; from < this.#ids.length; from++) {
       for (let to = 0; to < this.#ids.length; to++) {
-        this.#open[from * MAX_NODES + to] = from === to || this.#allows(from, to) ? 1 : 0;
+        const isOpen = from === to || this.#allows(from, to);
+        this.#open[from * MAX_NODES + to] = isOpen ? 1 : 0;
       }
     }
   }
@@ -137,6 +147,7 @@ class LinkDraw implements MessageDraw {
 
   chance(purpose: DrawPurpose, p: number): boolean {
     if (p <= 0) return false;
+    // High numbers mean yes. Shrinking lowers a run's choices towards 0, and that should remove faults.
     return this.below(purpose, MILLION) >= MILLION - p * MILLION;
   }
 }

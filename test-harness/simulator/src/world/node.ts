@@ -1,19 +1,21 @@
+/*
+ * A simulated machine, which does one thing at a time.
+ *
+ * 1. An event reaches `arrive`. If the node is down, the event is dropped.
+ * 2. Each event costs a little virtual time. Until that has passed, later events wait in the node's inbox.
+ * 3. `#execute` runs the node's code for the event, including the promises that it resolves. Then the judges look at
+ *    the node.
+ */
 import type { CallContext, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Implementation } from '../suite/run.ts';
-import type { BootContext, Lab } from '../suite/types.ts';
-import { ViolationError } from '../suite/verdict.ts';
-import { broken } from '../suite/words.ts';
 import type { TraceHash } from '../trace/hash.ts';
 import { say } from '../trace/words.ts';
 import { Account } from './accounts.ts';
-import type { Call } from './call.ts';
 import type { SimDisk } from './disk.ts';
+import type { Incarnation } from './incarnation.ts';
 import { NodeClock } from './node-clock.ts';
-import { atTestLine, thrownByTest } from './test-errors.ts';
-import { describeThrown } from './thrown.ts';
-import { CODE, Scheduled } from './world.ts';
-import type { CrashTime, Failure, World } from './world.ts';
+import type { NodeWork } from './node-work.ts';
+import { CODE, Scheduled, type World } from './world.ts';
 
 /** How long a node takes to handle an event, in µs. */
 export const EVENT_COST_US = 5;
@@ -34,236 +36,14 @@ const ARRIVALS: ReadonlySet<number> = new Set([
   CODE.disk,
 ]);
 
-/** An event on a node. It waits in a queue while the node is busy. */
-export abstract class NodeWork extends Scheduled {
-  readonly node: SimNode;
-  /** The boot that this event is for. A reboot cancels the event. If undefined, any boot can receive it. */
-  readonly incarnation: Incarnation | undefined;
-
-  constructor(node: SimNode, incarnation: Incarnation | undefined) {
-    super();
-    this.node = node;
-    this.incarnation = incarnation;
-  }
-
-  /** See `CODE`. */
-  abstract readonly code: number;
-  /** What the event adds to the trace hash. */
-  abstract readonly detail: number;
-  /** For a message: its method. */
-  get what(): string {
-    return '';
-  }
-
-  /** A key that is equal for similar events. Searches use it to classify events. */
-  get kind(): string {
-    return `${this.code} ${this.what}`;
-  }
-
-  /** How many bytes the node must receive. */
-  get bytes(): number {
-    return 0;
-  }
-
-  /** For a message: its sender. */
-  get from(): SimNode | undefined {
-    return undefined;
-  }
-
-  /** For a message: its call and its content. */
-  get message(): { readonly call: Call; readonly content: unknown } | undefined {
-    return undefined;
-  }
-
-  /** For a message: returns a copy. */
-  duplicate(): NodeWork | undefined {
-    return undefined;
-  }
-
-  /** Decides whether a thin trace leaves out this event's step. */
-  isOmitted(world: World): boolean {
-    return world.recorder?.thinning?.omits(`${this.node.id} ${this.kind}`, world.sequence, world) === true;
-  }
-
-  /** Records that the message was held back. */
-  noteHeld(): void {
-    const { node, from } = this;
-    node.world.countFault('messages held back');
-    node.world.fault(node, say('held back', { method: this.what, from: from?.id ?? node.id }));
-  }
-
-  /** Delivers the event now. */
-  deliver(): void {
-    const { world, index } = this.node;
-    world.schedule(world.nowUs, index, this);
-  }
-
-  fire(_world: World): void {
-    this.node.arrive(this);
-  }
-
-  abstract execute(world: World, incarnation: Incarnation): void;
-
-  /** Called if the node is down, or crashes while the event is queued. */
-  drop(_world: World): void {}
-}
+/** The inbox keeps at least this many finished events before it's worth copying the rest. */
+const MIN_INBOX_GARBAGE = 64;
 
 /** What a crash did to the pending writes. */
 export interface WritesAtCrash {
   readonly unfinished: number;
   /** A description of each lost write. The strings are empty unless the run is recorded. */
   readonly lost: readonly string[];
-}
-
-/** The service and the counters of one scope in one boot. */
-export interface ScopeState {
-  service: object | undefined;
-  readonly account: Account;
-}
-
-/** A call whose handler is still running. */
-export interface HandledCall {
-  /** Called if the node crashes before it replies. */
-  loseReply(): void;
-  checkLink(): void;
-}
-
-/** A script that waits for a node. A crash interrupts it. */
-export interface Waiter {
-  interrupt(): void;
-}
-
-/**
- * One boot of a node. Once `alive` is false, the rest of the current event has no effect and none of the boot's code
- * runs again.
- */
-export class Incarnation {
-  readonly node: SimNode;
-  readonly world: World;
-  readonly boot: number;
-  readonly lab: Lab;
-  readonly implementation: Implementation;
-  readonly scopes = new Map<string, ScopeState>();
-  /** Calls that this node is still handling. After a crash, their callers must not wait forever. */
-  readonly handling = new Set<HandledCall>();
-  /** The number of device calls in flight, by device and method. Methods that wait for an event don't count. */
-  readonly calling = new Map<string, number>();
-  readonly waiters = new Set<Waiter>();
-  alive = true;
-  /** The lab's driver for the node, once it has booted. */
-  driver: unknown = undefined;
-  context: BootContext | undefined = undefined;
-  isBooted = false;
-  /** With `Test.resetsClocks`, how far this boot's `host.clock` is ahead of the node's clock, in ms. */
-  clockShiftMs: number | undefined = undefined;
-  bootSequence = 0;
-  pendingTimers = 0;
-  logLines = 0;
-  diskOperations = 0;
-  randomDraws = 0;
-  /** True during status() and inspect(), which may not use the Host. */
-  muted = false;
-  /** See `BootContext.switched`. */
-  hasScheduler = false;
-  /** Set during `BootContext.asWork`. */
-  work: string | undefined = undefined;
-  /** How many more effects this boot may have before it crashes. */
-  #effectsLeft = Infinity;
-
-  constructor(node: SimNode, lab: Lab, implementation: Implementation) {
-    this.node = node;
-    this.world = node.world;
-    this.boot = node.boots;
-    this.lab = lab;
-    this.implementation = implementation;
-  }
-
-  /**
-   * Call this before an effect (sending a message or submitting a write). It returns false if the node has crashed or
-   * crashes now. A scheduled crash happens right after the last allowed effect.
-   */
-  effect(): boolean {
-    this.refuseWhenMuted();
-    if (!this.alive) return false;
-    if (this.#effectsLeft === 0) {
-      this.alive = false;
-      return false;
-    }
-    this.#effectsLeft--;
-    if (!this.node.isSpared) this.node.effects++;
-    return true;
-  }
-
-  /** Call this after an effect. The node crashes if that was the last one allowed. */
-  afterEffect(): void {
-    if (this.#effectsLeft === 0) this.alive = false;
-  }
-
-  /** See `BootContext.asWork`. */
-  asWork<T>(name: string, act: () => T): T {
-    this.work = name;
-    try {
-      return act();
-    } finally {
-      this.work = undefined;
-    }
-  }
-
-  crashAfter(effects: number): void {
-    this.#effectsLeft = effects;
-  }
-
-  refuseWhenMuted(): void {
-    if (this.muted) throw new TypeError('status() and inspect() must only look: they may not touch the Host');
-  }
-
-  /** Fails the run because the node's code threw an uncaught error. */
-  failed(error: unknown, when: CrashTime = 'running'): void {
-    if (this.alive || ViolationError.violationOf(error) !== undefined)
-      this.world.fail(this.crashOf(error, when));
-  }
-
-  crashOf(error: unknown, when: CrashTime): Failure {
-    const violation = ViolationError.violationOf(error);
-    if (violation !== undefined) return atTestLine(this.world, violation, error);
-    // A test's tasks run on client machines.
-    if (this.world.testFrames?.(error).isThrower === true) return thrownByTest(this.world, error);
-    const { text, notImplemented, isAnonymous } = describeThrown(error, this.world.isProxy);
-    const { explain, describeStack } = this.implementation;
-    const what = explain?.(error) ?? (isAnonymous ? `threw ${text}` : text);
-    const described = describeStack(error);
-    const stack = described === '' ? {} : { stack: described };
-    const { id: node } = this.node;
-    return notImplemented
-      ? { kind: 'crash', property: 'not implemented', message: text, node, notImplemented: true, ...stack }
-      : { ...broken(`no crash/${when}`, { node, error: what }, { kind: 'crash' }), ...stack };
-  }
-
-  /** Lets the lab look at the node. This runs after each of the node's events. */
-  sample(): void {
-    if (!this.isBooted || this.lab.sample === undefined || this.context === undefined) return;
-    this.world.onNodeLook?.();
-    this.world.recorder?.lines?.look();
-    this.muted = true;
-    try {
-      this.lab.sample(this.driver, this.context);
-    } catch (error) {
-      this.failed(error);
-    } finally {
-      this.muted = false;
-    }
-    this.world.drain();
-  }
-
-  /** Ends the boot after a crash, and notifies the scripts and callers that wait for it. */
-  end(): void {
-    this.alive = false;
-    for (const waiter of this.waiters) waiter.interrupt();
-    this.waiters.clear();
-    for (const call of this.handling) call.loseReply();
-    this.handling.clear();
-    this.scopes.clear();
-  }
 }
 
 /** A machine. Its disk and counters survive crashes. It runs at most one incarnation at a time. */
@@ -278,24 +58,27 @@ export class SimNode {
   readonly clock = new NodeClock();
   readonly account = new Account();
   readonly #scopeAccounts = new Map<string, Account>();
-  /**
-   * The number of messages sent and writes submitted in all boots. Counting stops when the script cancels the node's
-   * crash.
-   */
+  /** The number of messages sent and writes submitted in all boots, until `isSpared` is set. */
   effects = 0;
+  /** True once the script has cancelled the node's crash. */
   isSpared = false;
   /** A hash of the order of this node's events, without their times. Only exploration uses it. */
   orderHash: TraceHash | undefined = undefined;
   /** How many times the node has booted. */
   boots = 0;
+  /** The current boot, or `undefined` while the node is down. */
   incarnation: Incarnation | undefined = undefined;
   /** When the node will finish its current work, in µs. */
   freeAtUs = 0;
+  /** How many times longer than usual the node's work takes. */
   slowness = 1;
   #paused = false;
+  /** When the node will next look at its inbox, in µs, or -1. */
   #wakeAt = -1;
+  /** The second of virtual time in which the node last sent a message, and how many it had sent before that second. */
   #second = -1;
   #messagesBefore = 0;
+  /** The waiting events start at `#inboxHead`. Removing each from the front would be slow in a flood of messages. */
   #inbox: NodeWork[] = [];
   #inboxHead = 0;
 
@@ -330,8 +113,10 @@ export class SimNode {
 
   /** Runs an event now, or queues it if the node is busy or paused. */
   arrive(work: NodeWork): void {
-    if (this.#isVoid(work)) return work.drop(this.world);
-    if (this.#paused || this.freeAtUs > this.world.nowUs || this.#inboxHead < this.#inbox.length) {
+    if (!this.#canReceive(work)) return work.drop(this.world);
+    const isBusy = this.freeAtUs > this.world.nowUs;
+    // Even a node that has just become free must not let this event overtake those in its inbox.
+    if (this.#paused || isBusy || this.#hasWaitingEvents) {
       this.#inbox.push(work);
       this.#scheduleWake();
       return;
@@ -377,17 +162,21 @@ export class SimNode {
     for (const work of waiting) work.drop(this.world);
   }
 
-  #isVoid(work: NodeWork): boolean {
-    return (
-      this.incarnation === undefined ||
-      (work.incarnation !== undefined && work.incarnation !== this.incarnation)
-    );
+  get #hasWaitingEvents(): boolean {
+    return this.#inboxHead < this.#inbox.length;
+  }
+
+  /** A request may reach any boot. But a timer or a reply belongs to the boot that asked for it, and dies with it. */
+  #canReceive(work: NodeWork): boolean {
+    if (this.incarnation === undefined) return false;
+    return work.incarnation === undefined || work.incarnation === this.incarnation;
   }
 
   #scheduleWake(): void {
-    if (this.#paused || this.#inboxHead >= this.#inbox.length) return;
+    if (this.#paused || !this.#hasWaitingEvents) return;
     const at = this.departureUs;
-    if (this.#wakeAt >= this.world.nowUs && this.#wakeAt <= at) return;
+    const wakesInTime = this.#wakeAt >= this.world.nowUs && this.#wakeAt <= at;
+    if (wakesInTime) return;
     this.#wakeAt = at;
     this.world.schedule(at, this.index, new Wake(this));
   }
@@ -395,43 +184,57 @@ export class SimNode {
   /** Runs the next queued event if the node is free. */
   wake(): void {
     this.#wakeAt = -1;
-    if (this.#paused || this.#inboxHead >= this.#inbox.length) return;
+    if (this.#paused || !this.#hasWaitingEvents) return;
     if (this.freeAtUs > this.world.nowUs) return this.#scheduleWake();
-    const work = this.#inbox[this.#inboxHead++];
-    if (this.#inboxHead > 64 && this.#inboxHead * 2 > this.#inbox.length) {
-      this.#inbox = this.#inbox.slice(this.#inboxHead);
-      this.#inboxHead = 0;
-    }
+    const work = this.#takeFromInbox();
     if (work === undefined) return;
-    if (this.#isVoid(work)) work.drop(this.world);
-    else this.#execute(work);
+    if (this.#canReceive(work)) this.#execute(work);
+    else work.drop(this.world);
     this.#scheduleWake();
   }
 
-  /** Reports whether the node is writing, handling a request or waiting for a device. */
-  #isBusy({ handling, calling }: Incarnation): boolean {
-    return this.disk.isWriting || handling.size > 0 || calling.size > 0;
+  #takeFromInbox(): NodeWork | undefined {
+    const work = this.#inbox[this.#inboxHead++];
+    if (this.#inboxHead > MIN_INBOX_GARBAGE && this.#inboxHead * 2 > this.#inbox.length) {
+      this.#inbox = this.#inbox.slice(this.#inboxHead);
+      this.#inboxHead = 0;
+    }
+    return work;
   }
 
-  #stepOf({ handling, calling }: Incarnation): string {
-    return [this.disk.writing, Math.min(handling.size, 2), ...[...calling.keys()].sort()].join(' ');
-  }
-
-  /** Records an overlap, and makes it the cause of the faults that the script injects next. */
-  #noteOverlap({ what }: NodeWork, writing: string): void {
-    const { world } = this;
-    if (world.recorder === undefined) return;
-    const taken = { what: what === '' ? say('event', {}) : what };
-    const text =
-      writing === '' ? say('while at work', taken) : say('while it writes', { ...taken, entry: writing });
-    world.cause = world.trace('note', this.id, text);
-  }
-
+  /** Runs one event on this node. */
   #execute(work: NodeWork): void {
     const { world, incarnation } = this;
     if (incarnation === undefined) return;
-    const awaited = ARRIVALS.has(work.code) ? (world.arrivals ?? world.eventWaits)?.meet(work) : undefined;
+    const isArrival = ARRIVALS.has(work.code);
+
+    // A test's script may be waiting for this event, and may hold it back to deliver it later.
+    const awaited = isArrival ? (world.arrivals ?? world.eventWaits)?.meet(work) : undefined;
     if (awaited?.isHeld === true) return awaited.notify();
+
+    this.#begin(work, incarnation);
+    const isOverlap = world.looksForOverlaps && isArrival && this.#isInTheMiddleOfAStep(incarnation);
+    const pendingWrite = isOverlap && world.recorder !== undefined ? this.disk.writing : '';
+    const wasWriting = this.disk.isWriting;
+    if (isOverlap) world.novelty?.overlapped(work.kind, this.#describeStep(incarnation));
+
+    this.#runCode(work, incarnation);
+    world.recorder?.end();
+
+    // Wake the scripts that wait for such a moment. In code that polls, timers would outnumber all other overlaps.
+    if (isOverlap && work.code !== CODE.timer) this.#announceOverlap(work, pendingWrite);
+    const startedNextWrite = work.code === CODE.disk && !wasWriting && this.disk.isWriting;
+    if (startedNextWrite)
+      for (const { notify } of world.overlaps?.over(this.id, 'next write') ?? []) notify(this.id);
+    awaited?.notify();
+
+    const stackOverflow = world.crossings.broken(this.id);
+    if (stackOverflow !== undefined) world.fail(stackOverflow);
+  }
+
+  /** Adds the event to the trace, and charges the node for its time. */
+  #begin(work: NodeWork, incarnation: Incarnation): void {
+    const { world } = this;
     world.begin(work.code, this.index, work.detail, work.parent);
     world.running = incarnation;
     world.recorder?.begin(this.id, world.nowUs / 1000, work.isOmitted(world));
@@ -440,33 +243,56 @@ export class SimNode {
     this.freeAtUs = world.nowUs + EVENT_COST_US * this.slowness;
     this.spend(work.bytes);
     world.onNodeEvent?.(this.id, world.nowUs / 1000);
-    const isOverlap = world.looksForOverlaps && ARRIVALS.has(work.code) && this.#isBusy(incarnation);
-    const writing = isOverlap && world.recorder !== undefined ? this.disk.writing : '';
-    const wasWriting = this.disk.isWriting;
-    if (isOverlap) world.novelty?.overlapped(work.kind, this.#stepOf(incarnation));
+  }
+
+  #runCode(work: NodeWork, incarnation: Incarnation): void {
     try {
-      work.execute(world, incarnation);
+      work.execute(this.world, incarnation);
     } catch (error) {
       incarnation.failed(error);
     }
-    world.drain();
+    // Run the code that waited for the promises which this event resolved. Otherwise it would run during a later event.
+    this.world.drain();
     if (incarnation.alive) incarnation.sample();
     else if (this.incarnation === incarnation) this.crash('crash in an event');
-    world.recorder?.end();
-    // Ignore timers. In code that polls, they would outnumber all other overlaps.
-    if (isOverlap && work.code !== CODE.timer)
-      for (const { notify } of world.overlaps?.over(this.id, 'arrival') ?? []) {
-        this.#noteOverlap(work, writing);
-        notify(this.id);
-      }
-    if (work.code === CODE.disk && !wasWriting && this.disk.isWriting)
-      for (const { notify } of world.overlaps?.over(this.id, 'next write') ?? []) notify(this.id);
-    awaited?.notify();
-    const broken = world.crossings.broken(this.id);
-    if (broken !== undefined) world.fail(broken);
+  }
+
+  /**
+   * Reports whether the node's code is waiting for a write or a device, or hasn't finished a handler. An event that
+   * arrives then is an *overlap*. Tests look for overlaps, because that's where state changes behind an `await`.
+   */
+  #isInTheMiddleOfAStep({ handling, calling }: Incarnation): boolean {
+    return this.disk.isWriting || handling.size > 0 || calling.size > 0;
+  }
+
+  /** Returns a key that is equal for similar steps, so that a search can tell a new overlap from a known one. */
+  #describeStep({ handling, calling }: Incarnation): string {
+    const handlers = Math.min(handling.size, 2);
+    const deviceCalls = [...calling.keys()].sort();
+    return [this.disk.writing, handlers, ...deviceCalls].join(' ');
+  }
+
+  #announceOverlap(work: NodeWork, pendingWrite: string): void {
+    for (const { notify } of this.world.overlaps?.over(this.id, 'arrival') ?? []) {
+      this.#recordOverlap(work, pendingWrite);
+      notify(this.id);
+    }
+  }
+
+  /** Records an overlap, and makes it the cause of the faults that the script injects next. */
+  #recordOverlap({ what }: NodeWork, pendingWrite: string): void {
+    const { world } = this;
+    if (world.recorder === undefined) return;
+    const taken = { what: what === '' ? say('event', {}) : what };
+    const text =
+      pendingWrite === ''
+        ? say('while at work', taken)
+        : say('while it writes', { ...taken, entry: pendingWrite });
+    world.cause = world.trace('note', this.id, text);
   }
 }
 
+/** The moment at which a busy node becomes free, and looks at its inbox. */
 class Wake extends Scheduled {
   readonly #node: SimNode;
 

@@ -1,5 +1,5 @@
 import type { RejectionListener } from './engine.ts';
-import type { Incarnation } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
 import { boundedViolation } from '../suite/verdict.ts';
 import type { Threw } from '../trace/record.ts';
 import { describeThrown } from './thrown.ts';

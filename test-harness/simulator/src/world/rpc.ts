@@ -1,28 +1,39 @@
+/*
+ * The path of one RPC, in the order of this file:
+ *
+ * 1. `sendRequest` and `transmit` put the request on the network, which delays, loses or duplicates it.
+ * 2. `Request.execute` runs the callee's handler.
+ * 3. `reply` sends the handler's result or error back, through `transmit` again.
+ * 4. `Reply.execute` settles the caller's promise. If no reply arrives, the call fails by itself; see call.ts.
+ *
+ * The calls on `world.facts`, `world.recorder` and `world.trace` only take notes for a report. You can skip them.
+ */
 import type { RpcErrorCode } from '@lockstep/api';
 import { broken } from '../suite/words.ts';
 import { cut } from '../trace/bounded.ts';
-import type { Sentence } from '@lockstep/sentences';
-import { describeMessage } from '../trace/message-event.ts';
-import type { ContentText } from '../trace/content-texts.ts';
 import type { HandledRequest } from '../trace/line-recorder.ts';
-import type { Recorder } from '../trace/recorder.ts';
 import type { Received, Replied } from '../trace/record.ts';
-import { sayRpc, type Loss, type Rpc } from '../trace/rpc.ts';
+import type { Rpc } from '../trace/rpc.ts';
 import { say } from '../trace/words.ts';
 import type { Account } from './accounts.ts';
 import type { Call } from './call.ts';
 import { copyPlain, lastCopy } from './copy.ts';
 import type { FactLog } from './fact-log.ts';
-import type { Past } from './happened-before.ts';
-import { NodeWork, type Incarnation, type SimNode } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
+import { Message } from './message.ts';
 import { freshFate, MAX_NODES, resetFate } from './network.ts';
+import type { SimNode } from './node.ts';
 import { describeRefusal, describeThrown } from './thrown.ts';
 import { CODE, type World } from './world.ts';
 
+/** What the network will do to the message that is being sent. All messages reuse this object, which saves time. */
 const fate = freshFate();
 
-/** The methods of `Object.prototype`. Peers can't call them. */
-const COMMON = new Set(Object.getOwnPropertyNames(Object.prototype));
+/** Every service inherits these, such as `toString`. Peers can't call them. */
+const OBJECT_METHODS = new Set(Object.getOwnPropertyNames(Object.prototype));
+
+/** `World.schedule` needs a number for each source of events. The links' numbers start here, above the nodes'. */
+const FIRST_LINK_SOURCE = 1024;
 
 /** Sends the request of a new call. The caller's Host has checked and copied the arguments. */
 export function sendRequest(world: World, call: Call, args: unknown, bytes: number, hash: number): void {
@@ -50,45 +61,54 @@ function transmit(
   scopeAccount: Account,
 ): void {
   const { network } = world;
-  const bytes = message.bytes;
+  const { bytes } = message;
+  const link = from.index * MAX_NODES + to.index;
   const number = network.nextNumber(from.index, to.index);
   const draw = network.drawFor(from.index, to.index, number, bytes);
+
+  // Count the message, and add it to the trace hash.
   from.account.messages++;
   from.account.bytes += bytes;
   scopeAccount.messages++;
   scopeAccount.bytes += bytes;
   checkBudget(world, from);
-  world.hash.add(from.index * MAX_NODES + to.index, CODE.send, message.hash ^ bytes);
-  world.actionLog?.add(message.isRequest ? 'call' : 'reply', from.index * MAX_NODES + to.index, message.hash);
+  world.hash.add(link, CODE.send, message.hash ^ bytes);
+  world.actionLog?.add(message.isRequest ? 'call' : 'reply', link, message.hash);
+
+  // Let the network model decide its fate.
   resetFate(fate, draw);
   if (message.isRequest) network.model.request(fate, draw);
   else network.model.reply(fate, draw);
   if (world.whatIf !== undefined) world.whatIf.refine(fate, `${from.id}>${to.id}#${number}`);
+
+  // A large message keeps its sender busy, and leaves only when its last byte has.
   from.spend(bytes);
-  const departure = from.departureUs;
-  const isRecording = world.recorder !== undefined;
+  const departureUs = from.departureUs;
   message.number = number;
   if (message.isRequest) call.number = number;
   message.past = world.happenedBefore?.sent(from.index);
+
+  // In the trace, this send causes the delivery or the loss. It doesn't cause what the sender does next.
   const outerCause = world.cause;
-  if (isRecording) world.cause = message.record(world, 'send');
+  if (world.recorder !== undefined) world.cause = message.record(world, 'send');
   if (world.facts !== undefined) message.noteSent(world.facts);
-  const action = world.messageWaits?.meet(message);
-  if (action === 'hold') {
+
+  // A test's script may be waiting for this message, to hold it back or to drop it.
+  const scripted = world.messageWaits?.meet(message);
+  if (scripted === 'hold') {
     message.noteHeld();
   } else if (!network.isOpen(from.index, to.index)) {
     message.lose(world, 'cut off', network.model.unreachable(draw));
-  } else if (fate.lost || action === 'drop') {
+  } else if (fate.lost || scripted === 'drop') {
     world.countFault(message.isRequest ? 'requests lost' : 'replies lost');
     message.lose(world, 'lost', fate.failAfterUs);
   } else {
-    const source = 1024 + from.index * MAX_NODES + to.index;
-    // Schedule the copies now. All messages share the `fate` object, so the next send overwrites it.
-    for (const delay of fate.copies) {
+    // Schedule the copies now, because the next send overwrites `fate`.
+    for (const delayUs of fate.copies) {
       world.countFault('messages duplicated');
-      world.schedule(departure + delay, source, message.duplicate());
+      world.schedule(departureUs + delayUs, FIRST_LINK_SOURCE + link, message.duplicate());
     }
-    world.schedule(departure + fate.delayUs, source, message);
+    world.schedule(departureUs + fate.delayUs, FIRST_LINK_SOURCE + link, message);
   }
   world.cause = outerCause;
 }
@@ -101,150 +121,23 @@ const MAX_MESSAGES_PER_SECOND = 40_000;
 
 function checkBudget(world: World, node: SimNode): void {
   const { messages, bytes } = world.limits;
-  const isStorm = node.messagesThisSecond(world.nowUs) > MAX_MESSAGES_PER_SECOND;
-  if (!isStorm && node.account.messages <= messages && node.account.bytes <= bytes) return;
-  const [what, limit] = isStorm
-    ? (['storm', MAX_MESSAGES_PER_SECOND] as const)
-    : node.account.messages > messages
-      ? (['messages', messages] as const)
-      : (['bytes', bytes] as const);
-  const lead = { kind: 'amount', unit: what === 'bytes' ? what : 'messages' } as const;
+  if (node.messagesThisSecond(world.nowUs) > MAX_MESSAGES_PER_SECOND)
+    failForTraffic(world, node, 'storm', MAX_MESSAGES_PER_SECOND);
+  else if (node.account.messages > messages) failForTraffic(world, node, 'messages', messages);
+  else if (node.account.bytes > bytes) failForTraffic(world, node, 'bytes', bytes);
+}
+
+function failForTraffic(
+  world: World,
+  node: SimNode,
+  what: 'storm' | 'messages' | 'bytes',
+  limit: number,
+): void {
+  const lead = { kind: 'amount', unit: what === 'bytes' ? 'bytes' : 'messages' } as const;
   world.fail(broken(`bounded traffic/${what}`, { node: node.id, limit }, { kind: 'budget', lead }));
 }
 
-/** A request or a reply on its way. */
-export abstract class Message extends NodeWork {
-  readonly call: Call;
-  readonly content: unknown;
-  readonly size: number;
-  readonly hash: number;
-  number = 0;
-  /** What the sender knew. */
-  past: Past | undefined = undefined;
-  private text: ContentText | undefined = undefined;
-  private described: { readonly rpc: Rpc; readonly said: Sentence } | undefined = undefined;
-
-  constructor(
-    node: SimNode,
-    incarnation: Incarnation | undefined,
-    call: Call,
-    content: unknown,
-    size: number,
-    hash: number,
-  ) {
-    super(node, incarnation);
-    this.call = call;
-    this.content = content;
-    this.size = size;
-    this.hash = hash;
-  }
-
-  abstract readonly isRequest: boolean;
-  abstract noteSent(facts: FactLog): void;
-  abstract describe(body: string): Rpc;
-  abstract override duplicate(): Message;
-  abstract override get from(): SimNode;
-
-  /** True for a reply that carries an error instead of a result. */
-  get isError(): boolean {
-    return false;
-  }
-
-  override get what(): string {
-    return this.call.method;
-  }
-
-  override get message(): this {
-    return this;
-  }
-
-  override get bytes(): number {
-    return this.size;
-  }
-
-  get detail(): number {
-    return this.hash;
-  }
-
-  override fire(world: World): void {
-    if (!world.network.isOpen(this.from.index, this.node.index)) {
-      this.parentIsCause(world);
-      return this.lose(world, 'cut off', this.unreachable(world));
-    }
-    this.node.arrive(this);
-  }
-
-  override drop(world: World): void {
-    this.parentIsCause(world);
-    this.lose(world, 'is down', this.unreachable(world));
-  }
-
-  /** Drops the message. */
-  lose(world: World, loss: Loss, failAfterUs: number | undefined): void {
-    this.record(world, 'lost', loss);
-    this.call.failAfter(failAfterUs);
-  }
-
-  /** Records that the receiver's code has seen the message. */
-  markReceived(world: World): void {
-    world.actionLog?.add('receive', this.from.index, this.hash);
-    if (this.past !== undefined) world.happenedBefore?.received(this.node.index, this.from.index, this.past);
-  }
-
-  parentIsCause(world: World): void {
-    world.cause = this.parent;
-  }
-
-  unreachable(world: World): number | undefined {
-    const draw = world.network.drawFor(this.from.index, this.node.index, this.number, 0);
-    return world.network.model.unreachable(draw);
-  }
-
-  /** Records the delivery, and makes it the cause of what the node does next. */
-  traceDelivery(world: World): void {
-    if (world.recorder === undefined) return;
-    world.cause = this.record(world, 'deliver');
-    if (this.call.weight === 0) world.facts?.waits.wakes();
-    if (!this.isOmitted(world))
-      world.states?.received(this.node.id, this.content, this.textIn(world.recorder));
-  }
-
-  /** A storm's messages may wait in a long queue, but the end of the run is always recorded in full. */
-  override isOmitted(world: World): boolean {
-    return this.call.isOmitted && world.recorder?.thinning?.appliesAt(world) === true;
-  }
-
-  /** Returns the content as a recording shows it. */
-  textIn({ contents }: Recorder): ContentText {
-    return (this.text ??= contents.of(this.content, this.hash, this.size));
-  }
-
-  /** Adds an event for this message to the recording, if there is one, and returns its sequence number. */
-  record(world: World, kind: 'send' | 'deliver' | 'lost', loss?: Loss): number {
-    const { recorder, nowUs, cause } = world;
-    if (recorder === undefined) return 0;
-    if (this.isOmitted(world)) return recorder.omit();
-    const ends = { from: this.from.id, to: this.node.id };
-    // The send and the delivery share one sentence, which saves time and memory.
-    const rpc = this.described?.rpc ?? this.describe(this.textIn(recorder).preview);
-    this.described ??= { rpc, said: sayRpc(rpc) };
-    const node = kind === 'deliver' ? ends.to : ends.from;
-    const { text, phrase } =
-      loss === undefined
-        ? describeMessage(kind, rpc, ends, this.described.said)
-        : describeMessage(kind, { ...rpc, loss }, ends);
-    return recorder.add({
-      atUs: nowUs,
-      kind,
-      node,
-      parent: cause,
-      message: `${ends.from}>${ends.to}#${this.number}`,
-      text,
-      phrase,
-    });
-  }
-}
-
+/** A request isn't tied to a boot of the callee: one that was sent before a crash may arrive after the restart. */
 class Request extends Message {
   readonly code = CODE.request;
   readonly isRequest = true;
@@ -270,6 +163,7 @@ class Request extends Message {
   }
 
   override duplicate(): Message {
+    // A handler may change its argument, so each delivery needs its own.
     const copy = new Request(this.call, copyPlain(this.content, 'a copy'), this.size, this.hash);
     copy.number = this.number;
     copy.past = this.past;
@@ -286,7 +180,7 @@ class Request extends Message {
       return reply(world, incarnation, this, refusal('unavailable', `${this.node.id} does not serve yet`));
     }
     const handler: unknown = (service as Record<string, unknown>)[call.method];
-    if (typeof handler !== 'function' || COMMON.has(call.method)) {
+    if (typeof handler !== 'function' || OBJECT_METHODS.has(call.method)) {
       world.trace('note', this.node.id, say('no method', { method: call.method }));
       return reply(
         world,
@@ -296,23 +190,32 @@ class Request extends Message {
       );
     }
     this.markReceived(world);
-    const lines = this.fact === undefined && world.recorder?.isOmitting ? undefined : world.recorder?.lines;
-    // A lower layer's handler may call the student's code, but that code doesn't make the reply.
-    if (lines !== undefined && !incarnation.lab.layers.includes(call.scope.split('/')[0] ?? ''))
-      this.handled = lines.handlerStarts();
+    this.#recordHandlerStart(world, incarnation);
+
     let result: unknown;
-    let isLater: boolean;
+    let isPromise: boolean;
     try {
       result = Reflect.apply(handler, service, [this.content, this.from.callContext]);
-      isLater = typeof result === 'object' && result !== null && 'then' in result;
+      // Even this test can throw, because the result may be a proxy.
+      isPromise = typeof result === 'object' && result !== null && 'then' in result;
     } catch (error) {
       return handlerThrew(world, incarnation, this, error);
     }
-    if (isLater) void answerLater(world, incarnation, this, result);
+    if (isPromise) void answerLater(world, incarnation, this, result);
     else answer(world, incarnation, this, result);
+  }
+
+  #recordHandlerStart(world: World, incarnation: Incarnation): void {
+    const { recorder } = world;
+    if (recorder?.lines === undefined) return;
+    if (this.fact === undefined && recorder.isOmitting) return;
+    // A lower layer's handler may call the student's code, but that code doesn't make the reply.
+    const [layer = ''] = this.call.scope.split('/');
+    if (!incarnation.lab.layers.includes(layer)) this.handled = recorder.lines.handlerStarts();
   }
 }
 
+/** An error that the caller gets in place of a result. */
 interface Refusal {
   readonly ok: false;
   readonly code: RpcErrorCode;
@@ -349,6 +252,7 @@ async function answerLater(
   answer(world, incarnation, request, value);
 }
 
+/** As in a real RPC server, a handler's error fails the call and not the node. Only unwritten code ends the run. */
 function handlerThrew(world: World, incarnation: Incarnation, request: Request, error: unknown): void {
   const { call } = request;
   if (!incarnation.alive) return;
@@ -376,6 +280,7 @@ function firstLine(text: string): string {
   return end < 0 ? text : text.slice(0, end);
 }
 
+/** Sends a handler's outcome to the caller. A result that isn't plain data becomes an error. */
 function reply(
   world: World,
   incarnation: Incarnation,
@@ -386,12 +291,12 @@ function reply(
   let content: unknown;
   let error = outcome.ok ? undefined : outcome;
   try {
-    content = copyPlain(outcome.ok ? outcome.value : outcome.message, RESULT);
+    content = copyPlain(outcome.ok ? outcome.value : outcome.message, 'the result');
   } catch (thrown) {
     const why = describeRefusal(thrown, world.isProxy);
     world.facts?.unsendable(incarnation.node.id, call.method, why);
     const message = `${call.name}: ${why}`;
-    content = copyPlain(message, RESULT);
+    content = copyPlain(message, 'the result');
     error = { ok: false, code: 'handler-failed', message };
   }
   const { node } = incarnation;
@@ -403,8 +308,7 @@ function reply(
   incarnation.afterEffect();
 }
 
-const RESULT = 'the result';
-
+/** A reply belongs to the boot that made the call. After a restart, nobody is waiting for it. */
 class Reply extends Message {
   readonly code = CODE.reply;
   readonly isRequest = false;
@@ -451,8 +355,8 @@ class Reply extends Message {
     this.traceDelivery(world);
     if (this.#fact !== undefined) world.facts?.returned(this.#fact, !this.call.done);
     // Only a result or a handler's error carries information from the callee. Other errors come from the network.
-    if (!this.call.done && (this.#error?.code ?? 'handler-failed') === 'handler-failed')
-      this.markReceived(world);
+    const isFromHandler = this.#error === undefined || this.#error.code === 'handler-failed';
+    if (isFromHandler && !this.call.done) this.markReceived(world);
     if (this.#error === undefined) this.call.succeed(this.content);
     else this.call.fail(this.#error.code, this.#error.message);
   }

@@ -4,7 +4,7 @@ import type { BootContext } from '../suite/types.ts';
 import type { Blocked, Received, Replied, Returned, Sent, Stamp, Wait } from '../trace/record.ts';
 import { isOnlyTimed } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
-import type { Incarnation } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
 import type { World } from './world.ts';
 
 /** How many ended waits we keep at least. A failure is at the end, so we drop the oldest. */

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { AwaitedEvent, MetEvent } from '../suite/awaited.ts';
-import type { NodeWork } from './node.ts';
+import type { NodeWork } from './node-work.ts';
 
 /** What a script waits for: the n-th event of some kind, within a time limit. */
 type Asked<Kind> = Omit<AwaitedEvent, 'kind'> & { readonly kind: Kind };

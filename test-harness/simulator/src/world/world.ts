@@ -1,3 +1,10 @@
+/*
+ * The heart of the simulator is a queue of events, ordered by virtual time. `runSlice` takes the earliest event, moves
+ * the clock to its time, and fires it. An event may schedule more events, and that repeats until the run has an ending.
+ *
+ * Nothing else moves the clock, and only the seed breaks ties. So one seed always gives the same run. Each event adds
+ * to the *trace hash*, which proves it: two runs with equal hashes did the same things at the same times.
+ */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence, Vocabulary } from '@lockstep/sentences';
 import type { Recorder } from '../trace/recorder.ts';
@@ -22,7 +29,8 @@ import type { HappenedBefore } from './happened-before.ts';
 import type { RunOptions } from '../suite/run.ts';
 import type { MessageWaits } from './message-waits.ts';
 import type { Network } from './network.ts';
-import type { Incarnation, SimNode } from './node.ts';
+import type { Incarnation } from './incarnation.ts';
+import type { SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
 import type { ActionLog } from './action-log.ts';
 import type { Census } from './census.ts';
@@ -110,8 +118,8 @@ export const DEFAULT_LIMITS: WorldLimits = {
  * The simulated world: virtual time, the event queue and the run's totals. It only orders events. Other classes
  * handle messages, nodes and disks.
  *
- * Optional fields are initialized to `undefined` so that all worlds have the same hidden class. Every event reads
- * them.
+ * Many fields are hooks for searches, scripts and recordings, and are `undefined` in a plain run. They're initialized
+ * anyway, because every event reads them, and V8 is fastest if all worlds have the same shape.
  */
 export class World {
   /** Virtual time in µs. */
@@ -157,6 +165,7 @@ export class World {
   readonly chooser: Chooser;
   /** See `TraceHints.vocabulary`. */
   readonly vocabulary: Vocabulary | undefined;
+  /** Runs the pending reactions of promises, until none is left. */
   readonly drain: Drain;
   /** See `Engine`. */
   readonly isProxy: IsProxy;
@@ -256,6 +265,7 @@ export class World {
     const lastByte = allCopies.bytes + SLICE_BYTES;
     for (let left = count; left > 0 && allCopies.bytes < lastByte; left--) {
       if (this.ending !== undefined) return false;
+      // With an empty queue, the test's script is waiting for something that can never happen.
       if (!this.#next()) this.fail(broken('progress/nothing left', {}, { kind: 'liveness' }));
       if (afterEvent?.() === false) break;
     }
@@ -276,14 +286,22 @@ export class World {
     return true;
   }
 
-  /** Starts an event. Everything that happens until the next call belongs to it. */
+  /**
+   * Starts an event. Everything that happens until the next call belongs to it.
+   *
+   * @param code the kind of event; see {@link CODE}.
+   * @param source its node, its device or the script.
+   * @param detail what else the trace hash should cover, such as the hash of a message.
+   * @param parent the trace event that caused it.
+   */
   begin(code: number, source: number, detail: number, parent: number): void {
     this.sequence++;
     this.states?.begin();
     this.running = undefined;
     this.cause = parent;
-    this.hash.add(this.nowUs, (code << 16) ^ source, detail);
-    this.actionLog?.add('event', (code << 16) ^ source, detail);
+    const codeAndSource = (code << 16) ^ source;
+    this.hash.add(this.nowUs, codeAndSource, detail);
+    this.actionLog?.add('event', codeAndSource, detail);
     if (this.sequence > this.limits.events) {
       const lead = { kind: 'amount', unit: 'messages' } as const;
       this.fail(broken('bounded work/events', { limit: this.limits.events }, { kind: 'budget', lead }));
