@@ -141,7 +141,7 @@ describe("a students' edition", () => {
   test("has the page on one's own tests, without links to pages that it lacks", () => {
     const text = studentPage(readFileSync(join(ROOT, 'docs/own-tests.md'), 'utf8'));
     expect(text).toContain('## Unit tests');
-    expect(text).not.toMatch(/For teachers|\]\([^#]/);
+    expect(text).not.toMatch(/For teachers|\]\((?!#|vitest\.md)/);
   });
 
   test.each(labs)('of only $id links to no page that it lacks', (lab) => {

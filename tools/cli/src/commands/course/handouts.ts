@@ -35,11 +35,18 @@ export function isLimitsPage(name: string): boolean {
 }
 
 /** The pages of `docs` that a course has. */
-export const STUDENT_PAGES = ['docs/own-tests.md', 'docs/zh-CN/own-tests.md'];
+export const STUDENT_PAGES = ['own-tests.md', 'vitest.md'].flatMap((name) => [
+  `docs/${name}`,
+  `docs/zh-CN/${name}`,
+]);
 
-/** Adapts one of those pages. The section for teachers is its last, and the only one with links. */
+/** Adapts one of those pages. It loses its last section if that's for teachers, and its links to other pages. */
 export function studentPage(text: string): string {
-  return text.slice(0, text.lastIndexOf('\n## '));
+  return text
+    .replace(/\n## (For teachers|教师须知)\n[^]*/, '')
+    .replace(RELATIVE_LINK, (whole, label: string, target: string) =>
+      STUDENT_PAGES.includes(`docs/${target.replace(/#.*/, '')}`) ? whole : label,
+    );
 }
 
 /** Matches a link to another file, with its label and its target. */

@@ -55,7 +55,7 @@ ${rows.join('\n')}
 \`npx lockstep test ${id} --part A --watch\` reruns a part every time you save. When a test fails, it shows
 what broke, when and on which server, and prints a command that replays the exact run.
 
-To run the same tests in your editor's test explorer, install vitest with \`npm install --no-save vitest@4\`. You can
+To [run the same tests in your editor](docs/vitest.md), install vitest with \`npm install --no-save vitest@4\`. You can
 then also run \`npx vitest\` in \`work/${id}\`.
 
 \`npx lockstep site\` opens the labs in a browser, with each system's five-minute lesson and its playground.
