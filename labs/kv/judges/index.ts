@@ -2,7 +2,7 @@ import { store } from '@lockstep/linearizability';
 import { exactlyOnce, linearizable, mutualExclusion } from '@lockstep/test-harness/judges';
 import type { AppendEvent, HistoryEvent, LockEvent } from '@lockstep/test-harness/judges';
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
-import { historyEventOf } from '@lockstep/test-harness/services';
+import { historyEventOf, machineOf } from '@lockstep/test-harness/services';
 import type { Called, Returned } from '@lockstep/test-harness/services';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import type { KvSeen } from '../src/seen.ts';
@@ -33,7 +33,7 @@ function historyOf(seen: KvSeen): HistoryEvent<StoreInput, StoreOutput> | undefi
 
 function lockEventOf(seen: KvSeen): LockEvent | undefined {
   return seen.kind === 'acquired' || seen.kind === 'releasing'
-    ? { kind: seen.kind, lock: seen.lock, holder: seen.holder }
+    ? { kind: seen.kind, lock: seen.lock, holder: seen.holder, machine: machineOf(seen.holder) }
     : undefined;
 }
 
@@ -42,7 +42,8 @@ function appendEventOf(seen: KvSeen): AppendEvent | undefined {
   return seen.kind === 'returned' ? endOf(seen) : undefined;
 }
 
-function callOf({ id, client, input }: Called<StoreInput>): AppendEvent | undefined {
+function callOf({ id, client: clerk, input }: Called<StoreInput>): AppendEvent | undefined {
+  const client = machineOf(clerk);
   const { key } = input;
   if (input.op === 'get') return { kind: 'get', id, client, key };
   // Appending an empty string doesn't change the value.

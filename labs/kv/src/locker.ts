@@ -28,6 +28,7 @@ export class Locker {
   }
 
   #show(kind: Locked['kind']): void {
+    // The sentence shows no holder, but the trace hash covers it.
     const seen = { lock: this.#name, holder: this.#holder };
     this.#observe({ kind, text: say(kind, seen), ...seen });
   }

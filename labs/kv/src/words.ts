@@ -42,8 +42,8 @@ const ENGLISH = {
   value: '{value} at version {version}',
   'padded value': '"{start}…"',
   'padded write': '{op}({key}, {value}{condition})',
-  acquired: '{holder} acquires the lock {lock}',
-  releasing: '{holder} releases the lock {lock}',
+  acquired: 'acquires the lock {lock}',
+  releasing: 'releases the lock {lock}',
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/too many calls/Raft’s calls for a put, 64 at a time':
     'With 64 concurrent puts from one clerk, Raft made {value} calls per put. The limit is {limit}.',

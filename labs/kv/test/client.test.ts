@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { describe } from '../src/client.ts';
+import { Locker } from '../src/locker.ts';
+import type { Locked } from '../src/seen.ts';
 
 test('a padded value is shown by its token, and hashed by its end', () => {
   const said = describe({ op: 'put-if', key: 'k', value: `<abc>${'.'.repeat(99)}`, version: 2 });
@@ -9,4 +11,15 @@ test('a padded value is shown by its token, and hashed by its end', () => {
 
 test('a series of tokens is shown by its end', () => {
   expect(describe({ op: 'put', key: 'k', value: '<a>'.repeat(20) })).toBe(`put(k, "…a>${'<a>'.repeat(12)}")`);
+});
+
+test("a lock's events are shown without their holder, and hashed with it", async () => {
+  const texts: Locked['text'][] = [];
+  const lock = { acquire: () => Promise.resolve(), release: () => Promise.resolve() };
+  const locker = new Locker(lock, 'l', 'c1.1.2', ({ text }) => texts.push(text));
+  await locker.acquire();
+  await locker.release();
+  expect(texts.map(String)).toEqual(['acquires the lock l', 'releases the lock l']);
+  expect(texts[0]).toHaveProperty('hashedText', 'c1.1.2 has acquired the lock l');
+  expect(texts[1]).toHaveProperty('hashedText', 'c1.1.2 releases the lock l');
 });

@@ -242,8 +242,18 @@ describe('a write without effect', () => {
     (_, number) => ({ ticket: `machine1/${number}` }),
   ])('leads to the other clerk with its id (design %#)', (idsOf) => {
     expect(openingOf(idsOf)).toMatch(
-      /the clerks b and a use the same id|has the same id and number as append <a>/,
+      /two clerks on c1 use the same id|has the same id and number as append <a>/,
     );
+  });
+
+  it('says if a restart lies between two clerks with one id', () => {
+    const story = new Story();
+    story.run(append('<a>'), 1, { client: 'c1.1.1', ids: { clerk: 3, number: 1 } });
+    story.run(append('<b>'), 2, { client: 'c1.1.1', ids: { clerk: 3, number: 2 } });
+    story.add('c1', { kind: 'crash' });
+    story.run(append('<c>'), 2, { client: 'c1.2.1', ids: { clerk: 3, number: 1 } });
+    expect(story.explain()).toMatch(/clerks on c1 use the same id before and after its restart/);
+    expect(story.explain()).toContain('c1 sent append <c> with .clerk = 3');
   });
 
   it.each<(clerk: string, number: number) => object>([

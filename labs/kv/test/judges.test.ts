@@ -118,6 +118,19 @@ describe('the judges', () => {
     });
   });
 
+  it.each([
+    ['c2.1.3', 'c2 has acquired the lock "l" while c1 holds it'],
+    ['c1.1.3', 'c1 has acquired the lock "l" while another of its handles holds it'],
+  ])('name the holders c1.1.2 and %s by their machines', (second, message) => {
+    const seen = ['c1.1.2', second].map((holder): KvSeen => ({
+      kind: 'acquired',
+      text: '',
+      lock: 'l',
+      holder,
+    }));
+    expect(verdictOf(...seen)?.message).toBe(message);
+  });
+
   it('see what the contract rules out', () => {
     expect(verdictOf({ kind: 'misused', what: 'something' })).toMatchObject({ property: 'contract' });
   });

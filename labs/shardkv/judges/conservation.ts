@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { spanOf } from '@lockstep/linearizability';
 import type { TransactionsInput, Versioned } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
+import { machineOf } from '@lockstep/test-harness/services';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { ACCOUNTS, amountOf, OPENING, TOTAL } from '../src/accounts.ts';
 import type { ShardSeen } from '../src/seen.ts';
@@ -57,7 +58,8 @@ export function conservation(): Judge<ShardSeen> {
       const { node, atMs } = moment;
       if (seen.kind === 'called' && seen.input.op === 'transact') {
         writers.called(seen, seen.input, moment);
-        if (isAudit(seen.input)) audits.set(seen.id, { node, client: seen.client, calledMs: atMs });
+        if (isAudit(seen.input))
+          audits.set(seen.id, { node, client: machineOf(seen.client), calledMs: atMs });
       }
       if (seen.kind !== 'returned') return undefined;
       const { id, output } = seen;

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { spanOf } from '@lockstep/linearizability';
 import type { Transact, TransactionsOutput, Versioned } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
+import { machineOf } from '@lockstep/test-harness/services';
 import type { Called } from '@lockstep/test-harness/services';
 import type { Moment, Occurrence } from '@lockstep/test-harness/suite';
 import { say } from '../src/words.ts';
@@ -28,7 +29,7 @@ export class Writers {
 
   /** Records that a transaction has started. */
   called({ id, client }: Called<unknown>, input: Transact, { node, atMs: calledMs }: Moment): void {
-    if (input.writes.length > 0) this.#writers.set(id, { node, client, input, calledMs });
+    if (input.writes.length > 0) this.#writers.set(id, { node, client: machineOf(client), input, calledMs });
   }
 
   /** Records its return. */

@@ -2,7 +2,7 @@ import { transactions } from '@lockstep/linearizability';
 import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
 import { exactlyOnce, linearizable } from '@lockstep/test-harness/judges';
 import type { AppendEvent, HistoryEvent } from '@lockstep/test-harness/judges';
-import { historyEventOf } from '@lockstep/test-harness/services';
+import { historyEventOf, machineOf } from '@lockstep/test-harness/services';
 import type { Called, Returned } from '@lockstep/test-harness/services';
 import type { Judge } from '@lockstep/test-harness/suite';
 import type { ShardSeen } from '../src/seen.ts';
@@ -32,7 +32,8 @@ function appendEventsOf(seen: ShardSeen): readonly AppendEvent[] {
   return seen.kind === 'returned' ? endsOf(seen) : [];
 }
 
-function callsOf({ id, client, input }: Called<TransactionsInput>): AppendEvent[] {
+function callsOf({ id, client: clerk, input }: Called<TransactionsInput>): AppendEvent[] {
+  const client = machineOf(clerk);
   switch (input.op) {
     case 'get':
       return [{ kind: 'get', id, client, key: input.key }];

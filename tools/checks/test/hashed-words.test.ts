@@ -33,7 +33,7 @@ async function load<Exports>(folder: string, file: string): Promise<Exports> {
 }
 
 /** These sentences hash a value that they don't show. labs/kv/test/client.test.ts checks that it's still passed. */
-const OTHER_VALUES = ['padded value'];
+const OTHER_VALUES = ['padded value', 'acquired', 'releasing'];
 
 // The types require a value for each English placeholder only, so dropping one would drop a hashed value.
 test.each(TABLES)('the sentences in %s keep every placeholder that is hashed', async (folder, file) => {

@@ -37,6 +37,10 @@ describe.each(labs)('the table of reports of $id', (lab) => {
     expect(new Set(table.keys()), advice).toEqual(new Set(subjects.map(({ id }) => id)));
   });
 
+  test("names each client as the timeline does, and not by a clerk's id such as c1.1.2", () => {
+    expect([...table.values()].filter(({ sentence }) => /\bc\d+\.\d+\.\d+/.test(sentence))).toEqual([]);
+  });
+
   for (const subject of subjects)
     test(
       `has what the report says about ${subject.id}`,

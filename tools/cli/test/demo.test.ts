@@ -15,6 +15,12 @@ test.each(DEMOS.filter(({ name }) => isFull || QUICK.includes(name)))(
   },
 );
 
+test('the picture and the text of the first failure use the same names', async () => {
+  const { out } = await lockstep(['demo', 'done-twice'], { cwd: makeFolder() });
+  expect(out).toContain('c1  get(x) returns "#1#1" at version 2');
+  expect(out).toMatch(/^ {2}c1 read "x" .* contains #1 twice: c1's append/m);
+});
+
 test('an unknown name gets a list of the valid ones', async () => {
   const { status, err } = await lockstep(['demo', 'split-brian'], { cwd: makeFolder() });
   expect(err).toContain('Did you mean split-brain?');

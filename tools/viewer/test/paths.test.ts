@@ -73,7 +73,7 @@ const BUGS: readonly (readonly [lab: string, bug: string, says: RegExp])[] = [
     /^n\d→(n\d): raft\.appendEntries reply[^]*commits index.*$[^]*^\1: commit without a majority/m,
   ],
   ['kv', 'refusal-not-kept', /(<\w+>).* returns a version mismatch$[^]*^c\d→n1: kv\.submit .*\1/m],
-  ['kv', 'lock-believes-in-doubt', /^(c\d+): \1\S* acquires the lock[^]* has acquired the lock/m],
+  ['kv', 'lock-believes-in-doubt', /^c\d+: acquires the lock[^]* has acquired the lock/m],
   [
     'kv',
     'no-duplicate-detection',

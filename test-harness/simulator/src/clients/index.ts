@@ -4,6 +4,6 @@ export type { Task } from './client-machine.ts';
 export { ClientTasks } from './client-tasks.ts';
 export type { Begun, Needs } from './client-tasks.ts';
 export { readEntry, RecordedClerk } from './recorded-clerk.ts';
-export { historyEventOf, Recorder } from './recorder.ts';
+export { historyEventOf, machineOf, Recorder } from './recorder.ts';
 export type { Called, Returned } from './recorder.ts';
 export { ScriptClerk, type ClerkOptions } from './script-clerk.ts';

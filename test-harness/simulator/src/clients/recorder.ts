@@ -74,12 +74,20 @@ export class Recorder<Input, Output> {
   }
 }
 
+/**
+ * Returns the machine of a clerk, such as `c1` for `c1.2.3`. Timelines and pictures show only machines, so a report
+ * names a client by its machine too.
+ */
+export function machineOf(clerk: string): string {
+  return clerk.replace(/(?:\.\d+)+$/, '');
+}
+
 /** Converts an observation to a history event. */
 export function historyEventOf<Input, Output>(
   seen: Called<Input> | Returned<Output>,
 ): HistoryEvent<Input, Output> {
   return seen.kind === 'called'
-    ? { kind: 'call', id: seen.id, client: seen.client, input: seen.input }
+    ? { kind: 'call', id: seen.id, client: machineOf(seen.client), input: seen.input }
     : { kind: 'return', id: seen.id, output: seen.output };
 }
 

@@ -100,6 +100,8 @@ const ENGLISH = {
   'linearizability/broken': 'The operations on "{key}" are not linearizable: {why}',
   'linearizability/no order': 'no order of the operations explains what they returned',
   'mutual exclusion/two holders': '{holder} has acquired the lock "{lock}" while {other} holds it',
+  'mutual exclusion/two handles':
+    '{holder} has acquired the lock "{lock}" while another of its handles holds it',
   'exactly once/append': "{client}'s append of {what} {span}",
   'exactly once/some append': 'an append',
   'exactly once/it': 'it',

@@ -118,7 +118,8 @@ function showMoral(io: Io, { moral, isOfClients }: Demo, sound: Row): void {
   io.out('');
 }
 
-function showOperations(io: Io, { trace = [], states = [] }: Row): void {
+function showOperations(given: Io, { trace = [], states = [], seed }: Row): void {
+  const io = withNames(given, seed);
   for (const line of drawOperations(trace, states, {
     columns: widthOf(io),
     ascii: io.ascii,

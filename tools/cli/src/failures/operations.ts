@@ -1,11 +1,10 @@
 import type { Sentence } from '@lockstep/sentences';
-import { TRACE } from '@lockstep/test-harness/services';
-import { displayWidth, fit, type StateChange, type TraceEvent } from '@lockstep/test-harness/trace';
+import { displayWidth, fit, worded, type StateChange, type TraceEvent } from '@lockstep/test-harness/trace';
 
 /** A period of time: a client's operation, or a network partition. */
 interface Span {
   readonly who: string;
-  readonly what: string;
+  readonly what: string | Sentence;
   readonly fromUs: number;
   /** Absent if it hasn't ended. */
   readonly toUs?: number;
@@ -15,7 +14,7 @@ interface Span {
 export interface Canvas {
   readonly columns: number;
   readonly ascii: boolean;
-  /** Translates a label into the user's language. */
+  /** Translates a label, and gives its values the names that reports use. */
   readonly say: (text: string | Sentence) => string;
 }
 
@@ -34,7 +33,7 @@ export function drawOperations(
   { columns, ascii, say }: Canvas,
 ): string[] {
   const spans = [...cutsOf(trace), ...operationsOf(trace, states)].sort((a, b) => a.fromUs - b.fromUs);
-  const labels = spans.map(({ who, what }) => `${who}  ${say(brief(what))}`.trimStart());
+  const labels = spans.map(({ who, what }) => `${who}  ${say(what)}`.trimStart());
   const labelWidth = Math.min(Math.max(...labels.map(displayWidth)), Math.floor(columns * LABEL_SHARE));
   const width = columns - labelWidth - 2 * INDENT.length - DURATION;
   const moments = [...new Set(spans.flatMap(({ fromUs, toUs = Infinity }) => [fromUs, toUs]))].sort(
@@ -53,16 +52,6 @@ export function drawOperations(
   });
 }
 
-/** Shortens an operation: drops versions, and gives random values short names. */
-function brief(text: string): string | Sentence {
-  const [operation = '', answer] = text
-    .replace(/( (at|gives) version \d+|: confirmed)$/, '')
-    .replace(/^transact\(reads nothing; (.*)\) = committed \(.*\)$/, 'transact($1)')
-    .replace(/<([0-9a-f]{4})[0-9a-f]{12}>/g, '<$1…>')
-    .split(' gives ');
-  return answer === undefined ? operation : TRACE.say('gives', { operation, answer });
-}
-
 /** Finds the clients' operations. Their calls are in the node states, and their answers are in the trace. */
 function operationsOf(trace: readonly TraceEvent[], states: readonly StateChange[]): Span[] {
   const begun = new Map<string, Span>();
@@ -74,7 +63,7 @@ function operationsOf(trace: readonly TraceEvent[], states: readonly StateChange
       const answer = trace.find(
         ({ kind, parent, text }) => kind === 'observe' && parent === sequence && !text.startsWith('calls '),
       );
-      begun.set(name, { ...span, what: answer?.text ?? span.what, toUs: atUs });
+      begun.set(name, { ...span, what: answer ? worded(answer.text, answer.phrase) : span.what, toUs: atUs });
     }
   }
   return [...begun.values()];

@@ -2,6 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Finding } from '../../suite/explainer.ts';
 import { groupBy } from '../../trace/group-by.ts';
+import { factsOf } from '../facts.ts';
 import { contains, quote } from '../values.ts';
 import { findText, fingerprint, hasString, leavesOf, partAt, showPath } from './data.ts';
 import { callOf, nameOf } from './requests.ts';
@@ -65,14 +66,25 @@ export function findLookalike(store: StoreRun, write: Operation): Finding | unde
   if (other === undefined) return undefined;
   const [idField = ''] = [...ids.filter((field) => ID.test(field)), ...ids];
   const id = `${idField} = ${quote(own.get(idField))}`;
-  const values = { write: nameOf(write), clerk: write.clerk, id, other: rival?.clerk ?? callOf(other) };
   const evidence = [other, write].map((one) => {
     const shown = [...(all.get(one) ?? [])].slice(0, 4).map(([field, value]) => `${field} = ${quote(value)}`);
-    const sentence = say('sent with', { clerk: one.clerk, write: callOf(one), fields: shown });
+    const sentence = say('sent with', { clerk: one.called.node, write: callOf(one), fields: shown });
     return { at: store.callsOf(one)[0], sentence };
   });
-  const likeness = rival ? 'shared id' : twin ? 'reused id' : overtaker ? 'overtaken write' : 'reused number';
-  return { summary: say(likeness, values), evidence };
+  if (rival !== undefined) return { summary: describeSharedId(store, write, rival, id), evidence };
+  const likeness = twin ? 'reused id' : overtaker ? 'overtaken write' : 'reused number';
+  return { summary: say(likeness, { write: nameOf(write), other: callOf(other) }), evidence };
+}
+
+/** Says where the two clerks with one id are. That shows what the id lacks: the machine, the boot, or the clerk. */
+function describeSharedId({ run }: StoreRun, write: Operation, rival: Operation, id: string): Sentence {
+  const [{ node, event }, earlier] = [write.called, rival.called];
+  const values = { write: nameOf(write), id };
+  if (earlier.node !== node) return say('shared id', { ...values, clerk: node, other: earlier.node });
+  const hasRestarted = factsOf(run, 'crash').some(
+    (crash) => crash.node === node && earlier.event < crash.event && crash.event < event,
+  );
+  return say(hasRestarted ? 'shared id, restart' : 'shared id, one machine', { ...values, node });
 }
 
 /** True if a server without a log gave two writes the same first reply. */

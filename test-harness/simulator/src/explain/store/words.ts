@@ -17,7 +17,10 @@ export const STORE = sentences('store', {
     '{write} was rejected before it was in the log, and a copy of it was applied later.',
   'twice, forgotten':
     "{write} arrived twice, and between the two copies {node} restored state without that clerk's id.",
-  'shared id': '{write} had no effect, and the clerks {clerk} and {other} use the same id, {id}.',
+  'shared id': '{write} had no effect, and clerks on {clerk} and {other} use the same id, {id}.',
+  'shared id, one machine': '{write} had no effect, and two clerks on {node} use the same id, {id}.',
+  'shared id, restart':
+    '{write} had no effect, and clerks on {node} use the same id before and after its restart, {id}.',
   'reused id': '{write} had no effect, and has the same id and number as {other}.',
   'reused number': '{write} has the same number as {other}, and got the same reply.',
   'overtaken write': '{write} had no effect after {other}, a later write of the same clerk, overtook it.',

@@ -26,8 +26,8 @@ export const KV: Translation<typeof ENGLISH> = {
   value: '版本 {version} 的 {value}',
   'padded value': '"{start}…"',
   'padded write': '{op}({key}, {value}{condition})',
-  acquired: '{holder} 获得锁 {lock}',
-  releasing: '{holder} 释放锁 {lock}',
+  acquired: '获得锁 {lock}',
+  releasing: '释放锁 {lock}',
   'bound/too many calls/Raft’s calls for a put, 64 at a time':
     '一个 clerk 并发执行 64 个 put 时，Raft 平均为每个 put 发起 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/Raft’s calls for a get, 64 at a time':

@@ -82,6 +82,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'linearizability/broken': '对 "{key}" 的操作不满足线性一致性：{why}',
   'linearizability/no order': '无论怎样排列这些操作，都得不到这样的返回值',
   'mutual exclusion/two holders': '{other} 还没有释放锁 "{lock}"，{holder} 就拿到了这把锁',
+  'mutual exclusion/two handles': '{holder} 的一个句柄还没有释放锁 "{lock}"，它的另一个句柄就拿到了这把锁',
   'exactly once/append': '{client} 对{what}的追加（{span}）',
   'exactly once/some append': '一次追加',
   'exactly once/it': '它',

@@ -3,6 +3,7 @@ import type { KvSeen } from '@lockstep/lab-kv/seen';
 import type { FailedRun } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
+import { machineOf } from '@lockstep/test-harness/services';
 import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
 import { courseTests } from '../../course-tests.ts';
 import { editionNamed } from '../../editions.ts';
@@ -110,7 +111,8 @@ function appendEventOf(seen: KvSeen): AppendEvent | undefined {
     return typeof output === 'object' ? { kind: 'read', id, value: output.value } : { kind: 'appended', id };
   }
   if (seen.kind !== 'called') return undefined;
-  const { id, client, input } = seen;
+  const { id, input } = seen;
+  const client = machineOf(seen.client);
   if (input.op === 'get') return { kind: 'get', id, client, key: input.key };
   return { kind: 'append', id, client, key: input.key, token: input.value.slice(input.value.indexOf('<')) };
 }
