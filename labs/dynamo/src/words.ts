@@ -25,7 +25,7 @@ const PROPERTIES = {
   register: { headline: 'wrong register value' },
   replication: { headline: 'too few replicas' },
   set: { headline: 'wrong set members' },
-  'size of metadata': { headline: 'too much metadata' },
+  'size of metadata': { headline: 'too much metadata', isLimit: true },
 } as const;
 
 /** The name of one of this lab's properties. */

@@ -3,7 +3,7 @@ import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
 
 const PROPERTIES = {
   availability: { headline: 'service unavailable', expected: 'the service keeps answering its clients' },
-  'bounded lag': { headline: 'primary too far ahead' },
+  'bounded lag': { headline: 'primary too far ahead', isLimit: true },
   'deterministic replay': {
     headline: 'backup diverges',
     expected: "the backup gets the primary's inputs at the same instructions",
@@ -29,6 +29,8 @@ const PROPERTIES = {
   },
   'no packet lost': { headline: 'lost packet', expected: "each of the guest's packets goes out" },
   'no packet twice': { headline: 'packet sent twice' },
+  // Clients tolerate duplicates after a failover (§2.2), so an old one is only wasteful.
+  'no packet twice/late': { headline: 'packet sent twice', isLimit: true },
   'one disk': {
     headline: 'wrong data on the disk',
     expected: 'the disk holds what a single machine would have written',

@@ -151,6 +151,8 @@ describe('what the world sees (§2.2)', () => {
     late.servers.won('n2', 2);
     late.backup.send(1);
     expect(late.servers.violation).toMatchObject({ property: 'no packet twice', node: 'n2' });
+    expect(late.servers.violation?.declared?.isLimit).toBe(true);
+    expect(again.servers.violation?.declared?.isLimit).toBeUndefined();
   });
 
   it('includes an old packet twice if the script has delayed the takeover', () => {

@@ -55,6 +55,22 @@ test.each([
   expect(firstViolation(undefined, [{ verdict }]) !== undefined).toBe(counts);
 });
 
+test.each([
+  ['primary-backup/no packet twice/repeated', {}, true],
+  // 1.7.0 stored this sentence without its declaration.
+  ['primary-backup/no packet twice/late', {}, false],
+  ['own/no packet twice/wasteful', { isLimit: 1 }, false],
+])('one sentence of a property may be a limit while another is not: %s', (id, values, counts) => {
+  const failure = {
+    kind: 'safety',
+    property: 'no packet twice',
+    message: '',
+    phrase: { id, values },
+  } as const;
+  const verdict = { status: 'fail', atMs: 0, ...failure } as const;
+  expect(firstViolation(undefined, [{ verdict }]) !== undefined).toBe(counts);
+});
+
 test('the report, the exports and a comparison explain a deduction', async () => {
   const { results } = await grade({ free: 'fail' });
   const exported = (['gradescope', 'junit', 'ctrf'] as const).map(

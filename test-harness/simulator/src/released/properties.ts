@@ -1,4 +1,4 @@
-import type { Properties } from '../suite/verdict.ts';
+import type { Labeled, Properties } from '../suite/verdict.ts';
 
 type Row = readonly [headline: string, expected?: string];
 
@@ -87,3 +87,9 @@ export const RELEASED_PROPERTIES: Properties = Object.fromEntries(
     { headline, expected, blame: BLAMED.test(name) || undefined },
   ]),
 );
+
+/** Recognizes a limit in a run that was stored before sentences declared `isLimit`. Don't add to this. */
+export function wasLimit({ property, phrase }: Labeled): boolean {
+  if (phrase?.id === 'primary-backup/no packet twice/late') return true;
+  return ['size of metadata', 'bounded lag', 'shutdown'].includes(property);
+}

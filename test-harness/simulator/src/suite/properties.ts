@@ -1,4 +1,4 @@
-import { RELEASED_PROPERTIES } from '../released/properties.ts';
+import { RELEASED_PROPERTIES, wasLimit } from '../released/properties.ts';
 import { visibleText } from '../trace/visible-text.ts';
 import { labelOf, type Labeled, type Properties, type Property } from './verdict.ts';
 
@@ -46,7 +46,7 @@ const KNOWN = new Map<string, Property>(Object.entries({ ...RELEASED_PROPERTIES,
 /** Returns what was declared about a violated property. An undeclared property is its own headline. */
 export function propertyOf(violation: Labeled): Property {
   const label = labelOf(violation);
-  const { headline: stored, expectation, blame } = violation.phrase?.values ?? {};
+  const { headline: stored, expectation, blame, isLimit } = violation.phrase?.values ?? {};
   const known =
     typeof stored === 'string'
       ? { headline: stored, expected: typeof expectation === 'string' ? expectation : undefined }
@@ -54,6 +54,7 @@ export function propertyOf(violation: Labeled): Property {
   return {
     ...known,
     ...(typeof blame === 'number' && { blame: blame === 1 }),
+    ...((isLimit === 1 || wasLimit(violation)) && { isLimit: true }),
     headline: label === violation.property ? (known?.headline ?? label) : label,
   };
 }

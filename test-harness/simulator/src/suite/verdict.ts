@@ -101,6 +101,11 @@ export interface Property {
    * notice a violation, as when a read returns a value that an earlier write has damaged.
    */
   readonly blame?: boolean | undefined;
+  /**
+   * True if the violation only exceeds a stated limit, and nobody got a wrong result. It fails its test, but the code
+   * doesn't count as unsafe. Prefer the kind `budget` in a new test; a released test can't change its kind.
+   */
+  readonly isLimit?: boolean | undefined;
 }
 
 /** A lab's properties, by name. An entry under a sentence's id applies to that sentence instead. */
@@ -143,12 +148,13 @@ export function labelOf({ property, phrase }: Labeled): string {
 /** Adds a property's declaration to a phrase's values, so that a stored failure can be shown without its lab. */
 export function withDeclaration(
   { id, values }: Phrase,
-  { headline, expected, blame }: Partial<Property>,
+  { headline, expected, blame, isLimit }: Partial<Property>,
 ): Phrase {
   const stored = {
     ...(headline !== undefined && { headline }),
     ...(expected !== undefined && { expectation: expected }),
     ...(blame !== undefined && { blame: Number(blame) }),
+    ...(isLimit === true && { isLimit: 1 }),
   };
   return { id, values: { ...values, ...stored } };
 }

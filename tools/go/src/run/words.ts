@@ -3,7 +3,7 @@ import { violations } from '@lockstep/test-harness/suite';
 const PROPERTIES = {
   'log size': { headline: 'too much stored data' },
   'no deadlock': { headline: 'deadlock' },
-  shutdown: { headline: 'still running after Kill' },
+  shutdown: { headline: 'still running after Kill', isLimit: true },
   'snapshot kept': { headline: 'lost snapshot' },
   'snapshot size': { headline: 'too much stored data' },
   speed: { headline: 'too slow' },

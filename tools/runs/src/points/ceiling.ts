@@ -1,4 +1,5 @@
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
+import { propertyOf } from '@lockstep/test-harness/trace';
 import type { z } from 'zod';
 import type { ceilingSchema } from './schemas.ts';
 import type { ScoredFailure, TestScore } from './score.ts';
@@ -14,15 +15,15 @@ export type Ceiling = z.infer<typeof ceilingSchema>;
 /** Judges report misuse of a lab's API, such as a malformed reply, under this property. It isn't a safety property. */
 const API_MISUSE = 'contract';
 
-/** Stated limits that released tests report as `safety`. Another kind would change a general test's points. */
-const LIMITS: ReadonlySet<string> = new Set(['size of metadata', 'bounded lag', 'shutdown']);
-
 /** A test has waited in vain, which is a missed deadline. */
 const NO_MESSAGE = 'world/check/no message';
 
+type Labeled = Parameters<typeof propertyOf>[0];
+
 /** True if a failure is a wrong result, and not a matter of time, cost or the lab's API. */
-export function isUnsafe({ kind, property }: Pick<ScoredFailure, 'kind' | 'property'>): boolean {
-  return kind === 'safety' && property !== API_MISUSE && !LIMITS.has(property);
+export function isUnsafe(failure: Pick<ScoredFailure, 'kind' | 'property'> & Labeled): boolean {
+  if (failure.kind !== 'safety' || failure.property === API_MISUSE) return false;
+  return propertyOf(failure).isLimit !== true;
 }
 
 /** True if a run triggers the ceiling. An `expect` may check anything, so it counts only if its test says so. */
