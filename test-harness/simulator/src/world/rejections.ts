@@ -1,6 +1,6 @@
 import type { RejectionListener } from './engine.ts';
 import type { Incarnation } from './incarnation.ts';
-import { boundedViolation } from '../suite/verdict.ts';
+import { boundedViolation, ViolationError } from '../suite/verdict.ts';
 import type { Threw } from '../trace/record.ts';
 import { describeThrown } from './thrown.ts';
 import { Scheduled } from './world.ts';
@@ -64,6 +64,8 @@ export class Rejections implements RejectionListener {
   firstUncaught(): Threw | undefined {
     if (this.#world === undefined) return undefined;
     for (const { incarnation, reason, atMs, event, isOverdue } of this.#uncaught.values()) {
+      // The lab's own checks throw these on a client's machine. No student could catch one.
+      if (ViolationError.violationOf(reason) !== undefined) continue;
       const { text: error } = describeThrown(reason, this.#world.isProxy);
       if (!isOverdue && ROUTINE.test(error)) continue;
       const stack = (): string => incarnation.crashOf(reason, 'rejected').stack ?? '';

@@ -1,6 +1,7 @@
 import type { Host } from '@lockstep/api';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { ViolationError } from '../../src/suite/verdict.ts';
 import { quote, shapeOf, type Finding } from '../../src/explain/index.ts';
 import { textOf } from '../../src/suite/words.ts';
 import { causesOf, describeExplanation, describeFailure, summaryOf } from '../../src/failure/index.ts';
@@ -351,6 +352,16 @@ describe('an exception in a background loop', () => {
 
   it('comes before the violation that it caused, with its file and line', async () => {
     expect(await explain(failSoon, throwing)).toEqual([expect.stringMatching(FIRST), 'gone.']);
+  });
+
+  it("isn't blamed on the code if it's one of the lab's own checks", async () => {
+    const checking: ToyProgram = (host) => {
+      void host.clock.sleep(5).then(() => {
+        throw new ViolationError({ kind: 'safety', property: 'contract', message: 'wrong reply' });
+      });
+      return {};
+    };
+    expect((await explain(failSoon, checking)).join()).not.toContain('nothing caught it');
   });
 
   it('is reported even if the test crashes its node first', async () => {
