@@ -1,7 +1,8 @@
+import type { Sentence } from '@lockstep/sentences';
 import type { Judge } from '@lockstep/test-harness/suite';
 import { showData } from '../src/seen.ts';
 import type { DynamoSeen } from '../src/seen.ts';
-import { broken, type Property } from '../src/words.ts';
+import { broken, say, type Property } from '../src/words.ts';
 import type { History } from './history.ts';
 
 /** A test that compares reads this soon after a write relies on overlapping quorums, not on convergence. */
@@ -32,7 +33,12 @@ export function convergence(history: History): Judge<DynamoSeen> {
       const other = first.get(look) ?? { node, atMs, values, versions };
       first.set(look, other);
       if (other.values === values) return undefined;
-      const differing = { given: values, key: seen.key, other: other.node, before: other.values };
+      const differing = {
+        given: worded(values),
+        key: seen.key,
+        other: other.node,
+        before: worded(other.values),
+      };
       const facts = { kind: 'liveness', events: [other] } as const;
       const writtenMs = confirmedMs.get(seen.key) ?? -Infinity;
       const violation =
@@ -46,4 +52,9 @@ export function convergence(history: History): Judge<DynamoSeen> {
 
 function show(values: readonly string[]): string {
   return values.toSorted().join(' | ') || 'nothing';
+}
+
+/** Values look the same in every language, but the word for none of them needs translating. */
+function worded(shown: string): string | Sentence {
+  return shown === 'nothing' ? say('nothing', {}) : shown;
 }

@@ -41,7 +41,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   ],
   'restarted in the term': '{nodes、} 在任期 {term} 内重启过。',
   'election safety/kept':
-    '任期 {before} 的领导者 {node} 进入任期 {term} 后仍自称领导者，但该任期的领导者是 {leader}。领导者进入更新的任期时必须退位。',
+    '任期 {before} 的领导者 {node} 进入任期 {term} 后仍自称领导者，但该任期的领导者是 {leader}。领导者进入更大的任期时必须退位。',
   'election safety/again': [
     '{node} 重启后再次成为任期 {term} 的领导者，但它在 {since} ms 就当选过这一任期。一个任期最多只有一个领导者，所以服务器在同一任期内不能投两次票，',
     '重启后也不行。',
@@ -186,7 +186,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'to accept a command': '{node} 在得知自己下台之前接受命令',
   'to be sent a snapshot': '{node} 收到快照',
   'one to lead': '{nodes、} 之一成为领导者',
-  'to give up': '{node} 从心跳的回复中得知更新的任期后，不再担任任期 {term} 的领导者',
+  'to give up': '{node} 从心跳的回复中得知更大的任期后，不再担任任期 {term} 的领导者',
   'to campaign': '{node} 发起选举（它退位后没有收到过心跳）',
   'a quiet term': '领导者在没有故障时一直保持任期 {term}',
   'election needs a majority/claims':
@@ -209,7 +209,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'only a snapshot': '向落后的服务器发送快照不应引发选举',
   'only an old message': '旧任期的消息不应引发选举',
   'leader began a term':
-    '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更新的任期时退位。',
+    '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更大的任期时退位。',
   'follower began a term': '在 {at} ms，{node} 开始了任期 {term}。',
   'without the snapshot': '上层服务的最新快照不计入这个上限。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
