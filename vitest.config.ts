@@ -93,6 +93,23 @@ function packageFolders(): string[] {
   );
 }
 
+/**
+ * Returns the packages to test from the current folder: all from the root, and otherwise those around it or below it.
+ * Without this, vitest would find this file from any folder, and run every test for minutes.
+ */
+function packagesHere(): string[] {
+  const advice = 'To test your own solution, run vitest in its folder: cd work/raft && npx vitest';
+  const namesWork = process.argv.slice(2).some((word) => existsSync(join(word, 'lab.test.mjs')));
+  if (namesWork) throw new Error(advice);
+  const here = relative(root, process.cwd()).replaceAll('\\', '/');
+  if (here === '' || here.startsWith('..')) return packageFolders();
+  const isBelow = (inner: string, outer: string): boolean => `${inner}/`.startsWith(`${outer}/`);
+  const around = packageFolders().findLast((folder) => isBelow(here, folder));
+  const found = around === undefined ? packageFolders().filter((folder) => isBelow(folder, here)) : [around];
+  if (found.length === 0) throw new Error(`${here} has no tests. ${advice}`);
+  return found;
+}
+
 /** One project for all packages, followed by the tests that must run alone. */
 function together(): TestProjectInlineConfiguration[] {
   const include = packageFolders().map((folder) => `${folder}/test/**/*.test.ts`);
@@ -207,6 +224,6 @@ export default defineConfig(({ mode }) => ({
       { name: 'ci', description: 'Too slow for `npm test`.', skip: !ci },
       { name: 'full', description: 'Too slow for CI.', skip: !full },
     ],
-    ...(mode === 'together' ? { projects: together() } : { projects: packageFolders().map(projectOf) }),
+    ...(mode === 'together' ? { projects: together() } : { projects: packagesHere().map(projectOf) }),
   },
 }));

@@ -1,4 +1,5 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
+import { once } from 'node:events';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -19,7 +20,7 @@ async function workAt(lab: string, step: string): Promise<string> {
 describe('vitest in a work folder', () => {
   test("gives the verdicts of lockstep test, and a failure's cited lines are its stack frames", async () => {
     const cwd = await workAt('raft', '2');
-    const { status, output, results } = await runVitest(cwd, ['-t', 'part A:']);
+    const { status, output, results } = await runVitest(cwd, ['-t', 'Part A:']);
     await lockstep(['test', 'raft', '--impl', '.', '--part', 'A', '--json', '../usual.json'], { cwd });
     const usual = JSON.parse(readFileSync(join(cwd, '../usual.json'), 'utf8'));
 
@@ -32,7 +33,7 @@ describe('vitest in a work folder', () => {
     expect(output).toContain(`${usual.points.earned} of ${usual.points.possible} points`);
 
     const failed = results.find(({ title }) => title === 'raft/A/re-election');
-    expect(failed?.ancestorTitles).toEqual(['part A: Leader election', 'step 2: Step down']);
+    expect(failed?.ancestorTitles).toEqual(['Part A: Leader election', 'step 2: Step down']);
     const [report = ''] = failed?.failureMessages ?? [];
     expect(report).toMatch(/The rule[^]*Replay it/);
     const [, marked] = /^ +> +(\d+) /m.exec(report) ?? [];
@@ -54,6 +55,11 @@ describe('vitest in a work folder', () => {
 
     writeFileSync(file, `throw new Error('not yet');\n${code}`);
     await expect.poll(output).toMatch(/raft\/A\/initial-election, seed 1[^]*not yet/);
+
+    writeFileSync(file, `import './later.ts';\n${code}`);
+    await expect.poll(output).toMatch(/later\.ts[^]*Tests failed/);
+    writeFiles(cwd, { 'later.ts': "throw new Error('here at last');" });
+    await expect.poll(output).toContain('here at last');
   });
 
   test("runs a store on the student's own Raft if the settings name it", async () => {
@@ -64,6 +70,21 @@ describe('vitest in a work folder', () => {
     writeFiles(cwd, { 'vitest.config.mjs': settings.replace("labTests('kv')", `labTests('kv', ${option})`) });
     const { status, output } = await runVitest(cwd, ['-t', 'kv/B/basic$'], ONE_SEED);
     expect([status, output]).toEqual([1, expect.stringContaining('my own Raft')]);
+  });
+
+  test('shows type errors after a pass, and fails only the own tests if those are broken', async () => {
+    const cwd = await workAt('raft', '2');
+    appendFileSync(join(cwd, 'raft.ts'), 'export const votes: string = 1;');
+    writeFiles(cwd, { 'tests/mine.lockstep.ts': 'const = 1;' });
+    const { output, results } = await runVitest(cwd, ['-t', 'initial-election|Part T'], ONE_SEED);
+    expect(results.map(({ status }) => status)).toEqual(['passed', 'failed']);
+    expect(output).toContain('1 type error');
+    expect(output).toMatch(/\stests\/mine\.lockstep\.ts:1/);
+  });
+
+  test('fails if -t matches no test', async () => {
+    const { status, output } = await runVitest(await workAt('raft', '2'), ['-t', 'step 99:']);
+    expect([status, output]).toEqual([1, expect.stringContaining('No test matches "step 99:"')]);
   });
 
   test("fails without Lockstep's plugin, and doesn't pass an empty file", async () => {
@@ -80,14 +101,14 @@ describe('vitest in a work folder', () => {
     onTestFinished(() => vitest.close());
     const [file] = await vitest.experimental_parseSpecifications(await vitest.globTestSpecifications());
     const names = [...(file?.children.allTests() ?? [])].map(({ fullName }) => fullName);
-    expect(names).toContain('part A: Leader election > step 2: Step down > raft/A/re-election');
+    expect(names).toContain('Part A: Leader election > step 2: Step down > raft/A/re-election');
   });
 });
 
 test('the groups of every lab have each of its graded tests exactly once', async () => {
   const idsIn = ({ groups, tests }: Group): string[] => [...groups.flatMap(idsIn), ...tests];
   for (const lab of await discoverLabs()) {
-    const ids = (await groupTests(quietIo().io, lab, makeFolder())).flatMap(idsIn);
+    const ids = groupTests(quietIo().io, lab, undefined).flatMap(idsIn);
     const graded = lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id));
     expect(ids.filter((id) => !id.includes('/0/')).sort()).toEqual(graded.sort());
   }
@@ -132,4 +153,16 @@ test("submit and the grader ignore vitest's files", async () => {
 test("-t finds a test that the quick sample of a library's suite leaves out", async () => {
   const { results } = await runVitest(ROOT, ['labs/raft/test/suite', '-t', 'raft/E/disk-worlds']);
   expect(results).toMatchObject([{ title: 'raft/E/disk-worlds', status: 'passed' }]);
+});
+
+test("in a library's folder, vitest runs only that library's tests", async () => {
+  const { child, output } = startVitest(join(ROOT, 'libs/kv'), ['list', '--filesOnly']);
+  await once(child, 'close');
+  expect(new Set(output().match(/^\[.*?\]/gm))).toEqual(new Set(['[@lockstep/kv]']));
+});
+
+test("in a folder without tests, vitest says where to run it, and doesn't start all of Lockstep's", async () => {
+  const { child, output } = startVitest(join(ROOT, 'docs'), ['list', '--filesOnly']);
+  expect(await once(child, 'close')).toEqual([1, null]);
+  expect(output()).toContain('cd work/raft');
 });

@@ -3,6 +3,7 @@ import { parseBug } from '@lockstep/test-harness/load';
 import {
   buildReference,
   hasReference,
+  REPO_ROOT,
   withSuites,
   type BuildOutcome,
   type LabInfo,
@@ -13,6 +14,7 @@ import { findLab } from '../labs/choose.ts';
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { buildWork } from './build-work.ts';
+import { withPaths } from './cited-files.ts';
 import { loadLayers, mixedLayers } from './layers.ts';
 import { loadOtherLanguage, type LanguageOptions } from './other-language.ts';
 import { outputFolder } from './output-folder.ts';
@@ -133,7 +135,9 @@ export async function loadSuites(lab: LabInfo, suites: readonly string[]): Promi
     // Load each file separately to find the broken one. If they all load, the error must be that two of them define
     // the same test.
     if (suites.length > 1) for (const suite of suites) await loadSuites(lab, [suite]);
-    const why = error instanceof Error ? (error.message.split('\n')[0] ?? '') : '';
+    const [firstLine = ''] = error instanceof Error ? error.message.split('\n') : [];
+    // The bundler names files relative to Lockstep's own folder.
+    const why = withPaths(firstLine, [REPO_ROOT]);
     throw new UsageError(`Can't use ${suites.map(shortPath).join(', ')} as a suite: ${why}`);
   }
 }

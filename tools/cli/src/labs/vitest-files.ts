@@ -47,6 +47,7 @@ import { labTests } from ${quoted(pluginFor(folder))};
 const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
 
 export default {
+  root: fileURLToPath(new URL('.', import.meta.url)),
   plugins: [labTests(${quoted(lab.id)})],
   resolve: { alias: { '@lockstep/api': api } },
 };

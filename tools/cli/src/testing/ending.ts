@@ -102,7 +102,7 @@ function showStart(io: Io, { failures: [first] }: Tested): void {
 }
 
 /** A student who picks a test, or whose code logs, may be looking for that output. */
-function showLogHint(io: Io, suite: SuiteRun): void {
+export function showLogHint(io: Io, suite: SuiteRun): void {
   const { options, loaded, requests, own } = suite;
   const [run] = [...requests, ...own.requests];
   const isWanted =

@@ -27,8 +27,17 @@ export interface Repeated {
   readonly passing: readonly KnownFailure[];
 }
 
-/** Follows the usual seeds with the solution's known failures. They can fail the command, but cost no points. */
-export async function withKnownFailures(io: Io, tested: Tested, signal: AbortSignal): Promise<Tested> {
+/**
+ * Follows the usual seeds with the solution's known failures. They can fail the command, but cost no points.
+ *
+ * @param checkMs how long to look for a failure that seems fixed.
+ */
+export async function withKnownFailures(
+  io: Io,
+  tested: Tested,
+  signal: AbortSignal,
+  checkMs = CHECK_MS,
+): Promise<Tested> {
   const { suite, rows, status } = tested;
   const { options } = suite;
   if (signal.aborted || (options.bail && status === EXIT.failed)) return tested;
@@ -39,7 +48,7 @@ export async function withKnownFailures(io: Io, tested: Tested, signal: AbortSig
   const isExplained = tested.failures.length === 0;
   showCauses(io, failures, isExplained);
   if (isExplained) await explainFirst(io, { suite, failing, failures }, signal);
-  const ms = options.minutes === 0 ? 0 : CHECK_MS;
+  const ms = options.minutes === 0 ? 0 : checkMs;
   const all = [...failures, ...(await checkFixes(io, suite, passing, ms, signal))];
   if (all.length === 0) return tested;
   const seeds = all.map(({ failure }) => `${failure.test.id} (${visibleText(failure.seed)})`).join(', ');

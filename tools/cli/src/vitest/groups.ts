@@ -1,5 +1,5 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { loadOwnTests } from '../code/own-tests.ts';
+import type { OwnTests } from '../code/own-tests.ts';
 import { chooseTests } from '../labs/choose.ts';
 import { readSteps } from '../labs/handout-order.ts';
 import { said, type Io } from '../terminal/io.ts';
@@ -14,10 +14,9 @@ export interface Group {
 
 /**
  * Lists the tests that `lockstep test` runs on a folder, and those of the lab's first steps. They're grouped by part,
- * and then by the handout's steps. The code in the folder needn't compile.
+ * and then by the handout's steps.
  */
-export async function groupTests(io: Io, lab: LabInfo, folder: string): Promise<Group[]> {
-  const own = await loadOwnTests(lab, folder, {});
+export function groupTests(io: Io, lab: LabInfo, own: OwnTests | undefined): Group[] {
   const parts = [lab.firstSteps, ...lab.parts, own?.part].filter((part) => part !== undefined);
   const chosen = new Set(chooseTests({ ...lab, parts }, {}).map(({ id }) => id));
 
@@ -33,7 +32,7 @@ export async function groupTests(io: Io, lab: LabInfo, folder: string): Promise<
   const groups = parts.map((part): Group => {
     const ids = part.tests.map(({ id }) => id);
     return {
-      name: `part ${part.id}: ${said(io, part.title)}`,
+      name: `Part ${part.id}: ${said(io, part.title)}`,
       groups: steps.filter((step) => step.part === part.id && hasTests(step)),
       tests: ids.filter((id) => chosen.has(id) && !inSteps.has(id)),
     };

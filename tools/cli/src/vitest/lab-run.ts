@@ -1,11 +1,12 @@
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { notePassed, passedBy } from '../code/passed-tests.ts';
+import { CHECK_MS } from '../failures/check-fix.ts';
 import { readSteps } from '../labs/handout-order.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
-import { said } from '../terminal/io.ts';
+import { said, type Io } from '../terminal/io.ts';
 import { DEFAULT_SEEDS } from '../terminal/seed-option.ts';
 import { shortPath } from '../terminal/shell.ts';
-import { showTotals } from '../testing/ending.ts';
+import { showLogHint, showTotals } from '../testing/ending.ts';
 import { explainFirst } from '../testing/failures.ts';
 import { updatePassed } from '../testing/finished-steps.ts';
 import { prepareSuite, type SuiteRun } from '../testing/prepare.ts';
@@ -19,6 +20,9 @@ import { startTypeCheck } from '../testing/type-advice.ts';
 import { framesIn, framesOfReport, ReportError } from './report-error.ts';
 import { ioInto, loadLab, type Target } from './target.ts';
 
+/** A longer wait than this needs an explanation. */
+const NOTICE_AFTER_MS = 2000;
+
 /** Runs a lab's tests on one version of the code, one at a time, as vitest asks for them. */
 export class LabRun {
   readonly #target: Target;
@@ -28,6 +32,8 @@ export class LabRun {
   /** The child process that records failures. */
   readonly #recorder = new ChildKeeper();
   readonly #finished: Tested[] = [];
+  /** As in `lockstep test`, all tests share the time for checking fixes. */
+  #checkMsLeft = CHECK_MS;
 
   private constructor(target: Target, suite: SuiteRun) {
     this.#target = target;
@@ -74,7 +80,7 @@ export class LabRun {
       if (tested === undefined) throw new Error(`${id} has no result`);
       await explainFirst(io, tested, signal);
       if (tested.failures.length === 0) lines.push(...describeUnexplained(io, tested.report.tests));
-      return withKnownFailures(io, tested, signal);
+      return this.#repeatKnownFailures(io, id, tested, signal);
     });
     this.#finished.push(whole);
     const text = lines.join('\n').trim();
@@ -83,6 +89,18 @@ export class LabRun {
       throw new ReportError(text, saved === undefined ? [] : framesOfReport(text, saved.failure));
     // A pass can come with a remark, such as how well a fix was checked.
     if (text !== '') console.log(text);
+  }
+
+  async #repeatKnownFailures(io: Io, id: string, tested: Tested, signal: AbortSignal): Promise<Tested> {
+    const notice = said(io, `${id} failed before, so Lockstep tries more seeds to check your fix.`);
+    const timer = setTimeout(() => process.stdout.write(`${notice}\n`), NOTICE_AFTER_MS);
+    const beganMs = performance.now();
+    try {
+      return await withKnownFailures(io, tested, signal, this.#checkMsLeft);
+    } finally {
+      clearTimeout(timer);
+      this.#checkMsLeft = Math.max(0, this.#checkMsLeft - (performance.now() - beganMs));
+    }
   }
 
   /** Stops the child processes, and prints the points of the tests that ran. */
@@ -100,9 +118,11 @@ export class LabRun {
     const hasFailed = this.#finished.some(({ status }) => status !== EXIT.ok);
     const status = hasFailed ? EXIT.failed : EXIT.ok;
     showTotals(io, { suite: this.#suite, status, report, rows, failing: [], failures: [], isPartial: false });
-    // vitest doesn't check types, and a type error often explains a failure.
-    if (hasFailed)
-      await startTypeCheck({ ...io, err: io.out }, this.#suite, new AbortController().signal)(true);
+    // vitest doesn't check types itself.
+    await startTypeCheck({ ...io, err: io.out }, this.#suite, new AbortController().signal)(hasFailed);
+    const [first] = this.#finished;
+    if (!hasFailed && first !== undefined && loaded.bundle.js.includes('console.'))
+      showLogHint(io, first.suite);
     // vitest would label the output of `console.log` with the last part's name.
     process.stdout.write(`${lines.join('\n').trim()}\n\n`);
   }

@@ -25,7 +25,12 @@ export function testFileCode(program: string, target: Target, groups: readonly G
   ].join('\n');
 }
 
-/** Returns code that fails with a message, for a folder whose tests can't even be listed. */
+/** Returns the code of one more test, which fails because the user's own tests don't load. The others can still run. */
+export function brokenOwnTestsCode(message: string): string {
+  return `test('Part T: your own tests load', () => { ${failingCode(message)} });`;
+}
+
+/** Returns code that fails with a message. */
 export function failingCode(message: string): string {
   return `throw Object.assign(new Error(${JSON.stringify(message)}), { name: 'Lockstep', stacks: [] });`;
 }

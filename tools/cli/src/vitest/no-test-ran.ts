@@ -1,0 +1,32 @@
+import { EXIT } from '../terminal/exit.ts';
+import { said } from '../terminal/io.ts';
+import { ioInto } from './target.ts';
+
+/** The hooks of a vitest reporter that we use. */
+interface Reporter {
+  onTestRunStart(): void;
+  onTestCaseResult(test: { result(): { readonly state: string } }): void;
+  onTestRunEnd(files: unknown, errors: unknown, reason: string): void;
+}
+
+/** Returns a reporter that fails a run whose `-t` matched no test. vitest would call that a pass. */
+export function noTestRan(currentPattern: () => RegExp | undefined): Reporter {
+  let hasRun = false;
+  return {
+    onTestRunStart() {
+      hasRun = false;
+    },
+    onTestCaseResult(test) {
+      if (test.result().state !== 'skipped') hasRun = true;
+    },
+    onTestRunEnd(_files, _errors, reason) {
+      const pattern = currentPattern()?.source;
+      if (hasRun || reason !== 'passed' || pattern === undefined) return;
+      const io = ioInto([], { columns: undefined });
+      console.error(
+        said(io, `No test matches "${pattern}". Try a name such as "Part A:", "step 1:" or a test's id.`),
+      );
+      process.exitCode = EXIT.failed;
+    },
+  };
+}
