@@ -237,9 +237,9 @@ describe('a handover', () => {
     const machine = world.group(2);
     machine.apply({ kind: 'configure', configurations: world.configurations.slice(2) });
     expect(machine.ownership.configuration.number).toBe(0);
-    expect(machine.ownership.all).toEqual([]);
+    expect(machine.ownership.unfrozen).toEqual([]);
     machine.apply({ kind: 'configure', configurations: world.configurations.slice(1) });
     expect(machine.ownership.configuration.number).toBe(2);
-    expect(machine.ownership.all).toEqual([]);
+    expect(machine.ownership.unfrozen).toEqual([]);
   });
 });

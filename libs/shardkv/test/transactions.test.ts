@@ -70,7 +70,7 @@ class World {
   take({ kind, choice }: Step): void {
     switch (kind) {
       case 'begin':
-        return this.#begin(choice);
+        return this.#startOnce(choice);
       case 'ask':
         return pick(this.#attempts(), choice, (id) => this.#ask(id));
       case 'deliver':
@@ -80,9 +80,9 @@ class World {
       case 'decide':
         return pick(this.#attempts(), choice, (id) => this.#decide(id, choice % 7 === 0));
       case 'tell':
-        return pick(this.#applied(), choice, ({ id, shards }) => this.#tell(id, shards));
+        return pick(this.#applied(), choice, ({ id, shards }) => this.#announceCommit(id, shards));
       case 'inquire':
-        return pick(this.#prepared(), choice, ({ id, shard }) => this.#inquire(id, shard));
+        return pick(this.#prepared(), choice, ({ id, shard }) => this.#askForOverdueDecisions(id, shard));
       case 'move':
         return this.#move(choice);
       case 'restart':
@@ -98,7 +98,7 @@ class World {
       for (const message of this.messages.slice(asked)) this.#deliver(message);
       this.#decide(id, true);
     }
-    for (const { id, shard } of this.#prepared()) this.#inquire(id, shard);
+    for (const { id, shard } of this.#prepared()) this.#askForOverdueDecisions(id, shard);
     for (const { id } of this.#applied()) this.#at(id.shard).apply({ kind: 'finish', id });
   }
 
@@ -130,7 +130,7 @@ class World {
     return group;
   }
 
-  #begin(choice: number): void {
+  #startOnce(choice: number): void {
     const set = choice % SETS.length;
     const keys = SETS[set] ?? [];
     const isWrite = choice % 3 > 0;
@@ -189,7 +189,7 @@ class World {
     } else if (mayAbandon) this.#at(id.shard).apply({ kind: 'abandon', id });
   }
 
-  #tell(id: TransactionId, shards: readonly number[]): void {
+  #announceCommit(id: TransactionId, shards: readonly number[]): void {
     const { open } = this.shard(id.shard).coordinator;
     for (const shard of shards) {
       const to = this.configuration.shards[shard] ?? 0;
@@ -200,7 +200,7 @@ class World {
     if (isKnown) this.#at(id.shard).apply({ kind: 'finish', id });
   }
 
-  #inquire(id: TransactionId, shard: number): void {
+  #askForOverdueDecisions(id: TransactionId, shard: number): void {
     const reply = this.#at(id.shard).transactions.fate(id);
     if (reply.kind !== 'fate' || reply.fate === 'undecided') return;
     const { open, fate } = reply;

@@ -61,7 +61,8 @@ class Clerk implements ShardClerk {
         (server, options) => server.transact(command, options),
         TRANSACTION_TIMEOUT_MS,
       );
-      if (reply.kind === 'settled') throw new Error('a group thinks that the clerk knows of the transaction');
+      if (reply.kind === 'settled')
+        throw new Error('a group took a pending transaction for a late duplicate');
       return reply.outcome;
     });
   }
@@ -80,7 +81,7 @@ class Clerk implements ShardClerk {
         server.write(command, options),
       );
       if (reply.kind === 'settled')
-        throw new Error(`a group thinks that the clerk knows the result of ${write.op}`);
+        throw new Error(`a group took a pending ${write.op} for a late duplicate`);
       return reply.version;
     });
   }

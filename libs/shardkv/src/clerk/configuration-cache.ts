@@ -28,7 +28,10 @@ export class ConfigurationCache {
 
   /** Fetches a newer configuration. Concurrent callers share one request. */
   refresh(): Promise<void> {
-    return (this.#refreshing ??= this.#fetch().finally(() => (this.#refreshing = undefined)));
+    this.#refreshing ??= this.#fetch().finally(() => {
+      this.#refreshing = undefined;
+    });
+    return this.#refreshing;
   }
 
   async #fetch(): Promise<void> {

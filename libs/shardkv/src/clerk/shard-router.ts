@@ -46,13 +46,19 @@ export class ShardRouter {
     for (let attempt = 1; ; attempt++) {
       const client = this.#cache.clientFor(shard);
       if (client === undefined) {
-        await this.#lookAround();
+        await this.#refreshOrPause();
         continue;
       }
       const reply = await client.attempt<Reply | Refusal>(request, timeoutMs);
-      if (reply !== undefined && !isRefusal(reply)) return reply as Exclude<Reply, Refusal>;
-      if (reply !== undefined) await this.#refused(reply as Refusal, ++refusals, client);
-      else if (attempt % client.length === 0) await this.#lookAround();
+      if (reply === undefined) {
+        const hasTriedAllServers = attempt % client.length === 0;
+        if (hasTriedAllServers) await this.#refreshOrPause();
+      } else if (isRefusal(reply)) {
+        refusals++;
+        await this.#refused(reply, refusals, client);
+      } else {
+        return reply as Exclude<Reply, Refusal>;
+      }
     }
   }
 
@@ -62,7 +68,9 @@ export class ShardRouter {
    */
   async #refused(refusal: Refusal, refusals: number, client: LeaderClient<GroupRpc>): Promise<void> {
     const before = this.#cache.number;
+    // If the group's configuration is older than ours, the group is behind, and a newer one wouldn't help us.
     if (refusal.kind === 'wrong-group' && refusal.configuration >= before) await this.#cache.refresh();
+    // With a new configuration, retry at once.
     if (this.#cache.number !== before) return;
     if (refusals % PATIENCE === 0) {
       client.moveOn();
@@ -73,7 +81,7 @@ export class ShardRouter {
   }
 
   /** Called when no server replies. The shard may have moved to another group. */
-  async #lookAround(): Promise<void> {
+  async #refreshOrPause(): Promise<void> {
     const before = this.#cache.number;
     await this.#cache.refresh();
     if (this.#cache.number === before) await pause(this.#host);

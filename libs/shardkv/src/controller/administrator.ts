@@ -56,7 +56,8 @@ class Administrator implements ShardAdministrator {
     const command = { administrator: this.#name, sequence, settledBelow, change };
     const reply = await this.#ask<Changed>((server, options) => server.change(command, options));
     this.#numbers.settle(sequence);
-    if (reply.kind === 'settled') throw new Error(`the controller thinks that ${change.op} is over`);
+    if (reply.kind === 'settled')
+      throw new Error(`the controller took a pending ${change.op} for a late duplicate`);
     return reply.number;
   }
 

@@ -11,14 +11,15 @@ import type { GroupId } from '@lockstep/api';
 export function balance(shards: readonly GroupId[], groups: readonly GroupId[]): GroupId[] {
   if (groups.length === 0) return shards.map(() => NO_GROUP);
   const owned = shardsByGroup(shards, groups);
-  const due = shares(owned, shards.length);
+  const quotas = quotasOf(owned, shards.length);
   const balanced = [...shards];
-  const homeless = shards.flatMap((group, shard) => (owned.has(group) ? [] : [shard]));
-  // Collect all surplus shards first, and then hand them out. No group both gives and receives.
-  for (const [group, has] of owned) homeless.push(...has.slice(due.get(group) ?? 0));
-  for (const [group, has] of owned) {
-    const missing = Math.max(0, (due.get(group) ?? 0) - has.length);
-    for (const shard of homeless.splice(0, missing)) balanced[shard] = group;
+  // The shards that must move: those without an owner in `groups`, and those beyond their owner's quota.
+  const moving = shards.flatMap((group, shard) => (owned.has(group) ? [] : [shard]));
+  for (const [group, own] of owned) moving.push(...own.slice(quotas.get(group) ?? 0));
+  // Only groups below their quota receive shards, so no group both gives and receives.
+  for (const [group, own] of owned) {
+    const missing = Math.max(0, (quotas.get(group) ?? 0) - own.length);
+    for (const shard of moving.splice(0, missing)) balanced[shard] = group;
   }
   return balanced;
 }
@@ -38,10 +39,13 @@ function shardsByGroup(
  * Returns how many shards each group should have. The leftover shards go to the groups that already have the most,
  * because each shard that stays saves a move.
  */
-function shares(owned: ReadonlyMap<GroupId, readonly number[]>, total: number): ReadonlyMap<GroupId, number> {
+function quotasOf(
+  owned: ReadonlyMap<GroupId, readonly number[]>,
+  total: number,
+): ReadonlyMap<GroupId, number> {
   const each = Math.floor(total / owned.size);
   const leftOver = total % owned.size;
   // The sort is stable, so ties stay ordered by group id.
-  const byWealth = [...owned].sort(([, a], [, b]) => b.length - a.length);
-  return new Map(byWealth.map(([group], rank) => [group, each + (rank < leftOver ? 1 : 0)]));
+  const bySize = [...owned].sort(([, a], [, b]) => b.length - a.length);
+  return new Map(bySize.map(([group], rank) => [group, each + (rank < leftOver ? 1 : 0)]));
 }

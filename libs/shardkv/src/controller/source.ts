@@ -1,3 +1,4 @@
+import { RpcError } from '@lockstep/api';
 import type { CallOptions, Client, Host, NodeId, ShardConfiguration } from '@lockstep/api';
 import type { ControllerRpc } from './messages.ts';
 
@@ -38,7 +39,8 @@ export class ConfigurationSource {
     if (server === undefined) return undefined;
     try {
       return await request(server, { timeoutMs: TIMEOUT_MS });
-    } catch {
+    } catch (error) {
+      if (!(error instanceof RpcError)) throw error;
       return undefined;
     }
   }

@@ -3,7 +3,9 @@ import type { Clock } from '@lockstep/api';
 /** Wakes up requests that are waiting for the state machine to change. */
 export class ChangeSignal {
   readonly #clock: Clock;
+  /** For each waiting request, a function that checks its condition. */
   readonly #waiting = new Set<() => void>();
+  #changeCount = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -11,7 +13,8 @@ export class ChangeSignal {
 
   /** Reports that the state has changed. */
   notify(): void {
-    for (const look of this.#waiting) look();
+    this.#changeCount++;
+    for (const check of this.#waiting) check();
   }
 
   /** Resolves when the condition holds, or after `ms` milliseconds. */
@@ -20,24 +23,20 @@ export class ChangeSignal {
     return new Promise((resolve) => {
       const end = (): void => {
         timer.cancel();
-        this.#waiting.delete(look);
+        this.#waiting.delete(check);
         resolve();
       };
-      const look = (): void => {
+      const check = (): void => {
         if (condition()) end();
       };
       const timer = this.#clock.after(ms, end);
-      this.#waiting.add(look);
+      this.#waiting.add(check);
     });
   }
 
   /** Resolves on the next change, or after `ms` milliseconds. */
   next(ms: number): Promise<void> {
-    let isFirst = true;
-    return this.until(() => {
-      const isNews = !isFirst;
-      isFirst = false;
-      return isNews;
-    }, ms);
+    const before = this.#changeCount;
+    return this.until(() => this.#changeCount > before, ms);
   }
 }

@@ -30,7 +30,7 @@ export class LeaderTasks {
   /** Called when this server becomes the leader. */
   begin(): void {
     void this.#whileLeading('configurations', () => this.#followConfigurations());
-    void this.#whileLeading('work', () => this.#look());
+    void this.#whileLeading('work', () => this.#startPendingWork());
   }
 
   /** Runs `round` repeatedly until this server is no longer the leader. */
@@ -50,9 +50,9 @@ export class LeaderTasks {
     else await this.#replica.submit<'configure'>({ kind: 'configure', configurations });
   }
 
-  async #look(): Promise<void> {
-    this.#movers.look();
-    this.#transactions.look();
+  async #startPendingWork(): Promise<void> {
+    this.#movers.startPending();
+    this.#transactions.startPending();
     await this.#replica.changes.next(LOOK_MS);
   }
 }

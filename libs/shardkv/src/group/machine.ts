@@ -66,6 +66,7 @@ export class GroupMachine implements StateMachine<Command, Outcome> {
     this.ownership.restore(data as StoredOwnership);
   }
 
+  /** Applies a command that has no result. */
   #note(command: Exclude<Command, { kind: 'write' | 'transact' | 'prepare' | 'settle' | 'install' }>): void {
     switch (command.kind) {
       case 'configure':
@@ -91,9 +92,10 @@ export class GroupMachine implements StateMachine<Command, Outcome> {
   #write(command: WriteInSession): Written {
     const { clerk, sequence, settledBelow, write } = command;
     const shard = this.ownership.served(command.shard);
-    shard?.sessions.touch(clerk, settledBelow);
+    if (shard === undefined) return this.ownership.refusal(command.shard);
+    shard.sessions.touch(clerk, settledBelow);
     const known = this.look(command);
-    if (known !== undefined || shard === undefined) return known ?? this.ownership.refusal(command.shard);
+    if (known !== undefined) return known;
     const version = shard.store.write(write);
     shard.sessions.record(clerk, sequence, version);
     return { kind: 'written', version };

@@ -42,6 +42,7 @@ export interface Install {
 export interface HandedOver {
   readonly kind: 'handed-over';
   readonly shard: number;
+  /** The ownership epoch that the handover started. */
   readonly hop: number;
 }
 

@@ -16,7 +16,13 @@ const MAX_PAUSE_MS = 160;
 /** After this many failed requests, we try another server. */
 const PATIENCE = 8;
 
-/** Hands over outgoing shards independently, so that a blocked shard doesn't delay the others. */
+/**
+ * Hands over outgoing shards. Each shard has its own task, so that a blocked shard doesn't delay the others:
+ *
+ * 1. `announce` asks the new owner whether it's ready, because a shard may be too large to send in vain.
+ * 2. `install` sends the shard. The new owner replies once it has committed the shard to its log.
+ * 3. A `handed-over` entry in our own log deletes our copy.
+ */
 export class Movers {
   readonly #replica: Replica;
   /** The shards that this server is currently handing over. */
@@ -27,7 +33,7 @@ export class Movers {
   }
 
   /** Starts any handovers that aren't running yet. */
-  look(): void {
+  startPending(): void {
     for (const leaving of this.#replica.machine.ownership.leaving) {
       if (this.#moving.has(leaving.shard)) continue;
       this.#moving.add(leaving.shard);
@@ -38,16 +44,17 @@ export class Movers {
   async #move(leaving: Leaving): Promise<void> {
     const { host } = this.#replica;
     const client = LeaderClient.of<GroupRpc>(host, leaving.destination.servers);
-    for (let failures = 0; this.#isToGo(leaving); failures++) {
+    for (let failures = 0; this.#isPending(leaving); failures++) {
       if (await this.#hasArrived(leaving, client)) {
         const { shard, ownershipEpoch: hop } = leaving;
         await this.#replica.submit<'handed-over'>({ kind: 'handed-over', shard, hop });
         return;
       }
-      if (failures % client.length === client.length - 1) await this.#pause(host, failures);
+      const hasTriedAllServers = (failures + 1) % client.length === 0;
+      if (hasTriedAllServers) await this.#pause(host, failures);
       // Try another server now and then. This one may be a disconnected leader that will never see the new
       // configuration.
-      if (failures % PATIENCE === PATIENCE - 1) client.moveOn();
+      if ((failures + 1) % PATIENCE === 0) client.moveOn();
     }
   }
 
@@ -56,7 +63,7 @@ export class Movers {
   }
 
   /** Returns true if this server is the leader and its group still has to hand over the shard. */
-  #isToGo({ shard, ownershipEpoch }: Leaving): boolean {
+  #isPending({ shard, ownershipEpoch }: Leaving): boolean {
     const { isLeader, machine } = this.#replica;
     return (
       isLeader &&
@@ -80,6 +87,7 @@ export class Movers {
     if (asked !== undefined && asked.welcome !== 'early') retries.succeeded(shard);
     if (asked?.welcome !== 'wanted') return asked?.welcome === 'known';
     const contents = this.#replica.machine.ownership.contents(shard);
+    // While we waited, an entry from another leader may have completed the handover.
     if (contents === undefined) return false;
     const arrival = { shard, hop, since, contents };
     const reply = await ask((server, options) => server.install(arrival, options), INSTALL_TIMEOUT_MS);

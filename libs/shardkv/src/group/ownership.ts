@@ -32,7 +32,9 @@ export interface Leaving {
 /** A shard in transit. */
 export interface Arrival {
   readonly shard: number;
+  /** The ownership epoch that this handover starts. */
   readonly hop: number;
+  /** The number of the configuration that assigned the shard to the receiver. */
   readonly since: number;
   readonly contents: StoredShard;
 }
@@ -69,6 +71,12 @@ export interface StoredOwnership {
  * An unresponsive group delays only the shards that it holds, or that it may have received. If a shard is reassigned
  * while in transit, it still goes to its original destination first. The old owner can't rule out that it has already
  * arrived there.
+ *
+ * Three methods look up a shard, from the weakest condition to the strongest:
+ *
+ * - `present`: the group has the data, even if it's frozen. That's enough to read a decision.
+ * - `held`: it isn't frozen. That's enough to finish a transaction that is under way.
+ * - `served`: it's also assigned to this group. Only then may a new operation use it.
  */
 export class ShardOwnership {
   readonly #self: GroupId;
@@ -96,8 +104,8 @@ export class ShardOwnership {
     this.#configuration = next;
     for (const [shard, owner] of next.shards.entries()) {
       if (owner === NO_GROUP) continue;
-      if (!this.#assigned.has(shard)) this.#make(shard, owner);
-      this.#route(shard);
+      if (!this.#assigned.has(shard)) this.#create(shard, owner);
+      this.#freezeIfReassigned(shard);
     }
   }
 
@@ -118,7 +126,7 @@ export class ShardOwnership {
   }
 
   /** All of this group's shards that aren't frozen. */
-  get all(): readonly (readonly [number: number, shard: Shard])[] {
+  get unfrozen(): readonly (readonly [number: number, shard: Shard])[] {
     const all: [number, Shard][] = [];
     for (const [number, { shard, leaving }] of this.#owned)
       if (leaving === undefined) all.push([number, shard]);
@@ -126,9 +134,9 @@ export class ShardOwnership {
   }
 
   /** Returns the unfrozen shards that the next configuration assigns to another group. */
-  leavers(next: ShardConfiguration): readonly (readonly [number: number, shard: Shard])[] {
+  leavingIn(next: ShardConfiguration): readonly (readonly [number: number, shard: Shard])[] {
     if (next.number !== this.#configuration.number + 1) return [];
-    return this.all.filter(([number]) => {
+    return this.unfrozen.filter(([number]) => {
       const owner = next.shards[number];
       return owner !== NO_GROUP && owner !== this.#self;
     });
@@ -158,6 +166,7 @@ export class ShardOwnership {
     return this.present(shard)?.save();
   }
 
+  /** Returns what `install` would do with this handover, without changing anything. */
   installResult({ shard, hop, since }: Omit<Arrival, 'contents'>): InstallResult {
     if (hop <= (this.#epochs.get(shard) ?? 0)) return 'known';
     return since > this.#configuration.number ? 'early' : 'wanted';
@@ -169,13 +178,14 @@ export class ShardOwnership {
     if (welcome !== 'wanted') return welcome;
     const { shard, hop, contents } = arrival;
     this.#hold(shard, { shard: Shard.restored(contents), ownershipEpoch: hop });
-    this.#route(shard);
+    this.#freezeIfReassigned(shard);
     return 'wanted';
   }
 
   /** Deletes a shard after the new owner has stored it durably. */
   handedOver(shard: number, ownershipEpoch: number): void {
     const owned = this.#owned.get(shard);
+    // Compare the epochs, because the shard may have come back since, and ours may be its only copy.
     if (owned?.leaving !== undefined && owned.ownershipEpoch + 1 === ownershipEpoch)
       this.#owned.delete(shard);
   }
@@ -202,7 +212,8 @@ export class ShardOwnership {
     }
   }
 
-  #make(shard: number, owner: GroupId): void {
+  /** Creates a shard in its first owner. Every other group only notes that the shard exists. */
+  #create(shard: number, owner: GroupId): void {
     this.#assigned.add(shard);
     if (owner === this.#self) this.#hold(shard, { shard: new Shard(), ownershipEpoch: 1 });
   }
@@ -213,7 +224,7 @@ export class ShardOwnership {
   }
 
   /** Freezes a shard if it's assigned to another group. An unassigned shard stays here, but isn't served. */
-  #route(shard: number): void {
+  #freezeIfReassigned(shard: number): void {
     const owned = this.#owned.get(shard);
     if (owned === undefined || owned.leaving !== undefined) return;
     const { number, shards, groups } = this.#configuration;

@@ -1,6 +1,6 @@
 import type { Host, ShardDeps, ShardOptions, ShardPlace } from '@lockstep/api';
 import { notLeader, ReplicatedStateMachine } from '@lockstep/rsm';
-import type { NotLeader } from '@lockstep/rsm';
+import type { NotLeader, StateMachine } from '@lockstep/rsm';
 import { SnapshotTrigger } from './snapshot-trigger.ts';
 import { GroupMachine } from './machine.ts';
 import type { Command, Outcome } from './messages.ts';
@@ -33,36 +33,19 @@ export class Replica {
     onLeader: (replica: Replica) => void,
   ): Promise<Replica> {
     const replica = new Replica(host, place);
-    const { machine, changes } = replica;
     const trigger = new SnapshotTrigger();
-    // Wrap the machine so that every change wakes up waiting requests.
-    const watched = {
-      apply: (command: Command) => {
-        const preparedBefore = command.kind === 'settle' ? countPrepared(machine) : 0;
-        const outcome = machine.apply(command);
-        if (command.kind === 'handed-over') trigger.request();
-        // Count a decision as progress only if it's new. If a link works in only one direction, the coordinator
-        // resends the same decision forever.
-        if (command.kind === 'settle' && countPrepared(machine) < preparedBefore)
-          replica.retries.succeeded(command.id.shard);
-        changes.notify();
-        return outcome;
-      },
-      snapshot: () => machine.snapshot(),
-      restore: (data: unknown) => {
-        machine.restore(data);
-        changes.notify();
-      },
-    };
+    const watched = replica.#watchedMachine(trigger);
     const below = options.maxLogBytes === undefined ? raft : trigger.wrap(raft, watched.snapshot);
     replica.#rsm = await ReplicatedStateMachine.start({ clock: host.clock, raft: below }, watched, {
       ...options,
+      // A getter, because the caller may change the limit while the server runs.
       get maxLogBytes() {
         return options.maxLogBytes ?? Infinity;
       },
       reads: 'index',
       onLeader: () => onLeader(replica),
     });
+    // If Raft won an election while it was starting, `isLeader` was still false during that call of `onLeader`.
     if (replica.isLeader) onLeader(replica);
     return replica;
   }
@@ -89,8 +72,34 @@ export class Replica {
   notLeader(): NotLeader {
     return notLeader(this.#rsm?.leaderHint, this.host.id);
   }
+
+  /** Wraps the state machine, to report its changes to waiting requests, the retry limiter and `trigger`. */
+  #watchedMachine(trigger: SnapshotTrigger): StateMachine<Command, Outcome> {
+    const { machine, changes, retries } = this;
+    return {
+      apply: (command) => {
+        const preparedBefore = command.kind === 'settle' ? countPrepared(machine) : 0;
+        const outcome = machine.apply(command);
+        if (command.kind === 'handed-over') trigger.request();
+        // Count a decision as progress only if it's new. If a link works in only one direction, the coordinator
+        // resends the same decision forever.
+        const isNewDecision = command.kind === 'settle' && countPrepared(machine) < preparedBefore;
+        if (isNewDecision) retries.succeeded(command.id.shard);
+        changes.notify();
+        return outcome;
+      },
+      snapshot: () => machine.snapshot(),
+      restore: (data) => {
+        machine.restore(data);
+        changes.notify();
+      },
+    };
+  }
 }
 
-function countPrepared({ ownership }: Replica['machine']): number {
-  return [...ownership.all].reduce((sum, [, { participant }]) => sum + participant.prepared.length, 0);
+/** Counts the parts of transactions that wait for a decision in this group. */
+function countPrepared({ ownership }: GroupMachine): number {
+  let count = 0;
+  for (const [, shard] of ownership.unfrozen) count += shard.participant.prepared.length;
+  return count;
 }

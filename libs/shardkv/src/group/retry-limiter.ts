@@ -34,7 +34,9 @@ export class RetryLimiter {
     const since = this.#since.get(shard) ?? now;
     this.#since.set(shard, since);
     if (now - since < STALLED_MS) return true;
-    if (this.#queues.size > 0 || this.#fullAt - now > (BURST - 1) * INTERVAL_MS) return false;
+    // The bucket holds `BURST` tokens, and regains one per interval. Calls that are already waiting go first.
+    const isEmpty = this.#fullAt - now > (BURST - 1) * INTERVAL_MS;
+    if (isEmpty || this.#queues.size > 0) return false;
     this.#takeToken();
     return true;
   }
@@ -56,6 +58,7 @@ export class RetryLimiter {
     this.#queues.delete(shard);
   }
 
+  /** Releases one waiting call per interval. */
   async #serve(): Promise<void> {
     this.#isServing = true;
     while (this.#queues.size > 0) {
@@ -65,6 +68,7 @@ export class RetryLimiter {
       const [shard, queue] = next;
       this.#takeToken();
       queue.shift()?.();
+      // Move the shard to the end of the map, so that the others get their turns first.
       this.#queues.delete(shard);
       if (queue.length > 0) this.#queues.set(shard, queue);
     }

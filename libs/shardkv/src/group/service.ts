@@ -28,11 +28,15 @@ const LOCK_PATIENCE_MS = 250;
  */
 const PREPARE_PATIENCE_MS = 20;
 
-/** Handles RPCs from clerks and other groups. */
+/**
+ * Handles RPCs from clerks and other groups. A handler first looks at this server's state machine, to answer
+ * duplicates and wait out locks without a log entry. That look may be stale, so the state machine checks everything
+ * again when it applies the command.
+ */
 export class GroupService implements GroupRpc {
   readonly #replica: Replica;
   /** The commands in progress on this server. A duplicate waits for the original instead of adding a log entry. */
-  readonly #underWay = new SingleFlight<Outcome | NotLeader>();
+  readonly #inProgress = new SingleFlight<Outcome | NotLeader>();
 
   constructor(replica: Replica) {
     this.#replica = replica;
@@ -41,10 +45,11 @@ export class GroupService implements GroupRpc {
   write(command: WriteInSession): Promise<Written | NotLeader> {
     const { machine } = this.#replica;
     const known = machine.look(command);
+    // Even a follower can return a stored result, because it's committed and never changes.
     if (known?.kind === 'written' || known?.kind === 'settled') return Promise.resolve(known);
     if (!this.#replica.isLeader) return Promise.resolve(this.#replica.notLeader());
-    const work = this.#underWay.run(operationName(command), () =>
-      this.#unlocked<Written | NotLeader>(
+    const work = this.#inProgress.run(operationName(command), () =>
+      this.#whenUnlocked<Written | NotLeader>(
         () => machine.look(command),
         async () => (await this.#submit(command)) as Written | NotLeader,
       ),
@@ -55,7 +60,8 @@ export class GroupService implements GroupRpc {
   get({ key }: { readonly key: string }): Promise<Read | NotLeader> {
     const { machine } = this.#replica;
     if (!this.#replica.isLeader) return Promise.resolve(this.#replica.notLeader());
-    return this.#unlocked<Read | NotLeader>(
+    return this.#whenUnlocked<Read | NotLeader>(
+      // Reject a key of another shard at once. A value needs `read`, because this leader may have been replaced.
       () => (machine.ownership.served(shardOf(key)) === undefined ? machine.get(key) : undefined),
       async () => (await this.#replica.read(() => machine.get(key))) ?? this.#replica.notLeader(),
     );
@@ -66,10 +72,11 @@ export class GroupService implements GroupRpc {
     const known = transactions.look(command);
     if (known?.kind === 'transacted' || known?.kind === 'settled') return Promise.resolve(known);
     if (!this.#replica.isLeader) return Promise.resolve(this.#replica.notLeader());
-    const work = this.#underWay.run(operationName(command), () =>
-      this.#unlocked<Transacted | Refusal | NotLeader>(
+    const work = this.#inProgress.run(operationName(command), () =>
+      this.#whenUnlocked<Transacted | Refusal | NotLeader>(
         () => {
-          const seen = transactions.look(command) ?? transactions.hindrance(command);
+          const seen = transactions.look(command) ?? transactions.obstacle(command);
+          // An attempt in progress is no reason to reject the request. `#transact` waits for its outcome.
           return seen?.kind === 'begun' ? undefined : seen;
         },
         () => this.#transact(command),
@@ -82,20 +89,20 @@ export class GroupService implements GroupRpc {
     const { changes, machine, isLeader } = this.#replica;
     if (!isLeader) return this.#replica.notLeader();
     const isLocked = (): boolean =>
-      args.parts.some(({ shard, ...part }) => {
-        const participant = machine.ownership.served(shard)?.participant;
-        return participant?.vote(args.id) === undefined && participant?.locks.conflictWith(part) === true;
+      args.parts.some((part) => {
+        const participant = machine.ownership.served(part.shard)?.participant;
+        return participant?.isBlocked(args.id, part) ?? false;
       });
     await changes.until(() => !isLocked(), PREPARE_PATIENCE_MS);
     const command: Prepare = { kind: 'prepare', ...args };
     const shards = args.parts.map(({ shard }) => shard).join('.');
-    const work = this.#underWay.run(`prepare.${nameOf(args.id)}:${shards}`, () => this.#submit(command));
+    const work = this.#inProgress.run(`prepare.${nameOf(args.id)}:${shards}`, () => this.#submit(command));
     return work as Promise<Votes | NotLeader>;
   }
 
   settle(args: SettleArgs): Promise<Told | NotLeader> {
     const command: Settle = { kind: 'settle', ...args };
-    const work = this.#underWay.run(`settle.${nameOf(args.id)}:${args.shards.join('.')}`, () =>
+    const work = this.#inProgress.run(`settle.${nameOf(args.id)}:${args.shards.join('.')}`, () =>
       this.#submit(command),
     );
     return work as Promise<Told | NotLeader>;
@@ -116,7 +123,7 @@ export class GroupService implements GroupRpc {
   async install(arrival: Arrival): Promise<InstallReply | NotLeader> {
     const answer = await this.announce(arrival);
     if (answer.kind === 'elsewhere' || answer.welcome !== 'wanted') return answer;
-    const work = this.#underWay.run(`install.${arrival.shard}.${arrival.hop}`, () =>
+    const work = this.#inProgress.run(`install.${arrival.shard}.${arrival.hop}`, () =>
       this.#submit({ kind: 'install', arrival }),
     );
     return work as Promise<InstallReply | NotLeader>;
@@ -129,8 +136,10 @@ export class GroupService implements GroupRpc {
   /**
    * Runs `work` as soon as this server sees no conflicting lock, or gives up after a timeout. The leader's view may
    * be stale, but in that case it will soon step down and the clerk will try another server.
+   *
+   * @param look returns the reply that this server's state already implies, or `undefined` if `work` should run.
    */
-  async #unlocked<Reply extends { readonly kind: string }>(
+  async #whenUnlocked<Reply extends { readonly kind: string }>(
     look: () => Reply | undefined,
     work: () => Promise<Reply>,
   ): Promise<Reply> {
@@ -140,10 +149,11 @@ export class GroupService implements GroupRpc {
       const seen = look();
       if (seen !== undefined && seen.kind !== 'locked') return seen;
       const reply = seen ?? (await work());
-      const left = deadline - host.clock.now();
-      // Retry only if the lock is in this group. An attempt can also abort because of a lock in another group.
-      if (reply.kind !== 'locked' || left <= 0 || look()?.kind !== 'locked') return reply;
-      await changes.until(() => look()?.kind !== 'locked', left);
+      const remainingMs = deadline - host.clock.now();
+      if (reply.kind !== 'locked' || remainingMs <= 0) return reply;
+      // An attempt can also abort because of a lock in another group. We wouldn't see that lock's release.
+      if (look()?.kind !== 'locked') return reply;
+      await changes.until(() => look()?.kind !== 'locked', remainingMs);
     }
   }
 
@@ -157,6 +167,7 @@ export class GroupService implements GroupRpc {
     const look = () => machine.transactions.look(command);
     while (this.#replica.isLeader) {
       const seen = look();
+      // Neither a result nor an attempt: the attempt was aborted. `locked` makes the clerk back off and retry.
       if (seen === undefined) return { kind: 'locked' };
       if (seen.kind !== 'begun') return seen;
       await changes.until(() => look()?.kind !== 'begun', LOCK_PATIENCE_MS);

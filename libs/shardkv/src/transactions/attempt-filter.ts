@@ -10,7 +10,9 @@ export type StoredAttemptFilter = readonly [upTo: number, open: readonly number[
  * attempt number, and which attempts up to that number are open.
  */
 export class AttemptFilter {
+  /** The highest attempt number that this shard has seen. */
   #upTo = 0;
+  /** The attempts up to that number that may still be unfinished. All others are over. */
   readonly #open = new Set<number>();
 
   admits(number: number): boolean {
@@ -21,18 +23,20 @@ export class AttemptFilter {
    * Records a message about attempt `number`. `open` lists the attempts that were unfinished when the message was
    * sent.
    */
-  hear(number: number, open: readonly number[]): void {
+  observe(number: number, open: readonly number[]): void {
+    // Add only numbers that are new to us. A delayed message must not reopen an attempt that we know is over.
     for (const one of open) if (one > this.#upTo && one <= number) this.#open.add(one);
     if (number > this.#upTo) {
       this.#upTo = number;
       this.#open.add(number);
     }
+    // An earlier attempt that the message doesn't list is over.
     for (const one of this.#open) if (one < number && !open.includes(one)) this.#open.delete(one);
   }
 
   /** Records that attempt `number` has been decided. */
   close(number: number, open: readonly number[]): void {
-    this.hear(number, open);
+    this.observe(number, open);
     this.#open.delete(number);
   }
 

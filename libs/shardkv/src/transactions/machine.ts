@@ -49,13 +49,15 @@ export class TransactionMachine {
   }
 
   /** Returns the reason why an attempt would fail right now, if there is one. */
-  hindrance({ reads, writes }: Pick<TransactInSession, 'reads' | 'writes'>): Refusal | undefined {
+  obstacle({ reads, writes }: Pick<TransactInSession, 'reads' | 'writes'>): Refusal | undefined {
     const { shards } = this.#ownership.configuration;
     for (const part of partsOf(reads, writes)) {
       const shard = this.#ownership.served(part.shard);
       if (shard?.participant.locks.conflictWith(part) === true) return { kind: 'locked' };
-      const isNowhere = shards[part.shard] === NO_GROUP || this.#ownership.isAssigned(part.shard);
-      if (shard === undefined && isNowhere) return { kind: 'awaited' };
+      // Nobody can vote for a shard that is unassigned, or still on its way to this group.
+      const isUnassigned = shards[part.shard] === NO_GROUP;
+      const isIncoming = shard === undefined && this.#ownership.isAssigned(part.shard);
+      if (isUnassigned || isIncoming) return { kind: 'awaited' };
     }
     return undefined;
   }
@@ -64,9 +66,11 @@ export class TransactionMachine {
   transact(command: TransactInSession): Transacted | Begun | Refusal {
     const { clerk, settledBelow, reads, writes } = command;
     const home = this.#ownership.served(command.shard);
-    home?.sessions.touch(clerk, settledBelow);
-    const known = this.look(command) ?? this.hindrance(command);
-    if (known !== undefined || home === undefined) return known ?? this.#ownership.refusal(command.shard);
+    if (home === undefined) return this.#ownership.refusal(command.shard);
+    home.sessions.touch(clerk, settledBelow);
+    const known = this.look(command) ?? this.obstacle(command);
+    if (known !== undefined) return known;
+
     const parts = partsOf(reads, writes);
     const local = this.#local(parts);
     const number = home.coordinator.begin(command);
@@ -74,6 +78,8 @@ export class TransactionMachine {
     const { open } = home.coordinator;
     const votes = local.map(({ part, shard }) => shard.participant.prepare(id, open, part));
     if (local.length < parts.length) return { kind: 'begun', number };
+
+    // All votes are here, so decide in the same log entry. `conclude` stores the outcome that `look` returns.
     const prepared = local.flatMap(({ part }, i) => preparedPart(part, votes[i]));
     this.conclude({ kind: 'conclude', id, outcome: outcomeOf(reads, prepared) });
     return this.look(command) ?? this.#ownership.refusal(command.shard);
@@ -84,10 +90,7 @@ export class TransactionMachine {
    */
   prepare({ id, open, parts }: Prepare): Votes {
     const local = this.#local(parts);
-    const isBusy = local.some(
-      ({ part, shard }) =>
-        shard.participant.vote(id) === undefined && shard.participant.locks.conflictWith(part),
-    );
+    const isBusy = local.some(({ part, shard }) => shard.participant.isBlocked(id, part));
     if (isBusy) return { kind: 'votes', votes: parts.map((): Vote => ({ kind: 'busy' })) };
     const votes = parts.map((part): Vote => {
       const shard = this.#ownership.served(part.shard);
@@ -103,7 +106,8 @@ export class TransactionMachine {
     if (home === undefined || attempt === undefined) return;
     const { clerk, sequence, reads, writes } = attempt.request;
     home.sessions.record(clerk, sequence, outcome);
-    this.#end(home, id, outcome.hasCommitted && writes.length > 0, partsOf(reads, writes));
+    const isApplied = outcome.hasCommitted && writes.length > 0;
+    this.#end(home, id, isApplied, partsOf(reads, writes));
   }
 
   /** Aborts an attempt. Prepared shards in other groups will be notified, or will ask for the outcome. */
@@ -117,18 +121,21 @@ export class TransactionMachine {
 
   /** Aborts the attempts coordinated by outgoing shards, so that participants don't have to wait for the handover. */
   beforeLeaving(next: ShardConfiguration): void {
-    for (const [number, shard] of this.#ownership.leavers(next)) {
+    for (const [number, shard] of this.#ownership.leavingIn(next)) {
       for (const attempt of shard.coordinator.undecided)
         this.abandon({ shard: number, number: attempt.number });
     }
   }
 
+  /** Applies a decision, and returns the shards that got it. The coordinator has to find the others elsewhere. */
   settle({ id, open, shards, isApplied }: Settle): Told {
-    const told = shards.filter((number) => {
+    const told: number[] = [];
+    for (const number of shards) {
       const shard = this.#ownership.held(number);
-      shard?.participant.settle(id, open, isApplied);
-      return shard !== undefined;
-    });
+      if (shard === undefined) continue;
+      shard.participant.settle(id, open, isApplied);
+      told.push(number);
+    }
     return { kind: 'told', shards: told };
   }
 

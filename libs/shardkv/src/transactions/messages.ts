@@ -1,3 +1,15 @@
+/*
+ * The log entries and replies of two-phase commit. An attempt at a transaction takes these steps:
+ *
+ * 1. `transact`: the coordinator numbers the attempt, and prepares the parts in its own group.
+ * 2. `prepare`: each other group locks its keys, and votes.
+ * 3. `conclude` or `abandon`: the coordinator records the outcome, or gives up so that the clerk tries again.
+ * 4. `settle`: each other group applies or drops its writes, and releases its locks.
+ * 5. `finish`: the coordinator forgets a commit that all shards have acknowledged.
+ *
+ * If one group serves all of the shards, the first entry does everything. The reply `settled` has nothing to do
+ * with step 4: it marks a clerk's late duplicate.
+ */
 import type { KvEntry, ShardWrite, TransactionOutcome } from '@lockstep/api';
 import type { OperationId } from '../group/operation.ts';
 import type { Settled } from '../group/operation.ts';
@@ -20,7 +32,7 @@ export interface Part {
 
 /** A shard's reply to a prepare request. */
 export type Vote =
-  /** The part's keys stay locked until the shard learns the decision. */
+  /** The keys stay locked until the shard learns the decision. `holds` is true if every write's version matches. */
   | { readonly kind: 'prepared'; readonly entries: readonly KvEntry[]; readonly holds: boolean }
   /** Another transaction has locked one of the keys. This group has locked nothing for this attempt. */
   | { readonly kind: 'busy' }

@@ -13,6 +13,7 @@ export interface Prepared {
 /** A participant as plain data. */
 export interface StoredParticipant {
   readonly prepared: readonly Prepared[];
+  /** The {@link AttemptFilter} for each coordinator. */
   readonly gates: readonly (readonly [coordinator: number, gate: StoredAttemptFilter])[];
 }
 
@@ -45,12 +46,18 @@ export class Participant {
     return prepared === undefined ? undefined : this.#votePrepared(prepared.part);
   }
 
+  /** Returns true if another transaction's locks keep this part from being prepared. A retry is never blocked. */
+  isBlocked(id: TransactionId, part: Part): boolean {
+    return !this.#prepared.has(nameOf(id)) && this.#locks.conflictWith(part);
+  }
+
+  /** Locks the part's keys and votes. `open` lists the coordinator's unfinished attempts. */
   prepare(id: TransactionId, open: readonly number[], part: Part): Vote {
     const given = this.vote(id);
     if (given !== undefined) return given;
     const filter = this.#filter(id.shard);
     if (!filter.admits(id.number)) return { kind: 'over' };
-    filter.hear(id.number, open);
+    filter.observe(id.number, open);
     if (this.#locks.conflictWith(part)) return { kind: 'busy' };
     this.#locks.acquire(part);
     this.#prepared.set(nameOf(id), { id, part });

@@ -20,6 +20,7 @@ export function partsOf(reads: readonly string[], writes: readonly ShardWrite[])
 export interface PreparedPart {
   readonly part: Part;
   readonly entries: readonly KvEntry[];
+  /** True if every write's version matches. */
   readonly holds: boolean;
 }
 
@@ -39,5 +40,5 @@ export function outcomeOf(reads: readonly string[], prepared: readonly PreparedP
 }
 
 function missing(key: string): never {
-  throw new Error(`no shard has said what ${key} holds`);
+  throw new Error(`no vote has the entry of ${key}`);
 }

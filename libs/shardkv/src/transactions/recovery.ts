@@ -44,9 +44,9 @@ const MAX_PAUSE_MS = 320;
 export class TransactionRecovery {
   readonly #replica: Replica;
   readonly #clients: GroupClients<GroupRpc>;
-  readonly #underWay = new Set<string>();
+  readonly #inProgress = new Set<string>();
   /** For each prepared part, when we first saw it or last asked about it. */
-  #seen = new Map<string, number>();
+  #waitingSince = new Map<string, number>();
 
   constructor(replica: Replica) {
     this.#replica = replica;
@@ -54,28 +54,30 @@ export class TransactionRecovery {
   }
 
   /** Starts any work that isn't running yet. */
-  look(): void {
-    for (const [number, shard] of this.#replica.machine.ownership.all) {
+  startPending(): void {
+    for (const [number, shard] of this.#replica.machine.ownership.unfrozen) {
       for (const attempt of shard.coordinator.undecided) {
         const id = { shard: number, number: attempt.number };
-        this.#begin(nameOf(id), () => this.#coordinate(id, attempt));
+        this.#startOnce(nameOf(id), () => this.#coordinate(id, attempt));
       }
       for (const applied of shard.coordinator.applied) {
         const id = { shard: number, number: applied.number };
-        this.#begin(nameOf(id), () => this.#tell(id, applied));
+        this.#startOnce(nameOf(id), () => this.#announceCommit(id, applied));
       }
     }
-    this.#inquire();
+    this.#askForOverdueDecisions();
   }
 
-  #begin(name: string, work: () => Promise<void>): void {
-    if (this.#underWay.has(name)) return;
-    this.#underWay.add(name);
-    void work().finally(() => this.#underWay.delete(name));
+  /** Starts `work`, unless a task with this name is running. */
+  #startOnce(name: string, work: () => Promise<void>): void {
+    if (this.#inProgress.has(name)) return;
+    this.#inProgress.add(name);
+    void work().finally(() => this.#inProgress.delete(name));
   }
 
   // The coordinator's side.
 
+  /** Collects votes until all shards are prepared, one refuses, or time runs out. Then decides. */
   async #coordinate(id: TransactionId, { number, request }: Undecided): Promise<void> {
     const { host, machine } = this.#replica;
     const parts = partsOf(request.reads, request.writes);
@@ -83,6 +85,7 @@ export class TransactionRecovery {
     const deadline = host.clock.now() + ATTEMPT_MS;
     for (;;) {
       await this.#collect(id, parts, votes);
+      // While we waited, the shard may have left, or another leader may have decided.
       const coordinator = machine.ownership.held(id.shard)?.coordinator;
       if (!this.#replica.isLeader || coordinator?.undecidedAt(number) === undefined) return;
       const given = [...votes.values()];
@@ -105,14 +108,13 @@ export class TransactionRecovery {
     const missing = parts.filter((part) => votes.get(part)?.kind !== 'prepared');
     const { ownership } = this.#replica.machine;
     const open = ownership.held(id.shard)?.coordinator.open ?? [];
+    // Shards in this group may have voted already, in the entry that began the attempt.
     for (const part of missing) {
       const given = ownership.held(part.shard)?.participant.vote(id);
       if (given !== undefined) votes.set(part, given);
     }
-    const byGroup = this.#byOwner(
-      missing.filter((part) => !votes.has(part) || votes.get(part)?.kind === 'away'),
-    );
-    const asking = byGroup.map(async ([client, asked]) => {
+    const toAsk = missing.filter((part) => !votes.has(part) || votes.get(part)?.kind === 'away');
+    const asking = this.#byOwner(toAsk).map(async ([client, asked]) => {
       const reply = await this.#ask<Votes>(
         client,
         (server, options) => server.prepare({ id, open, parts: asked }, options),
@@ -141,7 +143,8 @@ export class TransactionRecovery {
     await this.#settle(id, false, shards);
   }
 
-  async #tell(id: TransactionId, { number, shards }: Applied): Promise<void> {
+  /** Resends a commit until all shards have acknowledged it. Only then may the coordinator forget it. */
+  async #announceCommit(id: TransactionId, { number, shards }: Applied): Promise<void> {
     const missing = new Set(shards);
     for (let failures = 0; missing.size > 0; failures++) {
       for (const shard of await this.#settle(id, true, [...missing])) missing.delete(shard);
@@ -178,27 +181,30 @@ export class TransactionRecovery {
 
   // The participant's side.
 
-  #inquire(): void {
+  /** Asks for the decision on each part that has waited too long. Without that, a lost abort would leave its locks. */
+  #askForOverdueDecisions(): void {
     const now = this.#replica.host.clock.now();
     const seen = new Map<string, number>();
-    for (const [shard, { participant }] of this.#replica.machine.ownership.all) {
+    for (const [shard, { participant }] of this.#replica.machine.ownership.unfrozen) {
       for (const { id } of participant.prepared) {
         const name = `${shard}:${nameOf(id)}`;
-        const since = this.#seen.get(name) ?? now;
+        const since = this.#waitingSince.get(name) ?? now;
         const isDue = now - since >= INQUIRY_MS;
         seen.set(name, isDue ? now : since);
-        if (isDue) this.#begin(name, () => this.#askFor(id, shard));
+        if (isDue) this.#startOnce(name, () => this.#fetchDecision(id, shard));
       }
     }
-    this.#seen = seen;
+    this.#waitingSince = seen;
   }
 
-  async #askFor(id: TransactionId, shard: number): Promise<void> {
+  /** Asks the coordinator for its decision, and applies it to `shard` if there is one. */
+  async #fetchDecision(id: TransactionId, shard: number): Promise<void> {
     const { machine } = this.#replica;
     const [owner] = this.#byOwner([{ shard: id.shard }]);
     if (owner === undefined) return;
+    const [client] = owner;
     const reply = await this.#ask<FateReply | Refusal>(
-      owner[0],
+      client,
       (server, options) => server.fate(id, options),
       () => this.#replica.read(() => machine.transactions.fate(id)),
       undefined,
@@ -212,18 +218,18 @@ export class TransactionRecovery {
   // Contacting groups.
 
   /** Groups items by their shard's owner, with `undefined` for this group. Items in unassigned shards are omitted. */
-  #byOwner<Thing extends { readonly shard: number }>(
-    things: readonly Thing[],
-  ): readonly (readonly [LeaderClient<GroupRpc> | undefined, readonly Thing[]])[] {
+  #byOwner<Item extends { readonly shard: number }>(
+    items: readonly Item[],
+  ): readonly (readonly [LeaderClient<GroupRpc> | undefined, readonly Item[]])[] {
     const { ownership } = this.#replica.machine;
-    const groups = new Map<LeaderClient<GroupRpc> | undefined, Thing[]>();
-    for (const thing of things) {
-      const isHere = ownership.isAssigned(thing.shard) || ownership.held(thing.shard) !== undefined;
-      const client = isHere ? undefined : this.#clients.to(ownership.configuration, thing.shard);
+    const groups = new Map<LeaderClient<GroupRpc> | undefined, Item[]>();
+    for (const item of items) {
+      const isHere = ownership.isAssigned(item.shard) || ownership.held(item.shard) !== undefined;
+      const client = isHere ? undefined : this.#clients.to(ownership.configuration, item.shard);
       if (!isHere && client === undefined) continue;
       const known = groups.get(client);
-      if (known === undefined) groups.set(client, [thing]);
-      else known.push(thing);
+      if (known === undefined) groups.set(client, [item]);
+      else known.push(item);
     }
     return [...groups];
   }
@@ -231,17 +237,19 @@ export class TransactionRecovery {
   /**
    * Sends a request to another group, trying its servers in turn, or handles it locally.
    *
-   * @param awaited the shard that the request waits for, if the caller repeats the request until it succeeds.
+   * @param client the other group, or `undefined` to call `locally`.
+   * @param awaited the shard that the request waits for, if the caller repeats the request until it succeeds. Such
+   * calls are rate-limited.
    */
   async #ask<Reply extends { readonly kind: string }>(
     client: LeaderClient<GroupRpc> | undefined,
     request: (server: Client<GroupRpc>, options: CallOptions) => Promise<Reply | NotLeader>,
-    own: () => Promise<Reply | undefined>,
+    locally: () => Promise<Reply | undefined>,
     timeoutMs?: number,
     awaited?: number,
   ): Promise<Reply | undefined> {
     const { retries } = this.#replica;
-    if (client === undefined) return own();
+    if (client === undefined) return locally();
     for (let attempt = 0; attempt < client.length; attempt++) {
       if (awaited !== undefined && !retries.admits(awaited)) await retries.turn(awaited);
       const reply = await client.attempt<Reply>(request, timeoutMs);
