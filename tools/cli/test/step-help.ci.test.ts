@@ -166,6 +166,9 @@ test("a report has the code's last prints as text, but not the log of the layer 
 
 test('the report on a stall quotes the line that threw a swallowed error', async () => {
   const work = await workAt('raft', '2');
-  work.edit('await peer.appendEntries(args)', 'await (async () => peer.appendEntries(args.no.field))()');
-  expect(await work.run('--step 1')).toMatch(/caught TypeError[^│]* \d+ │ .*args\.no\.field/);
+  work.edit(
+    'await peer.appendEntries(args).catch(ignoreRpcError)',
+    'await (async () => peer.appendEntries(args.no.field))().catch(() => undefined)',
+  );
+  expect(await work.run('--step 1')).toMatch(/caught TypeError[^│]* mine\/raft\.ts:\d+ │ .*args\.no\.field/);
 });
