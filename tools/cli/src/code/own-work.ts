@@ -10,6 +10,7 @@ import {
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { isLabInGo } from '../labs/go-course.ts';
 import { readFiles, readText } from '../system/read-files.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { ownCommand } from '../terminal/shell.ts';
@@ -141,6 +142,11 @@ export function findOwnWork(lab: LabInfo): string | undefined {
 export function ownWork(lab: LabInfo, option = '--impl'): string {
   const found = findOwnWork(lab);
   if (found !== undefined) return found;
+  if (lab.course !== undefined && isLabInGo(lab.id, [lab.course]))
+    throw new UsageError(
+      `There is no Go code here or in src. Copy MIT's skeleton into the course's folder as src, or use ${option} ` +
+        'to name another folder.',
+    );
   throw new UsageError(
     `There is no ${lab.entry} here, in ${workFolder(lab)} or in src. Run "${ownCommand()} new ${lab.id}" ` +
       `to create one, or use ${option} to name another folder.`,

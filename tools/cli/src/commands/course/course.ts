@@ -15,6 +15,7 @@ import { lockFileOf, readLock, writeLock } from '../../grading/lock-file.ts';
 import { withStandIns } from '../../grading/own-layers.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { findLab } from '../../labs/choose.ts';
+import { isLabInGo } from '../../labs/go-course.ts';
 import { importedLabs } from '../../labs/imported-labs.ts';
 import { COURSE_MISTAKES, readMistakes } from '../../labs/mistakes.ts';
 import { chooseParts, releasedDiffs, releasedIn, type ReleasedParts } from '../../labs/solutions.ts';
@@ -44,7 +45,7 @@ import { ORIGINALS, publishedIn, readPrevious, type Previous } from './previous.
 import { reportCourse, reportReleases, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
 import { startersOf } from './starters.ts';
 import { refusePrivateFiles, termsOf } from './terms.ts';
-import { manifestText, projectTexts } from './texts.ts';
+import { courseTexts, manifestText } from './texts.ts';
 import { withUngradedTests } from './whole-lab.ts';
 
 /** The options of `lockstep course`. */
@@ -94,7 +95,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   };
   warnOfReferences(io, edition, given, previous);
   const handouts = handoutsOf(labs, edition, terms);
-  const update = planUpdate(target, previous.texts, new Map([...projectTexts(labs, terms), ...handouts]));
+  const update = planUpdate(target, previous.texts, courseTexts(labs, terms, handouts, previous.texts));
   const texts = new Map([
     ...handouts,
     ...startersOf(io, target, labs, previous),
@@ -109,7 +110,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   if (IS_CHECKOUT) makePrograms(io);
   const tarball = await packEdition(REPO_ROOT, { ...edition, texts }, join(target, 'lockstep'));
   const writes = new Map(update.writes);
-  for (const lab of labs.filter((one) => !previous.labs.includes(one)))
+  for (const lab of labs.filter((one) => !previous.labs.includes(one) && !isLabInGo(one.id, terms.values())))
     for (const [name, text] of Object.entries({
       ...withSettings(starterFiles(io, lab)),
       ...vitestFiles(lab),
@@ -222,7 +223,7 @@ function chooseLabs(
   if (read?.assignments !== undefined) named.push(...releasedLabs(all, read.assignments));
   if (isNew && named.length === 0) return [...all];
   // The order stays the same, so that an update only appends to the README's table.
-  const order = [...(previous.texts.get('README.md') ?? '').matchAll(/\(labs\/([\w-]+)\/README/g)];
+  const order = [...(previous.texts.get('README.md') ?? '').matchAll(/\(labs\/([\w-]+)\/(?:README|go)/g)];
   const listed = order.flatMap(([, id]) => previous.labs.filter((lab) => lab.id === id));
   return [...new Set([...listed, ...previous.labs, ...named])];
 }

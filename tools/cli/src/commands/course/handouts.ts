@@ -117,7 +117,7 @@ function withStandIn(text: string, [id, own]: readonly [string, string]): string
 }
 
 /** Returns the rules that only some assignments have, and then the table of assignments. */
-function assignmentsText(terms: CourseTerms | undefined, say: HandoutSetting['say']): string {
+export function assignmentsText(terms: CourseTerms | undefined, say: HandoutSetting['say']): string {
   if (terms?.assignments === undefined) return '';
   const rules = terms.assignments.flatMap(({ assignment, rules: own }) =>
     own.flatMap((rule) => (terms.rules.includes(rule) ? [] : `- \`${assignment}\`: ${say(rule)}`)),

@@ -1,0 +1,33 @@
+/* Which labs of a course its students write in Go, and where. */
+import type { CourseTerms } from '@lockstep/test-harness/runner';
+
+/** The packages that students edit in MIT's skeleton. A lab's first row that isn't newer than the edition applies. */
+const PACKAGES: readonly (readonly [lab: string, fromYear: number, packages: readonly string[]])[] = [
+  ['mapreduce', 2020, ['mr']],
+  ['raft', 2025, ['raft1']],
+  ['raft', 2016, ['raft']],
+  ['kv', 2025, ['kvsrv1', 'kvraft1']],
+  ['kv', 2024, ['kvsrv', 'kvraft']],
+  ['kv', 2016, ['kvraft']],
+  ['shardkv', 2025, ['shardkv1']],
+  ['shardkv', 2021, ['shardctrler', 'shardkv']],
+  ['shardkv', 2016, ['shardmaster', 'shardkv']],
+];
+
+/** Returns a course's `goEdition`, given the terms of its labs. */
+export function goEditionOf(terms: Iterable<CourseTerms>): string | undefined {
+  return [...terms].map(({ scoring }) => scoring?.goEdition).find((edition) => edition !== undefined);
+}
+
+/** Lists the folders with a student's Go code for a lab. There are none if the edition lacks that lab. */
+export function goFolders(lab: string, edition: string): string[] {
+  const year = Number.parseInt(edition, 10);
+  const [, , packages = []] = PACKAGES.find(([id, fromYear]) => id === lab && fromYear <= year) ?? [];
+  return packages.map((name) => `src/${name}`);
+}
+
+/** Reports whether the students of a course with these terms write a lab in Go. */
+export function isLabInGo(lab: string, terms: Iterable<CourseTerms>): boolean {
+  const edition = goEditionOf(terms);
+  return edition !== undefined && goFolders(lab, edition).length > 0;
+}
