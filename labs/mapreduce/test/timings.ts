@@ -14,11 +14,11 @@ function retries(coordinatorMs: number, fetchMs: number): NonNullable<Tuning['ch
 export const TIMINGS: readonly SweepPoint[] = [
   {
     name: 'frequent heartbeats and short lines',
-    constants: { HEARTBEATS_PER_TIMEOUT: 8, HEARTBEATS_TO_DEATH: 8, LINE_VALUES: 16, KEYS_BETWEEN_LOOKS: 1 },
+    constants: { HEARTBEATS_PER_TIMEOUT: 8, HEARTBEATS_TO_DEATH: 8, LINE_VALUES: 16, KEYS_BETWEEN_CHECKS: 1 },
   },
   {
     name: 'slow retries',
-    constants: { NEXT_TIMEOUT_MS: 2_500, RECORDS_BETWEEN_LOOKS: 100_000 },
+    constants: { NEXT_TIMEOUT_MS: 2_500, RECORDS_BETWEEN_CHECKS: 100_000 },
     changes: retries(400, 200),
   },
   { name: 'quick retries', impl, constants: { RETRY_MS: 100 } },

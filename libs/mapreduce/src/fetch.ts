@@ -1,7 +1,7 @@
 import { FileError, RpcError } from '@lockstep/api';
 import type { FileStore, Host, NodeId } from '@lockstep/api';
 import { OutputLost } from './errors.ts';
-import type { Lease } from './lease.ts';
+import type { Cancellation } from './cancellation.ts';
 import type { FetchArgs, FetchReply, ReduceAssignment, Source, WorkerRpc } from './messages.ts';
 import type { Fetch } from './reduce-task.ts';
 
@@ -27,26 +27,25 @@ export function makeFetch(
   host: Host,
   local: FileStore,
   assignment: ReduceAssignment,
-  patienceMs: number,
-  lease: Lease,
+  workerTimeoutMs: number,
+  cancellation: Cancellation,
 ): Fetch {
   const lost = ({ node }: Source, unreachable?: NodeId): OutputLost => {
-    const there = assignment.sources.filter((source) => source.node === node);
-    return new OutputLost(
-      there.map(({ map, attempt }) => ({ task: map, attempt })),
-      unreachable,
-    );
+    const onThatNode = assignment.sources.filter((source) => source.node === node);
+    const maps = onThatNode.map(({ map, attempt }) => ({ task: map, attempt }));
+    return new OutputLost(maps, unreachable);
   };
   const ask = (source: Source, args: FetchArgs, timeoutMs: number): Promise<FetchReply> =>
     source.node === host.id
       ? serveFetch(local, args)
       : host.peer<WorkerRpc>(source.node).fetch(args, { timeoutMs });
   return async (source, offset, length) => {
-    const deadline = host.clock.now() + patienceMs;
+    const deadline = host.clock.now() + workerTimeoutMs;
     for (;;) {
-      lease.check();
+      cancellation.check();
       try {
-        const { bytes } = await ask(source, { file: source.file, offset, length }, patienceMs);
+        const { bytes } = await ask(source, { file: source.file, offset, length }, workerTimeoutMs);
+        // The worker replied, but no longer has the data, so retrying can't help.
         if (bytes === undefined || bytes.length < length) throw lost(source);
         return bytes;
       } catch (error) {

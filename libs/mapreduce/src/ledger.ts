@@ -7,10 +7,10 @@ import type {
   MappedReport,
   ReducedReport,
   Report,
+  Source,
 } from './messages.ts';
 import { sourcesOf } from './sources.ts';
 import type { MapOutput } from './sources.ts';
-import type { Source } from './messages.ts';
 import type { Split } from './splits.ts';
 import { addUp } from './tally.ts';
 import { Phase } from './tasks.ts';
@@ -72,14 +72,12 @@ export class Ledger {
 
   /** Returns the current locations of a reduce task's input. */
   sources(reduce: Task): Source[] {
-    return sourcesOf(
-      reduce.index,
-      this.#maps.tasks.flatMap(({ output }) => (output === undefined ? [] : [output])),
-    );
+    const outputs = this.#maps.tasks.flatMap(({ output }) => (output === undefined ? [] : [output]));
+    return sourcesOf(reduce.index, outputs);
   }
 
   /** Applies a worker's report. */
-  settle(report: Report, worker: NodeId, now: number): void {
+  applyReport(report: Report, worker: NodeId, now: number): void {
     switch (report.kind) {
       case 'mapped':
         return this.#mapped(report, worker, now);
@@ -111,18 +109,21 @@ export class Ledger {
    * Handles a machine that appears to have failed. Its running tasks become idle again, and so do the map tasks whose
    * output was on its disk. Committed reduce outputs are safe in the shared file system (paper §3.3).
    */
-  lose(worker: NodeId): void {
-    this.free(worker);
+  loseWorker(worker: NodeId): void {
+    this.endAttemptsOf(worker);
+    // Workers go silent when they exit. That mustn't reopen the tasks of a job that is over.
     if (this.isOver) return;
     for (const task of this.#maps.tasks) if (task.output?.node === worker) this.#maps.undo(task);
   }
 
   /** Records that a worker isn't running any task. */
-  free(worker: NodeId): void {
+  endAttemptsOf(worker: NodeId): void {
     for (const { tasks } of [this.#maps, this.#reduces]) {
       for (const { attempts } of tasks) {
         if (attempts.size === 0) continue;
-        for (const { id, worker: at } of attempts.values()) if (at === worker) attempts.delete(id);
+        for (const attempt of attempts.values()) {
+          if (attempt.worker === worker) attempts.delete(attempt.id);
+        }
       }
     }
   }
@@ -135,7 +136,7 @@ export class Ledger {
   progress(workers: number): JobProgress {
     const tallies = [this.#maps.tally, this.#reduces.tally];
     return {
-      state: this.#failure !== undefined ? 'failed' : this.#reduces.isDone ? 'succeeded' : 'running',
+      state: this.#state(),
       ...(this.#failure === undefined ? {} : { failure: this.#failure }),
       map: this.#maps.progress(),
       reduce: this.#reduces.progress(),
@@ -144,6 +145,11 @@ export class Ledger {
       skipped: tallies.reduce((sum, { skipped }) => sum + skipped, 0),
       workers,
     };
+  }
+
+  #state(): JobProgress['state'] {
+    if (this.#failure !== undefined) return 'failed';
+    return this.#reduces.isDone ? 'succeeded' : 'running';
   }
 
   #bytesOf(map: number): number {
@@ -161,7 +167,10 @@ export class Ledger {
     now: number,
   ): void {
     const task = this.#maps.tasks[index];
-    if (task === undefined || !this.#maps.complete(task, attempt, { counters, skipped }, now)) return;
+    if (task === undefined) return;
+    // Reduce tasks may already be reading the first attempt's output, so a later one doesn't replace it (paper §3.3).
+    const isFirst = this.#maps.complete(task, attempt, { counters, skipped }, now);
+    if (!isFirst) return;
     const output: MapOutput = { task: index, attempt, node, file, runs };
     task.output = output;
   }
@@ -173,12 +182,9 @@ export class Ledger {
 
   #failed(report: FailedReport): void {
     const task = this.#end(report.phase, report);
-    if (task === undefined || !task.failed(report, this.#options.skipBadRecords)) return;
-    const on =
-      report.record === undefined
-        ? ''
-        : ` on ${typeof report.record === 'number' ? 'record' : 'key'} ${report.record}`;
-    this.fail(`${report.phase} task ${report.task} failed too often${on}: ${report.message}`);
+    if (task === undefined) return;
+    const isFatal = task.failed(report, this.#options.skipBadRecords);
+    if (isFatal) this.fail(describeFailure(report));
   }
 
   #lost(report: LostReport): void {
@@ -203,4 +209,11 @@ export class Ledger {
     task?.attempts.delete(attempt);
     return task?.isDone === true ? undefined : task;
   }
+}
+
+function describeFailure({ phase, task, record, message }: FailedReport): string {
+  const what = `${phase} task ${task} failed too often`;
+  if (record === undefined) return `${what}: ${message}`;
+  const noun = typeof record === 'number' ? 'record' : 'key';
+  return `${what} on ${noun} ${record}: ${message}`;
 }

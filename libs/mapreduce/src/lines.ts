@@ -13,25 +13,34 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 export async function* readLines(shared: FileStore, split: Split): AsyncGenerator<string[], void> {
   // Start one byte early. If that byte is a newline, a line starts exactly at the split.
   let position = Math.max(0, split.start - 1);
+  // False while we skip the rest of a line that belongs to the previous split.
   let isInside = split.start === 0;
+  // The bytes of a line that continues in the next block.
   let parts: Uint8Array[] = [];
-  let upcoming = ahead(shared.read(split.path, position, shared.blockBytes));
+  let upcoming = prefetch(shared.read(split.path, position, shared.blockBytes));
   for (;;) {
     let block = await upcoming;
     if (block.length === 0) break;
     const blockStart = position;
     position += block.length;
-    // The end of the split's last line, if it's in this block.
-    const lastEnd =
-      position < split.end ? -1 : block.indexOf(LINE_END, Math.max(0, split.end - 1 - blockStart));
-    if (lastEnd < 0) upcoming = ahead(shared.read(split.path, position, shared.blockBytes));
-    else block = block.subarray(0, lastEnd + 1);
+
+    // The split's last line ends at the first newline at or after its last byte. Cut the block off there.
+    const lastByte = split.end - 1 - blockStart;
+    const splitEnd = lastByte < block.length ? block.indexOf(LINE_END, Math.max(0, lastByte)) : -1;
+    const isLastBlock = splitEnd >= 0;
+    if (isLastBlock) block = block.subarray(0, splitEnd + 1);
+    else upcoming = prefetch(shared.read(split.path, position, shared.blockBytes));
+
     if (!isInside) {
-      const firstEnd = block.indexOf(LINE_END);
-      if (blockStart + firstEnd >= split.end - 1) return;
-      isInside = firstEnd >= 0;
-      block = isInside ? block.subarray(firstEnd + 1) : block.subarray(block.length);
+      const skippedEnd = block.indexOf(LINE_END);
+      // The previous split's line covers this whole split, so no line starts in it.
+      if (skippedEnd >= lastByte) return;
+      if (skippedEnd < 0) continue;
+      isInside = true;
+      block = block.subarray(skippedEnd + 1);
     }
+
+    // A block can end in the middle of a character, so decode only whole lines.
     const lastLineEnd = block.lastIndexOf(LINE_END);
     if (lastLineEnd < 0) {
       if (block.length > 0) parts.push(block);
@@ -39,15 +48,16 @@ export async function* readLines(shared: FileStore, split: Split): AsyncGenerato
     }
     parts.push(block.subarray(0, lastLineEnd));
     yield decoder.decode(join(parts)).split('\n');
-    if (lastEnd >= 0) return;
-    parts = lastLineEnd + 1 < block.length ? [block.subarray(lastLineEnd + 1)] : [];
+    if (isLastBlock) return;
+    const remainder = block.subarray(lastLineEnd + 1);
+    parts = remainder.length > 0 ? [remainder] : [];
   }
   // The file doesn't end with a newline.
   if (parts.length > 0) yield decoder.decode(join(parts)).split('\n');
 }
 
 /** Marks a read as a prefetch. If nobody awaits it, its failure is ignored. */
-export function ahead<T>(reading: Promise<T>): Promise<T> {
+export function prefetch<T>(reading: Promise<T>): Promise<T> {
   reading.catch(() => {});
   return reading;
 }

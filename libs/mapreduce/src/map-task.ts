@@ -1,6 +1,6 @@
 import type { Application, FileStore, Json, WorkerDeps } from '@lockstep/api';
 import { ApplicationFailed, guarded } from './errors.ts';
-import type { Lease } from './lease.ts';
+import type { Cancellation } from './cancellation.ts';
 import { readLines } from './lines.ts';
 import { byCodeUnits } from './merge.ts';
 import type { MapAssignment, MappedReport, RunIndex } from './messages.ts';
@@ -13,7 +13,7 @@ import { AttemptTally } from './tally.ts';
 const DEFAULT_MEMORY_BYTES = 64 * 1_048_576;
 
 /** How many records a task maps between checks that it is still needed. */
-const RECORDS_BETWEEN_LOOKS = 256;
+const RECORDS_BETWEEN_CHECKS = 256;
 
 /**
  * Runs a map task (paper §3.1, steps 3 and 4). It passes each record in the split to the application and buffers the
@@ -43,20 +43,21 @@ export class MapTask {
   }
 
   /** @throws {@link ApplicationFailed}, {@link Abandoned}, or an error from a file store. */
-  async run(lease: Lease): Promise<MappedReport> {
+  async run(cancellation: Cancellation): Promise<MappedReport> {
     const { split, task, attempt } = this.#assignment;
     let first = 0;
     for await (const lines of readLines(this.#shared, split)) {
-      lease.check();
-      await this.#mapLines(lines, first, lease);
+      cancellation.check();
+      await this.#mapLines(lines, first, cancellation);
       first += lines.length;
     }
     if (!this.#buffer.isEmpty) await this.#spill();
-    lease.check();
+    cancellation.check();
     return { kind: 'mapped', task, attempt, file: this.#file, runs: this.#runs, ...this.#tally.result() };
   }
 
-  async #mapLines(lines: readonly string[], first: number, lease: Lease): Promise<void> {
+  /** Maps a batch of lines. `first` is the first line's record number in the split. */
+  async #mapLines(lines: readonly string[], first: number, cancellation: Cancellation): Promise<void> {
     const app = this.#app;
     const buffer = this.#buffer;
     const skip = new Set(this.#assignment.skip);
@@ -68,17 +69,19 @@ export class MapTask {
         continue;
       }
       try {
+        // Most applications are synchronous, and an `await` for each line would slow them down.
         const pending = app.map(lines[i] ?? '', context);
         if (pending !== undefined) await pending;
       } catch (error) {
         throw new ApplicationFailed(error, first + i);
       }
-      if (i % RECORDS_BETWEEN_LOOKS > 0 && buffer.bytes < this.#memoryBytes) continue;
-      lease.check();
-      if (buffer.bytes >= this.#memoryBytes) await this.#spill();
+      const isFull = buffer.bytes >= this.#memoryBytes;
+      if (isFull || i % RECORDS_BETWEEN_CHECKS === 0) cancellation.check();
+      if (isFull) await this.#spill();
     }
   }
 
+  /** Empties the buffer into one run on the local disk. */
   async #spill(): Promise<void> {
     const groups = guarded(() => this.#buffer.take());
     const partitions = guarded(() => this.#partition([...groups.keys()]));

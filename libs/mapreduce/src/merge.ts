@@ -13,6 +13,7 @@ export const byCodeUnits: Compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
  */
 export class Merge {
   readonly #compare: Compare;
+  /** A binary heap by current key. The children of position `i` are at `2i + 1` and `2i + 2`. */
   readonly #heap: RunCursor[] = [];
 
   constructor(compare: Compare) {
@@ -36,6 +37,7 @@ export class Merge {
     for (;;) {
       const [cursor] = this.#heap;
       if (cursor === undefined || cursor.key !== key) return undefined;
+      // A spread is faster. It's safe here, because a run stores a long list of values in several short groups.
       if (values.length === 0) values.push(...cursor.values);
       else for (const value of cursor.values) values.push(value);
       if (cursor.advance()) this.#sink(0);
@@ -43,9 +45,11 @@ export class Merge {
     }
   }
 
+  /** Continues `take` once the cursor at the top of the heap has loaded its next block, or has ended. */
   async #refill(cursor: RunCursor, key: string | undefined, values: Json[]): Promise<void> {
     const hasMore = await cursor.fill();
     if (!hasMore) {
+      // Remove the top of the heap by moving the last cursor there.
       const last = this.#heap.pop();
       if (last !== undefined && last !== cursor) this.#heap[0] = last;
     }
@@ -64,18 +68,21 @@ export class Merge {
     }
   }
 
+  /** Moves a cursor down the heap until neither child has a smaller key. */
   #sink(from: number): void {
     const { length } = this.#heap;
     for (let at = from; ;) {
       const left = 2 * at + 1;
       if (left >= length) return;
-      const least = left + 1 < length && this.#order(left + 1, left) < 0 ? left + 1 : left;
+      const right = left + 1;
+      const least = right < length && this.#order(right, left) < 0 ? right : left;
       if (this.#order(least, at) >= 0) return;
       this.#swap(at, least);
       at = least;
     }
   }
 
+  /** Compares the keys of the cursors at two positions. */
   #order(a: number, b: number): number {
     const [left, right] = [this.#heap[a], this.#heap[b]];
     return left === undefined || right === undefined ? 0 : this.#compare(left.key, right.key);

@@ -39,7 +39,7 @@ export type Assignment =
   | { readonly kind: 'wait' }
   /** The coordinator has restarted, and needs to know which map outputs the worker has. */
   | { readonly kind: 'recall' }
-  /** The coordinator thinks that this boot of the worker has ended. The worker must pick a new name and ask again. */
+  /** The coordinator thinks that this boot has ended. The worker must pick a new incarnation and ask again. */
   | { readonly kind: 'rename' }
   | { readonly kind: 'exit' };
 

@@ -4,7 +4,7 @@ import type { Application, Json } from '@lockstep/api';
  * How many values a key can hold before the combiner merges them. This is small enough to fit in the CPU cache. It's
  * also large enough that we don't call a list-merging combiner for every value.
  */
-const ROOM = 4;
+const SLOTS_PER_KEY = 4;
 
 /** The approximate memory overhead of a key, and the size of a number. */
 const KEY_BYTES = 128;
@@ -83,25 +83,25 @@ class Lists implements Groups {
 class CombinedValues implements Groups {
   bytes = 0;
   readonly #app: Application;
-  readonly #mostKept: number;
-  /** The position of each key's first value. */
+  readonly #maxKeptKeys: number;
+  /** Each key owns `SLOTS_PER_KEY` consecutive slots of `#values`. This maps it to the first one. */
   #places = new Map<string, number>();
   #values: Json[] = [];
-  /** The number of values for each key. It's 0 for a key that is left over from an earlier task. */
+  /** How many slots each key uses, in the order of `#places`. A key left over from an earlier task uses none. */
   #counts: number[] = [];
 
   constructor(app: Application, memoryBytes: number) {
     this.#app = app;
-    this.#mostKept = (memoryBytes * KEPT_SHARE) / KEY_BYTES;
+    this.#maxKeptKeys = (memoryBytes * KEPT_SHARE) / KEY_BYTES;
   }
 
   add(key: string, value: Json): void {
     const place = this.#places.get(key);
     if (place === undefined) return this.#addKey(key, value);
-    const group = place / ROOM;
+    const group = place / SLOTS_PER_KEY;
     let count = this.#counts[group] ?? 0;
     if (count === 0) this.bytes += sizeOfKey(key);
-    if (count === ROOM) {
+    if (count === SLOTS_PER_KEY) {
       this.#combine(key, place, count);
       count = 1;
     }
@@ -113,7 +113,7 @@ class CombinedValues implements Groups {
   take(): Map<string, Json[]> {
     const groups = new Map<string, Json[]>();
     for (const [key, place] of this.#places) {
-      const count = this.#counts[place / ROOM] ?? 0;
+      const count = this.#counts[place / SLOTS_PER_KEY] ?? 0;
       if (count === 0) continue;
       if (count > 1) this.#combine(key, place, count);
       groups.set(key, [this.#values[place] ?? null]);
@@ -128,7 +128,7 @@ class CombinedValues implements Groups {
    * looking one up.
    */
   #empty(): void {
-    if (this.#places.size <= this.#mostKept) {
+    if (this.#places.size <= this.#maxKeptKeys) {
       this.#values.fill(0);
       this.#counts.fill(0);
       return;
@@ -142,7 +142,7 @@ class CombinedValues implements Groups {
     const place = this.#values.length;
     this.#places.set(ownKey(key), place);
     this.#values.push(keep(value));
-    for (let i = 1; i < ROOM; i++) this.#values.push(0);
+    for (let i = 1; i < SLOTS_PER_KEY; i++) this.#values.push(0);
     this.#counts.push(1);
     this.bytes += sizeOfKey(key) + sizeOf(value);
   }

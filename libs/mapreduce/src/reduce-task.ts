@@ -1,7 +1,7 @@
 import { FileError, outputPath } from '@lockstep/api';
 import type { Application, Json, WorkerDeps } from '@lockstep/api';
 import { ApplicationFailed, guarded } from './errors.ts';
-import type { Lease } from './lease.ts';
+import type { Cancellation } from './cancellation.ts';
 import { byCodeUnits, Merge } from './merge.ts';
 import type { ReduceAssignment, ReducedReport, Source } from './messages.ts';
 import { RunCursor, TextWriter } from './runs.ts';
@@ -11,10 +11,10 @@ import { AttemptTally } from './tally.ts';
 const DEFAULT_MEMORY_BYTES = 64 * 1_048_576;
 
 /** The minimum size of a fetch, no matter how many runs there are. */
-const LEAST_FETCH_BYTES = 16_384;
+const MIN_FETCH_BYTES = 16_384;
 
 /** How many keys a task reduces between checks that it is still needed. */
-const KEYS_BETWEEN_LOOKS = 256;
+const KEYS_BETWEEN_CHECKS = 256;
 
 /** Fetches bytes of a map task's output, whether local or remote. */
 export type Fetch = (source: Source, offset: number, length: number) => Promise<Uint8Array>;
@@ -41,7 +41,7 @@ export class ReduceTask {
   }
 
   /** @throws {@link ApplicationFailed}, {@link Abandoned}, {@link OutputLost}, or an error from a file store. */
-  async run(lease: Lease): Promise<ReducedReport> {
+  async run(cancellation: Cancellation): Promise<ReducedReport> {
     const { task, attempt, output } = this.#assignment;
     const { shared } = this.#deps;
     try {
@@ -50,8 +50,8 @@ export class ReduceTask {
         app.compare === undefined ? byCodeUnits : (a, b) => guarded(() => app.compare?.(a, b) ?? 0),
       );
       await merge.open(this.#cursors());
-      await this.#reduceAll(merge, lease);
-      lease.check();
+      await this.#reduceAll(merge, cancellation);
+      cancellation.check();
       await shared.rename(this.#temporary, outputPath(output, task));
     } catch (error) {
       await shared.remove(this.#temporary);
@@ -61,7 +61,7 @@ export class ReduceTask {
     return { kind: 'reduced', task, attempt, ...this.#tally.result() };
   }
 
-  async #reduceAll(merge: Merge, lease: Lease): Promise<void> {
+  async #reduceAll(merge: Merge, cancellation: Cancellation): Promise<void> {
     const app = this.#app;
     const skip = new Set(this.#assignment.skip);
     const writer = new TextWriter(this.#deps.shared, this.#temporary);
@@ -69,9 +69,10 @@ export class ReduceTask {
     let keys = 0;
     for (let key = merge.key; key !== undefined; key = merge.key) {
       const values: Json[] = [];
+      // `take` and `reduce` rarely have to wait, and an `await` for each key would slow them down.
       const fetching = merge.take(values);
       if (fetching !== undefined) await fetching;
-      if (keys++ % KEYS_BETWEEN_LOOKS === 0) lease.check();
+      if (keys++ % KEYS_BETWEEN_CHECKS === 0) cancellation.check();
       if (skip.has(key)) {
         this.#tally.skipped++;
         continue;
@@ -87,13 +88,14 @@ export class ReduceTask {
     await writer.flush();
   }
 
+  /** Returns a cursor for each run. The memory limit is divided among them. */
   #cursors(): RunCursor[] {
     const { sources } = this.#assignment;
     const { local, memoryBytes = DEFAULT_MEMORY_BYTES } = this.#deps;
     const runs = sources.reduce((sum, { ranges }) => sum + ranges.length, 0);
     // Each run needs two blocks: the current one and the prefetched one.
     const share = Math.floor(memoryBytes / Math.max(1, 2 * runs));
-    const blockBytes = Math.min(local.blockBytes, Math.max(LEAST_FETCH_BYTES, share));
+    const blockBytes = Math.min(local.blockBytes, Math.max(MIN_FETCH_BYTES, share));
     return sources.flatMap((source) =>
       source.ranges.map(
         (range) => new RunCursor((offset, length) => this.#fetch(source, offset, length), range, blockBytes),

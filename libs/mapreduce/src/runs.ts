@@ -1,5 +1,5 @@
 import type { FileStore, Json } from '@lockstep/api';
-import { ahead, join } from './lines.ts';
+import { prefetch, join } from './lines.ts';
 import type { RunIndex } from './messages.ts';
 
 /*
@@ -12,7 +12,7 @@ import type { RunIndex } from './messages.ts';
 const LINE_CHARACTERS = 16_384;
 const LINE_VALUES = 2_048;
 
-const FRAME_END = 0x0a;
+const LINE_END = 0x0a;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -58,6 +58,7 @@ export class TextWriter {
     this.#characters = 0;
     const { blockBytes } = this.#store;
     const appends: Promise<void>[] = [];
+    // Append at least once, even without bytes, because that creates the file.
     for (let at = 0; at === 0 || at < bytes.length; at += blockBytes) {
       appends.push(this.#store.append(this.#path, bytes.subarray(at, at + blockBytes)));
     }
@@ -74,6 +75,7 @@ export async function writeRun(
 ): Promise<RunIndex> {
   const index: number[] = [];
   for (const keys of partitions) {
+    // `written` counts only flushed bytes.
     await writer.flush();
     index.push(writer.written);
     for (const frame of frames(keys, groups)) {
@@ -124,8 +126,10 @@ export class RunCursor {
   readonly #end: number;
   readonly #blockBytes: number;
   #offset: number;
+  /** The prefetched block. */
   #upcoming: Promise<Uint8Array> | undefined;
-  #rest: Uint8Array[] = [];
+  #partialLine: Uint8Array[] = [];
+  /** The loaded groups, and the position of the next key among them. */
   #frame: Frame = [];
   #position = 0;
 
@@ -154,22 +158,23 @@ export class RunCursor {
     while (this.#upcoming !== undefined || this.#offset < this.#end) {
       const block = await (this.#upcoming ?? this.#next());
       this.#upcoming = this.#offset < this.#end ? this.#next() : undefined;
-      const lastEnd = block.lastIndexOf(FRAME_END);
+      const lastEnd = block.lastIndexOf(LINE_END);
       if (lastEnd < 0) {
-        this.#rest.push(block);
+        this.#partialLine.push(block);
         continue;
       }
-      this.#rest.push(block.subarray(0, lastEnd));
-      this.#parse(decoder.decode(join(this.#rest)));
-      this.#rest = [block.subarray(lastEnd + 1)];
+      this.#partialLine.push(block.subarray(0, lastEnd));
+      this.#parse(decoder.decode(join(this.#partialLine)));
+      this.#partialLine = [block.subarray(lastEnd + 1)];
       return this.advance();
     }
     return false;
   }
 
+  /** Starts reading the next block. */
   #next(): Promise<Uint8Array> {
     const length = Math.min(this.#blockBytes, this.#end - this.#offset);
-    const block = ahead(this.#read(this.#offset, length));
+    const block = prefetch(this.#read(this.#offset, length));
     this.#offset += length;
     return block;
   }

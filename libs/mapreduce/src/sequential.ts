@@ -1,6 +1,6 @@
 import { DEFAULT_SPLIT_BYTES } from '@lockstep/api';
 import type { Application, FileStore, Job, WorkerDeps } from '@lockstep/api';
-import { Lease } from './lease.ts';
+import { Cancellation } from './cancellation.ts';
 import { mapFile, MapTask, memoryOf } from './map-task.ts';
 import { PairBuffer } from './pairs.ts';
 import { ReduceTask } from './reduce-task.ts';
@@ -45,7 +45,7 @@ export async function runSequentially(
       split,
       skip: [],
     } as const;
-    const report = await new MapTask(app, assignment, deps, buffer).run(new Lease());
+    const report = await new MapTask(app, assignment, deps, buffer).run(new Cancellation());
     mapped.push(report);
     done(report);
   }
@@ -64,7 +64,7 @@ export async function runSequentially(
     } as const;
     const fetch = (source: { readonly file: string }, offset: number, length: number): Promise<Uint8Array> =>
       deps.local.read(source.file, offset, length);
-    done(await new ReduceTask(app, assignment, deps, fetch).run(new Lease()));
+    done(await new ReduceTask(app, assignment, deps, fetch).run(new Cancellation()));
   }
   for (const { attempt } of mapped) await deps.local.remove(mapFile(attempt));
   return { mapTasks: splits.length, counters: addUp(reports) };

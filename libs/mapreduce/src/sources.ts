@@ -17,6 +17,7 @@ export function sourcesOf(task: number, outputs: readonly MapOutput[]): Source[]
   const sources: Source[] = [];
   for (const { task: map, attempt, node, file, runs } of outputs) {
     const ranges = runs.flatMap((index) => {
+      // A partition ends where the next one starts.
       const [offset = 0, end = 0] = index.slice(task, task + 2);
       return end > offset ? [{ offset, length: end - offset }] : [];
     });

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 
 /** The minimum number of complaints before a worker is suspected. */
-const LEAST_COMPLAINTS = 2;
+const MIN_COMPLAINTS = 2;
 
 /** At first, a complaint counts for this many ms or this many worker timeouts, whichever is longer. */
 const MEMORY_MS = 10_000;
@@ -14,6 +14,7 @@ const MEMORY_TIMEOUTS = 5;
  */
 export class Suspicion {
   #complaints: { readonly between: readonly NodeId[]; readonly at: number }[] = [];
+  /** How long a complaint counts. */
   #memoryMs: number;
 
   /** @param timeoutMs the worker timeout. A worker keeps retrying a fetch for that long before it complains. */
@@ -21,10 +22,12 @@ export class Suspicion {
     this.#memoryMs = Math.max(MEMORY_MS, MEMORY_TIMEOUTS * timeoutMs);
   }
 
+  /** Records that the worker `by` couldn't fetch from the worker `about`. */
   complain(by: NodeId, about: NodeId, now: number): void {
+    // If these two workers are still apart after we've stopped counting their first complaint, our memory is too short.
+    // With long tasks, the cut-off worker would return in time to spoil every rerun.
     const first = this.#complaints.find(({ between }) => between.includes(by) && between.includes(about));
     const ageMs = now - (first?.at ?? now);
-    // The fault has outlasted our memory. With long tasks, the worker could return and spoil each rerun, forever.
     if (ageMs >= this.#memoryMs) this.#memoryMs = 2 * ageMs;
     this.#complaints.push({ between: [by, about], at: now });
   }
@@ -34,13 +37,14 @@ export class Suspicion {
     this.#complaints = this.#complaints.filter(({ between }) => !between.includes(node));
   }
 
-  /** Returns true if a worker shouldn't get any tasks for now. */
-  isShunned(worker: NodeId, others: readonly NodeId[], now: number): boolean {
+  /** Returns true if a worker shouldn't get any tasks for now. `others` are the other live workers. */
+  isSuspended(worker: NodeId, others: readonly NodeId[], now: number): boolean {
     const recent = this.#complaints.filter(({ at }) => now - at < this.#memoryMs);
     const count = (node: NodeId): number => recent.filter(({ between }) => between.includes(node)).length;
     const own = count(worker);
-    if (own < LEAST_COMPLAINTS || others.length === 0) return false;
-    // Break ties arbitrarily, by id.
+    // The last worker is never suspended. It can finish the job alone, because it fetches from its own disk.
+    if (own < MIN_COMPLAINTS || others.length === 0) return false;
+    // Ties go by id, so at most one worker is suspended.
     return others.every((other) => own > count(other) || (own === count(other) && worker > other));
   }
 }

@@ -18,7 +18,7 @@ export class Task {
   isDone = false;
   /** The location of a finished map task's output. */
   output: MapOutput | undefined;
-  /** The counts from the first attempt that finished (paper §4.9). */
+  /** The counts from the first attempt that finished. They stay if its output is lost (paper §4.9). */
   tally: Tally | undefined;
   /** The records or keys to skip (paper §4.6). */
   readonly skip = new Set<number | string>();
@@ -36,7 +36,11 @@ export class Task {
 
   /** Records an application failure. Returns true if the job should fail. */
   failed({ record }: FailedReport, skipBadRecords: boolean): boolean {
-    if (!skipBadRecords || record === undefined) return ++this.#failures >= MAX_TASK_FAILURES;
+    if (!skipBadRecords || record === undefined) {
+      this.#failures++;
+      return this.#failures >= MAX_TASK_FAILURES;
+    }
+    // One failure may be the worker's fault. A record that fails twice is skipped (paper §4.6).
     const failures = (this.#failuresOn.get(record) ?? 0) + 1;
     this.#failuresOn.set(record, failures);
     if (failures >= 2) this.skip.add(record);
@@ -45,11 +49,11 @@ export class Task {
 }
 
 /** A task must run for at least this long before it gets a backup. */
-const LEAST_BACKUP_MS = 1_000;
+const MIN_BACKUP_MS = 1_000;
 /** It must also run this many times longer than the average finished task. */
 const BACKUP_FACTOR = 2;
 /** The threshold to use until the first task in the phase finishes. */
-const BACKUP_WITHOUT_EXAMPLE_MS = 10_000;
+const FIRST_BACKUP_MS = 10_000;
 
 /** The tasks of one phase. */
 export class Phase {
@@ -63,8 +67,8 @@ export class Phase {
   #attempts = 0;
   #backups = 0;
   /** The total duration and number of finished attempts. */
-  #tookMs = 0;
-  #took = 0;
+  #totalDurationMs = 0;
+  #timedAttempts = 0;
 
   constructor(count: number, bytesOf: (task: number) => number = () => 0) {
     this.#bytesOf = bytesOf;
@@ -82,18 +86,26 @@ export class Phase {
 
   /** Returns the longest-running task, if it is unusually slow and has no backup yet (paper §3.6). */
   straggler(now: number, worker: NodeId): Task | undefined {
-    const mean = this.#took === 0 ? BACKUP_WITHOUT_EXAMPLE_MS / BACKUP_FACTOR : this.#tookMs / this.#took;
-    let oldest = now - Math.max(LEAST_BACKUP_MS, BACKUP_FACTOR * mean);
+    // An attempt is slow if it started at this time or earlier. Each find moves the time back, so the oldest one wins.
+    let oldest = now - this.#backupAfterMs();
     let found: Task | undefined;
     for (const task of this.tasks) {
       const [attempt] = task.attempts.values();
-      if (task.isDone || attempt === undefined || task.attempts.size > 1 || attempt.worker === worker)
-        continue;
+      if (task.isDone || attempt === undefined) continue;
+      const hasBackup = task.attempts.size > 1;
+      if (hasBackup || attempt.worker === worker) continue;
       if (attempt.startedAt > oldest) continue;
       oldest = attempt.startedAt;
       found = task;
     }
     return found;
+  }
+
+  /** Returns how long an attempt must have run before it gets a backup. */
+  #backupAfterMs(): number {
+    if (this.#timedAttempts === 0) return FIRST_BACKUP_MS;
+    const meanMs = this.#totalDurationMs / this.#timedAttempts;
+    return Math.max(MIN_BACKUP_MS, BACKUP_FACTOR * meanMs);
   }
 
   begin(task: Task, attempt: Attempt): void {
@@ -106,12 +118,14 @@ export class Phase {
   complete(task: Task, attempt: string, tally: Tally, now: number): boolean {
     const begun = task.attempts.get(attempt);
     if (task.isDone) return false;
+    // We have no start time if we had given up on the attempt, or have restarted since.
     if (begun !== undefined) {
-      this.#took++;
-      this.#tookMs += now - begun.startedAt;
+      this.#timedAttempts++;
+      this.#totalDurationMs += now - begun.startedAt;
     }
     task.isDone = true;
     task.attempts.clear();
+    // A map task whose output was lost finishes twice, but counts only once.
     if (task.tally === undefined) this.#add(tally);
     task.tally ??= tally;
     this.#done++;

@@ -2,7 +2,7 @@ import { FileError, RpcError } from '@lockstep/api';
 import type { Application, Client, Host, MapReduceWorker, NodeId, WorkerDeps } from '@lockstep/api';
 import { ApplicationFailed, OutputLost } from './errors.ts';
 import { makeFetch, serveFetch } from './fetch.ts';
-import { Lease } from './lease.ts';
+import { Cancellation } from './cancellation.ts';
 import { mapFile, MapTask, memoryOf } from './map-task.ts';
 import type {
   CoordinatorRpc,
@@ -22,7 +22,7 @@ const RETRY_MS = 100;
 /** The timeout for requesting a task. The coordinator delays its reply while it has no task to give. */
 const NEXT_TIMEOUT_MS = 2_000;
 
-/** The coordinator treats a worker as dead after it misses this many heartbeats. */
+/** The worker timeout is this many heartbeat intervals. The coordinator's replies have only the interval. */
 const HEARTBEATS_TO_DEATH = 4;
 
 /**
@@ -48,7 +48,7 @@ export class Worker implements MapReduceWorker {
     this.#coordinator = host.peer<CoordinatorRpc>(coordinator);
     this.#app = app;
     this.#deps = deps;
-    this.#incarnation = this.#newName();
+    this.#incarnation = this.#newIncarnation();
     const service: WorkerRpc = { fetch: (args) => serveFetch(deps.local, args) };
     host.serve(service);
   }
@@ -64,7 +64,8 @@ export class Worker implements MapReduceWorker {
     for (;;) {
       const { assignment, heartbeatMs } = await this.#next(report);
       if (assignment.kind === 'rename') {
-        this.#incarnation = this.#newName();
+        // The coordinator has ignored our report, so we keep it for the next request.
+        this.#incarnation = this.#newIncarnation();
         continue;
       }
       report = undefined;
@@ -76,7 +77,7 @@ export class Worker implements MapReduceWorker {
     this.#isFinished = true;
   }
 
-  #newName(): string {
+  #newIncarnation(): string {
     return `${this.#host.id}-${this.#host.random.integer(0, 0x7fffffff)}`;
   }
 
@@ -99,13 +100,14 @@ export class Worker implements MapReduceWorker {
     }
   }
 
+  /** Runs one attempt, and turns each expected way for it to end into a report. */
   async #execute(assignment: MapAssignment | ReduceAssignment): Promise<Report> {
     const { kind: phase, task, attempt } = assignment;
-    const lease = new Lease();
-    const heartbeats = this.#beat(assignment, lease);
+    const cancellation = new Cancellation();
+    const stopHeartbeats = this.#startHeartbeats(assignment, cancellation);
     try {
       // Don't let an application that hangs block this worker forever.
-      return await Promise.race([this.#attempt(assignment, lease), lease.lost]);
+      return await Promise.race([this.#attempt(assignment, cancellation), cancellation.cancelled]);
     } catch (error) {
       if (phase === 'map') await this.#deps.local.remove(mapFile(attempt));
       if (error instanceof OutputLost) {
@@ -116,36 +118,40 @@ export class Worker implements MapReduceWorker {
         const { message, record } = error;
         return { kind: 'failed', phase, task, attempt, message, ...(record === undefined ? {} : { record }) };
       }
-      if (!lease.isLost) {
+      if (!cancellation.isCancelled) {
         if (!(error instanceof FileError)) throw error;
         // The file store may recover, so wait briefly before the task is retried here or elsewhere.
         await this.#host.clock.sleep(RETRY_MS);
       }
       return { kind: 'abandoned', phase, task, attempt };
     } finally {
-      heartbeats.stop();
+      stopHeartbeats();
     }
   }
 
-  #attempt(assignment: MapAssignment | ReduceAssignment, lease: Lease): Promise<Report> {
-    if (assignment.kind === 'map') return this.#map(assignment, lease);
-    const patienceMs = this.#heartbeatMs * HEARTBEATS_TO_DEATH;
-    const fetch = makeFetch(this.#host, this.#deps.local, assignment, patienceMs, lease);
-    return new ReduceTask(this.#app, assignment, this.#deps, fetch).run(lease);
+  #attempt(assignment: MapAssignment | ReduceAssignment, cancellation: Cancellation): Promise<Report> {
+    if (assignment.kind === 'map') return this.#map(assignment, cancellation);
+    const workerTimeoutMs = this.#heartbeatMs * HEARTBEATS_TO_DEATH;
+    const fetch = makeFetch(this.#host, this.#deps.local, assignment, workerTimeoutMs, cancellation);
+    return new ReduceTask(this.#app, assignment, this.#deps, fetch).run(cancellation);
   }
 
-  async #map(assignment: MapAssignment, lease: Lease): Promise<Report> {
+  async #map(assignment: MapAssignment, cancellation: Cancellation): Promise<Report> {
     const buffer = this.#buffer ?? new PairBuffer(this.#app, memoryOf(this.#deps));
     // An abandoned attempt may keep running for a while, so the next attempt must not share its buffer.
     this.#buffer = undefined;
-    const report = await new MapTask(this.#app, assignment, this.#deps, buffer).run(lease);
+    const report = await new MapTask(this.#app, assignment, this.#deps, buffer).run(cancellation);
     this.#buffer = buffer;
     this.#outputs.push(report);
     return report;
   }
 
-  /** Sends heartbeats during an attempt, and abandons the attempt if the coordinator says so (paper §3.3). */
-  #beat({ kind: phase, task, attempt }: MapAssignment | ReduceAssignment, lease: Lease): { stop(): void } {
+  /**
+   * Sends heartbeats during an attempt, and cancels the attempt if the coordinator says so (paper §3.3). Returns a
+   * function that stops the heartbeats.
+   */
+  #startHeartbeats(assignment: MapAssignment | ReduceAssignment, cancellation: Cancellation): () => void {
+    const { kind: phase, task, attempt } = assignment;
     let isOver = false;
     const beat = async (): Promise<void> => {
       while (!isOver) {
@@ -155,13 +161,15 @@ export class Worker implements MapReduceWorker {
         // Don't await the reply. A slow reply must not delay the next heartbeat.
         this.#coordinator.heartbeat(args, { timeoutMs: 2 * this.#heartbeatMs }).then(
           ({ abandon }) => {
-            if (abandon && !isOver) lease.giveUp();
+            if (abandon && !isOver) cancellation.cancel();
           },
-          () => {},
+          () => {}, // The next heartbeat replaces a lost one.
         );
       }
     };
     void beat();
-    return { stop: () => void (isOver = true) };
+    return () => {
+      isOver = true;
+    };
   }
 }

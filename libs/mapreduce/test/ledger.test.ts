@@ -37,9 +37,9 @@ describe('the ledger', () => {
       'map 1',
       undefined,
     ]);
-    book.settle(mapped(0, 'a'), 'n1', 5);
+    book.applyReport(mapped(0, 'a'), 'n1', 5);
     expect(assign(book, 'n1', 'd')).toBeUndefined();
-    book.settle(mapped(1, 'b'), 'n2', 5);
+    book.applyReport(mapped(1, 'b'), 'n2', 5);
     expect(assign(book, 'n1', 'e')).toBe('reduce 0');
   });
 
@@ -47,20 +47,20 @@ describe('the ledger', () => {
     const book = ledger(2, 1);
     assign(book, 'n1', 'a');
     assign(book, 'n1', 'b');
-    book.settle(mapped(0, 'a', 3), 'n1', 5);
-    book.settle(mapped(1, 'b', 4), 'n2', 5);
-    book.lose('n1');
+    book.applyReport(mapped(0, 'a', 3), 'n1', 5);
+    book.applyReport(mapped(1, 'b', 4), 'n2', 5);
+    book.loseWorker('n1');
     expect(book.progress(1)).toMatchObject({ map: { done: 1 }, counters: { constructor: 7 } });
     expect(assign(book, 'n2', 'c')).toBe('map 0');
-    book.settle(mapped(0, 'c', 3), 'n2', 9);
+    book.applyReport(mapped(0, 'c', 3), 'n2', 9);
     expect(book.progress(1)).toMatchObject({ map: { done: 2 }, counters: { constructor: 7 } });
   });
 
   it('ignores reports about a finished task', () => {
     const book = ledger(1, 2);
     assign(book, 'n1', 'a');
-    book.settle(mapped(0, 'a', 3), 'n1', 5);
-    book.settle(mapped(0, 'z', 9), 'n2', 6);
+    book.applyReport(mapped(0, 'a', 3), 'n1', 5);
+    book.applyReport(mapped(0, 'z', 9), 'n2', 6);
     expect(book.progress(2)).toMatchObject({ map: { done: 1 }, counters: { constructor: 3 } });
     const choice = book.choose('n1', 6);
     if (choice === undefined) throw new Error('there is a reduce task to do');
@@ -72,8 +72,8 @@ describe('the ledger', () => {
   it('starts one backup on another worker when a task takes twice as long as the others', () => {
     const book = ledger(3, 1);
     for (const [i, id] of ['a', 'b', 'c'].entries()) assign(book, `n${i + 1}`, id, 0);
-    book.settle(mapped(0, 'a'), 'n1', 2_000);
-    book.settle(mapped(1, 'b'), 'n2', 2_000);
+    book.applyReport(mapped(0, 'a'), 'n1', 2_000);
+    book.applyReport(mapped(1, 'b'), 'n2', 2_000);
     expect(assign(book, 'n1', 'd', 3_900)).toBeUndefined();
     expect(assign(book, 'n3', 'd', 4_100)).toBeUndefined();
     expect(assign(book, 'n1', 'd', 4_100)).toBe('map 2');
@@ -84,7 +84,7 @@ describe('the ledger', () => {
   it('skips outputs that are already committed', () => {
     const book = ledger(0, 3, [0, 2]);
     expect(assign(book, 'n1', 'a')).toBe('reduce 1');
-    book.settle({ kind: 'reduced', task: 1, attempt: 'a', counters: {}, skipped: 0 }, 'n1', 1);
+    book.applyReport({ kind: 'reduced', task: 1, attempt: 'a', counters: {}, skipped: 0 }, 'n1', 1);
     expect(book.progress(1).state).toBe('succeeded');
   });
 
@@ -93,7 +93,7 @@ describe('the ledger', () => {
     for (const attempt of ['a', 'b', 'c', 'd']) {
       expect(book.isOver).toBe(false);
       assign(book, 'n1', attempt);
-      book.settle({ kind: 'failed', phase: 'map', task: 0, attempt, message: 'no', record: 7 }, 'n1', 1);
+      book.applyReport({ kind: 'failed', phase: 'map', task: 0, attempt, message: 'no', record: 7 }, 'n1', 1);
     }
     expect(book.progress(1)).toMatchObject({
       state: 'failed',
@@ -106,31 +106,31 @@ describe('suspicion', () => {
   it('falls temporarily on the worker with the most complaints, unless it is the only one left', () => {
     const suspicion = new Suspicion(1_000);
     suspicion.complain('n2', 'n1', 0);
-    expect(suspicion.isShunned('n1', ['n2', 'n3'], 1)).toBe(false);
+    expect(suspicion.isSuspended('n1', ['n2', 'n3'], 1)).toBe(false);
     suspicion.complain('n3', 'n1', 5);
-    expect(suspicion.isShunned('n1', ['n2', 'n3'], 6)).toBe(true);
-    expect(suspicion.isShunned('n2', ['n1', 'n3'], 6)).toBe(false);
-    expect(suspicion.isShunned('n1', [], 6)).toBe(false);
-    expect(suspicion.isShunned('n1', ['n2', 'n3'], 60_000)).toBe(false);
+    expect(suspicion.isSuspended('n1', ['n2', 'n3'], 6)).toBe(true);
+    expect(suspicion.isSuspended('n2', ['n1', 'n3'], 6)).toBe(false);
+    expect(suspicion.isSuspended('n1', [], 6)).toBe(false);
+    expect(suspicion.isSuspended('n1', ['n2', 'n3'], 60_000)).toBe(false);
   });
 
   it('outlasts a rerun of long map tasks once two workers have failed each other again', () => {
     const suspicion = new Suspicion(1_000);
     for (const now of [0, 1, 60_000, 60_001]) suspicion.complain('n1', 'n2', now);
-    expect([150_000, 200_000].map((now) => suspicion.isShunned('n2', ['n1'], now))).toEqual([true, false]);
+    expect([150_000, 200_000].map((now) => suspicion.isSuspended('n2', ['n1'], now))).toEqual([true, false]);
   });
 
   it('stays short if an earlier complaint was between other workers', () => {
     const suspicion = new Suspicion(1_000);
     suspicion.complain('n3', 'n4', 0);
     for (const now of [60_000, 60_001]) suspicion.complain('n1', 'n2', now);
-    expect([65_000, 75_000].map((now) => suspicion.isShunned('n2', ['n1'], now))).toEqual([true, false]);
+    expect([65_000, 75_000].map((now) => suspicion.isSuspended('n2', ['n1'], now))).toEqual([true, false]);
   });
 
   it('outlasts the wait between two complaints if the worker timeout is long', () => {
     const suspicion = new Suspicion(30_000);
     suspicion.complain('n2', 'n1', 30_000);
     suspicion.complain('n3', 'n1', 60_000);
-    expect(suspicion.isShunned('n1', ['n2', 'n3'], 60_001)).toBe(true);
+    expect(suspicion.isSuspended('n1', ['n2', 'n3'], 60_001)).toBe(true);
   });
 });

@@ -1,0 +1,29 @@
+import { Abandoned } from './errors.ts';
+
+/** Signals to an attempt that its result is no longer needed. */
+export class Cancellation {
+  /** Rejects with `Abandoned` when the attempt is abandoned. It never resolves. */
+  readonly cancelled: Promise<never>;
+  #isCancelled = false;
+  #reject: (error: Error) => void = () => {};
+
+  constructor() {
+    this.cancelled = new Promise((_, reject) => (this.#reject = reject));
+    // Nobody may be waiting when it rejects, and an unhandled rejection would crash the worker.
+    this.cancelled.catch(() => {});
+  }
+
+  get isCancelled(): boolean {
+    return this.#isCancelled;
+  }
+
+  cancel(): void {
+    this.#isCancelled = true;
+    this.#reject(new Abandoned('the attempt is not wanted any more'));
+  }
+
+  /** @throws {@link Abandoned} if the attempt has been abandoned. */
+  check(): void {
+    if (this.#isCancelled) throw new Abandoned('the attempt is not wanted any more');
+  }
+}
