@@ -46,21 +46,21 @@ describe('the outbox (§2.2)', () => {
     expect(done).toEqual([3, 5]);
   });
 
-  it('reports a packet as released only when it and all earlier ones have been sent', async () => {
+  it('reports a packet as sent only when it and all earlier ones have been sent', async () => {
     const clock = new ManualClock();
     const card = new Card();
     const outbox = new Outbox(hostWith(clock), card);
     for (const number of [1, 2, 3]) outbox.add(output(number));
-    expect(outbox.released).toBe(0);
+    expect(outbox.sentUpTo).toBe(0);
     card.isReachable = false;
     outbox.send(output(1));
     await settle();
     card.isReachable = true;
     outbox.send(output(2));
     await settle();
-    expect([outbox.released, outbox.inDoubt.map(({ number }) => number)]).toEqual([0, [1, 3]]);
+    expect([outbox.sentUpTo, outbox.inDoubt.map(({ number }) => number)]).toEqual([0, [1, 3]]);
     await clock.pass(RETRY_MS);
-    expect([card.sent, outbox.released]).toEqual([[2, 1], 2]);
+    expect([card.sent, outbox.sentUpTo]).toEqual([[2, 1], 2]);
   });
 
   it('releases nothing after it is closed', async () => {
@@ -89,7 +89,7 @@ describe('the intake', () => {
     intake.handTo((packet) => got.push(packet[0] ?? -1));
     await settle();
     expect(got).toEqual([0, 1, 2]);
-    intake.given();
+    intake.packetInjected();
     await settle();
     expect([got.length, card.taken]).toEqual([4, 4]);
   });
