@@ -64,8 +64,12 @@ test("an answer that waits for the next request isn't blamed on the short calls 
 });
 
 test.each([
-  ['equal.flatMap', 'equal.map', /has the type array, but map emits only these types: number/],
-  ['await Promise.all(runs', 'void Promise.all(runs', /Map emitted the key "ba", but .* never called reduce/],
+  ['matching.flatMap', 'matching.map', /has the type array, but map emits only these types: number/],
+  [
+    'await Promise.all(readers',
+    'void Promise.all(readers',
+    /Map emitted the key "ba", but .* never called reduce/,
+  ],
 ])('the report says what reduce got if `%s` becomes `%s`', async (find, replace, report) => {
   const work = await workAt('mapreduce', '3.1');
   work.edit(find, replace, 'mine', 'pairs');
@@ -74,11 +78,11 @@ test.each([
 
 test('work that looks unbegun in one run sends nobody back to a step that passes', async () => {
   const work = await workAt('primary-backup', '13');
-  const copy = 'await primary.startCopy(await this.findSpare());';
+  const copy = 'await primary.startCopy(channel);';
   const wait = 'while (handover.unsent.length > 0) await this.server.host.clock.sleep(10);';
-  work.edit(copy, `{ const spare = await this.findSpare(); ${wait} await primary.startCopy(spare); }`);
+  work.edit(copy, `${wait} ${copy}`);
   expect(await work.run('--step 12b')).toMatch(/taken a snapshot.* Work on step 12b,.* mistakes in step 12b/);
-  work.edit('await primary.startCopy(spare);', 'await new Promise(() => {});');
+  work.edit(copy, 'await new Promise(() => {});');
   expect(await work.run('--step 12b')).toContain('Work on step 12a.2,');
 });
 
