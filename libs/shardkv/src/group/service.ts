@@ -62,6 +62,7 @@ export class GroupService implements GroupRpc {
     if (!this.#replica.isLeader) return Promise.resolve(this.#replica.notLeader());
     return this.#whenUnlocked<Read | NotLeader>(
       // Reject a key of another shard at once. A value needs `read`, because this leader may have been replaced.
+      // This never reports a lock, so a get doesn't wait for one here. Its clerk retries instead.
       () => (machine.ownership.served(shardOf(key)) === undefined ? machine.get(key) : undefined),
       async () => (await this.#replica.read(() => machine.get(key))) ?? this.#replica.notLeader(),
     );
