@@ -108,6 +108,18 @@ test('a missing step, a false marker and a step without a test are reported', ()
   ]);
 });
 
+test(
+  'a step may not drop a promise, or pass an async function where nobody awaits it',
+  { tags: 'ci' },
+  () => {
+    const lab = makeFolder({ 'starter/a.ts': 'export {};\n' });
+    const code =
+      'export async function send(): Promise<void> {}\nsend();\n[1].forEach(async () => send());\n';
+    pack(lab, makeFolder({ '1/a.ts': code }));
+    expect(checkStyle([lab])).toEqual([expect.stringMatching(/no-floating-promises[^]*no-misused-promises/)]);
+  },
+);
+
 test('a step with a type error, a lint error and a wrong format gets all three', { tags: 'ci' }, () => {
   const lab = makeFolder({ 'starter/a.ts': 'export {};\n' });
   pack(lab, makeFolder({ '1/a.ts': 'export const a: number = "1",   b: any = 2' }));

@@ -15,9 +15,17 @@ const LINT = [
     'no-explicit-any',
     'no-non-null-assertion',
     'ban-ts-comment',
+    // A lost promise hides its error, and a learner would copy that habit.
+    'no-floating-promises',
+    'no-misused-promises',
+    'await-thenable',
+    'prefer-promise-reject-errors',
   ].flatMap((rule) => ['-D', rule]),
   // Unfinished code has declarations that only a later step uses.
   ...['no-unused-vars', 'no-unused-private-class-members'].flatMap((rule) => ['-A', rule]),
+  // A starter writes `void args` for a parameter that it doesn't use yet.
+  '--allow=no-meaningless-void-operator',
+  '--type-aware',
   '--format=unix',
 ];
 
@@ -61,6 +69,8 @@ function problemsOf(cwd: string, program: string, args: readonly string[]): stri
   const { status, stdout, stderr } = spawnSync(process.execPath, [script, ...args], {
     cwd,
     encoding: 'utf8',
+    // The linter looks for its type-aware part above the current folder, and this one is temporary.
+    env: { ...process.env, OXLINT_TSGOLINT_PATH: join(REPO_ROOT, 'node_modules/.bin/tsgolint') },
   });
   return status === 0 ? [] : [`${basename(program)}:\n${stdout}${stderr}`.trim()];
 }
