@@ -96,7 +96,7 @@ export class Ledger {
 
   /**
    * Returns true if an attempt is still needed. If we had already given up on the attempt, we record it as running
-   * again.
+   * again. So call this only for the worker's current attempt, or a late heartbeat would revive an ended one.
    */
   isWanted({ phase, task: index, attempt }: HeartbeatArgs, worker: NodeId, now: number): boolean {
     const task = this.#phase(phase).tasks[index];
