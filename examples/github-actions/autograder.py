@@ -7,7 +7,7 @@ import time
 from pathlib import Path
 
 LAB = "raft"
-ASSIGNMENT = ""  # one of this lab's in the grading.yaml next to this file, such as "lab3a"
+ASSIGNMENT = ""  # one of this lab's in the grading.yaml next to this file, such as "lab3a"; also copy grading.lock.json
 SEEDS = "20"  # for Go, use 5
 MINUTES = 13  # Classroom 50 ends a job after 15 minutes
 

@@ -22,7 +22,8 @@ mkdir -p "$root/lockstep"
 tar -xzf "$root/source/lockstep.tar.gz" -C "$root/lockstep"
 cd "$root/lockstep"
 npm ci --ignore-scripts --no-audit --no-fund
-# Grade the starters once. This reveals mistakes in grading.yaml and fills the caches, so students don't wait for that.
+# Grade the starters once. This reveals mistakes in grading.yaml and a missing grading.lock.json. It also fills the
+# caches, so students don't wait for that.
 trial=$(mktemp -d)
 cp -R labs/*/starter/. "$trial"
 npx lockstep grade "$trial" --config "$root/source/grading.yaml" --seeds 1 --jobs 1 --out "$trial/graded" \

@@ -7,9 +7,9 @@ import { grade } from '../src/commands/grade/grade.ts';
 import { exportCommand, type ExportOptions } from '../src/commands/results/export.ts';
 import { quietIo } from './run-cli.ts';
 
-function exported(format: string, options: ExportOptions): string {
+async function exported(format: string, options: ExportOptions): Promise<string> {
   const { io, said } = quietIo();
-  exportCommand({ ...io, err: (text) => io.out(text) }, format, options);
+  await exportCommand({ ...io, err: (text) => io.out(text) }, format, options);
   return said.join('\n');
 }
 
@@ -52,6 +52,6 @@ test('an export names the students that it has no result for, and an unfinished 
     'Identifier,Full name,Grade,Maximum Grade\nann,Ann,,15\nbob,Bob,,15\n',
   );
   const options = { from: toy.in('out'), roster };
-  expect(exported('moodle', options)).toMatch(/don't have them: Bob\.[^]*hasn't finished/);
-  expect(() => exported('moodle', { ...options, to: roster })).toThrow("can't write to it");
+  expect(await exported('moodle', options)).toMatch(/don't have them: Bob\.[^]*hasn't finished/);
+  await expect(exported('moodle', { ...options, to: roster })).rejects.toThrow("can't write to it");
 });

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, readFileSync } from 'node:fs';
+import { chmodSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { makeFolder, ROOT } from './run-cli.ts';
@@ -44,3 +44,17 @@ test.each([
     expect(Number(readFileSync(join(root, 'limit'), 'utf8'))).toBeLessThanOrEqual(3600 - 60);
   },
 );
+
+test.each([
+  ['warns without a lock file', { 'grading.yaml': '# testsFrom' }, true],
+  ['includes the lock file', { 'grading.yaml': '', 'grading.lock.json': '{}' }, false],
+  ['needs no lock file with testsFrom', { 'grading.yaml': 'labs: { raft: { testsFrom: 1.7.0 } }' }, false],
+])('packing the autograder %s', (_, files, warns) => {
+  const cwd = makeFolder({ ...files, 'bin/git': '#!/bin/sh\n', 'bin/zip': '#!/bin/sh\nls\n' });
+  for (const script of ['bin/git', 'bin/zip']) chmodSync(join(cwd, script), 0o755);
+  cpSync(join(ROOT, 'examples/gradescope/pack.sh'), join(cwd, 'pack.sh'));
+  const env = { ...process.env, PATH: `${join(cwd, 'bin')}:${process.env['PATH']}` };
+  const { status, stdout, stderr } = spawnSync('bash', ['pack.sh'], { cwd, env, encoding: 'utf8' });
+  expect([status, stderr.includes('grading.lock.json is missing')], stderr).toEqual([0, warns]);
+  expect(stdout.split('\n')).toEqual(expect.arrayContaining(Object.keys(files)));
+});

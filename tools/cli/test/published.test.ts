@@ -19,7 +19,7 @@ async function publish(settings: string, before: Publication[] = []): Promise<Pu
   const file = join(cwd, 'grading.yaml');
   writeFiles(cwd, { 'grading.yaml': settings });
   const terms = await termsOf(readGradingConfig(file), labs, before);
-  writeLock(file, terms);
+  writeLock(file, { published: publicationsIn(terms) });
   writeFiles(cwd, { 'grading.yaml': TERM });
   return publicationsIn(terms);
 }
@@ -34,7 +34,7 @@ test('an assignment keeps its release until the teacher asks for another', async
   expect((await grade('lab3a')).err).not.toContain('--update');
   expect(releaseOf('lab3a')).toBe(10);
   writeFiles(cwd, { 'grading.yaml': from('1.6.0') });
-  expect((await grade('lab3a')).err).toContain('their course differs (raft/A/');
+  expect((await grade('lab3a')).err).toContain('testsFrom: 1.5.0 → 1.6.0');
   expect(releaseOf('lab3a')).toBe(11);
 });
 

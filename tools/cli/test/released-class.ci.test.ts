@@ -27,6 +27,8 @@ const NOT_PART_OF_A_GRADE = new Set([
   'secretCheck',
   'similarity',
   'latePolicy',
+  'terms',
+  'lists',
   'termLateDays',
   'aliases',
   'privateRun',

@@ -7,11 +7,11 @@ import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
 const SAMPLE = join(ROOT, 'tools/grader/test/fixtures/released-class/out');
 
 /** Runs `results export` on a sample class, after replacing some text in its results. */
-function exported(
+async function exported(
   format: string,
   files: Readonly<Record<string, string>>,
   [old, text]: readonly [string, string] = ['', ''],
-): { readonly out: string; readonly err: string } {
+): Promise<{ readonly out: string; readonly err: string }> {
   const folder = makeFolder(files);
   cpSync(join(SAMPLE, 'results.json'), join(folder, 'results.json'));
   const results = readFileSync(join(folder, 'results.json'), 'utf8').replaceAll(old, text);
@@ -19,23 +19,23 @@ function exported(
   const { io, said } = quietIo();
   const told: string[] = [];
   const roster = join(folder, 'gradebook.csv');
-  exportCommand({ ...io, err: (line) => void told.push(line) }, format, {
+  await exportCommand({ ...io, err: (line) => void told.push(line) }, format, {
     from: folder,
     ...('gradebook.csv' in files ? { roster } : {}),
   });
   return { out: said.join('\n'), err: told.join('\n') };
 }
 
-test('escape sequences in names are made harmless on a terminal', () => {
-  const { out } = exported('csv', {}, ['jdoe', 'jdoe\\u001b[2J']);
+test('escape sequences in names are made harmless on a terminal', async () => {
+  const { out } = await exported('csv', {}, ['jdoe', 'jdoe\\u001b[2J']);
   expect(out).toMatch(/^\ufeffid,/);
   expect(out).toContain('jdoe␛[2J');
 });
 
-test('an export shows old and new points, and the cells that it leaves unchanged', () => {
+test('an export shows old and new points, and the cells that it leaves unchanged', async () => {
   const rows = ['"Doe, Jane",1,jdoe,A,0', '"Khan, Omar",2,okhan,A,', '"Reza, Ali",3,ali,A,EX'];
   const header = 'Student,ID,SIS Login ID,Section,Raft (7)';
-  const { out, err } = exported('canvas', { 'gradebook.csv': [header, ...rows].join('\n') });
+  const { out, err } = await exported('canvas', { 'gradebook.csv': [header, ...rows].join('\n') });
   expect(err).toMatch(/Doe, Jane +0 +1\n.*Khan, Omar +– +36\n.*Left unchanged: Reza, Ali \(EX\)\./s);
   expect(out).not.toContain('Reza');
 });

@@ -147,8 +147,8 @@ describe("a term's history", () => {
     await grade('lab3b');
     writeFiles(cwd, { 'grading.yaml': TERM.replace('10-01', '10-02') });
     await expectRefusal('lab3b', 'lab3a has another due date');
-    expect((await run('results export csv --from results/lab3b')).err).toContain(
-      'lab3a has another due date',
+    expect((await run('results export csv --from results/lab3b')).err).toMatch(
+      /since results.lab3a was graded.*\n {2}due: 2026-10-01 .* → 2026-10-02/,
     );
     await grade('lab3a');
     await grade('lab3b');

@@ -32,6 +32,7 @@ export function describeGrading(grading: Grading): Omit<Results, 'submissions'> 
 
 function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
   const { lab, edition, laterTests, dropped = [], safetyCeiling, raceCeiling, late = grading.late } = plan;
+  const terms = grading.terms?.[lab.id];
   return {
     id: lab.id,
     title: lab.title,
@@ -45,6 +46,7 @@ function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
     ...(edition === 1 ? {} : { edition }),
     ...(dropped.length === 0 ? {} : { droppedTests: [...dropped] }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
+    ...(terms && { terms }),
   };
 }
 

@@ -35,6 +35,7 @@ import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.t
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
+import { listDigests } from './class/list-digests.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
 import { type Graded, TIMES_VERSION } from './formats/results.ts';
 import type { LabResult, SubmissionResult, TestResult, Times } from './formats/results.ts';
@@ -152,7 +153,7 @@ export async function gradeClass(
     const notes = [...(submission.notes ?? []), ...new Set(grader.notes)];
     const committedMs = anyPolicy(grading) && lastCommitMs(submission.handin.path);
     const handin = { ...submission, notes, committedMs, others: othersOf(identity, everybody.identities) };
-    const result = settle(graded, identity, handin, grading);
+    const result = withDigests(settle(graded, identity, handin, grading), grading);
     const { code, runs } = grader;
     const place = placeOf(submission.handin);
     times.push({ name: result.name, place, code, wallMs: Date.now() - began, runs });
@@ -162,7 +163,7 @@ export async function gradeClass(
   options.progress?.begins?.(identities.size);
   const present = await queue.addAll([...identities].map((one) => () => gradeOne(one)));
   const missing = absent.map((one) =>
-    settle(nothing(one, grading, everybody.doubt), one.identity, {}, grading),
+    withDigests(settle(nothing(one, grading, everybody.doubt), one.identity, {}, grading), grading),
   );
   return {
     results: { ...describeGrading(grading), submissions: [...present, ...missing].sort(byName) },
@@ -172,6 +173,7 @@ export async function gradeClass(
       wallMs: Date.now() - started.getTime(),
       jobs: options.jobs,
       walls: [...(typeof options.walls === 'function' ? options.walls() : (options.walls ?? []))],
+      ...(grading.settings && { settings: grading.settings }),
       submissions: times.sort(byName),
     },
     failures,
@@ -179,6 +181,10 @@ export async function gradeClass(
 }
 
 export { describeGrading };
+
+function withDigests(row: SubmissionResult, grading: Grading): SubmissionResult {
+  return grading.settings === undefined ? row : { ...row, lists: listDigests(row, grading) };
+}
 
 function checkClass(everybody: MatchedClass, grading: Grading, { hasUnknownOthers }: GradeOptions): void {
   const { identities, absent } = everybody;

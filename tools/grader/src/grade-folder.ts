@@ -143,7 +143,11 @@ async function update(
   const lost = lostRows(folder.results?.submissions ?? [], rows.filter(hasWork));
   if (signal?.aborted === true && folder.results !== undefined && lost.length > 0)
     return { results: folder.results, updated: new Set(), hasKeptEarlier: true, faults };
-  const merged = { ...short.results, submissions: rows };
+  const hasOldRows = rows.some(({ name }) => !updated.has(name));
+  const merged = {
+    ...withTermsOf(hasOldRows ? folder.results : undefined, short.results),
+    submissions: rows,
+  };
   if (baselines?.size)
     await keepUnbuilt(folder.code, labs, short.results, signal?.aborted === true ? [] : handedIn);
   const { results, similarity } = baselines?.size
@@ -156,6 +160,15 @@ async function update(
   await folder.write({ ...short, results, similarity }, regrade.kept.length === 0 ? undefined : updated);
   folder.code.keepOnly(rows.map(({ name }) => name));
   return { results, updated, faults, similarity };
+}
+
+/** The rows that stay were graded by the earlier terms. With today's, an export would call them up to date. */
+function withTermsOf(earlier: Results | undefined, results: Results): Results {
+  const labs = results.labs.map((lab) => {
+    const terms = earlier?.labs.find(({ id }) => id === lab.id)?.terms;
+    return terms === undefined ? lab : { ...lab, terms };
+  });
+  return { ...results, labs };
 }
 
 /** Stores the code of the labs that weren't built. An empty entry tells a later regrade that there was none. */

@@ -77,7 +77,8 @@ export {
   refuseLostDays,
   refuseLostResults,
 } from './class/history.ts';
-export { checkTermDays, notesOnChangedDates, notesOnOutdatedTerm, resultsIn } from './config/term-days.ts';
+export { checkTermDays, notesOnOutdatedTerm, resultsIn } from './config/term-days.ts';
+export { notesOnChangedDates } from './released/paths/changed-dates.ts';
 export { askedRelease, gradedRelease } from './config/release.ts';
 export { plainKey } from './formats/tables.ts';
 export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';

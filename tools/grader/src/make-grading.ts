@@ -16,7 +16,8 @@ import { noteOnMoved } from './config/needed-parts.ts';
 import { overrideTargets, planAssignment, planLab, type LabPlan } from './config/plan.ts';
 import { atSetting } from './config/places.ts';
 import { readSecret, type ReadConfig } from './config/read.ts';
-import { chooseRelease, noteOnLater } from './config/release.ts';
+import { termsOfPlan } from './config/plan-terms.ts';
+import { askedRelease, chooseRelease, gradedRelease, noteOnLater } from './config/release.ts';
 import { suiteFiles } from './config/suite-files.ts';
 import { readClassLists } from './config/class-lists.ts';
 import { notesOnDeadlines } from './config/deadlines.ts';
@@ -62,6 +63,8 @@ export const NO_CONFIG: ReadConfig = { config: { version: GRADING_VERSION }, fol
 
 const DEFAULT_SECONDS = 3600;
 
+type Late = NonNullable<GradingConfig['late']>;
+
 /** Reads the files that a configuration names and plans each lab. Throws `BadGrading`. */
 export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { labs, read, seeds, suites = {}, below = 'reference', env = {}, before, withSuites } = input;
@@ -73,7 +76,6 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const earlier = untilDecided ? input.hardestFirst : undefined;
   const { roster, overrides, notes } = readLists(read, labs, before !== undefined);
   const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
-  const zone = config.late?.zone === undefined ? {} : { zone: config.late.zone };
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
   const plans: LabPlan[] = [];
   for (const lab of labs) {
@@ -92,7 +94,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
         raceCeiling: config.raceCeiling ?? 100,
         ...(locate === undefined && awardsOfCourse(lab)),
         ...own,
-        ...(own.late && { late: { ...zone, ...own.late } }),
+        ...(own.late && { late: withZoneOf(config, own.late) }),
       },
       seeds,
       secret,
@@ -100,7 +102,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       namedTests,
       otherSuites: (namesTests && language?.suitesOf?.(lab, goEdition)) || [],
       extraPart: language?.extraPartOf?.(lab, goEdition)?.part,
-      release: chooseRelease(lab.id, config, before, input.published?.[lab.id]),
+      release: releaseOf(lab.id, input),
     };
     const plan = assignment
       ? atSetting(locate, ['assignments', assignment.name], () => planAssignment(planned))
@@ -111,6 +113,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   return withTermDays(input, {
     assignment: assignment?.name,
     plans,
+    terms: Object.fromEntries(plans.map((plan) => [plan.lab.id, termsOfPlan(plan, config, goEdition)])),
     credit,
     seeds,
     hasSecret: secret !== undefined,
@@ -132,6 +135,17 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
     ...(late === undefined ? {} : { late }),
   });
+}
+
+/** A lab's own late policy replaces the class's, except for the zone. */
+function withZoneOf({ late }: GradingConfig, own: Late): Late {
+  return late?.zone === undefined ? own : { zone: late.zone, ...own };
+}
+
+function releaseOf(lab: string, { read, before, published }: GradingInput): number {
+  const asked = askedRelease(lab, read.config);
+  return chooseRelease({ asked, graded: gradedRelease(lab, before), published: published?.[lab] }, 'grading')
+    .release;
 }
 
 /** Without a file of settings, a students' edition awards the tests that its teacher does. */

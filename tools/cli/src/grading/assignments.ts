@@ -39,18 +39,24 @@ export function settingsOfCourse(labs: readonly LabInfo[], name: string): ReadCo
   return { ...NO_CONFIG, config: { ...NO_CONFIG.config, labs: { [lab.id]: own } } };
 }
 
+/** Leaves out the secret and the other assignments' results. Neither changes an assignment's terms. */
+export function withoutTerm(read: ReadConfig): ReadConfig {
+  const { secret: _, ...config } = read.config;
+  if (config.termLateDays) config.termLateDays = { ...config.termLateDays, results: [] };
+  if (config.termLateHours) config.termLateHours = { ...config.termLateHours, results: [] };
+  return { ...read, config, assignments: [] };
+}
+
 /** Plans a grading without the class lists, the secret and earlier results, which may not exist yet. */
 export function planWithoutClass(
   read: ReadConfig,
   labs: readonly LabInfo[],
   published: Readonly<Record<string, number | undefined>> = {},
 ): Promise<Grading> {
-  const { secret: _secret, roster: _roster, overrides: _overrides, ...config } = read.config;
-  if (config.termLateDays) config.termLateDays = { days: config.termLateDays.days };
-  if (config.termLateHours) config.termLateHours = { hours: config.termLateHours.hours };
+  const { roster: _roster, overrides: _overrides, ...config } = read.config;
   return makeGrading({
     labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
-    read: { ...read, config, assignments: [] },
+    read: withoutTerm({ ...read, config }),
     seeds: config.seeds ?? GRADER_SEEDS,
     published,
     withSuites: loadSuites,

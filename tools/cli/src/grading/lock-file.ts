@@ -1,6 +1,7 @@
-/* `lockstep course` records beside the settings what students were given. The grader may never see the course. */
+/* The record of what students were told. `lockstep course` keeps it beside the settings, for the grader. */
 import { BadGrading, type ReadConfig } from '@lockstep/grader';
-import { toJson, writeWhole } from '@lockstep/runs';
+import { termsSchema, type KnownTerms } from '@lockstep/grader/terms';
+import { sum, toJson, writeWhole } from '@lockstep/runs';
 import type { CourseTerms } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -11,28 +12,61 @@ import { readText } from '../system/read-files.ts';
 
 const VERSION = 'lockstep-lock/1';
 
+/** 1.7.0 recorded only some fields, and left out a ceiling that was off. */
 const publication = z.object({
   lab: z.string(),
   assignment: z.string().optional(),
-  release: z.int().min(1),
-  credit: z.string(),
-  safetyCeiling: z.number().optional(),
-  raceCeiling: z.number().optional(),
-  layers: z.string(),
-  points: z.record(z.string(), z.number()),
+  ...termsSchema.partial().shape,
+  ...termsSchema.pick({ release: true, points: true }).shape,
+  safetyCeiling: z.number().default(100),
+  raceCeiling: z.number().default(100),
 });
 
-const lockSchema = z.object({ version: z.literal(VERSION), published: z.array(publication) });
+const lockSchema = z.object({
+  version: z.literal(VERSION),
+  /** The course's folder, relative to the lock file. Absent in 1.7.0. */
+  course: z.string().optional(),
+  published: z.array(publication),
+});
 
-/** How students' own runs score one assignment, or a lab without assignments. */
+/** The terms of one assignment, or of a lab without assignments, as students were given them. */
 export type Publication = z.infer<typeof publication>;
 
-/** Lists what a course's terms publish. */
-export function publicationsIn(terms: ReadonlyMap<string, CourseTerms>): Publication[] {
+/** The contents of a lock file. */
+export type Lock = Omit<z.infer<typeof lockSchema>, 'version'>;
+
+/** A course's file for one lab. Beside what students' commands need, it records the terms that it was made from. */
+export interface RecordedCourseTerms extends CourseTerms {
+  /** Absent up to 1.7.0, and for the sum of a lab's assignments. */
+  readonly record?: KnownTerms;
+  readonly assignments?: readonly RecordedCourseTerms[];
+}
+
+/** Lists what a course publishes. */
+export function publicationsIn(terms: ReadonlyMap<string, RecordedCourseTerms>): Publication[] {
   return [...terms].flatMap(([lab, whole]) =>
-    (whole.assignments ?? [whole]).map((course) =>
-      publication.parse({ lab, ...course, ...scoringOf({ course }) }),
+    (whole.assignments ?? [whole]).map((one) =>
+      publication.parse({ lab, assignment: one.assignment, ...(one.record ?? withoutRecord(one)) }),
     ),
+  );
+}
+
+/** Collects the terms that an older course reveals. */
+function withoutRecord(course: CourseTerms): KnownTerms {
+  const { release, points, hiddenPoints, due = null } = course;
+  const { credit, safetyCeiling, raceCeiling, layers } = scoringOf({ course });
+  const total = sum(Object.values(points)) + hiddenPoints;
+  return { release, total, points, hiddenPoints, credit, safetyCeiling, raceCeiling, layers, due };
+}
+
+/** Finds an assignment's publication. One that was split from a lab's settings continues that lab's. */
+export function publicationOf(
+  all: readonly Publication[],
+  lab: string,
+  name?: string,
+): Publication | undefined {
+  return all.find(
+    (one) => one.lab === lab && (one.assignment ?? name)?.toLowerCase() === name?.toLowerCase(),
   );
 }
 
@@ -41,17 +75,17 @@ export function lockFileOf(config: string): string {
   return `${config.replace(/\.ya?ml$/i, '')}.lock.json`;
 }
 
-/** Records a course's terms for the grader. */
-export function writeLock(config: string, terms: ReadonlyMap<string, CourseTerms>): void {
-  writeWhole(lockFileOf(config), toJson({ version: VERSION, published: publicationsIn(terms) }));
+/** Writes the lock file. */
+export function writeLock(config: string, lock: Lock): void {
+  writeWhole(lockFileOf(config), toJson({ version: VERSION, ...lock }));
 }
 
 /** Reads the lock file, if there is one. Throws `BadGrading`. */
-export function readLock(config: string): Publication[] | undefined {
+export function readLock(config: string): Lock | undefined {
   const file = lockFileOf(config);
   if (!existsSync(file)) return undefined;
   try {
-    return lockSchema.parse(JSON.parse(readText(file))).published;
+    return lockSchema.parse(JSON.parse(readText(file)));
   } catch {
     throw new BadGrading(
       `${file} is damaged. To write it again, run "lockstep course" with --update and --config.`,
@@ -64,7 +98,7 @@ export async function findPublished(
   file: string,
   { config, folder }: ReadConfig,
 ): Promise<Publication[] | undefined> {
-  const [locked, course] = [readLock(file), config.similarity?.course];
+  const [locked, course] = [readLock(file)?.published, config.similarity?.course];
   if (locked !== undefined || course === undefined) return locked;
   const terms = termsIn(await readEdition(resolve(folder, course)));
   return terms.size === 0 ? undefined : publicationsIn(terms);

@@ -1,9 +1,10 @@
 /* Decides which of a student's labs serve as lower layers. */
 import type { Grading, ReadConfig } from '@lockstep/grader';
 import { ownLayersOf, type Engine } from '@lockstep/runs';
-import { buildFolder, hasReference, type LabInfo } from '@lockstep/test-harness/runner';
+import { buildFolder, hasReference, withCourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { ownWork } from '../code/own-work.ts';
+import { labOfAssignment } from '../labs/assignments.ts';
 
 /**
  * Decides what `layers: own` means. If the settings don't assign a layer's lab, their first lab with the same contract
@@ -29,6 +30,19 @@ export function withStandIns(
       return standIn && lab.layers.includes(id) ? [[id, standIn.id] as const] : [];
     });
     return pairs.length === 0 ? lab : { ...lab, standIns: Object.fromEntries(pairs) };
+  });
+}
+
+/** Prepares the labs for a grading. In a students' edition, that leaves out ungraded tests and other assignments. */
+export function labsAsGraded(
+  all: readonly LabInfo[],
+  read: ReadConfig,
+  assignment = '',
+  below?: 'reference' | 'own',
+): LabInfo[] {
+  return withStandIns(all, read, below).map((lab) => {
+    const { course } = labOfAssignment([lab], assignment) ?? lab;
+    return course === undefined ? lab : withCourseTerms(lab, { ...course, ungraded: [] });
   });
 }
 

@@ -24,24 +24,25 @@ import {
   type Results,
 } from '@lockstep/grader';
 import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
-import { withCourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
+import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { notesOnChecks } from '../code/hidden-checks.ts';
 import { loadSuites } from '../code/load.ts';
-import { labOfAssignment } from '../labs/assignments.ts';
 import { brokenLabs, refuseBroken } from '../labs/broken-labs.ts';
 import { findLab } from '../labs/choose.ts';
 import { isStudentEdition } from '../system/installation.ts';
+import { portablePath } from '../system/portable-path.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { checkAssignments, chooseAssignment, settingsOfCourse } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
+import { notesOnPublished } from './differences.ts';
 import { findPublished } from './lock-file.ts';
-import { belowFor, withStandIns } from './own-layers.ts';
-import { gradedResults, notesOnPublished, publishedReleases } from './published.ts';
+import { belowFor, labsAsGraded } from './own-layers.ts';
+import { chooseReleases, gradedResults, releasesIn } from './published.ts';
 
 /** The options of `lockstep grade`. */
 export interface GradeOptions {
@@ -87,8 +88,7 @@ export async function prepareGrading(
   // A students' edition lacks the tests that aren't released.
   const ofTerm = isStudentEdition() ? [] : await checkAssignments(read, all);
   ofTerm.push(...refuseLostResults(read, folder.path));
-  const assignment = read.assignment?.name ?? options.assignment;
-  const labs = withStandIns(all, read, options.below).map((lab) => asGraded(lab, assignment));
+  const labs = labsAsGraded(all, read, read.assignment?.name ?? options.assignment, options.below);
   const { config } = read;
   const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
   const list = await findSubmissions(
@@ -101,17 +101,19 @@ export async function prepareGrading(
   const graded = ids === undefined ? withLabsOf(before, list, labs) : list;
   const earlier = before ?? classBefore(folder, list.submissions) ?? gradedResults(read.assignment);
   const published = options.config === undefined ? undefined : await findPublished(options.config, read);
+  const choices = await chooseReleases(graded.labs, { read, published, results: earlier }, 'grading');
+  const suites = suitesOf(options.suite ?? [], graded.labs);
   const grading = await makeGrading({
     labs: graded.labs,
     read,
     seeds: options.seeds ?? config.seeds ?? before?.seeds ?? GRADER_SEEDS,
     untilDecided: options.untilDecided ?? before?.untilDecided ?? false,
     hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
-    suites: suitesOf(options.suite ?? [], graded.labs),
+    suites,
     below: belowFor(graded.labs, options.below),
     env: process.env,
     before: earlier,
-    published: await publishedReleases(read, graded.labs, published),
+    published: releasesIn(choices),
     expected,
     out: folder.path,
     submissions: list.submissions,
@@ -120,10 +122,13 @@ export async function prepareGrading(
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
   const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
+  const chosen = [...choices].map(([lab, { reason }]) => ({
+    lab,
+    reason,
+    terms: grading.terms?.[lab] ?? {},
+  }));
   const notes = [
-    ...(options.config !== undefined && (isClass || published)
-      ? notesOnPublished(grading, read, published, earlier)
-      : []),
+    ...(options.config === undefined ? [] : notesOnPublished(chosen, published, read, options.config)),
     ...grading.notes,
     ...ofTerm,
     ...(grading.termDays
@@ -139,7 +144,8 @@ export async function prepareGrading(
   const baselines = new Map<string, Baseline>();
   for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
     baselines.set(lab.id, await baselineOf(lab, labs, read));
-  return { read, list: graded, grading: { ...grading, notes }, baselines };
+  const settings = placesOf(options, suites, folder.path);
+  return { read, list: graded, grading: { ...grading, notes, settings }, baselines };
 }
 
 /** Names the settings or lists that the teacher may have forgotten to pass. */
@@ -148,10 +154,14 @@ function notesOnUnnamed(read: ReadConfig, { config }: GradeOptions, classes: rea
   return notesOnUnnamedConfigs(['.', ...classes.flatMap((path) => [path, dirname(resolve(path))])]);
 }
 
-/** In a students' edition, a lab also has ungraded tests, and the points of all its assignments together. */
-function asGraded(lab: LabInfo, assignment = ''): LabInfo {
-  const { course } = labOfAssignment([lab], assignment) ?? lab;
-  return course === undefined ? lab : withCourseTerms(lab, { ...course, ungraded: [] });
+/** Returns what an export needs to read these settings again. */
+function placesOf(options: GradeOptions, suites: Record<string, string[]>, out: string): Grading['settings'] {
+  const { config, below } = options;
+  if (config === undefined) return undefined;
+  const files = Object.entries(suites).map(
+    ([lab, paths]) => [lab, paths.map((path) => portablePath(out, path))] as const,
+  );
+  return { file: portablePath(out, config), suites: Object.fromEntries(files), ...(below && { below }) };
 }
 
 function readSettings({ config }: GradeOptions): ReadConfig {

@@ -1,4 +1,4 @@
-/* Matches a teacher's settings with what their students were given. */
+/* Gathers the evidence from which `chooseRelease` picks an assignment's release. */
 import {
   askedRelease,
   BadGrading,
@@ -7,19 +7,27 @@ import {
   gradedRelease,
   isGradedForReal,
   resultsIn,
-  type Grading,
-  type LabPlan,
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import { partOfTest, testsOf } from '@lockstep/runs';
+import { chooseRelease, compareTerms, type Choice, type Purpose } from '@lockstep/grader/terms';
+import { partOfTest } from '@lockstep/runs';
 import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { planWithoutClass } from './assignments.ts';
-import type { Publication } from './lock-file.ts';
+import { publicationOf, type Publication } from './lock-file.ts';
 
 /** The releases whose courses have terms, but didn't record the release of those terms. Newest first. */
-const UNRECORDED = [11, 10, 9, 8, 7];
+export const UNRECORDED = [11, 10, 9, 8, 7];
+
+/** The files that may tell an assignment's release. */
+export interface Sources {
+  readonly read: ReadConfig;
+  /** The record of what students have, if there is one. */
+  readonly published: readonly Publication[] | undefined;
+  /** The assignment's own results. */
+  readonly results: Results | undefined;
+}
 
 /** Returns the results in an assignment's own folder, unless they are only a trial. */
 export function gradedResults(assignment: ReadConfig['assignment']): Results | undefined {
@@ -27,46 +35,42 @@ export function gradedResults(assignment: ReadConfig['assignment']): Results | u
   return results && isGradedForReal(results) ? results : undefined;
 }
 
-/** An assignment that was split from a lab's settings continues that lab's publication. */
-function publicationOf(all: readonly Publication[], lab: string, name?: string): Publication | undefined {
-  return all.find(
-    (one) => one.lab === lab && (one.assignment ?? name)?.toLowerCase() === name?.toLowerCase(),
-  );
-}
-
-/**
- * Returns the release that students have for each lab of one grading. Throws `BadGrading`.
- *
- * @param published is absent without a record of the course. A students' edition, or earlier results, then stand in.
- */
-export async function publishedReleases(
-  read: ReadConfig,
+/** Chooses the release of each lab. Throws `BadGrading`. */
+export async function chooseReleases(
   labs: readonly LabInfo[],
-  published: readonly Publication[] | undefined,
-): Promise<Record<string, number | undefined>> {
-  const releases: Record<string, number | undefined> = {};
-  for (const lab of labs.filter(({ id }) => read.config.labs === undefined || id in read.config.labs))
-    releases[lab.id] =
-      published === undefined
-        ? (lab.course?.release ?? oldestGraded(read))
-        : await releaseOfLab(published, read, lab);
-  return releases;
+  sources: Sources,
+  purpose: Purpose,
+): Promise<Map<string, Choice>> {
+  const { read, published, results } = sources;
+  const { config, assignments = [] } = read;
+  const needsTerm = published === undefined;
+  const term = assignments.flatMap((one) =>
+    needsTerm ? (gradedRelease(one.lab, resultsIn(one.results)) ?? []) : [],
+  );
+  const choices = new Map<string, Choice>();
+  for (const lab of labs) {
+    const isListed = config.labs === undefined || lab.id in config.labs;
+    const evidence = {
+      asked: askedRelease(lab.id, config),
+      graded: gradedRelease(lab.id, results),
+      published: isListed ? await publishedRelease(lab, sources) : undefined,
+      hasRecord: published !== undefined,
+      term,
+    };
+    choices.set(lab.id, chooseRelease(evidence, purpose));
+  }
+  return choices;
 }
 
-/** Students have the tests of the term's oldest results, whether or not their course was updated since. */
-function oldestGraded({ assignments = [] }: ReadConfig): number {
-  return Math.min(
-    CURRENT_RELEASE,
-    ...assignments.flatMap(({ lab, results }) => gradedRelease(lab, resultsIn(results)) ?? []),
-  );
+/** Returns the chosen releases by lab, as the grader takes them. */
+export function releasesIn(choices: ReadonlyMap<string, Choice>): Record<string, number> {
+  return Object.fromEntries([...choices].map(([lab, { release }]) => [lab, release]));
 }
 
 /** A renamed or added assignment follows its lab, because releases can divide a lab's tests in different ways. */
-async function releaseOfLab(
-  published: readonly Publication[],
-  read: ReadConfig,
-  lab: LabInfo,
-): Promise<number | undefined> {
+async function publishedRelease(lab: LabInfo, { read, published }: Sources): Promise<number | undefined> {
+  // A students' edition is its own record.
+  if (published === undefined) return lab.course?.release;
   const settingsOf = ({ assignment = '' }: Publication): ReadConfig['assignment'] =>
     findAssignment(read.assignments ?? [], assignment);
   const ofLab = published.filter((one) => one.lab === lab.id);
@@ -93,55 +97,10 @@ async function releaseOf({ release, points }: Publication, read: ReadConfig, lab
       throw error;
     });
     if (grading === undefined) continue;
-    const changed = grading.plans.flatMap((plan) => changedTests(plan, points));
+    const changed = compareTerms({ points }, grading.terms?.[lab.id] ?? {}).map(({ test = '' }) => test);
     if (changed.length === 0) return candidate;
     // If the teacher has changed the settings since, it's enough that students have the tests.
     if (changed.every((id) => id in points || !parts.includes(partOfTest(id)))) covered ??= candidate;
   }
   return covered ?? release;
-}
-
-/** Lists the public tests that only one side grades, or whose points differ. */
-function changedTests({ lab, hidden, search }: LabPlan, points: Publication['points']): string[] {
-  const planned = new Map(testsOf(lab).map((test) => [test.id, test.points]));
-  return [...new Set([...planned.keys(), ...Object.keys(points)])]
-    .filter((id) => !hidden.has(id) && id !== search?.test.id)
-    .filter((id) => planned.get(id)?.toFixed(6) !== points[id]?.toFixed(6));
-}
-
-/** Warns if students' own runs may give other points than this grading. */
-export function notesOnPublished(
-  { plans, credit, assignment }: Grading,
-  { config }: ReadConfig,
-  published: readonly Publication[] | undefined,
-  before: Results | undefined,
-): string[] {
-  return plans.flatMap((plan) => {
-    const { id } = plan.lab;
-    const [name, version] = [assignment ?? id, versionOf(plan.edition)];
-    const own = publicationOf(published ?? [], id, assignment);
-    if (own === undefined) {
-      const isDecided = (askedRelease(id, config) ?? gradedRelease(id, before)) !== undefined;
-      if (isDecided) return [];
-      return (
-        `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +
-        `Run "lockstep course" with --update and --config. Without a course, add "testsFrom: ${version}" to ${name}.`
-      );
-    }
-    const rules = (['credit', 'safetyCeiling', 'raceCeiling', 'layers'] as const).filter(
-      (key) => own[key] !== { ...plan, credit }[key],
-    );
-    const changed = [...rules, ...changedTests(plan, own.points)];
-    if (own.release < plan.edition && askedRelease(id, config) === undefined)
-      return (
-        `${name} was graded on the tests of ${version}, but students have those of ${versionOf(own.release)}. ` +
-        `To grade it on theirs, add "testsFrom: ${versionOf(own.release)}" to ${name}.`
-      );
-    if (changed.length === 0 && own.release >= plan.edition) return [];
-    const listed = changed.length > 3 ? [...changed.slice(0, 3), '…'] : changed;
-    return (
-      `Students' own runs of ${name} may give other points, because their course differs ` +
-      `(${listed.join(', ') || 'testsFrom'}). Run "lockstep course" with --update and --config.`
-    );
-  });
 }

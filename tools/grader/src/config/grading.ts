@@ -1,5 +1,7 @@
 import type { Credit } from '@lockstep/runs';
 import type { Limits } from '@lockstep/test-harness/runner';
+import type { Times } from '../formats/results.ts';
+import type { Terms } from '../formats/terms.ts';
 import type { LatePolicy } from '../time/late.ts';
 import type { Override } from './overrides.ts';
 import type { LabPlan } from './plan.ts';
@@ -11,6 +13,10 @@ export interface Grading {
   /** The assignment's name, if the settings are a term's. */
   readonly assignment?: string | undefined;
   readonly plans: readonly LabPlan[];
+  /** The terms of each plan, by lab. */
+  readonly terms?: Readonly<Record<string, Terms>>;
+  /** Where the settings come from. The results keep this, so that an export can read the settings again. */
+  readonly settings?: Times['settings'];
   readonly credit: Credit;
   /** The default number of seeds per test. */
   readonly seeds: number;

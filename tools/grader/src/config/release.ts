@@ -22,14 +22,44 @@ export function askedRelease(lab: string, config: GradingConfig): number | undef
   );
 }
 
-/** The teacher's choice comes first. Otherwise a graded class keeps its release, and so does a published assignment. */
-export function chooseRelease(
-  lab: string,
-  config: GradingConfig,
-  before: Pick<Results, 'labs'> | undefined,
-  published: number | undefined,
-): number {
-  return askedRelease(lab, config) ?? gradedRelease(lab, before) ?? published ?? CURRENT_RELEASE;
+/** The releases that an assignment could have, by their source. */
+export interface Evidence {
+  /** `testsFrom` in its settings. */
+  readonly asked?: number | undefined;
+  /** Its own results, unless they are only a trial. */
+  readonly graded?: number | undefined;
+  /** The record of what students have: its own entry, or else that of another assignment of its lab. */
+  readonly published?: number | undefined;
+  /** True if there is such a record, even one that lacks the lab. */
+  readonly hasRecord?: boolean;
+  /** The results of all assignments of the term. */
+  readonly term?: readonly number[];
+}
+
+/** What a release is chosen for. */
+export type Purpose = 'grading' | 'publishing';
+
+/** A release, and the evidence that decided on it. */
+export interface Choice {
+  readonly release: number;
+  readonly reason: 'asked' | 'graded' | 'published' | 'term' | 'newest';
+}
+
+/** Chooses an assignment's release. Together with the settings, the release determines the assignment's terms. */
+export function chooseRelease(evidence: Evidence, purpose: Purpose): Choice {
+  const { asked, graded, published, hasRecord = false, term = [] } = evidence;
+  if (asked !== undefined) return { release: asked, reason: 'asked' };
+
+  // A regrade keeps its points. A course goes back to the release of its gradebook, but only the teacher can move
+  // students to newer tests.
+  if (graded !== undefined && (purpose === 'grading' || graded < (published ?? Infinity)))
+    return { release: graded, reason: 'graded' };
+  if (published !== undefined) return { release: published, reason: 'published' };
+
+  // Students have the tests of the term's oldest results, whether or not their course was updated since.
+  if (purpose === 'grading' && !hasRecord && term.length > 0)
+    return { release: Math.min(CURRENT_RELEASE, ...term), reason: 'term' };
+  return { release: CURRENT_RELEASE, reason: 'newest' };
 }
 
 /** Names the newer tests that a plan leaves out. `key` is the place of its settings. */

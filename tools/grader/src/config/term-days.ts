@@ -104,11 +104,13 @@ function refuseOtherUnit(results: Results, { unit }: TermDays, folder: string): 
     throw new BadGrading(otherPolicyNote(folder));
 }
 
-function otherPolicyNote(folder: string): string {
+/** Asks for a regrade of results whose late days are out of date. */
+export function otherPolicyNote(folder: string): string {
   return `${shown(folder)} has another due date or late penalty than the settings. Grade it again.`;
 }
 
-function foldersOf({ config, folder, assignments }: ReadConfig): string[] {
+/** Lists the folders that the settings name for the results of the term, in order. */
+export function foldersOf({ config, folder, assignments }: ReadConfig): string[] {
   if (assignments !== undefined) return assignments.map(({ results }) => results);
   const paths = (config.termLateDays ?? config.termLateHours)?.results ?? [];
   return [...new Set(paths.map((path) => resolve(folder, path.replace(/results\.json$/, ''))))];
@@ -233,7 +235,7 @@ function notesOnRepeats(folders: readonly string[]): string[] {
 }
 
 /** Only a lab's or an assignment's own policy can be compared. Teachers edit the shared one from week to week. */
-function hasOtherPolicy(
+export function hasOtherPolicy(
   { id, latePolicy: stored }: Results['labs'][number],
   { config, assignments }: ReadConfig,
   folder: string,
@@ -257,15 +259,6 @@ export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: Term
     term = withAssignment(term, results);
   }
   return notes;
-}
-
-/** Names the results whose dates have changed since they were graded: this folder's, and those that it depends on. */
-export function notesOnChangedDates(read: ReadConfig, { termLateDays }: Results, folder: string): string[] {
-  return [...(termLateDays?.earlier ?? []), '.']
-    .map((path) => resolve(folder, path))
-    .filter((path) => foldersOf(read).includes(path))
-    .filter((path) => resultsIn(path)?.labs.some((lab) => hasOtherPolicy(lab, read, path)))
-    .map(otherPolicyNote);
 }
 
 /** Checks results against the earlier assignments. Returns notes, and throws {@link BadGrading} if points are wrong. */

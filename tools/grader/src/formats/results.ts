@@ -7,6 +7,7 @@ import {
 } from '@lockstep/runs';
 import { explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
+import { termsSchema } from './terms.ts';
 
 export { raceCheckSchema };
 
@@ -252,6 +253,13 @@ const submission = score.extend({
     .describe(
       'A row for each member of a group, if their overrides or late days differ. Gradebooks use these.',
     ),
+  lists: z
+    .strictObject({
+      overrides: z.string(),
+      roster: z.string().describe('Submission times, extensions, groups and extra late days.'),
+    })
+    .exactOptional()
+    .describe('Digests of what the lists said about these students. Present if there was a `grading.yaml`.'),
 });
 
 const coverage = z.strictObject({
@@ -339,6 +347,12 @@ export const resultsSchema = z.strictObject({
           'Tests that were added in a later release. These tests count for this class only if `grading.yaml` ' +
             'lists them.',
         ),
+      terms: termsSchema
+        .exactOptional()
+        .describe(
+          'The terms that the lab was graded by, mostly under the names of their settings. The lock file records ' +
+            'the same fields for each published assignment. Absent up to 1.7.0.',
+        ),
     }),
   ),
   submissions: z.array(submission).describe('Sorted by name.'),
@@ -374,6 +388,14 @@ export const timesSchema = z.strictObject({
       "The operating system's sandbox layers around the child processes. The JavaScript sandbox is always " +
         'on.',
     ),
+  settings: z
+    .strictObject({
+      file: z.string().describe('The value of `--config`.'),
+      suites: z.record(z.string(), z.array(z.string())).describe('The files of `--suite`, by lab.'),
+      below: z.enum(['reference', 'own']).exactOptional(),
+    })
+    .exactOptional()
+    .describe('Where an export finds the settings. Paths are relative to this file.'),
   submissions: z.array(
     z.strictObject({
       name: z.string(),

@@ -2,8 +2,9 @@ import { count } from '@lockstep/runs';
 import type { GradingConfig } from '../formats/schema.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { Terms } from '../formats/terms.ts';
 import { localOffsetIn, parseExtension, parseMoment } from './moments.ts';
-import { addDays, DAY_MS, isZone, zoneWithChange } from './zones.ts';
+import { addDays, DAY_MS, isZone, toLocal, zoneWithChange } from './zones.ts';
 
 /** The due date and the penalty for missing it. */
 export interface LatePolicy {
@@ -137,6 +138,30 @@ export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined 
     ...(penaltyPerHour !== undefined && { penaltyPerHour }),
     ...(maxPenalty !== undefined && { maxPenalty }),
   };
+}
+
+type LateTerms = Pick<Terms, 'due' | Extract<keyof LatePolicy, keyof Terms>>;
+
+/** Returns the fields of an assignment's terms that its late policy sets. */
+export function lateTerms(policy: LatePolicy | undefined): LateTerms {
+  return {
+    due: policy === undefined ? null : dueAsShown(policy),
+    graceMinutes: policy?.graceMinutes ?? null,
+    freeDays: policy?.freeDays ?? null,
+    penaltyPerDay: policy?.penaltyPerDay ?? null,
+    penaltyPerHour: policy?.penaltyPerHour ?? null,
+    maxPenalty: policy?.maxPenalty ?? null,
+    lastDay: policy?.lastDay ?? null,
+  };
+}
+
+/** Formats a due date for students, as in `2026-10-01 23:59 (Europe/Berlin)`. */
+function dueAsShown({ dueMs, zone }: LatePolicy): string {
+  const time = new Date(toLocal(dueMs, zone))
+    .toISOString()
+    .replace('T', ' ')
+    .replace(/(?::00)?\.\d+Z$/, '');
+  return `${time} (${zone.replace(/^(?:Z|(?=[+-]))/i, 'UTC')})`;
 }
 
 /** A policy as results store it. */

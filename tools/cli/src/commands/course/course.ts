@@ -11,7 +11,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { checkAssignments } from '../../grading/assignments.ts';
-import { lockFileOf, readLock, writeLock } from '../../grading/lock-file.ts';
+import { readLock } from '../../grading/lock-file.ts';
 import { withStandIns } from '../../grading/own-layers.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { findLab } from '../../labs/choose.ts';
@@ -42,9 +42,10 @@ import {
 import { finishWrites, writeTogether } from './journal.ts';
 import { planUpdate, type Texts } from './merge.ts';
 import { ORIGINALS, publishedIn, readPrevious, type Previous } from './previous.ts';
+import { recordCourse } from './record.ts';
 import { reportCourse, reportReleases, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
 import { startersOf } from './starters.ts';
-import { refusePrivateFiles, termsOf } from './terms.ts';
+import { courseFileOf, refusePrivateFiles, termsOf } from './terms.ts';
 import { courseTexts, manifestText } from './texts.ts';
 import { withUngradedTests } from './whole-lab.ts';
 
@@ -78,11 +79,11 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const released = Object.entries(releasedIn(target)).filter(([id]) => labs.some((lab) => lab.id === id));
   const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
   const { config } = options;
-  const published =
-    config === undefined || previous.labs.length > 0 ? publishedIn(previous) : readLock(config);
+  const isNew = previous.labs.length === 0;
+  const published = config !== undefined && isNew ? readLock(config)?.published : publishedIn(previous);
   const terms = new Map([
     ...previous.terms,
-    ...(read === undefined ? [] : await termsOf(read, labs, published)),
+    ...(read === undefined ? [] : await termsOf(read, labs, published, isNew)),
   ]);
   for (const [id, one] of terms) terms.set(id, withUngradedTests(one, findLab(labs, id), previous));
   const layers = labs.flatMap((lab) => ownLayersOf(lab, terms.get(lab.id)?.standIns));
@@ -100,7 +101,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     ...handouts,
     ...startersOf(io, target, labs, previous),
     ...[...update.bases].map(([path, text]) => [ORIGINALS + path, text] as const),
-    ...[...terms].map(([id, one]) => [`labs/${id}/${COURSE_TERMS}`, toJson(one)] as const),
+    ...[...terms].map(([id, one]) => [`labs/${id}/${COURSE_TERMS}`, courseFileOf(one)] as const),
     ...labs.map(({ id, folder }) => {
       const titles = readMistakes(folder).map((mistake) => ({ ...mistake, why: '' }));
       return [`labs/${id}/${COURSE_MISTAKES}`, toJson(titles)] as const;
@@ -121,14 +122,14 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     target,
     writes.set('package.json', Buffer.from(newManifest(target, tarball, given, solutions))),
   );
-  if (config !== undefined) writeLock(config, terms);
+  if (config !== undefined) recordCourse(io, config, target, previous.terms, terms);
   for (const work of labs.map(({ id }) => join(target, 'work', id)))
     if (existsSync(work)) refreshTypes(io, work);
   for (const name of previous.tarballs) if (name !== tarball) rmSync(join(target, 'lockstep', name));
   for (const [id, part] of Object.entries(solutions))
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
-  reportReleases(io, terms, previous, config && lockFileOf(config));
+  reportReleases(io, terms, previous, config !== undefined);
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
   else reportCourse(io, target, edition, labs, options.config, read?.assignments?.[0]?.name);
   return EXIT.ok;

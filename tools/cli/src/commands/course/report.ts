@@ -77,12 +77,12 @@ export function reportTerms(
     say(`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
 }
 
-/** Says which assignments keep an earlier release's tests, and how the grader knows. */
+/** Says which assignments keep an earlier release's tests. */
 export function reportReleases(
   io: Io,
   terms: ReadonlyMap<string, CourseTerms>,
   previous: Previous,
-  lockFile: string | undefined,
+  hasSettings: boolean,
 ): void {
   const say = (text: string): void => io.out(said(io, text));
   const kept = publicationsIn(terms).filter(({ release }) => release < CURRENT_RELEASE);
@@ -103,9 +103,7 @@ export function reportReleases(
       say(
         `The assignments of ${id} use different versions. A test that has changed its part may count twice, or never.`,
       );
-  if (lockFile !== undefined)
-    say(`${lockFile} records the students' tests for the grader. Keep it beside the settings.`);
-  else if (kept.length > 0)
+  if (!hasSettings && kept.length > 0)
     say(
       'If there is no lock file beside your settings yet, update once with --config. The grader needs that file.',
     );

@@ -1,42 +1,50 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
 import {
+  BadGrading,
   forAssignment,
-  gradedRelease,
   noteOnMoved,
   type Grading,
   type LabPlan,
   type ReadConfig,
+  type Results,
 } from '@lockstep/grader';
 import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
-import { toLocal } from '@lockstep/grader/points/zones';
 import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
-import { FIRST_RELEASE_WITH_DEDUCTIONS, otherLanguage, testsOf } from '@lockstep/runs';
+import { recordedTerms, type Choice, type KnownTerms } from '@lockstep/grader/terms';
+import { FIRST_RELEASE_WITH_DEDUCTIONS, otherLanguage, testsOf, toJson } from '@lockstep/runs';
+import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { planWithoutClass } from '../../grading/assignments.ts';
-import type { Publication } from '../../grading/lock-file.ts';
-import { gradedResults, publishedReleases } from '../../grading/published.ts';
+import { publicationOf, type Publication, type RecordedCourseTerms } from '../../grading/lock-file.ts';
+import { chooseReleases, gradedResults, releasesIn } from '../../grading/published.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
 import { addAssignment } from './whole-lab.ts';
 
-/** Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`. */
+/**
+ * Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`.
+ *
+ * @param published what students have had so far.
+ */
 export async function termsOf(
   read: ReadConfig,
   labs: readonly LabInfo[],
   published: readonly Publication[] = [],
-): Promise<Map<string, CourseTerms>> {
+  isNewCourse = false,
+): Promise<Map<string, RecordedCourseTerms>> {
   const released = read.assignments?.filter(({ isReleased }) => isReleased);
   const language = await otherLanguage();
-  const all = new Map<string, CourseTerms>();
+  const all = new Map<string, RecordedCourseTerms>();
   for (const settings of released?.map((one) => forAssignment(read, one)) ?? [read]) {
-    const grading = await planWithoutClass(
-      settings,
-      labs,
-      await releasesToPublish(settings, labs, published),
-    );
+    const results = gradedResults(settings.assignment);
+    const choices = await chooseReleases(labs, { read: settings, published, results }, 'publishing');
+    const grading = await planWithoutClass(settings, labs, releasesIn(choices));
+    const { lab = '', name } = settings.assignment ?? {};
+    const isFirstTime = isNewCourse || publicationOf(published, lab, name) === undefined;
+    if (isFirstTime && results !== undefined) refuseOtherTerm(settings, results, grading, choices);
     for (const plan of grading.plans) {
       const extra = language.extraPartOf?.(plan.lab, grading.goEdition)?.part;
       const isGraded = extra !== undefined && plan.choose?.([extra]).length === 1;
@@ -48,19 +56,38 @@ export async function termsOf(
   return all;
 }
 
-/** A graded assignment goes back to the release of its gradebook. Only the teacher can move it to a newer one. */
-async function releasesToPublish(
-  read: ReadConfig,
-  labs: readonly LabInfo[],
-  published: readonly Publication[],
-): Promise<Record<string, number | undefined>> {
-  const releases = await publishedReleases(read, labs, published);
-  const { lab = '' } = read.assignment ?? {};
-  const graded = gradedRelease(lab, gradedResults(read.assignment));
-  return graded === undefined ? releases : { [lab]: Math.min(graded, releases[lab] ?? graded) };
+/** Results with another due date may be last term's, so they mustn't give a new assignment older tests. */
+function refuseOtherTerm(
+  { assignment }: ReadConfig,
+  results: Results,
+  { terms = {} }: Grading,
+  choices: ReadonlyMap<string, Choice>,
+): void {
+  const lab = results.labs.find(({ id }) => id === assignment?.lab);
+  if (assignment === undefined || lab === undefined || choices.get(lab.id)?.reason !== 'graded') return;
+  const { due, release = CURRENT_RELEASE } = recordedTerms(results, lab);
+  if (release === CURRENT_RELEASE || due === undefined || due === terms[lab.id]?.due) return;
+  throw new BadGrading(
+    `${shortPath(assignment.results)} has results with another due date: ${due}. If they are from an earlier term, ` +
+      `copy the settings to a new folder. Otherwise, add "testsFrom: ${versionOf(release)}" to ${assignment.name}.`,
+  );
 }
 
-function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly PartInfo[])[]): CourseTerms {
+/** Returns the text of a lab's file in the students' edition. Students aren't told about a grace period. */
+export function courseFileOf(terms: RecordedCourseTerms): string {
+  const forStudents = ({ record, assignments, ...rest }: RecordedCourseTerms): RecordedCourseTerms => ({
+    ...rest,
+    ...(record && { record: { ...record, graceMinutes: undefined } }),
+    ...(assignments && { assignments: assignments.map(forStudents) }),
+  });
+  return toJson(forStudents(terms));
+}
+
+function termsOfLab(
+  plan: LabPlan,
+  grading: Grading,
+  others: readonly (readonly PartInfo[])[],
+): RecordedCourseTerms {
   const isPrivate = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
   const pointsIn = (parts: readonly PartInfo[]): CourseTerms['points'] =>
     Object.fromEntries(
@@ -78,9 +105,10 @@ function termsOfLab(plan: LabPlan, grading: Grading, others: readonly (readonly 
   );
   const { assignment } = grading;
   const { lostRuns, lostTests } = grading.limits;
-  const late = plan.late ?? grading.late;
-  const due = late && `${localTime(late.dueMs, late.zone)} (${late.zone.replace(/^(?:Z|(?=[+-]))/i, 'UTC')})`;
+  const record: KnownTerms = grading.terms?.[plan.lab.id] ?? {};
+  const due = record.due ?? undefined;
   return {
+    record,
     release: plan.edition,
     points: pointsIn(plan.lab.parts),
     otherSuites: Object.fromEntries(
@@ -122,13 +150,6 @@ function summaryOf(assignment: string | undefined, total: number, hidden: number
     ...(hidden === 0 ? [] : [`The lab is worth ${all} points, including ${some} for hidden tests.`]),
     ...(due === undefined ? [] : [`The lab is due on ${due}.`]),
   ];
-}
-
-function localTime(ms: number, zone: string): string {
-  return new Date(toLocal(ms, zone))
-    .toISOString()
-    .replace('T', ' ')
-    .replace(/(?::00)?\.\d+Z$/, '');
 }
 
 function lateRules(plan: LabPlan, grading: Grading): string[] {

@@ -2,15 +2,16 @@
 import { partOfTest, testsOf } from '@lockstep/runs';
 import { CURRENT_RELEASE, RELEASES } from '@lockstep/runs/released';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
+import type { RecordedCourseTerms } from '../../grading/lock-file.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
 import type { Previous } from './previous.ts';
 
 type Points = CourseTerms['points'];
 
 /** Adds an assignment to a lab's terms. A test is worth what it earns in all assignments together. */
-export function addAssignment(terms: CourseTerms | undefined, last: CourseTerms): CourseTerms {
+export function addAssignment(terms: CourseTerms | undefined, last: RecordedCourseTerms): CourseTerms {
   const assignments = [...(terms?.assignments ?? []), last];
-  const { assignment: _, due: __, ...shared } = last;
+  const { assignment: _, due: __, record: ___, ...shared } = last;
   if (terms === undefined) return { ...shared, assignments };
   const scorings = assignments.map((course) => scoringOf({ course }));
   const isAwarded = (id: string): boolean =>

@@ -27,7 +27,7 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .option('--encoding <name>', "the gradebook's encoding, if it isn't Unicode")
     .action(async (format: string | undefined, options: ExportOptions) => {
       const { exportCommand } = await import('./export.ts');
-      settle(exportCommand(io, format, options));
+      settle(await exportCommand(io, format, options));
     });
   results
     .command('answer')

@@ -3,15 +3,13 @@ import {
   checkTermDays,
   EXPORT_FORMATS,
   exportResults,
-  notesOnChangedDates,
-  readGradingConfig,
-  type Results,
   type Exported,
   type ExportFormat,
 } from '@lockstep/grader';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import { notesOnOutdated } from '../../grading/outdated-results.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -32,7 +30,11 @@ export interface ExportOptions {
 }
 
 /** Writes results in another tool's format. */
-export function exportCommand(io: Io, format: string | undefined, options: ExportOptions): number {
+export async function exportCommand(
+  io: Io,
+  format: string | undefined,
+  options: ExportOptions,
+): Promise<number> {
   if (format === undefined) {
     const rows = Object.entries(EXPORT_FORMATS).map(([name, { about }]) => [name, said(io, about)]);
     io.out(renderTable(io, [{ title: said(io, 'format') }, { title: said(io, 'description') }], rows));
@@ -44,7 +46,7 @@ export function exportCommand(io: Io, format: string | undefined, options: Expor
     );
   }
   refuseOverwriting(options);
-  const { content, notes, changes } = make(format, { ...options, ...speechOf(io) });
+  const { content, notes, changes } = await make(format, { ...options, ...speechOf(io) });
   if (changes !== undefined) showChanges(io, changes);
   for (const note of notes) io.err(visibleText(said(io, note)));
   if (options.to !== undefined) writeOutput(options.to, content);
@@ -71,14 +73,14 @@ function isFormat(name: string): name is ExportFormat {
   return Object.hasOwn(EXPORT_FORMATS, name);
 }
 
-function make(
+async function make(
   format: ExportFormat,
   { from, student, speech, ...options }: ExportOptions & ReturnType<typeof speechOf>,
-): Exported {
+): Promise<Exported> {
   const { folder, results, isExcerpt } = readRows(from, student);
   const { roster, column, lab, encoding } = options;
   try {
-    const doubts = [...checkTermDays(results, folder.path), ...notesOnSettings(results, folder.path)];
+    const doubts = [...checkTermDays(results, folder.path), ...(await notesOnOutdated(folder))];
     if (existsSync(folder.unfinished.path))
       doubts.push(`A grading in ${from} hasn't finished, so this export has the results from before it.`);
     const exported = exportResults(format, {
@@ -95,17 +97,6 @@ function make(
     return { ...exported, notes: [...exported.notes, ...doubts] };
   } catch (error) {
     if (error instanceof BadGrading) throw new UsageError(error.message);
-    throw error;
-  }
-}
-
-/** Results don't name their settings, so look in the usual places. An export also works without them. */
-function notesOnSettings(results: Results, folder: string): string[] {
-  const file = [join(folder, '../../grading.yaml'), 'grading.yaml'].find(existsSync);
-  try {
-    return file === undefined ? [] : notesOnChangedDates(readGradingConfig(file), results, folder);
-  } catch (error) {
-    if (error instanceof BadGrading) return [];
     throw error;
   }
 }

@@ -1,0 +1,89 @@
+/* Keeps the lock file equal to the course that students have, and says what an update changes for them. */
+import { BadGrading } from '@lockstep/grader';
+import { realpathSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { compareWithPublished, linesOf } from '../../grading/differences.ts';
+import {
+  lockFileOf,
+  publicationOf,
+  publicationsIn,
+  readLock,
+  writeLock,
+  type Lock,
+  type Publication,
+  type RecordedCourseTerms,
+} from '../../grading/lock-file.ts';
+import { tarballsOf } from '../../labs/course-edition.ts';
+import { portablePath } from '../../system/portable-path.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { shortPath } from '../../terminal/shell.ts';
+
+type ByLab = ReadonlyMap<string, RecordedCourseTerms>;
+
+/** Prints the changed terms, and writes the lock file unless it records another course. */
+export function recordCourse(io: Io, config: string, target: string, old: ByLab, terms: ByLab): void {
+  const [before, after] = [publicationsIn(old), publicationsIn(terms)];
+  const warn = (text: string): void => io.err(io.errColors.yellow(said(io, text)));
+  const file = lockFileOf(config);
+  const lock = readableLock(config);
+  const isOwn = lock === undefined || recordsCourse(lock, dirname(file), target, before);
+  // Only the lock file has the grace period.
+  const locked = isOwn ? (lock?.published ?? []) : [];
+  const told = before.map((one) => ({ ...publicationOf(locked, one.lab, one.assignment), ...one }));
+  for (const line of notesOnUpdate(told, after)) warn(line);
+  if (!isOwn) {
+    warn(
+      `${file} records another course, so it stays as it is. If your students use ${shortPath(target)}, delete ` +
+        'that file, and update this course with --config. For a new term, copy the settings to a new folder.',
+    );
+    return;
+  }
+  try {
+    writeLock(config, { course: portablePath(dirname(file), target), published: after });
+    io.out(said(io, `${file} records the students' terms for the grader. Keep it beside the settings.`));
+  } catch (error) {
+    warn(
+      `Can't write ${file}, so the grader won't know the students' terms. Make its folder writable, and update ` +
+        `the course with --config. The error was: ${(error as Error).message}`,
+    );
+  }
+}
+
+/** A course has its own terms, so it can replace a damaged record. */
+function readableLock(config: string): Lock | undefined {
+  try {
+    return readLock(config);
+  } catch (error) {
+    if (error instanceof BadGrading) return undefined;
+    throw error;
+  }
+}
+
+/** Tells the published course from a trial. */
+function recordsCourse(lock: Lock, folder: string, target: string, before: readonly Publication[]): boolean {
+  const recorded = lock.course === undefined ? undefined : resolve(folder, lock.course);
+  if (recorded === target) return true;
+  if (recorded !== undefined && tarballsOf(recorded).length > 0 && !isSameFolder(recorded, target))
+    return false;
+  // The course has moved, or 1.7.0 wrote the file. So we can recognize the course only by its terms.
+  const agreements = before.flatMap((one) => {
+    const locked = publicationOf(lock.published, one.lab, one.assignment);
+    return locked === undefined ? [] : compareWithPublished(one, locked).length === 0;
+  });
+  return agreements.length > 0 && agreements.every(Boolean);
+}
+
+function isSameFolder(one: string, other: string): boolean {
+  return realpathSync.native(one) === realpathSync.native(other);
+}
+
+function notesOnUpdate(before: readonly Publication[], after: readonly Publication[]): string[] {
+  return before.flatMap((told) => {
+    const name = told.assignment ?? told.lab;
+    const now = publicationOf(after, told.lab, told.assignment);
+    if (now === undefined)
+      return told.assignment === undefined ? [] : `This update withdraws ${name} from students.`;
+    const lines = linesOf(compareWithPublished(told, now));
+    return lines.length === 0 ? [] : [`This update changes the terms of ${name} (before → now):`, ...lines];
+  });
+}

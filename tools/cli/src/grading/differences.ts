@@ -1,0 +1,100 @@
+/* Prints how two sets of terms differ. `grade`, `course --update` and `results export` all use these lines. */
+import { findAssignment, type ReadConfig } from '@lockstep/grader';
+import { compareTerms, type Choice, type KnownTerms, type TermsDifference } from '@lockstep/grader/terms';
+import { versionOf } from '@lockstep/runs/released';
+import { lockFileOf, publicationOf, type Publication } from './lock-file.ts';
+import { UNRECORDED } from './published.ts';
+
+/** A new total changes the points of every test, so we print only the first few. */
+const SHOWN_TESTS = 3;
+
+/** Returns an indented line for each difference, such as `  penaltyPerDay: 10 → 20`. */
+export function linesOf(differences: readonly TermsDifference[]): string[] {
+  const fields = new Set(differences.map(({ field }) => field));
+  return [...fields].flatMap((field) => {
+    const all = differences.filter((one) => one.field === field);
+    const more = all.length - SHOWN_TESTS;
+    return [...all.slice(0, SHOWN_TESTS).map(lineOf), ...(more > 0 ? [`  … and ${more} more`] : [])];
+  });
+}
+
+function lineOf({ field, test, before, after }: TermsDifference): string {
+  if (field === 'release') return `  testsFrom: ${versionOf(Number(before))} → ${versionOf(Number(after))}`;
+  const name = test === undefined ? field : `${field} (${test})`;
+  return `  ${name}: ${shown(before)} → ${shown(after)}`;
+}
+
+function shown(value: TermsDifference['before']): string {
+  if (value === null) return 'not set';
+  if (typeof value === 'number') return String(Number(value.toFixed(3)));
+  return [value ?? []].flat().join(', ') || 'none';
+}
+
+/** Compares what students were told with other terms. */
+export function compareWithPublished(published: Publication, terms: KnownTerms): TermsDifference[] {
+  const { release, goPoints } = published;
+  // An old course names only the release of its edition. Its terms may be older than that.
+  const isUpperBound = goPoints === undefined && UNRECORDED.includes(release);
+  const mayBeSame = isUpperBound && (terms.release ?? release) < release;
+  return compareTerms(mayBeSame ? { ...published, release: undefined } : published, terms);
+}
+
+/** The terms that one lab is graded by. */
+export interface GradedLab {
+  readonly lab: string;
+  readonly terms: KnownTerms;
+  /** Why it has its release. */
+  readonly reason: Choice['reason'];
+}
+
+/** Warns if a grading goes by other terms than students were told, or if there is no way to know. */
+export function notesOnPublished(
+  labs: readonly GradedLab[],
+  published: readonly Publication[] | undefined,
+  read: ReadConfig,
+  file: string,
+): string[] {
+  const assignment = read.assignment?.name;
+  const ofLabs = labs.flatMap((graded) => {
+    const own = publicationOf(published ?? [], graded.lab, assignment);
+    const name = assignment ?? graded.lab;
+    return own === undefined ? noteOnNoRecord(name, graded, file) : notesOnDifferences(name, own, graded);
+  });
+  return [...ofLabs, ...notesOnWithdrawn(published ?? [], read)];
+}
+
+function noteOnNoRecord(name: string, { terms: { release = 1 }, reason }: GradedLab, file: string): string[] {
+  if (reason === 'asked' || reason === 'graded') return [];
+  const version = versionOf(release);
+  return [
+    `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +
+      `Put the current ${lockFileOf(file)} beside the settings, or run "lockstep course" with --update and ` +
+      `--config to write it. Without a course, add "testsFrom: ${version}" to ${name}.`,
+  ];
+}
+
+function notesOnDifferences(name: string, published: Publication, { terms, reason }: GradedLab): string[] {
+  const lines = linesOf(compareWithPublished(published, terms));
+  if (lines.length === 0) return [];
+  const { release = 1 } = terms;
+  const theirs = versionOf(published.release);
+  const advice =
+    reason === 'graded' && published.release < release
+      ? `${name} was graded on the tests of ${versionOf(release)}, but students have those of ${theirs}. ` +
+        `To grade it on theirs, add "testsFrom: ${theirs}" to ${name}.`
+      : 'If the course is right, correct the settings and grade again. Otherwise, run "lockstep course" with ' +
+        '--update and --config.';
+  return [`Students were told other terms for ${name} (course → grader):`, ...lines, advice];
+}
+
+/** Settings that lack a released assignment are probably an old copy. */
+function notesOnWithdrawn(published: readonly Publication[], { assignments }: ReadConfig): string[] {
+  if (assignments === undefined) return [];
+  const names = published.flatMap(({ assignment }) => assignment ?? []);
+  const withdrawn = names.filter((name) => findAssignment(assignments, name)?.isReleased !== true);
+  if (withdrawn.length === 0) return [];
+  return [
+    `Students have these assignments, but the settings don't release them: ${withdrawn.join(', ')}. ` +
+      'Check that this is your current file of settings.',
+  ];
+}

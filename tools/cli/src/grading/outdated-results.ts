@@ -1,0 +1,164 @@
+/* Finds out whether grading again would change a folder's results, without running anything. */
+import {
+  BadGrading,
+  findAssignment,
+  forAssignment,
+  fullName,
+  makeGrading,
+  readGradingConfig,
+  ResultsFolder,
+  type Grading,
+  type ReadConfig,
+  type Results,
+} from '@lockstep/grader';
+import {
+  compareTerms,
+  describeGrading,
+  foldersOf,
+  listDigests,
+  overriddenWithoutRow,
+  recordedTerms,
+} from '@lockstep/grader/terms';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { loadSuites } from '../code/load.ts';
+import { findLab, usableLabs } from '../labs/choose.ts';
+import { UsageError } from '../terminal/exit.ts';
+import { shortPath } from '../terminal/shell.ts';
+import { withoutTerm } from './assignments.ts';
+import { linesOf, notesOnPublished } from './differences.ts';
+import { findPublished } from './lock-file.ts';
+import { belowFor, labsAsGraded } from './own-layers.ts';
+
+type Header = Omit<Results, 'submissions'>;
+
+/** A folder with its results. */
+interface Graded {
+  readonly folder: ResultsFolder;
+  readonly results: Results;
+}
+
+/**
+ * Warns if the settings, the lists or the course differ from what results were graded by. That includes the earlier
+ * assignments whose late days they depend on.
+ */
+export async function notesOnOutdated(folder: ResultsFolder): Promise<string[]> {
+  const earlier = (folder.results?.termLateDays?.earlier ?? []).map((path) => resolve(folder.path, path));
+  const notes: string[] = [];
+  for (const path of earlier) notes.push(...(await notesOnFolder(new ResultsFolder(path), true)));
+  return [...notes, ...(await notesOnFolder(folder, false))];
+}
+
+async function notesOnFolder(folder: ResultsFolder, isEarlier: boolean): Promise<string[]> {
+  const { results } = folder;
+  const file = settingsOf(folder);
+  if (results === undefined || file === undefined) return [];
+  try {
+    const read = narrowed(readGradingConfig(file), { folder, results });
+    // Without assignments, teachers edit the shared due date from week to week.
+    const hasOwnDates = read.assignment ?? results.labs.every(({ id }) => read.config.labs?.[id]?.late);
+    if (isEarlier && hasOwnDates === false) return [];
+    const changes = notesOnChanges({ folder, results }, await planAgain({ folder, results }, read));
+    if (changes.length > 0 || isEarlier) return changes;
+    return await notesOnCourse(results, read, file);
+  } catch (error) {
+    if (!(error instanceof BadGrading || error instanceof UsageError)) throw error;
+    return [`Can't check whether ${shortPath(folder.path)} is up to date: ${error.message}`];
+  }
+}
+
+/** Up to 1.7.0, results didn't name their settings. A file in a usual place counts if it names their folder. */
+function settingsOf({ path, times }: ResultsFolder): string | undefined {
+  if (times?.settings !== undefined) return shortPath(resolve(path, times.settings.file));
+  return [resolve(path, '../../grading.yaml'), 'grading.yaml'].filter(existsSync).find((file) => {
+    try {
+      return foldersOf(readGradingConfig(file)).includes(path);
+    } catch (error) {
+      if (error instanceof BadGrading) return false;
+      throw error;
+    }
+  });
+}
+
+/** A renamed assignment keeps its folder, and a trial in another folder keeps its name. */
+function narrowed(read: ReadConfig, { folder, results }: Graded): ReadConfig {
+  const { assignments } = read;
+  if (assignments === undefined) return read;
+  const name = results.assignment ?? results.labs.map(({ id }) => id).join(', ');
+  const own = assignments.find((one) => one.results === folder.path) ?? findAssignment(assignments, name);
+  if (own === undefined) throw new BadGrading(`The settings have no assignment "${name}".`);
+  return forAssignment(read, own);
+}
+
+/** Plans the grading that the same command would do today. */
+async function planAgain({ folder, results }: Graded, read: ReadConfig): Promise<Grading> {
+  const { below, suites = {} } = folder.times?.settings ?? {};
+  const all = labsAsGraded(await usableLabs(), read, read.assignment?.name, below);
+  const labs = results.labs.map(({ id }) => findLab(all, id));
+  const absolute = (paths: readonly string[]): string[] => paths.map((path) => resolve(folder.path, path));
+  return makeGrading({
+    labs,
+    read: withoutTerm(read),
+    seeds: results.seeds,
+    suites: Object.fromEntries(Object.entries(suites).map(([lab, paths]) => [lab, absolute(paths)])),
+    below: belowFor(labs, below),
+    before: results,
+    withSuites: loadSuites,
+  });
+}
+
+function notesOnChanges({ folder, results }: Graded, now: Grading): string[] {
+  const where = shortPath(folder.path);
+  const planned = describeGrading(now);
+  const differences = results.labs.flatMap(({ id }) =>
+    compareTerms(gradedBy(results, id), gradedBy(planned, id)),
+  );
+  const lines = [...linesOf(differences), ...linesOnLists(results, now)];
+  if (lines.length > 0)
+    return [
+      `The settings or lists have changed since ${where} was graded (then → now):`,
+      ...lines,
+      'This export ignores these changes. To apply them, grade again.',
+    ];
+  const hasLists = now.roster.length + now.overrides.length > 0;
+  if (!hasLists || results.submissions.every(({ lists }) => lists !== undefined)) return [];
+  return [
+    `${where} doesn't record its overrides and extensions. If you have changed any since, grade again.`,
+  ];
+}
+
+/** Adds to a lab's terms what affects its points, but is no part of what students are told. */
+function gradedBy(header: Header, id: string): Parameters<typeof compareTerms>[0] {
+  const lab = header.labs.find((one) => one.id === id);
+  if (lab === undefined) return {};
+  const hidden = lab.tests.filter((test) => test.hidden === true);
+  return {
+    ...recordedTerms(header, lab),
+    hiddenTests: Object.fromEntries(hidden.map((test) => [test.id, test.awarded ? 'awarded' : test.points])),
+    testSeeds: Object.fromEntries(lab.tests.flatMap((test) => (test.seeds ? [[test.id, test.seeds]] : []))),
+    unfairSeeds: lab.replacesUnfairSeeds ? 'replaced' : 'kept',
+  };
+}
+
+function linesOnLists({ submissions }: Results, now: Grading): string[] {
+  const changedIn = (list: 'overrides' | 'roster'): string[] =>
+    submissions.filter((row) => row.lists && row.lists[list] !== listDigests(row, now)[list]).map(fullName);
+  const [overrides, roster] = [changedIn('overrides'), changedIn('roster')];
+  // An autograder has all overrides, but only one student.
+  const unknown = submissions.length > 1 ? overriddenWithoutRow(submissions, now) : [];
+  return [
+    ...(overrides.length > 0 ? [`  the overrides of ${overrides.join(', ')}`] : []),
+    ...(unknown.length > 0 ? [`  overrides of students without a result: ${unknown.join(', ')}`] : []),
+    ...(roster.length > 0 ? [`  the submission times, extensions or groups of ${roster.join(', ')}`] : []),
+  ];
+}
+
+/** Whoever exports may not have seen the grader's warning. */
+async function notesOnCourse(results: Results, read: ReadConfig, file: string): Promise<string[]> {
+  const labs = results.labs.map((lab) => ({
+    lab: lab.id,
+    terms: recordedTerms(results, lab),
+    reason: 'graded' as const,
+  }));
+  return notesOnPublished(labs, await findPublished(file, read), read, file);
+}
