@@ -113,6 +113,12 @@ describe('a course in Go', () => {
     expect(read('labs/dynamo/README.md')).not.toContain('If you write Go');
   });
 
+  test('names no year and no package if it accepts any edition', async () => {
+    const { read } = await courseOf('goEdition: any', ['raft']);
+    expect(read('README.md')).toContain('(labs/raft/go.md) | `src` |');
+    expect(read('labs/raft/go.md')).toContain('in any edition');
+  });
+
   test('is a course in TypeScript until it has a lab in Go', async () => {
     expect((await courseOf('goEdition: 2025', ['dynamo'])).texts).toEqual(
       (await courseOf('', ['dynamo'])).texts,

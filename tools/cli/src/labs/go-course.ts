@@ -1,6 +1,9 @@
 /* Which labs of a course its students write in Go, and where. */
 import type { CourseTerms } from '@lockstep/test-harness/runner';
 
+/** A lab's terms. Only their record has `goEdition: any`, and courses up to 1.7.0 have no record. */
+type LabTerms = CourseTerms & { readonly record?: { readonly goEdition?: string | null | undefined } };
+
 /** The packages that students edit in MIT's skeleton. A lab's first row that isn't newer than the edition applies. */
 const PACKAGES: readonly (readonly [lab: string, fromYear: number, packages: readonly string[]])[] = [
   ['mapreduce', 2020, ['mr']],
@@ -15,13 +18,18 @@ const PACKAGES: readonly (readonly [lab: string, fromYear: number, packages: rea
 ];
 
 /** Returns a course's `goEdition`, given the terms of its labs. */
-export function goEditionOf(terms: Iterable<CourseTerms>): string | undefined {
-  return [...terms].map(({ scoring }) => scoring?.goEdition).find((edition) => edition !== undefined);
+export function goEditionOf(terms: Iterable<LabTerms>): string | undefined {
+  return [...terms]
+    .flatMap((lab): readonly LabTerms[] => lab.assignments ?? [lab])
+    .map(({ record, scoring }) => record?.goEdition ?? scoring?.goEdition)
+    .find((edition) => edition !== undefined);
 }
 
 /** Lists the folders with a student's Go code for a lab. There are none if the edition lacks that lab. */
 export function goFolders(lab: string, edition: string): string[] {
   const year = Number.parseInt(edition, 10);
+  // With `any`, the packages' names depend on the student's own edition.
+  if (Number.isNaN(year)) return PACKAGES.some(([id]) => id === lab) ? ['src'] : [];
   const [, , packages = []] = PACKAGES.find(([id, fromYear]) => id === lab && fromYear <= year) ?? [];
   return packages.map((name) => `src/${name}`);
 }

@@ -1,4 +1,5 @@
 /* The README and the pages of a course in Go. Their prose comes from `docs`, where it's translated. */
+import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
 import { REPO_ROOT, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -15,6 +16,7 @@ const FOR_COURSE = /<!-- course -->\n([^]*?)<!-- \/course -->\n/g;
 const SAMPLE_ROW = /^\| Raft \|.*/m;
 /** This name stands for the first assignment in Go. */
 const SAMPLE_NAME = 'lab3a';
+const MIT = 'https://pdos.csail.mit.edu/6.824/';
 const HANDOUT = /^labs\/[^/]+\/README\./;
 
 /** What these texts depend on. */
@@ -103,7 +105,9 @@ function labPage({ id, title, layers }: LabInfo, { terms, edition, language }: G
   const own = stated && withoutLayerRules(stated);
   const [folders, readmeFile] = [codeList(goFolders(id, edition)), fileName('README', language)];
   const facts = [
-    `Use the skeleton and handout of [MIT's labs](https://pdos.csail.mit.edu/6.824/), in the edition of ${edition}.`,
+    edition === ANY_EDITION
+      ? `Use the skeleton and handout of [MIT's labs](${MIT}), in any edition.`
+      : `Use the skeleton and handout of [MIT's labs](${MIT}), in the edition of ${edition}.`,
     `Your code goes into ${folders}. [The README](../../${readmeFile}) shows how to test it and hand it in.`,
     ...(own?.assignments === undefined ? (own?.summary ?? []) : []),
     ...(own?.rules ?? []),
