@@ -49,7 +49,8 @@ const EXPECTED: readonly (readonly [RegExp, Expected])[] = [
   [/^grade .*--dry-run/, { says: /9 to grade/ }],
   [/^grade .*--config/, { says: /report\.html/ }],
   [/^grade/, { says: /report\.html/, more: '--config few.yaml' }],
-  [/^course/, { says: /labs-2027/ }],
+  [/^course .*--update/, { says: /lab3b/ }],
+  [/^course/, { says: /Wrote the course/ }],
   [/^run/, { says: /redis-cli/, more: '--port PORT', serves: true }],
   [/^mr apps/, { says: /word-count/ }],
   [/^mr input/, { says: /tmp\/text/, more: '--bytes 1MB' }],
@@ -65,22 +66,25 @@ function makeDesk(guide: string): string {
   const desk = join(home, 'desk');
   const copy = (from: string, to: string) =>
     cpSync(join(REPO_ROOT, from), join(desk, to), { recursive: true });
-  const students = ['jdoe', ...Array.from({ length: 8 }, (_, i) => `s${i}`)];
+  const students = ['jdoe', 'asmith', ...Array.from({ length: 7 }, (_, i) => `s${i}`)];
   for (const id of students) {
-    copy(`${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}`, `submissions/${id}`);
-    appendFileSync(join(desk, `submissions/${id}/raft.ts`), `export const owner = '${id}';\n`);
+    copy(`${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}`, `submissions/lab3a/${id}`);
+    appendFileSync(join(desk, `submissions/lab3a/${id}/raft.ts`), `export const owner = '${id}';\n`);
   }
   copy(RAFTS, RAFTS);
-  copy('labs/raft/starter', 'fixed');
+  cpSync(join(desk, 'submissions/lab3a'), join(desk, 'submissions/lab3b'), { recursive: true });
   copy('tools/go/example', 'go');
   const settings = /```yaml\n([^]*?)```/.exec(guide)?.[1] ?? '';
+  const [times = '', overrides = ''] = guide.match(/(?<=```csv\n)[^`]*/g) ?? [];
   const files = {
     secret: '5d41402abc4b2a76b9719d911017c592',
     'roster.csv': [
-      'Student,ID,SIS User ID,SIS Login ID,Section,Raft (1)',
-      ...students.map((id, i) => `${id},${100 + i},${id},${id},A,`),
+      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3A (1),Lab 3B (2)',
+      ...students.map((id, i) => `${id},${100 + i},${id},${id},A,,`),
     ].join('\n'),
-    'grading.yaml': settings.replace('weight: 100', `weight: 100, ${FEW_TESTS}`),
+    'grading.yaml': settings.replace(/parts: \[\w\]/g, FEW_TESTS).replace('released: false', ''),
+    'lab3a-times.csv': times,
+    'lab3a-overrides.csv': overrides,
     'few.yaml': `version: lockstep-grading/1\nlabs:\n  raft: { ${FEW_TESTS} }`,
     '../machine.cjs': `Object.assign(require('os'), { availableParallelism: () => ${CORES}, totalmem: () => 2 ** 40 });
       process.constrainedMemory = () => 0;`,
@@ -100,8 +104,7 @@ async function freePort(): Promise<number> {
 async function run(desk: string, command: string, { says, more = '', folder = '', serves }: Expected) {
   const args = `${command} ${more}`
     .replace('PORT', String(await freePort()))
-    .replace('CLASS', 'submissions')
-    .replace('fixed.zip', 'fixed')
+    .replace('CLASS', 'submissions/lab3a')
     .replace(
       'FILE.json',
       () => readdirSync(join(desk, '.lockstep/failures')).find((name) => /^raft.*json$/.test(name)) ?? '',

@@ -1,0 +1,72 @@
+/* Follows "Grading your first class" from top to bottom, with the files and commands on the page. */
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { cli } from './quick-courses.ts';
+
+const guide = readFileSync(join(cli.ROOT, 'docs/grade-a-class.md'), 'utf8');
+const blocksOf = (kind: string): string[] => guide.match(RegExp(`(?<=\`\`\`${kind}\\n)[^\`]*`, 'g')) ?? [];
+const ROSTER = `Student,ID,SIS User ID,SIS Login ID,Section,Lab 3A (1),Lab 3B (2)
+Points Possible,,,,,25,25
+Jane Doe,101,jdoe,jdoe,A,,
+Al Smith,102,asmith,asmith,A,,
+`;
+
+/** What these commands print on stderr when all is well. Any other line is a warning. */
+const ROUTINE = [
+  /^lockstep: building /,
+  /^(grading|checking|results so far|operating system sandbox|bwrap)\b/,
+  /^(Jane Doe|Al Smith|student) /,
+  /^(The points go into the column|Canvas applies its own late policy|The export is in) /,
+];
+
+test('the guide leads through two weeks without a warning, until a second grader has old settings', async () => {
+  const [[settings = ''], [times = '', noOverrides = '', overrides = '']] = [
+    blocksOf('yaml'),
+    blocksOf('csv'),
+  ];
+  const cwd = join(cli.makeFolder(), 'term');
+  const write = (path: string, text: string): void => cli.writeFiles(cwd, { [path]: text });
+  const warningsOf = async (command: string): Promise<string[]> => {
+    const fewer = command.startsWith('grade') ? ' --seeds 1 --jobs 1' : '';
+    const { status, out, err } = await cli.lockstep((command + fewer).split(' '), { cwd });
+    expect(status, `${command}\n${out}${err}`).toBe(0);
+    return err.split('\n').filter((line) => line !== '' && !ROUTINE.some((pattern) => pattern.test(line)));
+  };
+  const released = settings.replace(/.*released: false.*\n/, '');
+  cli.writeFiles(cwd, {
+    'grading.yaml': settings,
+    secret: '5d41402abc4b2a76b9719d911017c592',
+    'roster.csv': ROSTER,
+  });
+
+  const commands = blocksOf('sh').flatMap((block) => block.match(/(?<=npx lockstep ).*/g) ?? []);
+  const exported: string[] = [];
+  for (const command of commands) {
+    if (command.endsWith('--dry-run')) {
+      cli.writeFiles(cwd, { 'lab3a-times.csv': times, 'lab3a-overrides.csv': noOverrides });
+      for (const week of ['lab3a', 'lab3b']) handIn(join(cwd, 'submissions', week));
+    }
+    if (command.includes('--compare')) write('lab3a-overrides.csv', overrides);
+    if (command.endsWith('--update')) write('grading.yaml', released);
+    expect(await warningsOf(command), command).toEqual([]);
+    if (command.endsWith('import.csv')) exported.push(readFileSync(join(cwd, 'import.csv'), 'utf8'));
+  }
+  // Jane's complaint was upheld, and Al was a day late in the first week.
+  expect(exported.map((text) => text.match(/(?<=,A,)[\d.]+(?=\r?$)/gm))).toEqual([
+    ['22', '22.5'],
+    ['0', '25'],
+  ]);
+
+  write('grading.yaml', released.replace('10-08', '10-12'));
+  await warningsOf(commands.find((one) => one.endsWith('--update')) ?? '');
+  write('grading.yaml', released);
+  const warnings = await warningsOf(commands.findLast((one) => one.startsWith('grade')) ?? '');
+  expect(`${warnings.join('\n')}\n`).toContain(blocksOf('text')[0]);
+});
+
+/** A class in Go may hand in TypeScript, which needs no compiler here. */
+function handIn(folder: string): void {
+  for (const [student, example] of Object.entries({ jdoe: 'throws-on-start', asmith: 'async-loops' }))
+    cpSync(join(cli.ROOT, 'examples/submissions/raft', example), join(folder, student), { recursive: true });
+}
