@@ -49,6 +49,14 @@ test.each(['README.md', 'README.zh-CN.md'])("a course's %s doesn't offer the sho
   expect(handout(kv, undefined, [], name)).not.toMatch(/short.course|短课程/);
 });
 
+test.each([
+  'In the library: [`vote`](../../libs/raft/src/raft.ts).',
+  '库中的实现：[`vote`](../../libs/raft/src/raft.ts)。',
+])("a course's handout drops the paragraph %s", (link) => {
+  const setting = { labs, references: [], lacks, terms: undefined, say: String };
+  expect(courseHandout(`- Vote.\n\n${link}\n\n</details>\n`, raft, setting)).toBe('- Vote.\n\n</details>\n');
+});
+
 // A teacher's own lab needs neither a translation nor these links.
 const OUR_LABS = ['dynamo', 'kv', 'mapreduce', 'paxos', 'primary-backup', 'raft', 'shardkv', 'zab'];
 

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { renderHandout } from '../src/build/handout.ts';
 import { renderDocument } from '../src/build/markdown.ts';
 
@@ -45,4 +45,35 @@ test.each([
   expect(page?.step?.hasHints).toBe(isHint);
   expect(page?.html.includes('<details class="design">')).toBe(!isHint);
   expect(page?.html).toMatch(/<li>Retry.<\/li>\s*<\/ul>\s*<\/details>/);
+});
+
+describe.each([
+  ['In the library: ', '.'],
+  ['库中的实现：', '。'],
+])('the paragraph "%s"', (label, end) => {
+  function renderWith(library: string | undefined): ReturnType<typeof renderHandout> {
+    const root = mkdtempSync(join(tmpdir(), 'handout-'));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    for (const folder of ['labs/toy', 'libs/toy/src']) mkdirSync(join(root, folder), { recursive: true });
+    if (library !== undefined) writeFileSync(join(root, 'libs/toy/src/clerk.ts'), library);
+    const path = join(root, 'labs/toy/README.md');
+    const link = `${label}[\`retry\`](../../libs/toy/src/clerk.ts)${end}`;
+    writeFileSync(
+      path,
+      `**1. Ask.** How?\n\n<details><summary>One design</summary>\n\n${link}\n\n</details>\n`,
+    );
+    const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
+    return renderHandout({ title: 'Toy', path, original: path, parts: [], starter: {} }, setting);
+  }
+
+  test("opens the library's file where it declares the function", () => {
+    const library = 'export function get() {\n  retry();\n}\n\nasync function retry() {\n}\n';
+    const { pages, linked } = renderWith(library);
+    expect(pages[0]?.html).toContain('data-file=".handout/libs/toy/src/clerk.ts" data-line="5"');
+    expect(linked).toEqual({ '.handout/libs/toy/src/clerk.ts': library });
+  });
+
+  test('is left out of a site without the library', () => {
+    expect(renderWith(undefined).pages[0]?.html).not.toContain(label);
+  });
 });

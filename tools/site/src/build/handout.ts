@@ -10,6 +10,7 @@ import {
   type Part,
 } from '../formats.ts';
 import { changedBy } from '../functions.ts';
+import { lineOfDeclaration } from '../handout/design.ts';
 import { sectionsOf, testsWithoutStep, WHEN_DONE, type Section, type Step } from '../handout/steps.ts';
 import type { WorkedStep } from '../worked-solution.ts';
 import {
@@ -53,7 +54,7 @@ export function renderHandout(handout: Handout, setting: Setting): Pick<LabConte
   const sections = withAllTests(own, parts);
   const limits = path !== undefined && findLimits(path) !== undefined ? own.at(-1) : undefined;
   const included = new Included(setting);
-  const inLab: LabSetting = { ...setting, starter, include: (file) => included.add(file) };
+  const inLab: LabSetting = { ...setting, starter, include: (file, name) => included.add(file, name) };
   const pages = sections.flatMap((section, i): HandoutPage[] => {
     const [first] = section.steps;
     const anchors = [
@@ -137,12 +138,13 @@ class Included {
     this.#setting = setting;
   }
 
-  add(path: string): Target | undefined {
+  add(path: string, declared = ''): Target | undefined {
     if (!existsSync(path)) return undefined;
     if (path.endsWith('.ts')) {
-      const file = `${LINKED_FOLDER}/${basename(path)}`;
+      // Two libraries may have a file of the same name.
+      const file = `${LINKED_FOLDER}/${/(?<=\/)libs\/[\w-]+\/src\/.*/.exec(path)?.[0] ?? basename(path)}`;
       this.files[file] = readFileSync(path, 'utf8');
-      return { file };
+      return { file, line: lineOfDeclaration(this.files[file], declared) };
     }
     if (!path.endsWith('.md')) return undefined;
     const name = basename(path).replace(/\..*/, '');

@@ -11,6 +11,7 @@ import {
   type Document,
   type Files,
 } from '../formats.ts';
+import { withoutLibraryLinks } from '../handout/design.ts';
 import { limitsPages, siteText, withRunnableCommands } from '../handout/site-text.ts';
 import { pasteAfter } from './pastes.ts';
 
@@ -28,13 +29,15 @@ export interface Setting {
 }
 
 /** Where a link leads: to an address of the site, or to a file in the editor. */
-export type Target = { readonly route: string } | { readonly file: string };
+export type Target =
+  | { readonly route: string }
+  | { readonly file: string; readonly line?: number | undefined };
 
 /** The context of a text within a lab's page. */
 export interface LabSetting extends Setting {
   readonly starter?: Files;
-  /** Adds the file at this path to the lab's page. */
-  include?(path: string): Target | undefined;
+  /** Adds the file at this path to the lab's page. A source file opens where it declares `name`. */
+  include?(path: string, name?: string): Target | undefined;
 }
 
 /** The manual's section on lessons, in each language. On the site, a link to it opens the document's own lesson. */
@@ -52,7 +55,7 @@ export function findLimits(path: string): string | undefined {
 
 /** Reads a document as the site shows it. A handout's page of limits becomes its last section. */
 export function readDocument(path: string, setting: Setting): string {
-  let text = readFileSync(path, 'utf8');
+  let text = withoutLibraryLinks(readFileSync(path, 'utf8'), (file) => existsSync(join(dirname(path), file)));
   const page = findLimits(path);
   if (page !== undefined) {
     const limits = readFileSync(join(dirname(path), page), 'utf8')
@@ -109,12 +112,12 @@ export function renderText(
       const data = readFileSync(join(dirname(path), href)).toString('base64');
       return `<img src="data:image/svg+xml;base64,${data}" alt="${markup(alt)}">`;
     },
-    link({ href, tokens }) {
+    link({ href, tokens, text: name }) {
       // A button can't hold another button.
       const label = this.parser.parseInline(tokens).replace(/<\/?button[^>]*>/g, '');
       if (/^https?:/.test(href))
         return `<a href="${markup(href)}" target="_blank" rel="noreferrer">${label}</a>`;
-      return linked(label, targetOf(href, path, setting));
+      return linked(label, targetOf(href, name.replaceAll('`', ''), path, setting));
     },
   };
   return { html: new Marked({ renderer }).parse(text, { async: false }), actions };
@@ -122,9 +125,9 @@ export function renderText(
 
 function linked(label: string, target: Target | undefined): string {
   if (target === undefined) return label;
-  return 'route' in target
-    ? `<a href="${markup(target.route)}">${label}</a>`
-    : `<button type="button" class="link" data-file="${markup(target.file)}">${label}</button>`;
+  if ('route' in target) return `<a href="${markup(target.route)}">${label}</a>`;
+  const line = target.line === undefined ? '' : ` data-line="${target.line}"`;
+  return `<button type="button" class="link" data-file="${markup(target.file)}"${line}>${label}</button>`;
 }
 
 /** A command becomes a button, and the name of a starter's file opens that file. */
@@ -164,7 +167,7 @@ function sample(code: string, { say }: Setting, paste?: readonly [action: number
   );
 }
 
-function targetOf(href: string, path: string, setting: LabSetting): Target | undefined {
+function targetOf(href: string, label: string, path: string, setting: LabSetting): Target | undefined {
   const { route, routes } = setting;
   const [file = '', anchor = LIMITS_PAGE.test(href) ? LIMITS_ANCHOR : undefined] = href
     .replace(LIMITS_PAGE, '')
@@ -185,5 +188,5 @@ function targetOf(href: string, path: string, setting: LabSetting): Target | und
   const page = file === '' || file.startsWith('./README') ? route : routes.get(name);
   if (page !== undefined) return { route: anchor === undefined ? page : `${page}/${anchor}` };
   // Another lab's handout has a page of its own, or none.
-  return /\/labs\/[\w-]+\/(README[\w.-]*\.md)?$/.test(whole) ? undefined : setting.include?.(whole);
+  return /\/labs\/[\w-]+\/(README[\w.-]*\.md)?$/.test(whole) ? undefined : setting.include?.(whole, label);
 }

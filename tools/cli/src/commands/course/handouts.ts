@@ -1,4 +1,5 @@
 /* Makes a handout true for one course: its links, commands, parts and points. */
+import { withoutLibraryLinks } from '@lockstep/site/handout/design';
 import { withoutOurCode } from '@lockstep/site/handout/site-text';
 import {
   withCourseTerms,
@@ -76,7 +77,7 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
   const ownLayers = lab.layers
     .flatMap((id) => (references.includes(id) ? [] : (standIns[id] ?? id)))
     .filter((id) => !references.includes(id));
-  const named = Object.entries(standIns).reduce(withStandIn, withoutOurCode(stock));
+  const named = Object.entries(standIns).reduce(withStandIn, withoutLibraryLinks(withoutOurCode(stock)));
   const lacking = [
     ...lacks,
     'short-course',

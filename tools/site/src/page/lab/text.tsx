@@ -37,9 +37,9 @@ export function Text({ text }: { readonly text: Document }): VNode {
     }
   }, [text.html, work.files()]);
   const onButton = (button: HTMLButtonElement, action: Action | undefined): void => {
-    const { file, do: job } = button.dataset;
+    const { file, line, do: job } = button.dataset;
     const paste = action !== undefined && 'paste' in action ? action.paste : undefined;
-    if (file !== undefined) open({ path: file });
+    if (file !== undefined) open({ path: file, ...(line !== undefined && { line: Number(line) }) });
     if (action !== undefined && 'part' in action) run({ scope: action.part });
     if (job === 'copy') void copy(button, paste?.code.trimEnd());
     if (paste === undefined || job === 'copy') return;
