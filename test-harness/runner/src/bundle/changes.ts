@@ -6,6 +6,7 @@ import { fullAncestor } from 'acorn-walk';
 /** An expression's change of one variable, field or collection. */
 export interface Change {
   readonly how: ChangeSite['how'];
+  readonly isInPlace?: ChangeSite['isInPlace'];
   readonly target: AnyNode;
   /** The last operand that is evaluated before the change. */
   readonly operand?: AnyNode | undefined;
@@ -14,7 +15,10 @@ export interface Change {
 }
 
 const ENTRY_METHODS = ['set', 'add', 'delete'];
-const SIZE_METHODS = ['pop', 'shift', 'unshift', 'splice', 'clear'];
+const SIZE_METHODS = ['pop', 'shift', 'unshift', 'clear'];
+const IN_PLACE_METHODS = ['splice', 'sort', 'reverse', 'fill', 'copyWithin'];
+/** These return a new array, so changing their result changes no state. */
+const COPYING_METHODS = ['slice', 'map', 'filter', 'concat', 'from', 'keys', 'values', 'entries'];
 const READ_METHODS = ['get', 'at'];
 
 /** Returns what an expression changes itself, apart from the expressions inside it. */
@@ -43,8 +47,11 @@ function changesByCall({ callee, arguments: operands }: CallExpression): Change[
   const operand = spread !== undefined && isRepeatable(spread) ? undefined : (spread ?? last);
   if (method === 'push') return [{ how: 'push', target, operand }];
   if (SIZE_METHODS.includes(method)) return [{ how: 'size', target, operand }];
-  if (first === undefined || operands.some(({ type }) => type === 'SpreadElement')) return [];
-  if (method === 'assign' && nameOf(target) === 'Object') return [{ how: 'value', target: first, operand }];
+  if (IN_PLACE_METHODS.includes(method)) return [{ how: 'size', isInPlace: true, target, operand }];
+  if (first === undefined || first.type === 'SpreadElement') return [];
+  if (method === 'assign' && nameOf(target) === 'Object')
+    return [{ how: 'value', isInPlace: true, target: first, operand }];
+  if (operands.some(({ type }) => type === 'SpreadElement')) return [];
   return ENTRY_METHODS.includes(method) ? [{ how: 'entry', target, operand, key: first }] : [];
 }
 
@@ -108,16 +115,15 @@ export function scratchOf(owner: AnyNode & FunctionNode, name: string): (change:
     if (ancestors.some((one) => 'params' in one)) {
       if (node.type === 'Identifier') shared.add(node.name);
     } else if (node.type === 'VariableDeclarator') {
-      const type = node.init?.type === 'NewExpression' ? nameOf(node.init.callee) : (node.init?.type ?? '');
-      const isMade =
-        node.id.type === 'Identifier' && /^(?:Map|Set|Object|\w*Array)(?:Expression)?$/.test(type);
+      const isMade = node.id.type === 'Identifier' && makesCollection(node.init);
       const kind = ancestors.at(-3)?.type === 'ForStatement' ? 'counter' : isMade ? 'made' : 'alias';
       for (const one of targetsIn(node.id)) own.set(nameOf(one), kind);
     }
   });
-  return ({ how, target, operand }) => {
+  return ({ how, isInPlace, target, operand }) => {
     if (
       name === 'constructor' &&
+      !isInPlace &&
       operand?.type === 'Identifier' &&
       owner.params.map(nameOf).includes(operand.name)
     )
@@ -125,8 +131,15 @@ export function scratchOf(owner: AnyNode & FunctionNode, name: string): (change:
     const root = target.type === 'MemberExpression' ? target.object : target;
     if (root.type !== 'Identifier' || (shared.has(root.name) && own.get(root.name) !== 'counter'))
       return false;
-    return own.get(root.name) === 'made' || (own.has(root.name) && root === target && how === 'value');
+    const isVariableAssigned = root === target && how === 'value' && !isInPlace;
+    return own.get(root.name) === 'made' || (own.has(root.name) && isVariableAssigned);
   };
+}
+
+function makesCollection(node: AnyNode | null | undefined): boolean {
+  if (node?.type === 'CallExpression') return COPYING_METHODS.includes(nameOf(node.callee));
+  if (node?.type === 'NewExpression') return /^(?:Map|Set|Object|\w*Array)$/.test(nameOf(node.callee));
+  return node?.type === 'ArrayExpression' || node?.type === 'ObjectExpression';
 }
 
 /** Returns the name of a variable or a member, or else an empty string. */

@@ -127,7 +127,9 @@ class Walker {
     const held = `${this.#frame}.held.at${node.end}`;
     const sites = changes.map((change) => {
       const { name, probe } = probeOf(change, this.#js, held);
-      return `[${this.#add(node, { change: { name, how: change.how } }) ?? -1},${probe}]`;
+      const { how, isInPlace } = change;
+      const site = this.#add(node, { change: { name, how, ...(isInPlace && { isInPlace }) } });
+      return `[${site ?? -1},${probe}]`;
     });
     const [open, close] = [`${this.#frame}.watch(`, `,${sites.join()})`];
     if (key !== undefined) this.#operands.set(key, [[`${held}=(`, ')']]);

@@ -1,7 +1,8 @@
 /* Reads the state of instrumented code just before and after each change. */
-import { cut } from './bounded.ts';
 import type { Frame } from './call-stack.ts';
 import type { ChangeLog, CodeNote } from './change-log.ts';
+import { changedParts, partsOf } from './in-place.ts';
+import { textOf } from './value-text.ts';
 
 /** An expression that changes state. */
 export interface ChangeSite {
@@ -9,6 +10,8 @@ export interface ChangeSite {
   readonly name: string;
   /** It replaces the target's value, changes one of its entries, appends to it, or changes its size in another way. */
   readonly how: 'value' | 'entry' | 'push' | 'size';
+  /** It can change any of the target's fields or elements, as `Object.assign` and `sort` do. */
+  readonly isInPlace?: true;
 }
 
 /** Returns the target of a change, followed by the keys in its name, and by the key of an entry. */
@@ -19,6 +22,8 @@ interface Reading {
   readonly value: unknown;
   readonly text: string | undefined;
 }
+
+type Note = (name: string, before?: string, after?: string) => void;
 
 /** How many changes one site can note in a step. A loop may make millions. */
 const MAX_REPEATS = 12;
@@ -83,20 +88,31 @@ export class Watcher {
     const count = this.#count(site);
     if (log === undefined || count > MAX_REPEATS) return;
     const stack = stackAt(frame, line);
-    const note = (name: string, before?: string, after?: string): void =>
-      log.add({ kind: 'changed', stack, name, before, after });
+    const note: Note = (name, before, after) => log.add({ kind: 'changed', stack, name, before, after });
+    if (site.isInPlace) return this.#watchParts(site, probe, note);
     const old = this.#read(site, probe);
     if (old === undefined) return;
     // The last note has no value, because the loop may go on and change it again.
     if (count === MAX_REPEATS) return note(old.name);
     this.#pending.push(() => {
       const now = this.#read(site, probe, old);
-      if (now === undefined || OPAQUE.test(now.text ?? old.text ?? '')) return;
-      if (now.name !== old.name) note(now.name, undefined, now.text);
-      else if (now.text !== old.text) note(now.name, old.text, now.text);
-      else if (!Object.is(now.value, old.value) && /…|items]/.test(now.text ?? ''))
-        note(now.name, undefined, now.text);
+      if (now !== undefined) noteDifference(old, now, note);
     });
+  }
+
+  #watchParts(site: ChangeSite, probe: Probe, note: Note): void {
+    const old = this.#quietly(() => {
+      const [target, ...keys] = probe();
+      return { target, name: nameWith(site, keys), parts: partsOf(target) };
+    });
+    if (old === undefined) return;
+    const compare = (): void => {
+      for (const [suffix, before, after] of changedParts(old.parts, partsOf(old.target))) {
+        const name = (old.name + suffix).replace(/^this\./, '');
+        noteDifference(readingOf(name, before), readingOf(name, after), note);
+      }
+    };
+    this.#pending.push(() => this.#quietly(compare));
   }
 
   /** The code has moved on, so the changes that it announced have happened. */
@@ -111,13 +127,19 @@ export class Watcher {
   }
 
   #read(site: ChangeSite, probe: Probe, old?: Reading): Reading | undefined {
+    return this.#quietly(() => {
+      const [target, ...keys] = probe();
+      const name = nameWith(site, keys);
+      const [suffix, value] = partOf(site.how, target, keys[0], old?.value) ?? [];
+      return suffix === undefined ? undefined : readingOf(name + suffix, value);
+    });
+  }
+
+  /** Looks at the code's state without running any of the code. */
+  #quietly<T>(read: () => T): T | undefined {
     this.isReading = true;
     try {
-      const [target, ...keys] = probe();
-      const name = site.name.replaceAll('…', () => textOf(keys.shift(), 1));
-      const [suffix, value] = partOf(site.how, target, keys[0], old?.value) ?? [];
-      if (suffix === undefined) return undefined;
-      return { name: name + suffix, value, text: value === undefined ? undefined : textOf(value, 3) };
+      return read();
     } catch {
       // The target doesn't exist, or it's behind a getter.
       return undefined;
@@ -125,6 +147,24 @@ export class Watcher {
       this.isReading = false;
     }
   }
+}
+
+/** Fills in the keys of a site's name, and removes them from the list. */
+function nameWith(site: ChangeSite, keys: unknown[]): string {
+  return site.name.replaceAll('…', () => textOf(keys.shift(), 1));
+}
+
+function readingOf(name: string, value: unknown): Reading {
+  return { name, value, text: value === undefined ? undefined : textOf(value, 3) };
+}
+
+function noteDifference(old: Reading, now: Reading, note: Note): void {
+  if (OPAQUE.test(now.text ?? old.text ?? '')) return;
+  // Two values can differ in a part that their texts leave out.
+  const isAbridged = /…|items]/.test(now.text ?? '');
+  if (now.name !== old.name) note(now.name, undefined, now.text);
+  else if (now.text !== old.text) note(now.name, old.text, now.text);
+  else if (isAbridged && !Object.is(now.value, old.value)) note(now.name, undefined, now.text);
 }
 
 function stackAt(frame: Frame, line: number): number[] {
@@ -148,25 +188,4 @@ function partOf(
   return target instanceof Map
     ? [`[${textOf(key, 1)}]`, target.get(key)]
     : [`.has(${textOf(key, 1)})`, target.has(key)];
-}
-
-/** Formats a value. Unlike `preview`, it copes with all that code may hold, such as maps, timers and large buffers. */
-function textOf(value: unknown, depth: number): string {
-  if (typeof value === 'string')
-    return JSON.stringify(value.length > 60 ? `${value.slice(0, 20)}…${value.slice(-36)}` : value);
-  if (typeof value === 'function') return '…';
-  if (typeof value !== 'object' || value === null) return String(value);
-  if (ArrayBuffer.isView(value)) return `<${value.byteLength} bytes>`;
-  if (Array.isArray(value) || value instanceof Set || value instanceof Map) {
-    const size = Array.isArray(value) ? value.length : value.size;
-    if (size > depth) return size === 1 ? '[1 item]' : `[${size} items]`;
-    return `[${Array.from(value as Iterable<unknown>, (item) => textOf(item, depth - 1)).join(', ')}]`;
-  }
-  if (depth === 0 || (Object.getPrototypeOf(value) ?? Object.prototype) !== Object.prototype) return '…';
-  const names = Object.keys(value);
-  const fields = names.slice(0, 6).map((name) => {
-    const field = Object.getOwnPropertyDescriptor(value, name) ?? {};
-    return `${cut(name, 30)}: ${'value' in field ? textOf(field.value, depth - 1) : '…'}`;
-  });
-  return `{${fields.join(', ')}${names.length > fields.length ? ', …' : ''}}`;
 }
