@@ -6,6 +6,8 @@ import { scriptedFirst, shortestFailures } from '../src/testing/pick-failure.ts'
 import { inHandoutOrder } from '../src/labs/handout-order.ts';
 import { earlyReport, LastFailures } from '../src/testing/last-failures.ts';
 import { whileRecording } from '../src/testing/early-verdict.ts';
+import type { SuiteRun } from '../src/testing/prepare.ts';
+import { runSuite, type AwaitRuns } from '../src/testing/run-suite.ts';
 import { firstUnwritten } from '../src/testing/unwritten.ts';
 import { showCauses } from '../src/testing/causes.ts';
 import type { TestReport } from '../src/testing/suite-report.ts';
@@ -426,6 +428,28 @@ describe('after a save with --watch', () => {
     });
     vi.runAllTimers();
     expect(said).toEqual([...expected, 'recorded']);
+  });
+
+  test('a step names a known failure once, while it looks for a shorter one and then records it', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { io: quiet, said } = quietIo();
+    const io = { ...quiet, err: (text: string) => quiet.out(text) };
+    const row = { ...failing('raft/A/one', '2', 5000), wallMs: 0 };
+    const loaded = { lab: LAB, bundle: { name: 'work' }, source: {} };
+    const rest = { tests: [], seeds: ['1', '2'], requests: [], own: { requests: [] } };
+    const suite = { lab: LAB, loaded, options: { step: '1' }, ...rest } as unknown as SuiteRun;
+    const takeLong = async (what: string) => (await vi.advanceTimersByTimeAsync(1100), io.out(what));
+    const awaitRuns: AwaitRuns = async ({ onRow, onFirstFailure }) => {
+      onRow(row);
+      await takeLong('chosen');
+      await onFirstFailure?.(row);
+      return { rows: [], defects: [] };
+    };
+    await runSuite(io, suite, awaitRuns, new AbortController().signal, (chosen) =>
+      whileRecording(io, 'recording', (onVerdict) => (onVerdict(chosen), takeLong('recorded'))),
+    );
+    expect(said.slice(1)).toEqual(['✗ raft/A/one, seed 2: no agreement', '  no.', 'chosen', 'recorded']);
   });
 
   test("a failure is reported early, unless the code isn't written yet", () => {

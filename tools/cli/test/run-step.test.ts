@@ -62,6 +62,103 @@ describe('a step', () => {
   });
 });
 
+describe('a step with general tests', () => {
+  type Outcomes = Record<string, readonly [status: string, events: number]>;
+
+  /** Runs that aren't listed pass after ten events. Like the simulator, the engine fails a run that exceeds its cap. */
+  async function search(outcomes: Outcomes, { children = 1, ticks = [1] } = {}) {
+    const [log, heard, left] = [[] as string[], [] as Row[], [...ticks]];
+    const runJob: Engine['runJob'] = async ({ runs }, onRow) => {
+      for (const { maxEvents = Infinity, ...run } of runs) {
+        for (let tick = left.pop() ?? 1; tick > 0; tick--) await Promise.resolve();
+        const [status, events] = outcomes[keyOf(run)] ?? ['pass', 10];
+        const isCut = events > maxEvents;
+        log.push(isCut ? `${keyOf(run)} up to ${maxEvents}` : keyOf(run));
+        const counters = { events: isCut ? maxEvents + 1 : events };
+        onRow({ ...run, verdict: { status: isCut ? 'fail' : status }, traceHash: 'f', counters } as Row);
+      }
+      return { rows: [] };
+    };
+    const tests = step.tests.map((one) => ({ ...one, general: true as const }));
+    const options = {
+      keepers: Array.from({ length: children }, () => new ChildKeeper()),
+      signal: new AbortController().signal,
+      settles: () => false,
+      onRow: (row: Row) => void heard.push(row),
+      onFirstFailure: async (row: Row) => void log.push(`report on ${keyOf(row)}`),
+    };
+    const { rows } = await runStep({ runJob } as Engine, { ...step, tests }, options);
+    const untilReport = log.slice(0, log.findIndex((line) => line.startsWith('report')) + 1);
+    return { log, untilReport, rows, heard };
+  }
+
+  test("reports a quick failure without waiting for an earlier seed's long run", async () => {
+    const { untilReport } = await search({
+      'a 1': ['fail', 1e6],
+      'a 2': ['fail', 900],
+      'a 3': ['pass', 1e6],
+    });
+    expect(untilReport).toEqual(['a 1 up to 120000', 'a 2', 'a 3 up to 900', 'report on a 2']);
+  });
+
+  test('raises the cap until a shorter failure appears', async () => {
+    const { untilReport } = await search({
+      'a 1': ['fail', 3e6],
+      'a 2': ['pass', 3e6],
+      'a 3': ['fail', 2e5],
+    });
+    expect(untilReport.slice(3)).toEqual([
+      'a 1',
+      'a 2 up to 120000',
+      'a 3 up to 120000',
+      'a 2 up to 480000',
+      'a 3',
+      'report on a 3',
+    ]);
+  });
+
+  test("starts correct code's usual runs once, and each seed of a long test at most twice", async () => {
+    const { log } = await search({ 'a 1': ['pass', 1e5], 'b 1': ['pass', 1e6], 'b 3': ['pass', 1e6] });
+    expect(log.toSorted()).toEqual([...requests.map(keyOf), 'b 1 up to 120000', 'b 3 up to 30000'].sort());
+  });
+
+  const length = fc.oneof(fc.constantFrom(1, 30_000, 30_001, 120_000, 120_001), fc.nat(2e5), fc.nat(3e6));
+  const worlds: fc.Arbitrary<Outcomes> = fc.record(
+    Object.fromEntries(
+      requests.map((run) => [keyOf(run), fc.tuple(fc.constantFrom('pass', 'pass', 'fail'), length)]),
+    ),
+  );
+  const timing = fc.record({ children: fc.integer({ min: 1, max: 10 }), ticks: fc.array(fc.nat(60)) });
+
+  test('returns and announces each run once, with the result that it has without a cap', async () => {
+    const resultsOf = (rows: readonly Row[]) =>
+      rows.map((row) => [keyOf(row), [row.verdict.status, row.counters.events]]).sort();
+    await fc.assert(
+      fc.asyncProperty(worlds, timing, async (outcomes, how) => {
+        const { rows, heard } = await search(outcomes, how);
+        expect(resultsOf(rows)).toEqual(Object.entries(outcomes).sort());
+        expect(heard).toEqual(expect.arrayContaining([...rows]));
+        expect(heard).toHaveLength(rows.length);
+      }),
+      { seed: 1 },
+    );
+  });
+
+  test("reports one test's shortest failure, and the same one however the children finish", async () => {
+    await fc.assert(
+      fc.asyncProperty(worlds, timing, async (outcomes, how) => {
+        const report = (await search(outcomes)).untilReport.at(-1);
+        expect((await search(outcomes, how)).untilReport.at(-1)).toBe(report);
+        const failures = Object.entries(outcomes).filter(([, [status]]) => status === 'fail');
+        const own = failures.filter(([key]) => report?.startsWith(`report on ${key[0]}`) ?? true);
+        const [shortest] = own.sort(([, [, a]], [, [, b]]) => a - b);
+        expect(report).toBe(shortest && `report on ${shortest[0]}`);
+      }),
+      { seed: 1 },
+    );
+  });
+});
+
 describe('a costly failure', () => {
   test("skips its own test's other seeds, and no other run", async () => {
     const log: string[] = [];

@@ -46,6 +46,6 @@ export function isNotImplemented({ verdict }: Pick<Row, 'verdict'>): boolean {
 }
 
 /** The length of a run is unknown if the run killed its process. */
-function lengthOf({ traceHash, counters }: Row): number {
+export function lengthOf({ traceHash, counters }: Row): number {
   return traceHash === '' ? Infinity : counters.events;
 }

@@ -5,6 +5,7 @@ import { Progress } from '../terminal/progress.ts';
 import { count } from '../terminal/table.ts';
 import { isCostlyFailure, settlesTest } from './costly-failures.ts';
 import { keepCosts, readCosts } from './costs.ts';
+import { announceSoon } from './early-verdict.ts';
 import { earlyReport } from './last-failures.ts';
 import { explainsAtOnce, replayOfRun, seedsOf, type SuiteRun } from './prepare.ts';
 import { repeatNotes } from './repeats.ts';
@@ -43,6 +44,9 @@ export async function runSuite(
   const isUrgent = options.watch || (loaded.lab.dialect !== undefined && tests.length > 1);
   let isFailureDue = runs > 1 && !options.bail && !explainsAtOnce(options);
   let report: string[] = [];
+  // A step's report waits for other runs, which may have a shorter failure.
+  let isChoosing = explainsAtOnce(options);
+  let announcement: NodeJS.Timeout | undefined;
   const running = new Map<string, RunRequest>();
   // With several children, the user is waiting for the oldest run.
   const oldest = (): string => running.values().next().value?.test ?? '';
@@ -60,9 +64,14 @@ export async function runSuite(
       isFailureDue = false;
       for (const line of [...report, '']) progress.above(line);
     }
+    if (isChoosing) announcement ??= announceSoon(io, progress, row);
     progress.tick(oldest());
   };
-  const onFirstFailure = (row: Row): Promise<void> => progress.hiddenDuring(async () => explain?.(row));
+  const onFirstFailure = (row: Row): Promise<void> => {
+    isChoosing = false;
+    clearTimeout(announcement);
+    return progress.hiddenDuring(async () => explain?.(row));
+  };
   const noteOn = repeatNotes(io);
   const onRepeat: RunListeners['onRepeat'] =
     loaded.source.kind === 'folder'
@@ -74,6 +83,7 @@ export async function runSuite(
     keepCosts(loaded.lab.id, outcome.rows);
     return outcome;
   } finally {
+    clearTimeout(announcement);
     progress.end();
   }
 }
