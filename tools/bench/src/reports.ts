@@ -2,7 +2,8 @@
  * `nx run bench:reports OLD_CLONE` measures how long a learner waits after an edit, here and in an installed clone of
  * another version. Each tests its own copy of the same stored mistakes with `--step`. With `--watch`, the clock starts
  * at a save. Both start as after `npm run global`, unless you add `--npx`. Further arguments name mistakes, as
- * `LAB/ID`. A command is stopped after `--limit` seconds, or with `--report` at its report.
+ * `LAB/ID`. A command is stopped after `--limit` seconds, or with `--report` at its report. On a busy
+ * Linux machine, add `--cpu`: it runs one job, and counts the CPU time of the command's processes instead.
  */
 import { compareSteps, readSolution } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
@@ -18,6 +19,7 @@ import { basename, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { median, print, quoted } from './measure.ts';
+import { ProcessSampler } from './process-tree.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -27,6 +29,7 @@ const { values, positionals } = parseArgs({
     npx: { type: 'boolean' },
     limit: { type: 'string', default: '600' },
     report: { type: 'boolean' },
+    cpu: { type: 'boolean' },
   },
 });
 const [old, ...named] = positionals;
@@ -48,15 +51,18 @@ async function measure(root: string, lab: LabInfo, name: string): Promise<Waits>
   const work = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   for (const [path, code] of applyBug(parseBug(text, name), new Map(Object.entries(after))))
     writeWhole(join(work, path), code);
+  const sampler = values.cpu === true ? new ProcessSampler() : undefined;
+  const clock = (): number => sampler?.sample() ?? performance.now() / 1000;
   const edit = (): number => {
     appendFileSync(join(work, lab.entry), `export const edit${randomUUID().slice(0, 8)} = 1;\n`);
-    return performance.now();
+    return clock();
   };
   const isWatching = values.watch === true;
   const start = !isWatching && values.npx === true ? 'npx ' : 'node_modules/.bin/';
-  const words = quoted('test', lab.id, '--impl', work, '--step', step, ...(isWatching ? ['--watch'] : []));
+  const flags = [...(isWatching ? ['--watch'] : []), ...(sampler === undefined ? [] : ['--jobs', '1'])];
+  const words = quoted('test', lab.id, '--impl', work, '--step', step, ...flags);
   let [began, sentence, report, saves] = [edit(), NaN, NaN, 0];
-  const seconds = (): number => (performance.now() - began) / 1000;
+  const seconds = (): number => clock() - began;
   const child = spawn('bash', ['-c', `LC_ALL=C exec ${start}lockstep ${words} 2>&1`], { cwd: root });
   const signal = AbortSignal.timeout(1000 * Number(values.limit));
   for await (const line of createInterface({ input: child.stdout, signal })) {
@@ -68,6 +74,7 @@ async function measure(root: string, lab: LabInfo, name: string): Promise<Waits>
     [began, sentence, report] = [edit(), NaN, NaN];
   }
   const end = seconds();
+  sampler?.stop();
   child.kill('SIGKILL');
   rmSync(work, { recursive: true });
   return signal.aborted
