@@ -107,6 +107,26 @@ describe("the path from a failure's cause to the failure", () => {
     },
   );
 
+  test('follows the command at the index of the violation, but not its namesakes at other indexes', () => {
+    const about = (sequence: number, kind: TraceEvent['kind'], verb: string, index: number): TraceEvent => ({
+      sequence,
+      atUs: 1000 * sequence,
+      kind,
+      node: `n${sequence}`,
+      text: `${verb} "x=1" at index ${index}`,
+      phrase: { id: `toy/${verb}`, values: { command: '"x=1"', index } },
+    });
+    const trace = [
+      about(1, 'observe', 'accepts', 4),
+      about(2, 'observe', 'accepts', 43),
+      about(3, 'violation', 'loses', 43),
+    ];
+    expect(whyPath(trace, []).map(({ text }) => text)).toEqual([
+      'accepts "x=1" at index 43',
+      'loses "x=1" at index 43',
+    ]);
+  });
+
   test("shows a crash between two events with the violation's value", () => {
     const trace = new TraceWriter();
     trace.at(1).add('observe', 'n1', 'n1 remove(k0) after <v1-5d81b7c7>');

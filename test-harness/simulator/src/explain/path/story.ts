@@ -86,7 +86,7 @@ export function storyOf(
     violation,
     values,
     works,
-    tokens: new Tokens(values),
+    tokens: new Tokens(violation.phrase ?? [], phrases),
     scopes,
     isCopy,
     open,
