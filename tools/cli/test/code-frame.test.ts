@@ -42,3 +42,33 @@ test('a call that breaks a rule is quoted with its surroundings and its caller',
 test("a call that only reveals earlier damage isn't quoted", () => {
   expect(frameOf('durability')).toEqual([]);
 });
+
+/** The quoted callers in the frame for an error with this stack. */
+function callersOf(stack: string, kind: 'crash' | 'hang' = 'crash'): string[] {
+  const text = 'function must(holds) {\n  if (!holds) throw new Error();\n}\nmust(term > 0);\nreceive();';
+  const failure: Partial<Failure> = {
+    verdict: { status: 'fail', kind, property: 'crash', message: '', atMs: 2, stack },
+    source: { kind: 'reference' },
+    layers: {},
+    suites: [],
+    lines: { files: [{ path: 'a.ts', text }], steps: [], events: [] },
+  };
+  const { io, said } = quietIo(80);
+  showCodeFrame(io, failure as Failure);
+  expect(said[1]).toMatch(/here: a\.ts:2$/);
+  return said.filter((line) => line.includes('called from'));
+}
+
+test('an error in a helper is quoted with the line that called the helper', () => {
+  expect(callersOf('at must (a.ts:2:15)\nat receive (a.ts:4:1)\nat a.ts:5:1')).toEqual([
+    '    called from a.ts:4  must(term > 0);',
+  ]);
+});
+
+test.each([
+  ['is the same line', 'at must (a.ts:2:15)\nat a.ts:2:3', 'crash'],
+  ["isn't in the student's code", 'at must (a.ts:2:15)\nat apply (raft.ts:4:1)', 'crash'],
+  ['may belong to another goroutine', 'at must (a.ts:2)\n1 × [select]\nat tick (a.ts:4)', 'hang'],
+] as const)('a second frame that %s is not quoted', (_, stack, kind) => {
+  expect(callersOf(stack, kind)).toEqual([]);
+});

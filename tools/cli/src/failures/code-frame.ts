@@ -134,7 +134,7 @@ function wrongCall({ verdict, trace }: Failure, index: LineIndex): Culprit | und
   return { heading, line, callers: action.stack.slice(action.stack.indexOf(line) + 1) };
 }
 
-/** The report prints the whole stack, so the frame needs no callers. */
+/** An error often comes from a helper, such as an assertion. Then only the caller says what was wrong. */
 function throwingLine({ verdict }: Failure, index: LineIndex): Culprit | undefined {
   const mistake = firstMistake(verdict);
   const hasStack = verdict.kind === 'crash' || verdict.kind === 'hang';
@@ -143,10 +143,14 @@ function throwingLine({ verdict }: Failure, index: LineIndex): Culprit | undefin
   // A result that breaks the contract wasn't thrown. The lines in its evidence only passed it on, and may be right.
   const isThrown = mistake !== undefined || (hasStack && verdict.property !== 'contract');
   const stack = own ?? (isThrown ? framesIn(verdict.explanation?.phrase ?? []).at(0) : '') ?? '';
-  const [, file = '', number = ''] = /([^\s():]{1,200}):(\d+)/.exec(stack) ?? [];
-  const line = index.idOf({ file, line: Number(number) });
-  const heading = verdict.kind === 'hang' ? 'The code was still running here:' : 'The error came from here:';
-  return index.textOf(line) !== '' ? { heading, line, callers: [] } : undefined;
+  const [line, caller] = [...stack.matchAll(/([^\s():]{1,200}):(\d+)/g)].map(([, file = '', number]) =>
+    index.idOf({ file, line: Number(number) }),
+  );
+  if (line === undefined || index.textOf(line) === '') return undefined;
+  // A hang's stack may list several goroutines, so its second place needn't be a caller.
+  if (verdict.kind === 'hang') return { heading: 'The code was still running here:', line, callers: [] };
+  const hasCaller = caller !== undefined && caller !== line && index.textOf(caller) !== '';
+  return { heading: 'The error came from here:', line, callers: hasCaller ? [caller] : [] };
 }
 
 /** Returns the stacks in the sentence about an earlier exception. */
