@@ -1,6 +1,6 @@
 import { runJob } from '@lockstep/test-harness/runner';
 import { beforeEach, expect, it } from 'vitest';
-import { codeFor, needGo, outcomes, placeOf, type Edit } from './example.ts';
+import { codeFor, needGo, outcomes, placeOf, rowsOf, type Edit } from './example.ts';
 
 beforeEach(needGo);
 
@@ -24,4 +24,12 @@ it('names the lines that spin or poll, but not a sleep of 10 ms, and leaves the 
   ]);
   expect(outcomes(rows)).toEqual(['pass']);
   expect((await runJob(job, () => undefined)).rows[0]?.traceHash).toBe(rows[0]?.traceHash);
+});
+
+it('keeps a busy loop at rest, although we pause it before its Lock', async () => {
+  // The loop turns about 60,000 times until it's at rest, and then five times in each 5 ms.
+  const loop = 'turns := 0; for { r.GetState(); if turns++; turns > 100_000 { panic("awake") } }';
+  const edit: Edit = ['go r.tick()', `go r.tick()\ngo func() { ${loop} }()`];
+  const rows = await rowsOf(['A/re-election 1', 'A/re-election 2', 'A/re-election 3'], edit);
+  expect(outcomes(rows)).toEqual(['pass', 'pass', 'pass']);
 });

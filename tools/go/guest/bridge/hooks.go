@@ -31,6 +31,8 @@ var (
 	longestPauses       = [...]time.Duration{time.Millisecond, time.Millisecond, 8 * time.Millisecond}
 	pausesSince, paused time.Duration
 	booted              = time.Now()
+	// The latest step in which a pause ended.
+	resumedStep int
 )
 
 // Loop is the state of a loop that may be waiting for another goroutine, or for the clock. WebAssembly has no preemption
@@ -38,12 +40,16 @@ var (
 type Loop struct{ step, count, rests, spentBefore int }
 
 // Enter comes before the loop.
-func (l *Loop) Enter() { l.step = -1 }
+func (l *Loop) Enter() { l.step, l.rests = -1, 0 }
 
 // Turn counts an iteration.
 func (l *Loop) Turn() {
 	if l.step != steps {
-		*l = Loop{step: steps, spentBefore: spent}
+		// A loop that blocks by itself isn't busy. But if our pause blocked it, it's as busy as before.
+		if resumedStep != steps {
+			l.rests = 0
+		}
+		l.step, l.count, l.spentBefore = steps, 0, spent
 	}
 	Turn()
 	l.count++
@@ -97,6 +103,7 @@ func pauseFor(pause time.Duration) {
 	}
 	if paused += pause; paused <= mostPaused {
 		time.Sleep(pause)
+		resumedStep = steps
 	}
 }
 
