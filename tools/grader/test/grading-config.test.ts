@@ -74,7 +74,7 @@ describe('grading.yaml', () => {
 
   test('has every option in the documented example', () => {
     const page = readFileSync(join(REPO_ROOT, 'docs/grading.md'), 'utf8');
-    const example = /```yaml\n(.*?)```/s.exec(page)?.[1] ?? '';
+    const example = /### Every setting.*?```yaml\n(.*?)```/s.exec(page)?.[1] ?? '';
     const config = gradingSchema.parse(parse(example));
     // A file can't have the term's allowance in both units.
     expect([...Object.keys(config), 'termLateHours'].sort()).toEqual(Object.keys(gradingSchema.shape).sort());
