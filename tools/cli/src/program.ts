@@ -88,7 +88,7 @@ export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): 
     .hook('preSubcommand', (_, command) => {
       if (lacks.includes(command.name()))
         throw new UsageError(
-          `Your course's edition has no "${command.name()}", because it needs our solutions.`,
+          `Your course's package has no "${command.name()}", because it needs our solutions.`,
         );
     })
     .configureHelp(helpIn(say, lacks))

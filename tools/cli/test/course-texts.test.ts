@@ -71,7 +71,7 @@ describe('a course in Go', () => {
 
   test("has a page with each lab's edition, points, due date and late rules", () => {
     expect(inGo.read('labs/raft/go.md')).toMatch(
-      /edition of 2025[^]*Each late day costs 10 %[^]*\| `week1` \|.*\| 25 \| 2027-03-01 12:00 \(UTC\) \|/,
+      /the year 2025[^]*Each late day costs 10 %[^]*\| `week1` \|.*\| 25 \| 2027-03-01 12:00 \(UTC\) \|/,
     );
     expect(inGo.read('labs/kv/go.zh-CN.md')).not.toMatch(/\b(The|Use|Your) /);
   });
@@ -116,7 +116,7 @@ describe('a course in Go', () => {
   test('names no year and no package if it accepts any edition', async () => {
     const { read } = await courseOf('goEdition: any', ['raft']);
     expect(read('README.md')).toContain('(labs/raft/go.md) | `src` |');
-    expect(read('labs/raft/go.md')).toContain('in any edition');
+    expect(read('labs/raft/go.md')).toContain('from any year');
   });
 
   test('is a course in TypeScript until it has a lab in Go', async () => {

@@ -134,7 +134,7 @@ async function logProgram(): Promise<string> {
   } catch (error) {
     if (IS_CHECKOUT) throw error;
     throw new ClusterRefused(
-      'This edition of Lockstep can\'t run a bare log. Run a store on top of it, as in "run kv --with ' +
+      'This copy of Lockstep can\'t run a bare log. Run a store on top of it, as in "run kv --with ' +
         'raft=work/raft".',
     );
   }

@@ -319,8 +319,6 @@ function readLists(
 async function readEdition(given: string): Promise<string> {
   const name = given === ANY_EDITION ? given : (await otherLanguage()).editionNamed(given);
   if (name === undefined)
-    throw new BadGrading(
-      `goEdition: Lockstep doesn't know the edition ${given}. docs/go.md lists the editions.`,
-    );
+    throw new BadGrading(`goEdition: Lockstep doesn't know the year ${given}. docs/go.md lists the years.`);
   return name;
 }

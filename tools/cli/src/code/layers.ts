@@ -50,7 +50,7 @@ function choiceFor(labs: readonly LabInfo[], lab: LabInfo, id: string, options: 
   const below = findLayer(labs, id);
   const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(id);
   if (chosen === 'reference' && !hasReference(below))
-    throw new UsageError(`Your course's edition has no reference for ${below.id}.`);
+    throw new UsageError(`Your course has no reference for ${below.id}.`);
   const isOwn = !hasReference(below) || (impl !== undefined && scoringOf(lab).layers === 'own');
   return chosen ?? (isOwn ? ownLayer(assignedLab(labs, lab, id), impl) : 'reference');
 }

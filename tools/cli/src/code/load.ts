@@ -51,7 +51,7 @@ export async function loadImplementation(
   const suites = listSuites(options.suite ?? [], process.cwd(), UsageError);
   const whole = await loadSuites(lab, suites);
   if (options.reference === true && !hasReference(lab))
-    throw new UsageError(`Your course's edition has no reference for ${lab.id}.`);
+    throw new UsageError(`Your course has no reference for ${lab.id}.`);
   const { impl, refusal = refusalOf(options) } = options;
   const other =
     impl === undefined ? undefined : await loadOtherLanguage(lab, whole, impl, { ...options, refusal });

@@ -92,7 +92,7 @@ export async function loadOtherLanguage(
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
     if (edition === undefined && goEdition !== undefined && dialect.edition !== goEdition)
       throw new BrokenWork(
-        `The code is for MIT's edition of ${dialect.edition}, but your course grades that of ${goEdition}.`,
+        `The code is for MIT's labs of ${dialect.edition}, but your course grades those of ${goEdition}.`,
       );
     refuseOldPackage(
       relative(path, path === resolve(impl) ? '.' : impl),

@@ -41,7 +41,7 @@ function findBug(labs: readonly LabInfo[], { test, bug }: Demo): { lab: LabInfo;
 
 function notHere(): UsageError {
   return new UsageError(
-    "The demos run on our reference systems, which aren't included in this edition of Lockstep.",
+    "The demos run on our reference systems, which aren't included in this copy of Lockstep.",
   );
 }
 

@@ -161,7 +161,7 @@ function labCauses(before: LabResult, after: LabResult): string[] {
   // The hashes of different versions can't be compared.
   if (before.dialect !== undefined && after.dialect !== undefined) {
     const [old, now] = [before.dialect.edition, after.dialect.edition];
-    if (old !== now) causes.unshift(`${after.lab}: graded by the edition of ${now} instead of ${old}`);
+    if (old !== now) causes.unshift(`${after.lab}: graded by MIT's labs of ${now} instead of ${old}`);
     if (before.rules !== after.rules)
       return causes.length === 0
         ? []

@@ -84,7 +84,7 @@ export function recognizeIn(
 export function otherEdition({ edition }: Dialect, common: ClassEdition | undefined): string | undefined {
   if (common === undefined || edition === common.name) return undefined;
   return (
-    `The code is for MIT's edition of ${edition}, but the class's edition is ${common.name}. ` +
+    `The code is for MIT's labs of ${edition}, but the class's year is ${common.name}. ` +
     'See "goEdition" in docs/go.md.'
   );
 }

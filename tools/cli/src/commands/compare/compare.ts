@@ -135,7 +135,7 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
 }
 
 function notHere({ title }: LabInfo): UsageError {
-  return new UsageError(`This edition doesn't include the reference for ${title}.`);
+  return new UsageError(`This copy of Lockstep doesn't include the reference for ${title}.`);
 }
 
 /** Builds the output of `--json`. */

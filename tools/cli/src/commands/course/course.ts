@@ -260,7 +260,7 @@ function checkFolder(target: string, isUpdate: boolean): void {
 
 /** A checkout has no prebuilt programs, so build them now. */
 function makePrograms(io: Io): void {
-  io.err(`lockstep: ${said(io, "building the programs for the students' edition")}`);
+  io.err(`lockstep: ${said(io, "building the programs for the students' package")}`);
   const script = join(REPO_ROOT, 'tools/editions/src/prepare.ts');
   const { status, stderr } = spawnSync(process.execPath, ['--import', 'tsx', script], {
     cwd: REPO_ROOT,

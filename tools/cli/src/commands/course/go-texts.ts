@@ -106,8 +106,8 @@ function labPage({ id, title, layers }: LabInfo, { terms, edition, language }: G
   const [folders, readmeFile] = [codeList(goFolders(id, edition)), fileName('README', language)];
   const facts = [
     edition === ANY_EDITION
-      ? `Use the skeleton and handout of [MIT's labs](${MIT}), in any edition.`
-      : `Use the skeleton and handout of [MIT's labs](${MIT}), in the edition of ${edition}.`,
+      ? `Use the skeleton and handout of [MIT's labs](${MIT}), from any year.`
+      : `Use the skeleton and handout of [MIT's labs](${MIT}), from the year ${edition}.`,
     `Your code goes into ${folders}. [The README](../../${readmeFile}) shows how to test it and hand it in.`,
     ...(own?.assignments === undefined ? (own?.summary ?? []) : []),
     ...(own?.rules ?? []),

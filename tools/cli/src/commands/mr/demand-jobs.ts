@@ -11,7 +11,7 @@ import { UsageError } from '../../terminal/exit.ts';
 export function demandJobs(root: string = REPO_ROOT): void {
   if (existsSync(join(root, 'tools/mr'))) return;
   throw new UsageError(
-    "This command needs the reference MapReduce, which isn't included in this edition of Lockstep " +
+    "This command needs the reference MapReduce, which isn't included in this copy of Lockstep " +
       'because writing it is a lab.',
   );
 }

@@ -21,7 +21,7 @@ export function findRaft(files: Files, lab: keyof typeof STORES = 'raft'): Solut
     return `There is more than one Raft in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
   const own = ownTexts(files, folder);
   if (own.some(hasUnknownApplyMsg))
-    return "This Raft has an interface that Lockstep doesn't know: its ApplyMsg is from none of MIT's editions.";
+    return "This Raft has an interface that Lockstep doesn't know: its ApplyMsg is from none of MIT's years.";
   const hasRaftApi = own.flatMap(tokensOf).some(({ text }) => /[/"](?:raftapi|tester1)"$/.test(text));
   const buildable = EDITIONS.filter((edition) => edition.hasRaftApi === hasRaftApi);
   return {
