@@ -33,8 +33,10 @@ export async function* readLines(shared: FileStore, split: Split): AsyncGenerato
 
     if (!isInside) {
       const skippedEnd = block.indexOf(LINE_END);
-      // The previous split's line covers this whole split, so no line starts in it.
+      // The previous split's line covers this whole split, so no line starts in it. That includes a block without a
+      // newline, once the split's last byte is behind us: `skippedEnd` is then -1, and `lastByte` is negative.
       if (skippedEnd >= lastByte) return;
+      // That line continues in the next block.
       if (skippedEnd < 0) continue;
       isInside = true;
       block = block.subarray(skippedEnd + 1);

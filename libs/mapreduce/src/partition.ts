@@ -22,10 +22,15 @@ function fnv1a(text: string): number {
   return hash;
 }
 
+/** Hashes the two, three or four UTF-8 bytes of a code point. */
 function mixBeyondAscii(hash: number, point: number): number {
   const mix = (h: number, byte: number): number => Math.imul(h ^ byte, 0x01000193);
-  const tail = (h: number, shift: number): number => mix(h, 0x80 | ((point >> shift) & 0x3f));
-  if (point < 0x800) return tail(mix(hash, 0xc0 | (point >> 6)), 0);
-  if (point < 0x10000) return tail(tail(mix(hash, 0xe0 | (point >> 12)), 6), 0);
-  return tail(tail(tail(mix(hash, 0xf0 | (point >> 18)), 12), 6), 0);
+  // The first byte's marker says how many bytes follow. Each of those carries six bits.
+  const [marker, following] = point < 0x800 ? [0xc0, 1] : point < 0x10000 ? [0xe0, 2] : [0xf0, 3];
+  let mixed = mix(hash, marker | (point >> (6 * following)));
+  for (let left = following - 1; left >= 0; left--) {
+    const sixBits = (point >> (6 * left)) & 0x3f;
+    mixed = mix(mixed, 0x80 | sixBits);
+  }
+  return mixed;
 }

@@ -118,6 +118,7 @@ export class Worker implements MapReduceWorker {
         const { message, record } = error;
         return { kind: 'failed', phase, task, attempt, message, ...(record === undefined ? {} : { record }) };
       }
+      // A cancellation gets here too, because `cancelled` rejects. No other error matters after it.
       if (!cancellation.isCancelled) {
         if (!(error instanceof FileError)) throw error;
         // The file store may recover, so wait briefly before the task is retried here or elsewhere.

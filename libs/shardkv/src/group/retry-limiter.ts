@@ -35,7 +35,8 @@ export class RetryLimiter {
     this.#since.set(shard, since);
     if (now - since < STALLED_MS) return true;
     // The bucket holds `BURST` tokens, and regains one per interval. Calls that are already waiting go first.
-    const isEmpty = this.#fullAt - now > (BURST - 1) * INTERVAL_MS;
+    const msUntilFull = this.#fullAt - now;
+    const isEmpty = msUntilFull > (BURST - 1) * INTERVAL_MS;
     if (isEmpty || this.#queues.size > 0) return false;
     this.#takeToken();
     return true;

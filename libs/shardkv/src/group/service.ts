@@ -70,12 +70,14 @@ export class GroupService implements GroupRpc {
 
   transact(command: TransactInSession): Promise<Transacted | Refusal | NotLeader> {
     const { transactions } = this.#replica.machine;
+    // Even a follower can answer with a stored outcome. `settled` marks a late duplicate, whose clerk has the outcome.
     const known = transactions.look(command);
     if (known?.kind === 'transacted' || known?.kind === 'settled') return Promise.resolve(known);
     if (!this.#replica.isLeader) return Promise.resolve(this.#replica.notLeader());
     const work = this.#inProgress.run(operationName(command), () =>
       this.#whenUnlocked<Transacted | Refusal | NotLeader>(
         () => {
+          // `look` finds this request's own attempt. `obstacle` finds a lock or a missing shard that would abort a new one.
           const seen = transactions.look(command) ?? transactions.obstacle(command);
           // An attempt in progress is no reason to reject the request. `#transact` waits for its outcome.
           return seen?.kind === 'begun' ? undefined : seen;

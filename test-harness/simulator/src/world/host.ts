@@ -110,6 +110,7 @@ function ignore(): void {}
 
 /** Returns a rejected promise that counts as handled, so callers don't have to await it. */
 function rejected<T>(error: Error): Promise<T> {
+  // Errors are slow to make, so they count toward the event's budget of steps. That ends a loop of refused calls.
   hostWork.steps += WORK_STEPS.error;
   const promise = Promise.reject<T>(error);
   promise.then(undefined, ignore);
@@ -262,6 +263,7 @@ function makeDisk(incarnation: Incarnation, scope: string): Disk {
 function makeLogger(incarnation: Incarnation, scope: string): Logger {
   const write = (level: string, message: string, data: unknown): void => {
     const { world, node } = incarnation;
+    // A node is muted while a judge calls its `status()` or `inspect()`, because looking must not change the trace.
     if (!incarnation.alive || incarnation.muted) return;
     const { logLines } = world.limits;
     incarnation.logLines++;
