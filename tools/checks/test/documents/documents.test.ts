@@ -31,6 +31,9 @@ const samples = documents.flatMap(commandsIn);
 /** Placeholders that the reader replaces with their own names. */
 const isPlaceholder = (word: string): boolean => /^[A-Z]+$/.test(word);
 
+/** The labs of the assignments that the guides' course has. */
+const SAMPLE_ASSIGNMENTS: Record<string, string> = { lab3a: 'raft', lab3b: 'raft' };
+
 /** Parses a command line as the program would. */
 async function understand({ args }: Sample): Promise<{ names: string[]; options: Record<string, unknown> }> {
   const { io } = quietIo();
@@ -68,7 +71,7 @@ async function faultOf(sample: Sample): Promise<string | undefined> {
       name.endsWith('.json')
     )
       return;
-    const lab = findLab(await labs, name.split('/')[0] ?? '');
+    const lab = findLab(await labs, SAMPLE_ASSIGNMENTS[name] ?? name.split('/')[0] ?? '');
     const choice = {
       ...(typeof options['part'] === 'string' ? { part: options['part'] } : {}),
       ...(command === 'view' ? { pattern: name } : {}),
