@@ -116,6 +116,10 @@ function tokensIn(file: ts.SourceFile, offset: number): Token[] {
 /** Returns the part that stands for a whole node. `this.state.term` is one name, and `f = () => {}` is a function. */
 function innerOf(node: ts.Node): ts.Node | undefined {
   if (ts.isPropertyAccessExpression(node)) return node.expression;
+  if (ts.isBinaryExpression(node)) {
+    const isAssignment = node.operatorToken.kind === Kind.EqualsToken;
+    return isAssignment && ts.isFunctionLike(node.right) ? node.right : undefined;
+  }
   const isNamed =
     ts.isVariableDeclaration(node) || ts.isPropertyDeclaration(node) || ts.isPropertyAssignment(node);
   return isNamed && ts.isFunctionLike(node.initializer) ? node.initializer : undefined;
