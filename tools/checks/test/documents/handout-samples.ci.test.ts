@@ -84,7 +84,7 @@ const WRITTEN = 'written: Promise<void> = Promise.resolve();';
 
 /** What a step's text tells the reader to add for its sample, if the worked solution puts that elsewhere. */
 const ADDED_BY_READER: Readonly<Record<string, string>> = {
-  'mapreduce step 8': 'abandon?: () => void;\nrunTask!: (task: unknown, name: string) => Promise<unknown>;',
+  'mapreduce step 8': 'runTask!: (task: unknown) => Promise<unknown>;',
   'kv step 2.3': "id: string = '';",
   'kv step 5': APPLY,
   'shardkv step 1.2': APPLY,
