@@ -23,10 +23,11 @@ const LINES: readonly (readonly [code: string, ...notes: string[]])[] = [
   ['for peer := range r.peers { if peer == r.me { continue } }'],
   ['for range 3 { if r.isLeader { break } }', 'left'],
   ['if r.me < 0 { r.me = 7}', 'skipped'],
-  ['if r.me > 0 { if r.isLeader { r.currentTerm++}}', 'currentTerm 5 → 6'],
+  ['if r.me > 0 { if r.isLeader { r.currentTerm++}}', 'took', 'took', 'currentTerm 5 → 6'],
   ['func() { if !r.isLeader { r.save() } }()', 'skipped'],
-  ['for { if r.isLeader { r.month++; break } }', 'month 0 → 1'],
+  ['for { if r.isLeader { r.month++; break } }', 'took', 'month 0 → 1'],
   ['func() { if !r.isLeader { r.save() } else { return } }()', 'skipped'],
+  ['for i := range 2 { if i == 1 { r.month++ } }', 'skipped', 'took', 'month 1 → 2'],
   ['done := make(chan int, 1)'],
   ['done <- 1', 'done <- none → …'],
   ['select { case done <- 2: default: }'],
@@ -62,6 +63,7 @@ describe('a recorded run of a Go solution', () => {
     const code: CodeReporter = {
       changed: (stack, name, before = 'none', after = 'none') => note(stack, `${name} ${before} → ${after}`),
       left: (stack, kind = 'left') => note(stack, kind),
+      took: (stack) => note(stack, 'took'),
       handler: () => (stack) => note(stack, 'returned'),
     };
     const program = /"program":"(.*?)"/.exec(outcome.bundle.js)?.[1] ?? '';

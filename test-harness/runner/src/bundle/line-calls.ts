@@ -114,7 +114,7 @@ class Walker {
     const jump = statementsOf(consequent).find(isJump);
     // "Left" says that the condition was true, so an `else` that leaves has skipped the branch.
     if (line !== undefined && (alternate ? statementsOf(alternate).some(isJump) : jump === undefined))
-      this.#operands.set(test, [['(', `)||${this.#frame}.skip(${line})`]]);
+      this.#operands.set(test, [['(', `)?${this.#frame}.take(${line}):${this.#frame}.skip(${line})`]]);
     for (const branch of [consequent, alternate]) this.#branches.add(statementsOf(branch)[0]);
     if (jump !== undefined) this.#guards.set(jump, line);
   }

@@ -251,6 +251,12 @@ class WatchedFrame extends Frame {
     return operand;
   }
 
+  /** The condition of an `if` that may also report a {@link skip} was true. */
+  take(line: number): true {
+    this.#watcher.log?.took(line);
+    return true;
+  }
+
   /** The condition of an `if` was false, and it has no `else`, or one that leaves. */
   skip(line: number): void {
     this.#watcher.settle();
@@ -267,6 +273,7 @@ function unwatchedFrame(stack: CallStack): Frame {
     at: same,
     exit: same,
     watch: same,
+    take: () => true,
     skip: () => false,
   };
   return frame as unknown as Frame;

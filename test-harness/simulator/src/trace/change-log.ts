@@ -8,6 +8,8 @@ export interface CodeReporter {
   changed(stack: readonly SourcePlace[], name: string, before?: string, after?: string): void;
   /** Reports the condition at which a function or an iteration left early, or whose only branch it skipped. */
   left(stack: readonly SourcePlace[], kind?: 'left' | 'skipped'): void;
+  /** Reports a condition whose branch runs. The step then has no note that says it was skipped. */
+  took?(stack: readonly SourcePlace[]): void;
   /** Call this inside a request's handler. Pass its `return` to the result, before the reply is sent. */
   handler(): (stack: readonly SourcePlace[]) => void;
 }
@@ -39,12 +41,39 @@ const MAX_SHOWN = 5_000;
 /** Collects what the student's lines did, in any language. */
 export class ChangeLog {
   notes: CodeNote[] = [];
-  /** The current step. */
-  step: Pick<CodeNote, 'node' | 'atMs'> | undefined = undefined;
+  #step: Pick<CodeNote, 'node' | 'atMs'> | undefined = undefined;
+  /** The conditions whose branch has run in this step, and those at which it has a `skipped` note. */
+  readonly #taken = new Set<number>();
+  readonly #skipped = new Set<number>();
+
+  /** A node's step begins. */
+  begin(node: NodeId, atMs: number): void {
+    this.#step = { node, atMs };
+    if (this.#taken.size > 0) this.#taken.clear();
+    if (this.#skipped.size > 0) this.#skipped.clear();
+  }
+
+  end(): void {
+    this.#step = undefined;
+  }
+
+  /** A loop may skip a branch in one round and take it in another. To say that it was skipped would be false. */
+  took(line: number): void {
+    this.#taken.add(line);
+    if (!this.#skipped.delete(line)) return;
+    const start = this.notes.findLastIndex(({ atMs }) => atMs !== this.#step?.atMs) + 1;
+    for (const note of this.notes.splice(start)) {
+      const isRefuted = note.kind === 'skipped' && note.stack[0] === line && note.node === this.#step?.node;
+      if (!isRefuted) this.notes.push(note);
+    }
+  }
 
   add({ kind, stack, name, before, after }: Omit<CodeNote, 'node' | 'atMs'>): void {
-    if (this.step === undefined || stack.length === 0) return;
-    const { node, atMs } = this.step;
+    const [line] = stack;
+    if (this.#step === undefined || line === undefined) return;
+    if (kind === 'skipped' && this.#taken.has(line)) return;
+    if (kind === 'skipped') this.#skipped.add(line);
+    const { node, atMs } = this.#step;
     this.notes.push({
       node,
       atMs,

@@ -89,7 +89,7 @@ export class LineRecorder {
     this.#stack.nowMs = nowMs;
     this.#node = node;
     this.#stack.top = this.#stack.message = undefined;
-    this.changes.step = { node, atMs: nowMs };
+    this.changes.begin(node, nowMs);
     this.#watcher.begin(this.changes, isOmitted);
     if (isOmitted) return;
     this.#hasEvents = false;
@@ -106,7 +106,8 @@ export class LineRecorder {
   end(): void {
     if (this.#slot !== undefined && this.#hasEvents) this.#slot.step = this.#shared(this.#slot.step);
     this.#slot = this.#next = this.#answered = this.#stack.ran = this.#stack.expected = undefined;
-    this.#request = this.changes.step = this.#watcher.log = undefined;
+    this.#request = this.#watcher.log = undefined;
+    this.changes.end();
   }
 
   /** The trace has a new event. */
@@ -242,6 +243,7 @@ export class LineRecorder {
         this.changes.add({ kind: 'changed', stack: this.#ran(places), name, before, after });
     },
     left: (places, kind = 'left') => this.changes.add({ kind, stack: this.#ran(places) }),
+    took: (places) => this.changes.took(this.#ran(places)[0] ?? 0),
     handler: () => {
       const request = this.#request;
       return (places) => {

@@ -67,6 +67,10 @@ func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayB
 			if acts && n.Else == nil && (works || contains(n.Body, mayWrite)) && !is[*ast.ReturnStmt](lastOf(n.Body)) {
 				optional = append(optional, n)
 			}
+			// A loop may skip a branch in one round and take it in another, so the host must see both.
+			if slices.Contains(optional, n) || acts && isJump(lastOf(n.Else)) {
+				m.add(n.Body.Lbrace+1, "take", n.Cond)
+			}
 			for i, branch := range []ast.Stmt{n.Body, n.Else} {
 				last := lastOf(branch)
 				// Every loop over the peers skips the server itself, which MIT's skeleton calls me.
@@ -157,6 +161,10 @@ func mayWrite(node ast.Node) bool {
 		return !strings.HasPrefix(name, "Load") && (isKnown || slices.ContainsFunc(n.Args, isAddressOfField))
 	}
 	return false
+}
+
+func isJump(node ast.Node) bool {
+	return is[*ast.ReturnStmt](node) || is[*ast.BranchStmt](node)
 }
 
 func isAddressOfField(expression ast.Expr) bool {

@@ -28,6 +28,7 @@ export class Marks {
     const site = mark === 0 ? undefined : machine.sites[mark - 1];
     this.#goroutine = goroutine;
     if (site?.kind === 'return') this.#returns.set(goroutine, site.stack);
+    else if (site?.kind === 'take') this.#code.took?.(site.stack);
     else if (++this.#count > MOST_IN_STEP) return;
     else if (site?.kind === 'leave') this.#code.left(site.stack);
     else if (site?.kind === 'skip') this.#code.left(site.stack, 'skipped');

@@ -10,7 +10,7 @@ export interface Program {
 
 /** What the code has done when it passes a mark; see guest/instrument/marks.go. */
 export interface Site {
-  readonly kind: 'write' | 'send' | 'leave' | 'skip' | 'return';
+  readonly kind: 'write' | 'send' | 'leave' | 'skip' | 'take' | 'return';
   readonly channel: string;
   readonly stack: readonly SourcePlace[];
 }
