@@ -73,7 +73,8 @@ test('a value on the page leads to the step and the line that set it', async (co
     "  let mood = 'calm';\n  host.clock.after(2, () => (mood = '<i>'));\n  host.clock",
   );
   const cwd = makeFolder({ 'raft.ts': code });
-  expect((await lockstep(TEST, { cwd })).out).toMatch(/mood "calm" (→|->) "<i>" \(raft\.ts:8\)/);
+  // The report has no reason to show that line, but the page has it.
+  expect((await lockstep(TEST, { cwd })).out).not.toContain('mood');
   const browser = await startBrowser();
   onTestFinished(() => browser.close());
   const page = await browser.newPage();

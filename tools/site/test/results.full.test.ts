@@ -89,13 +89,14 @@ test('a failure comes with its type error, its swallowed error and its prints', 
   const tab = await openLab('#/lab/raft/start');
   await pasteAll(tab);
   await write(tab, RAFT_STEPS['0.2']);
-  const slip = "console.log('<b>asked</b>'); try { args.no.field; } catch {} const voteGranted = false;";
+  const slip =
+    "console.log('<b>asked</b>'); try { args.no.field; } catch {} const voteGranted = args.term < 0;";
   await write(tab, [['raft.ts', 'const voteGranted =', `${slip} const unused =`]]);
   await tab.run('raft/0/three-servers');
   await tab.text('.type-errors', 'does not exist');
   await tab.text('.results .evidence', 'caught TypeError');
   expect(await tab.text('.results', 'What some of your lines did')).toMatch(
-    /left at .*voteGranted.*raft\.ts:\d+/,
+    /skipped .*voteGranted.*raft\.ts:\d+/,
   );
   await tab.text('.results .prints', '<b>asked</b>');
 });

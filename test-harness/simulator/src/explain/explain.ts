@@ -65,7 +65,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
     summary,
     wrong: first?.finding.wrong?.at ?? first?.head,
     decision: lead?.decision,
-    evidence,
+    evidence: evidence.filter((row) => !minor.includes(row)),
   };
   let cited = result;
   try {

@@ -1,5 +1,5 @@
 import type { Phrase } from '@lockstep/sentences';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { outcomeOf } from '../../src/explain/calls.ts';
 import { explain } from '../../src/explain/explain.ts';
 import { describeNote } from '../../src/explain/follow/notes.ts';
@@ -7,7 +7,7 @@ import { notesBehind } from '../../src/explain/follow/writers.ts';
 import { say } from '../../src/explain/follow/words.ts';
 import { swallowedErrors } from '../../src/explain/swallowed.ts';
 import { longestWaits } from '../../src/explain/time/open-waits.ts';
-import type { FailedRun } from '../../src/suite/explainer.ts';
+import type { Evidence, FailedRun } from '../../src/suite/explainer.ts';
 import { lineBeside, LineIndex, type CodeNote, type TraceEvent } from '../../src/trace/index.ts';
 import type { Fact, Sent, Wait } from '../../src/trace/record.ts';
 
@@ -36,95 +36,211 @@ function runOf(parts: Partial<FailedRun>, values: Phrase['values'] = {}): Failed
   };
 }
 
-function rowsOf(notes: readonly CodeNote[], values: Phrase['values'], wrongMs?: number, at?: Fact): string[] {
+function condition(kind: 'left' | 'skipped', atMs: number, stack = [1]): CodeNote {
+  return { kind, node: 'n1', atMs, stack };
+}
+
+function save(atMs: number, line: number, key: string, value: unknown): Fact {
+  const lines = [{ id: line, name: `a.ts:${line}` }];
+  return { kind: 'wrote', node: 'n2', atMs, lines, entries: [[key, value]] } as unknown as Fact;
+}
+
+interface Report {
+  /** The id and the values of the first sentence. */
+  readonly id?: string;
+  readonly values?: Phrase['values'];
+  readonly kind?: 'safety' | 'liveness';
+  /** The time of a mistake on n1. */
+  readonly wrongMs?: number;
+  /** What a row of evidence is about. */
+  readonly at?: Evidence['at'];
+  readonly facts?: readonly Fact[];
+}
+
+/** The run fails on n1 at 100 ms. */
+function rowsOf(notes: readonly CodeNote[], report: Report = {}): string[] {
+  const { id = 'x', values = {}, kind = 'safety', wrongMs, at, facts = [] } = report;
+  const summary = { id, values };
+  const violation = { kind, node: 'n1', property: 'output', message: '' };
+  const run = runOf({ notes, facts, violation, servers: ['n1', 'n2', 'n3'] });
   const wrong = wrongMs === undefined ? undefined : { node: 'n1', atMs: wrongMs };
-  const index = new LineIndex({ files, steps: [], events: [] });
   const evidence = [{ at, sentence: say('restarted', { node: 'n1' }) }];
-  const run = runOf({ notes, facts: [{ kind: 'crash', node: 'n1', atMs: 50, event: 9 }] }, values);
-  return notesBehind(run, { summary: { id: 'y', values }, wrong, evidence }).map((note) =>
-    String(describeNote(note, index)),
-  );
+  const index = new LineIndex({ files, steps: [], events: [] });
+  return notesBehind(run, { summary, wrong, evidence }).map((note) => String(describeNote(note, index)));
+}
+
+function placesOf(notes: readonly CodeNote[], report?: Report): number[] {
+  return rowsOf(notes, report).map((row) => Number(/a\.ts:(\d+)/.exec(row)?.[1]));
 }
 
 const [A, B] = ['<2f5a90e1f00c144e>', '<b2c431a9648c9d72>'];
 
-test.each([
-  ['adds', B + A],
-  ['repeats', A + A],
-  ['drops', ''],
-])('the last change that %s a named token comes first', (_, text) => {
-  const notes = [
-    change(1, 10, 'text', `"${A}"`),
-    { ...change(2, 10, 'text', `"${text}"`), before: `"${A}"` },
-    { ...change(3, 30, 'cut', '[4 items]'), before: `["${A}"]` },
-  ];
-  expect(rowsOf(notes, { expected: A + B })[0]).toBe(`n1: text "${A}" → "${text}" (a.ts:10).`);
+test('a report without a reason for any line shows none', () => {
+  const notes = [change(1, 10, 'ticks', '2'), condition('left', 2), change(100, 30, 'term', '2', 'n2')];
+  expect(rowsOf(notes)).toEqual([]);
 });
 
-test('a wrong step shows the change that the finding names, and its condition', () => {
-  const notes: CodeNote[] = [
-    change(5, 3, 'votedFor', '"n3"'),
-    { kind: 'skipped', node: 'n1', atMs: 5, stack: [1] },
-    change(5, 5, 'deadline', '900'),
-  ];
-  expect(rowsOf(notes, { to: 'n3' }, 5)).toEqual([
-    'n1: votedFor 1 → "n3" (a.ts:3).',
-    'n1 skipped `if (isStale)` (a.ts:1).',
-  ]);
+describe('the origin', () => {
+  test('of a value is its first writer on any server, and not the lines that passed it on', () => {
+    const notes = [
+      change(1, 5, 'pending', `"${A}"`, 'c1'),
+      change(2, 10, 'text', `"${A}"`, 'n2'),
+      change(3, 30, 'copy', `"${A}"`),
+      change(100, 50, 'replies', '2'),
+    ];
+    expect(placesOf(notes, { values: { value: A } })).toEqual([10]);
+  });
+
+  test('of a value that has a token twice is the second write', () => {
+    const notes = [change(1, 10, 'text', `"${A}"`), change(2, 30, 'text', `"${A + B + A}"`)];
+    expect(placesOf(notes, { values: { value: A } })).toEqual([30]);
+  });
+
+  test('of a value that only the disk has is its save', () => {
+    const facts = [save(1, 10, 'k', B), save(2, 30, 'k', A)];
+    expect(rowsOf([], { values: { value: A }, facts })).toEqual([`n2: disk["k"] = "${A}" (a.ts:30).`]);
+  });
+
+  test("of a value isn't shown in a stall, where the value is only late", () => {
+    expect(rowsOf([change(2, 10, 'text', `"${A}"`)], { values: { value: A }, kind: 'liveness' })).toEqual([]);
+  });
+
+  test("of a counter is the last change of its key's entry", () => {
+    const notes = [1, 2].map((atMs) => change(atMs, atMs * 10, 'data["k1"]', '2'));
+    notes.push(change(3, 30, 'data["k11"]', '2'));
+    expect(placesOf(notes, { values: { node: 'n1', key: 'k1' } })).toEqual([20]);
+  });
+
+  test('of an entry is the first write of its command at that index', () => {
+    const entry = '{term: 1, command: "lost#2f5a90e1"}';
+    const notes = [
+      change(1, 10, 'log[1]', entry),
+      change(2, 20, 'log[4]', '{term: 1, command: "kept#b2c431a9"}'),
+      change(3, 30, 'log[4]', entry, 'n2'),
+      change(4, 40, 'log[4]', entry),
+    ];
+    expect(placesOf(notes, { values: { command: '"lost"', index: 5 } })).toEqual([30]);
+  });
+
+  test("of an entry that no client proposed isn't the placeholder at index 0", () => {
+    const empty = '{Term: 1, Cmd: nil}';
+    const notes = [change(1, 10, 'log[0]', empty), change(2, 30, 'log[1]', empty, 'n2')];
+    expect(placesOf(notes, { values: { command: '"<nil>"', index: 1 } })).toEqual([30]);
+  });
+
+  test('of a lost term is the line that set it on that node', () => {
+    const notes = [
+      change(1, 10, 'currentTerm', '3', 'n2'),
+      change(2, 20, 'votes', '3'),
+      change(3, 30, 'currentTerm', '3'),
+    ];
+    const values = { node: 'n1', term: 2, before: 3 };
+    expect(placesOf(notes, { id: 'term monotonicity/led', values })).toEqual([30]);
+  });
+
+  test('of a term is followed by the failing step if that overwrote it', () => {
+    const notes = [change(3, 30, 'currentTerm', '3'), change(100, 50, 'currentTerm', '2')];
+    notes.push(change(100, 70, 'applied', '2'));
+    const values = { node: 'n1', term: 2, before: 3 };
+    expect(placesOf(notes, { id: 'term monotonicity/back', values })).toEqual([30, 50]);
+  });
+
+  test.each(['"n3"', '2'])('of the first of two votes is the line that set votedFor to %s', (name) => {
+    const values = { node: 'n1', first: 'n3', to: 'n2' };
+    expect(placesOf([change(1, 10, 'votedFor', name)], { id: 'two votes', values })).toEqual([10]);
+  });
+
+  test('of a snapshot is the line that first set its index', () => {
+    const notes = [change(1, 10, 'commitIndex', '9'), change(2, 30, 'lastIncludedIndex', '9', 'n2')];
+    expect(placesOf(notes, { id: 'foreign snapshot', values: { index: 9 } })).toEqual([30]);
+  });
+
+  test('of an empty snapshot is the save that erased it', () => {
+    const facts = [save(1, 10, '(snapshot)', 'x'), save(2, 20, 'lastIncludedIndex', 9)];
+    facts.push(save(3, 30, '(snapshot)', undefined));
+    expect(rowsOf([], { id: 'foreign snapshot', facts })).toEqual([
+      'n2: disk["(snapshot)"] was removed (a.ts:30).',
+    ]);
+  });
 });
 
-test("a write after the wrong reply isn't the value's writer", () => {
+describe('a step that went wrong', () => {
+  test('shows the change that the sentence names, and its condition', () => {
+    const notes = [
+      change(5, 3, 'votedFor', '"n3"'),
+      condition('skipped', 5),
+      change(5, 5, 'deadline', '900'),
+    ];
+    expect(rowsOf(notes, { values: { to: 'n3' }, wrongMs: 5 })).toEqual([
+      'n1: votedFor 1 → "n3" (a.ts:3).',
+      'n1 skipped `if (isStale)` (a.ts:1).',
+    ]);
+  });
+
+  test('shows the change that overwrote the named term, before any other', () => {
+    const notes = [
+      change(3, 30, 'currentTerm', '3'),
+      change(5, 50, 'currentTerm', '2'),
+      change(5, 70, 'hint', '"n1"'),
+    ];
+    const values = { node: 'n1', term: 2, own: 3 };
+    expect(placesOf(notes, { id: 'stale term', values, wrongMs: 5 })).toEqual([30, 50]);
+  });
+
+  test('shows its rarest change, and no routine condition', () => {
+    const routine = [1, 2, 3, 5].flatMap((atMs) => [change(atMs, 10, 'ticks', '2'), condition('left', atMs)]);
+    expect(placesOf([change(5, 30, 'epoch', '2'), ...routine], { wrongMs: 5 })).toEqual([30]);
+  });
+
+  test('shows where it left if it changed nothing, and hides what came later', () => {
+    const notes = [1, 2, 3, 5].map((atMs) => condition('left', atMs, [1, 20]));
+    notes.push(change(100, 50, 'votes', '2'));
+    expect(rowsOf(notes, { wrongMs: 5 })).toEqual(['n1 left at `if (isStale)` (a.ts:1 ← a.ts:20).']);
+  });
+
+  test("doesn't show a flag that it set and cleared again", () => {
+    const flag = [change(5, 10, 'isBusy', 'true'), change(5, 30, 'isBusy', 'false')];
+    expect(placesOf([change(5, 50, 'isDone', 'true'), ...flag], { wrongMs: 5 })).toEqual([50]);
+  });
+
+  test('shows a long value from the part that changed', () => {
+    const entry = '{term: 0, command: "a rather long command"}';
+    const note = { ...change(5, 10, 'log', `[${entry}, {term: 1, command: 7}]`), before: `[${entry}]` };
+    expect(rowsOf([note], { wrongMs: 5 })).toEqual(['n1: log = … {term: 1, command: 7}] (a.ts:10).']);
+  });
+});
+
+describe('a step in the evidence', () => {
+  const at = { node: 'n1', atMs: 5 };
+
+  test('shows a change of the named value, a loss or a rare exit', () => {
+    expect(placesOf([change(5, 10, 'term', '3')], { values: { term: 3 }, at })).toEqual([10]);
+    expect(placesOf([change(5, 10, 'log.length', '0')], { at })).toEqual([10]);
+    expect(placesOf([condition('left', 5)], { at })).toEqual([1]);
+  });
+
+  test("shows no other change, and nothing of another node's", () => {
+    const notes = [change(5, 10, 'id', '"c1"'), change(5, 30, 'term', '3', 'n2')];
+    expect(rowsOf(notes, { values: { term: 3 }, at })).toEqual([]);
+  });
+
+  test('of a stall shows where the handler keeps returning', () => {
+    const notes = [2, 3, 4, 5].flatMap((atMs) => [
+      condition('left', atMs, [20]),
+      condition('left', atMs, [60]),
+    ]);
+    const reply = { ...at, kind: 'replied', received: at, lines: [{ id: 21 }] };
+    const call = { kind: 'sent', node: 'c1', atMs: 4, reply };
+    expect(placesOf(notes, { kind: 'liveness', at: call })).toEqual([20]);
+  });
+});
+
+test("a write after a history's wrong reply isn't the value's origin", () => {
   const notes = [change(1, 10, 'data["k"]', '2'), change(9, 30, 'data["k"]', '3')];
-  const reply = { kind: 'replied', node: 'n1', atMs: 5, received: { atMs: 5 } } as Fact;
-  expect(rowsOf(notes, { key: 'k' }, undefined, reply)).toEqual(['n1: data["k"] 1 → 2 (a.ts:10).']);
-});
-
-test('a restart in the evidence shows what the node restored', () => {
-  const notes = [change(6, 10, 'term', '3'), change(60, 30, 'ticks', '2')];
-  expect(rowsOf(notes, {}, undefined, { kind: 'boot', node: 'n1', atMs: 5, event: 1 })[0]).toContain('term');
-});
-
-test('a long value is shown from the part that changed', () => {
-  const entry = '{term: 0, command: "a rather long command"}';
-  const note = { ...change(1, 10, 'log', `[${entry}, {term: 1, command: 7}]`), before: `[${entry}]` };
-  expect(rowsOf([note], {})).toEqual(['n1: log = … {term: 1, command: 7}] (a.ts:10).']);
-});
-
-test('a value that the report names leads to its last writer on that node', () => {
-  const notes = [
-    change(1, 10, 'currentTerm', '0'),
-    change(2, 36, 'currentTerm', '0'),
-    change(3, 50, 'votes', '0'),
-    change(4, 70, 'currentTerm', '0', 'n2'),
-  ];
-  expect(rowsOf(notes, { node: 'n1', term: 0 })[0]).toBe('n1: currentTerm 1 → 0 (a.ts:36).');
-});
-
-test('a key that the report quotes leads to the last change of its entry', () => {
-  const notes = [change(1, 10, 'data["k1"]', '2'), change(2, 30, 'data["k11"]', '2')];
-  expect(rowsOf(notes, { key: 'k1' })[0]).toBe('n1: data["k1"] 1 → 2 (a.ts:10).');
-});
-
-test('a wrong step that changed nothing shows where it left, and nothing later is shown', () => {
-  const notes: CodeNote[] = [
-    { kind: 'left', node: 'n1', atMs: 5, stack: [1, 20] },
-    change(6, 50, 'votes', '2'),
-  ];
-  expect(rowsOf(notes, {}, 5)).toEqual(['n1 left at `if (isStale)` (a.ts:1 ← a.ts:20).']);
-});
-
-test('repeated work hides no earlier change', () => {
-  const notes = [change(1, 10, 'ticks', '2'), change(2, 30, 'epoch', '2'), change(3, 10, 'ticks', '3')];
-  expect(rowsOf(notes, {})[0]).toBe('n1: epoch 1 → 2 (a.ts:30).');
-});
-
-test("a flag that one step sets and clears again isn't shown", () => {
-  const notes = [
-    change(1, 10, 'isBusy', 'true'),
-    change(1, 30, 'isBusy', 'false'),
-    change(2, 50, 'isDone', 'true'),
-  ];
-  expect(rowsOf(notes, {})).toEqual(['n1: isDone 1 → true (a.ts:50).']);
+  const at = { kind: 'replied', node: 'n1', atMs: 5, received: { atMs: 5 } } as Fact;
+  const evidence = [{ at, sentence: say('restarted', { node: 'n1' }) }];
+  const run = runOf({ notes }, { node: 'n1', key: 'k' });
+  expect(notesBehind(run, { summary: undefined, wrong: undefined, evidence })).toMatchObject([notes[0]]);
 });
 
 test("a delivery without lines doesn't get its sender's line", () => {
@@ -199,21 +315,4 @@ test("a decision leads to its own node's lines, up to that step", () => {
   const notes = [change(4, 40, 'words', '2'), exit, change(6, 60, 'done', '2', 'c')];
   const story = { summary: undefined, wrong: undefined, decision: exit, evidence: [] };
   expect(notesBehind(runOf({ notes }), story)).toEqual([{ ...exit, order: 1 }]);
-});
-
-test('a stall shows the last condition in the step that handled a reply', () => {
-  const notes = [20, 40, 60].map((line): CodeNote => ({
-    kind: 'skipped',
-    node: 'n1',
-    atMs: 7,
-    stack: [line],
-  }));
-  const call = { node: 'n1', atMs: 5, returned: { node: 'n1', atMs: 7, reply: { node: 'n2', atMs: 6 } } };
-  const later = [100, 120, 140, 160].map((line) => change(9, line, `x${line}`, '2'));
-  expect(rowsOf([...notes, ...later], {}, undefined, call as Sent)[0]).toContain('a.ts:60');
-});
-
-test('a command that a sentence quotes without its token leads to its writer', () => {
-  const notes = [change(1, 10, 'log[1]', '"lost#2f5a90e1"'), change(2, 30, 'log[2]', '"kept#b2c431a9"')];
-  expect(rowsOf(notes, { command: '"lost"', before: '"kept"' })[0]).toContain('log[1]');
 });

@@ -38,7 +38,7 @@ export function culpritOf(failure: Failure, index = new LineIndex(failure.lines)
 }
 
 /** Prints the line that did the wrong thing, with its surroundings and callers. Prints nothing if it isn't known. */
-export function showCodeFrame(io: Io, failure: Failure, admits?: (place: string) => boolean): void {
+export function showCodeFrame(io: Io, failure: Failure): void {
   if (showTestLine(io, failure)) return;
   const index = new LineIndex(failure.lines);
   const culprit = culpritOf(failure, index);
@@ -49,10 +49,8 @@ export function showCodeFrame(io: Io, failure: Failure, admits?: (place: string)
   io.out('');
   io.out(`  ${said(io, heading)} ${io.colors.cyan(placeOf(line))}`);
   showAround(io, index, line);
-  for (const id of callers.slice(0, MAX_CALLERS)) {
-    if (admits?.(index.nameOf(id)) === false) break;
+  for (const id of callers.slice(0, MAX_CALLERS))
     io.out(withCode(io, `    ${said(io, `called from ${placeOf(id)}`)}  `, index.textOf(id)));
-  }
 }
 
 /** Formats a line of code that has no heading. It starts with its path, or with its number if it has no path. */

@@ -21,8 +21,7 @@ import { shortFailure } from '../code/output-folder.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
 import { renderTable, type Column } from '../terminal/table.ts';
-import { culpritOf, quotedLine, showCodeFrame } from './code-frame.ts';
-import { PlaceLimit } from './few-places.ts';
+import { quotedLine, showCodeFrame } from './code-frame.ts';
 import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
 import { showPrints } from './prints.ts';
 import { showStateTable } from './state-table.ts';
@@ -71,12 +70,9 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   const whole = describeFailure(failure, (text) => said(given, text));
   const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
   const index = new LineIndex(failure.lines);
-  const limit = isAsked || options.page === undefined ? undefined : new PlaceLimit();
-  const culprit = culpritOf(failure, index);
-  for (const line of culprit ? [culprit.line, ...culprit.callers.slice(0, 1)] : [])
-    limit?.admits(index.nameOf(line));
+  const isShort = !isAsked && options.page !== undefined;
   const main = whole.rows.filter(({ isMinor }) => isMinor !== true);
-  const report = limit?.shorten(given, { ...whole, rows: main }, index) ?? whole;
+  const report = isShort ? { ...whole, rows: main } : whole;
   const io = withNames(given, seed);
   const title = `${said(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
   for (const [i, line] of wrap(title, io.columns - 2).entries())
@@ -95,14 +91,14 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   showRows(io, [...report.rows, ...remarks], index, folders);
   for (const frame of report.stack?.split('\n') ?? [])
     io.out(`${INDENT}${INDENT}${visibleText(withPaths(frame, folders))}`);
-  showCodeFrame(io, failure, limit?.admits);
+  showCodeFrame(io, failure);
   const ran = report.ran?.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0)) ?? [];
   showRows(io, ran, index, folders, `\n${INDENT}${said(io, 'Some of your lines that ran:')}`);
   if (!report.isComplete || isAsked) {
     // The states show what is stuck, but rarely why something was wrong.
     if (isAsked || (verdict.kind !== 'safety' && firstMistake(verdict) === undefined))
       showStateTable(io, failure);
-    showTimeline(io, failure, options, limit && whole.ran ? new LineIndex() : index);
+    showTimeline(io, failure, options, index);
   }
   if (failure.prints !== undefined) showPrints(io, failure.prints);
   io.out('');

@@ -1,143 +1,116 @@
-/* Picks a few things that the student's lines did before a failure. They ran, but they need not be wrong. */
+/*
+ * Picks the student's lines for a report. A line needs one of two reasons: it's the origin of the value that the first
+ * sentence names, or it changed state or stopped at a condition in a step that the report names. Without a reason, the
+ * report shows nothing. The rows of evidence name their own lines.
+ */
 import type { Phrase } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Fact } from '../../trace/record.ts';
-import { namedIn } from '../facts.ts';
-import { leavesOf } from '../store/data.ts';
-import { namesOf, preferring, writersOf } from './named-values.ts';
 import type { PickedNote } from './notes.ts';
+import { originOfData, originOfState, pastOf, type Past } from './origin.ts';
+import { StepNotes, type Moment } from './step-notes.ts';
 
-/** The most notes, and the most lines that they name with their callers. */
 const MAX_NOTES = 4;
-const MAX_LINES = 5;
 
-/** A reader who looks up a line also sees this many lines on each side. */
-const IN_VIEW = 8;
-
-type Moment = NonNullable<Evidence['at']>;
+/** A row about one of these facts reports one act of a node. What else it did in that step is beside the point. */
+const ACTS: readonly unknown[] = ['sent', 'wrote', 'read', 'used', 'seen'];
 
 /** What the rest of a report says. */
 interface Story {
   /** The first sentence, unless that is the violation's. */
   readonly summary: Phrase | undefined;
-  /** The step of the first mistake, if there is one. */
+  /** The step of the first mistake, if there is one. It has no node if no single node is to blame. */
   readonly wrong: Moment | undefined;
   /** See `Finding.decision`. */
   readonly decision?: Moment | undefined;
   readonly evidence: readonly Evidence[];
 }
 
-/**
- * Returns the last writer of a value that the report names, and what the code did in the steps that it names. If there
- * is room, it adds the lines that the nodes reached last. The stacks have only the lines to name.
- */
+/** Returns the lines that have a reason to be in a report, starting with the most direct. */
 export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[] {
-  const { summary, decision, wrong = decision, evidence } = story;
-  const { violation } = run;
-  const moments = evidence.flatMap(({ at }) => at ?? []);
-  const { node = violation.node ?? '', atMs = failedMs(run, moments) } = wrong ?? {};
-  const past = lasting((run.notes ?? []).filter((note) => note.atMs <= atMs));
-  if (past.length === 0) return [];
-  // After an earlier mistake, the violation's values are those of a symptom.
-  const values = leavesOf([
-    wrong ? [] : [violation.phrase?.values, violation.lead?.['text']],
-    summary?.values,
-  ]);
-  const involved = new Set([node, ...values.map(({ value }) => value), ...moments.flatMap(endsOf)]);
-  const own = preferring(past, (note) => (decision ? note.node === node : involved.has(note.node)));
-  // Lines that have run all along, such as the reset of a timer, say the least about a step.
-  const order = new Map(firstsIn(past, pathOf).map((note, i) => [pathOf(note), i]));
-  const during = (steps: readonly Moment[]): CodeNote[] =>
-    steps
-      .flatMap((at) => past.filter(isDuring(run, at)).reverse())
-      .sort((a, b) => (order.get(pathOf(a)) ?? 0) - (order.get(pathOf(b)) ?? 0) || b.atMs - a.atMs);
-  const step = during([wrong ?? { node, atMs }]);
-  const [act] = preferring(step.filter(isChange), ({ after }) => namesOf(after, values).length > 0);
-  const exit = decision && step.find(({ kind }) => kind === 'left');
-  const condition = exit ?? (wrong && step.find((note) => !isChange(note)));
-  const writers = writersOf(own, values, namedIn(violation, 'key'));
-  const writer = preferring(writers, (note) => note.node === node).at(-1);
-  const reached = firstsIn(own, (note) => `${note.node} ${siteOf(note)}`);
-  const fallback = [reached, firstsIn((decision ? own : past).filter(isChange), siteOf), reached, reached];
-  // In a stall, the last condition at each end of a call shows where the work stopped.
-  const ends = violation.kind === 'liveness' && !wrong?.node ? stepsOfLastCall(moments) : [];
-  const stops = ends.map((at) =>
-    past
-      .filter(isDuring(run, at))
-      .filter((note) => !isChange(note))
-      .reverse(),
-  );
-  return pick(
-    past,
-    [writer, act, condition],
-    [...stops, during([wrong ?? { node, atMs }, ...moments]), ...fallback],
-    evidence.flatMap(({ line }) => line?.id ?? []),
-  );
+  // What came after the first mistake is a symptom.
+  const untilMs = (story.wrong ?? story.decision)?.atMs ?? failedMs(run, story);
+  const notes = lasting((run.notes ?? []).filter(({ atMs }) => atMs <= untilMs));
+  const sentences = [story.summary, story.wrong ? undefined : run.violation.phrase].filter(isDefined);
+
+  const origin = originIn(run, story, pastOf(run, notes, untilMs), sentences);
+  const ofSteps = notesOfSteps(run, story, new StepNotes(notes, sentences), origin);
+
+  const oncePerLine = groupBy([origin, ...ofSteps].filter(isDefined), ({ stack }) => stack[0]);
+  return oncePerLine.slice(0, MAX_NOTES).map(([note]) => ({ ...note, order: orderOf(note, notes) }));
 }
 
-/** Returns the steps that sent and handled the last reply to a call in the evidence. */
-function stepsOfLastCall(moments: readonly (Moment | Fact)[]): Fact[] {
-  const replies = moments.flatMap((at) => ('returned' in at ? (at.returned ?? []) : []));
-  const [last] = replies.sort((a, b) => b.atMs - a.atMs);
-  return last === undefined ? [] : [last.reply, last];
+function originIn(
+  { violation }: FailedRun<unknown>,
+  { wrong }: Story,
+  past: Past,
+  sentences: readonly Phrase[],
+): CodeNote | undefined {
+  // In a stall or a missed limit, the data that a sentence names is late or costly, but not wrong.
+  const isDataWrong = violation.kind === 'safety' || Boolean(wrong?.node);
+  for (const sentence of sentences) {
+    const origin = originOfState(past, sentence) ?? (isDataWrong ? originOfData(past, sentence) : undefined);
+    if (origin !== undefined) return origin;
+  }
+  return undefined;
+}
+
+/** Returns what happened in the step that the first sentence is about, and then in the steps of the evidence. */
+function notesOfSteps(
+  { violation: { kind, node }, endMs }: FailedRun<unknown>,
+  story: Story,
+  steps: StepNotes,
+  origin: CodeNote | undefined,
+): (CodeNote | undefined)[] {
+  const named = stepsOfEvidence(story);
+  const besides = (main?: Moment): (CodeNote | undefined)[] =>
+    named
+      .filter((step) => step.node !== main?.node || step.atMs !== main?.atMs)
+      .map((step) => steps.notable(step));
+
+  const mistake = story.wrong ?? story.decision;
+  if (mistake?.node) return [...steps.explaining(mistake, origin), ...besides(mistake)];
+  // A stall is about what didn't happen, so its changes say nothing.
+  if (kind === 'liveness') return named.map((step) => steps.conditionOfReply(step));
+  // No single step misses a limit, or makes a history wrong.
+  if (kind === 'budget' || node === undefined) return besides();
+
+  const failing = { node, atMs: endMs };
+  // If the value began elsewhere, the failing step only passed it on, unless it overwrote it.
+  const own = origin === undefined ? steps.explaining(failing) : [steps.overwriting(failing, origin)];
+  return [...own, ...besides(failing)];
+}
+
+/** A row about a call also names the step that answered it. */
+function stepsOfEvidence({ evidence }: Story): Moment[] {
+  return evidence.flatMap(({ at }: { readonly at?: Moment | undefined }): Moment[] => {
+    if (at === undefined) return [];
+    if (!('kind' in at) || !ACTS.includes(at.kind)) return [at];
+    return at.kind === 'sent' && at.reply !== undefined ? [at.reply] : [];
+  });
 }
 
 /** A history is judged some time after its wrong reply, and later writes can't have caused that reply. */
-function failedMs({ violation, endMs }: FailedRun<unknown>, moments: readonly (Moment | Fact)[]): number {
+function failedMs({ violation, endMs }: FailedRun<unknown>, { evidence }: Story): number {
+  const moments = evidence.flatMap(({ at }): Moment | [] => at ?? []);
   const hasReply = moments.some((at) => 'kind' in at && at.kind === 'replied');
   const isHistory = violation.kind === 'safety' && violation.node === undefined;
   return isHistory && hasReply ? Math.max(...moments.map(({ atMs }) => atMs)) : endMs;
 }
 
-function endsOf(at: Moment | Fact): unknown[] {
-  return [at.node, 'to' in at && at.to];
-}
-
-/** A handler may work in one step and reply in another. A boot lasts until the first message. */
-function isDuring({ facts }: FailedRun<unknown>, at: Moment | Fact): (note: CodeNote) => boolean {
-  if ('kind' in at && at.kind === 'boot') {
-    const next = facts.find(
-      ({ kind, node, atMs }) =>
-        node === at.node && atMs > at.atMs && ['sent', 'received', 'crash'].includes(kind),
-    );
-    return ({ node, atMs }) => node === at.node && atMs >= at.atMs && atMs < (next?.atMs ?? Infinity);
-  }
-  const begunMs = 'kind' in at && at.kind === 'replied' ? at.received.atMs : at.atMs;
-  return ({ node, atMs }) => node === at.node && (atMs === at.atMs || atMs === begunMs);
-}
-
-/** Takes the direct notes, and from each further list the first note that leads to another part of the code. */
-function pick(
-  past: readonly CodeNote[],
-  direct: readonly (CodeNote | undefined)[],
-  further: readonly (readonly CodeNote[])[],
-  quoted: readonly number[],
-): PickedNote[] {
-  const picked: PickedNote[] = [];
-  const lines: number[] = [];
-  const isApart = (line = 0): boolean =>
-    [...quoted, ...lines].every((other) => Math.abs(line - other) > IN_VIEW);
-  const take = (note: CodeNote | undefined): void => {
-    if (note === undefined || picked.length === MAX_NOTES || lines.length >= MAX_LINES) return;
-    const [line = 0, caller = line] = note.stack;
-    if (lines.includes(line)) return;
-    const start = lines.push(line) - 1;
-    // A change is often in a helper, and then its caller says why it happened.
-    if (isApart(caller) && lines.length < MAX_LINES) lines.push(caller);
-    picked.push({ ...note, stack: lines.slice(start), order: past.indexOf(note) });
-  };
-  for (const note of direct) take(note);
-  for (const notes of further) take(notes.find(({ stack }) => isApart(stack[0])));
-  return picked;
+/** A save isn't among the notes. It comes after the changes of its step. */
+function orderOf(note: CodeNote, notes: readonly CodeNote[]): number {
+  return notes.includes(note)
+    ? notes.indexOf(note)
+    : notes.findLastIndex(({ atMs }) => atMs <= note.atMs) + 0.5;
 }
 
 /** Drops the flags that one step set and cleared again, and a loop's last note, which has no value. */
 function lasting(notes: readonly CodeNote[]): CodeNote[] {
   const latest = new Map<string | undefined, CodeNote>();
   const dropped = new Set<CodeNote>();
-  for (const note of notes.filter(isChange)) {
+  for (const note of notes.filter(({ kind }) => kind === 'changed')) {
     const { node, atMs, name, before, after } = note;
     const last = latest.get(name);
     const isAgain = last?.atMs === atMs && last.node === node;
@@ -148,21 +121,6 @@ function lasting(notes: readonly CodeNote[]): CodeNote[] {
   return notes.filter((note) => !dropped.has(note));
 }
 
-function isChange({ kind }: CodeNote): boolean {
-  return kind === 'changed';
-}
-
-function siteOf({ kind, stack }: CodeNote): string {
-  return `${kind} ${stack[0]}`;
-}
-
-function pathOf(note: CodeNote): string {
-  return `${siteOf(note)} ${note.stack[1]}`;
-}
-
-/** Keeps the first note with each key, latest first. The end of a run is mostly heartbeats and retries of those. */
-function firstsIn(notes: readonly CodeNote[], keyOf: (note: CodeNote) => string): CodeNote[] {
-  return groupBy(notes, keyOf)
-    .map(([first]) => first)
-    .reverse();
+function isDefined<T>(value: T | undefined): value is T {
+  return value !== undefined;
 }
