@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changedLines, citedPlaces, isNear } from '../src/reports/places.ts';
+import { changedLines, citedPlaces, isInChangedFunction } from '../src/reports/places.ts';
 
 const LINES = Array.from({ length: 30 }, (_, i) => `line ${i + 1}\n`);
 
@@ -22,13 +22,24 @@ test('a report cites each place once, in a row or in a stack', () => {
   ]);
 });
 
+const SOURCE = `const LIMIT = 3;
+class Server {
+  vote() {
+    this.peers.forEach((peer) => {
+      peer.ask();
+    });
+    this.term++;
+  }
+  append() {}
+}`;
+
 test.each([
-  ['a.ts:5', true],
-  ['a.ts:15', true],
-  ['a.ts:4', false],
-  ['a.ts:16', false],
-  ['b.ts:10', false],
-  ['no place', false],
-])('a report with %s is near a mistake at a.ts:10: %s', (text, expected) => {
-  expect(isNear(citedPlaces(text), [{ file: 'a.ts', line: 10 }])).toBe(expected);
+  ['in the same method', 'a.ts', 3, 7, true],
+  ['in a callback of that method', 'a.ts', 5, 7, true],
+  ['on the changed line, outside any function', 'a.ts', 1, 1, true],
+  ['in the next method', 'a.ts', 9, 7, false],
+  ['in another file', 'b.ts', 7, 7, false],
+])("whether a cited line %s is in the mistake's function", (_, file, line, changed, expected) => {
+  const files = { 'a.ts': SOURCE, 'b.ts': SOURCE };
+  expect(isInChangedFunction({ file, line }, [{ file: 'a.ts', line: changed }], files)).toBe(expected);
 });

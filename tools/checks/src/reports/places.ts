@@ -1,8 +1,6 @@
 import { diffOf } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
-
-/** A cited line is near a mistake if it's at most this many lines away. */
-const NEAR_LINES = 5;
+import ts from 'typescript';
 
 /** A line of a source file. */
 export interface Place {
@@ -31,9 +29,20 @@ export function citedPlaces(text: string): Place[] {
   });
 }
 
-/** True if some cited line is within five lines of a changed one. */
-export function isNear(cited: readonly Place[], changed: readonly Place[]): boolean {
-  return cited.some((one) =>
-    changed.some(({ file, line }) => file === one.file && Math.abs(line - one.line) <= NEAR_LINES),
-  );
+/** True if a line is in a function that a mistake changed. A callback belongs to the function that contains it. */
+export function isInChangedFunction(place: Place, changed: readonly Place[], files: Files): boolean {
+  const source = ts.createSourceFile(place.file, files[place.file] ?? '', ts.ScriptTarget.Latest, true);
+  const [first, last] = functionAround(source, place.line) ?? [place.line, place.line];
+  return changed.some(({ file, line }) => file === place.file && line >= first && line <= last);
+}
+
+/** Returns the lines of the outermost function that contains a line. */
+function functionAround(node: ts.Node, line: number): [first: number, last: number] | undefined {
+  const lineAt = (position: number): number =>
+    node.getSourceFile().getLineAndCharacterOfPosition(position).line + 1;
+  const first = lineAt(node.getStart());
+  const last = lineAt(node.end);
+  if (line < first || line > last) return undefined;
+  if (ts.isFunctionLike(node)) return [first, last];
+  return ts.forEachChild(node, (child) => functionAround(child, line));
 }

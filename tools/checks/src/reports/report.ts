@@ -4,7 +4,7 @@ import { engine, jobBase, recordFailures, type Loaded } from '@lockstep/runs';
 import type { Phrase, Value } from '@lockstep/sentences';
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { describeFailure, type Failure } from '@lockstep/test-harness/trace';
-import { citedPlaces, isNear } from './places.ts';
+import { citedPlaces, isInChangedFunction } from './places.ts';
 import type { Subject } from './subjects.ts';
 import type { TableRow } from './table.ts';
 
@@ -37,20 +37,24 @@ export class Children {
  */
 export async function reportOn(subject: Subject, children: Children, stored?: TableRow): Promise<Report> {
   const { id, runs } = subject;
-  const { loaded, changed } = await subject.load();
+  const { loaded, files, changed } = await subject.load();
   const known = runs.filter(({ test, seed }) => test.id === stored?.test && seed === stored.seed);
   const [failure, run] = await firstFailure(loaded, [...new Set([...known, ...runs])], children);
   if (failure === undefined || run === undefined) {
     const sentence = '(Not recorded: found no run that fails.)';
-    return { row: { id, test: '-', seed: '-', near: '-', places: '-', rule: '-', sentence }, text: sentence };
+    return {
+      row: { id, test: '-', seed: '-', inFunction: '-', places: '-', rule: '-', sentence },
+      text: sentence,
+    };
   }
   const printed = print(failure);
   const cited = citedPlaces(printed);
+  const [first] = cited;
   const row: TableRow = {
     id,
     test: failure.test.id,
     seed: failure.seed,
-    near: isNear(cited, changed) ? 'yes' : 'no',
+    inFunction: first !== undefined && isInChangedFunction(first, changed, files) ? 'yes' : 'no',
     places: String(cited.length),
     // If each sentence is translated to its id, the report opens with the id of its first sentence.
     rule: describeFailure(failure, ruleOf).summary.replace(/\.$/, ''),

@@ -1,6 +1,7 @@
 import { readCatalogue } from '@lockstep/cli/labs/catalogue';
 import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
 import { engine, homeSeed, ReferenceShelf, type Loaded } from '@lockstep/runs';
+import type { Files } from '@lockstep/site/formats';
 import { applyBug, type Bug } from '@lockstep/test-harness/load';
 import { readReference, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { everyTestOf } from '@lockstep/test-harness/vitest';
@@ -17,7 +18,15 @@ export interface Subject {
   readonly id: string;
   /** The runs that may catch it, in the order in which to try them. */
   readonly runs: readonly { readonly test: TestInfo; readonly seed: string }[];
-  readonly load: () => Promise<{ readonly loaded: Loaded; readonly changed: readonly Place[] }>;
+  readonly load: () => Promise<FaultyCode>;
+}
+
+/** The code with a mistake or a bug in it. */
+interface FaultyCode {
+  readonly loaded: Loaded;
+  readonly files: Files;
+  /** The lines of `files` that the mistake wrote. */
+  readonly changed: readonly Place[];
 }
 
 /** Lists a lab's mistakes in the order of its steps, and then its bugs. Nothing is built until it's loaded. */
@@ -30,7 +39,7 @@ export function subjectsOf(labs: readonly LabInfo[], lab: LabInfo): Subject[] {
       runs: runsFor(mistake, lesson.tests, DEFAULT_SEEDS),
       load: async () => {
         const files = withMistake(lesson, mistake);
-        return { loaded: await trials.load(files), changed: changedLines(lesson.after, files) };
+        return { loaded: await trials.load(files), files, changed: changedLines(lesson.after, files) };
       },
     })),
   );
@@ -49,7 +58,7 @@ function runsFor({ caughtBy }: Bug, tests: readonly TestInfo[], seeds: number): 
   ).flat();
 }
 
-async function loadBug(references: ReferenceShelf, lab: LabInfo, bug: Bug): ReturnType<Subject['load']> {
+async function loadBug(references: ReferenceShelf, lab: LabInfo, bug: Bug): Promise<FaultyCode> {
   const sources = readReference(references.lab(bug.layer ?? lab.id));
   const files = applyBug(bug, sources.files);
   const built = await sources.bundleWith(`reference + ${bug.id}`, files);
@@ -60,6 +69,7 @@ async function loadBug(references: ReferenceShelf, lab: LabInfo, bug: Bug): Retu
     bug.layer === undefined ? { bundle } : { layers: { ...correct.layers, [bug.layer]: { bundle } } };
   return {
     loaded: { ...correct, ...patched },
+    files: Object.fromEntries(files),
     changed: changedLines(Object.fromEntries(sources.files), Object.fromEntries(files)),
   };
 }

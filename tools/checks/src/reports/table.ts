@@ -2,7 +2,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const COLUMNS = ['id', 'test', 'seed', 'near', 'places', 'rule', 'sentence'] as const;
+const COLUMNS = ['id', 'test', 'seed', 'inFunction', 'places', 'rule', 'sentence'] as const;
 
 /** A row of a lab's `test/reports.tsv`. This package's README explains the columns. */
 export type TableRow = Readonly<Record<(typeof COLUMNS)[number], string>>;
