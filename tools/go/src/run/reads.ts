@@ -9,6 +9,8 @@ export class Reads {
   /** Remembers the aligned words that cover these bytes. */
   add(memory: Buffer, at: number, size: number): void {
     for (let address = at - (at % 4); address < at + size; address += 4) {
+      // A pointer is often read twice in a row: to test it, and to follow it.
+      if (address === this.#addresses.at(-1)) continue;
       this.#addresses.push(address);
       this.#words.push(memory.readInt32LE(address));
     }

@@ -22,10 +22,15 @@ export interface Variable {
 
 /** Formats the values in the memory of a Go program. */
 export class Values {
-  /** Everything that the results so far depend on. */
+  /**
+   * Everything that the results so far depend on, and that can change. Go never changes a string's bytes or the value
+   * in an interface, so it's enough to watch the pointers to those. They make up most of a log.
+   */
   readonly reads = new Reads();
   readonly #memory: Buffer;
   readonly #layoutOf: LayoutOf;
+  /** The bytes of the interface's value that is being formatted. */
+  #boxed = { from: 0, to: 0 };
 
   constructor(memory: Buffer, layoutOf: LayoutOf) {
     this.#memory = memory;
@@ -77,7 +82,7 @@ export class Values {
     if (layout.Kind !== 'string' || this.word(at + WORD) <= MOST_CHARACTERS) return this.text(at, layout);
     const size = MOST_CHARACTERS / 2;
     const from = this.word(at) + this.word(at + WORD) - size;
-    return JSON.stringify(`…${this.#read(from, size).toString('utf8', from, from + size)}`);
+    return JSON.stringify(`…${this.#memory.toString('utf8', from, from + size)}`);
   }
 
   /** Lists a value's fields, entries or last elements, with names such as `.Term` and `[3]`. */
@@ -109,7 +114,7 @@ export class Values {
 
   /** Returns the memory, for reading these bytes. */
   #read(at: number, size: number): Buffer {
-    this.reads.add(this.#memory, at, size);
+    if (at < this.#boxed.from || at >= this.#boxed.to) this.reads.add(this.#memory, at, size);
     return this.#memory;
   }
 
@@ -117,7 +122,7 @@ export class Values {
     if (Kind === 'string') {
       const [from, length] = [this.word(at), this.word(at + WORD)];
       const shown = Math.min(length, MOST_CHARACTERS);
-      const text = this.#read(from, shown).toString('utf8', from, from + shown);
+      const text = this.#memory.toString('utf8', from, from + shown);
       return JSON.stringify(length > shown ? `${text}…` : text);
     }
     const memory = this.#read(at, Size);
@@ -167,7 +172,12 @@ export class Values {
     // A value that is only a pointer is stored in the interface itself.
     if (!this.isShown(layout) || (layout.Size === WORD && /struct|array/.test(layout.Kind)))
       return layout.Name;
-    return inner(/ptr|map/.test(layout.Kind) ? at + WORD : this.word(at + WORD), type);
+    if (/ptr|map/.test(layout.Kind)) return inner(at + WORD, type);
+    const [outer, from] = [this.#boxed, this.word(at + WORD)];
+    this.#boxed = { from, to: from + layout.Size };
+    const text = inner(from, type);
+    this.#boxed = outer;
+    return text;
   }
 
   /** Of a large map, we show only the size. */
