@@ -89,14 +89,13 @@ export class StateRecorder {
 
   /** Sets a value in a node's state. `undefined` removes it. */
   set(node: NodeId, name: string, value: unknown, news?: string | Sentence): void {
-    this.#setText(
-      node,
-      cut(name, MAX_VALUE),
-      value === undefined ? undefined : this.#kept(isSaid(value) ? value : detailOf(value), MAX_DETAIL),
-      news === undefined
-        ? undefined
-        : this.#recorder.phrases.add(news, withEnd(cut(String(news), MAX_VALUE), String(news))),
-    );
+    const shortName = cut(name, MAX_VALUE);
+    if (value === undefined) return this.#setText(node, shortName, undefined, news);
+    const said = isSaid(value) ? value : detailOf(value);
+    const text = cut(String(said), MAX_DETAIL);
+    // Labs show many values again after each event. Storing their phrases each time would be slow.
+    if (this.#now.get(node)?.get(shortName) === text) return;
+    this.#setText(node, shortName, this.#recorder.phrases.add(said, text), news);
   }
 
   /** The node starts to handle a message with this content. */
@@ -104,10 +103,6 @@ export class StateRecorder {
     if (++this.#messages > DETAILED_MESSAGES) return this.#setText(node, RECEIVED, undefined);
     const detail = text.detail(content);
     this.#setText(node, RECEIVED, detail === text.preview ? undefined : detail);
-  }
-
-  #kept(text: string | Sentence, characters: number): string {
-    return this.#recorder.phrases.add(text, cut(String(text), characters));
   }
 
   /** Removes everything that isn't durable, and marks the node as down until `boot`. */
@@ -129,7 +124,7 @@ export class StateRecorder {
       : folded(this.#changes, first);
   }
 
-  #setText(node: NodeId, name: string, text: string | undefined, news?: string): void {
+  #setText(node: NodeId, name: string, text: string | undefined, news?: string | Sentence): void {
     let held = this.#now.get(node);
     if (held === undefined) this.#now.set(node, (held = new Map()));
     if (held.get(name) === text) return;
@@ -138,11 +133,15 @@ export class StateRecorder {
     const { sequence } = this.#recorder;
     const anchor = sequence > this.#before ? this.#before + 1 : sequence;
     const change = [anchor, this.#nowUs(), node, name, text ?? null] as const;
-    this.#changes.push(news === undefined ? change : [...change, news]);
+    this.#changes.push(news === undefined ? change : [...change, this.#newsText(news)]);
     if (this.#changes.length > this.#foldAt) this.#foldOlderHalf();
     if (text !== undefined && text.length > MAX_VALUE) this.#long.characters += text.length;
     if (this.#long.characters > LONG_VALUES)
       this.#long = { characters: 0, from: shortenOldValues(this.#changes, LONG_VALUES, this.#long.from) };
+  }
+
+  #newsText(news: string | Sentence): string {
+    return this.#recorder.phrases.add(news, withEnd(cut(String(news), MAX_VALUE), String(news)));
   }
 
   #foldOlderHalf(): void {
