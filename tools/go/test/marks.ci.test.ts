@@ -12,10 +12,13 @@ const LINES: readonly (readonly [code: string, ...notes: string[]])[] = [
   ['r.log = append(r.log, Entry{1, "a"})', 'len(log) 1 → 2', 'log[1] none → {Term: 1, Command: "a"}'],
   ['alias := &r.log[1]'],
   ['alias.Term++', 'log[1] {Term: 1, Command: "a"} → {Term: 2, Command: "a"}'],
+  ['alias.Command = "b"', 'log[1] {Term: 2, Command: "a"} → {Term: 2, Command: "b"}'],
   ['r.log = r.log[:1]', 'len(log) 2 → 1'],
   ['r.large[7] = "seven"', 'large[7] "" → "seven"'],
   ['delete(r.large, 8)', 'large[8] "" → none'],
   ['r.large[0] += "y"', `large[0] "…${'x'.repeat(30)}" → "…${'x'.repeat(29)}y"`],
+  ['r.any = []int{r.me}', 'any nil → [0]'],
+  ['r.any.([]int)[0] = 4', 'any [0] → [4]'],
   ['r.count.Add(2)', 'count 0 → 2'],
   ['func() { defer r.count.Store(9) }()'],
   ['for ; r.votedFor < 1; r.votedFor++ {}', 'votedFor -1 → 0', 'votedFor 0 → 1'],
@@ -43,7 +46,7 @@ const EDITS: readonly Edit[] = [
     'type Raft struct {',
     `func (r *Raft) Other(done chan int, _ int) { close(done) }
     func (r *Raft) Try(args *Entry, reply *Entry) {\n${LINES.map(([code]) => code).join('\n')}\n}
-    type Raft struct { large map[int]string; month time.Month; count atomic.Int32`,
+    type Raft struct { large map[int]string; month time.Month; any any; count atomic.Int32`,
   ],
   [
     'go r.tick()',

@@ -22,7 +22,8 @@ const MOST_CHARACTERS = 40;
 /** Copies a variable, and reuses the parts of an older copy that are still right. */
 export function copyOf(outer: Values, view: DataView, { at, layout }: Variable, old?: Copy, depth = 0): Copy {
   if (old?.at === at && old.reads.areUnchanged(view)) return old;
-  const values = outer.fresh();
+  // An interface inside a field is usually a command in a log. Watching what those point to would take most of the time.
+  const values = outer.fresh({ watchesInterfaces: depth === 0 });
   const { variables, length } = depth < MOST_DEPTH ? values.partsOf(at, layout) : {};
   const parts =
     variables &&
@@ -30,8 +31,10 @@ export function copyOf(outer: Values, view: DataView, { at, layout }: Variable, 
       variables.map((one) => [one.name, copyOf(values, view, one, old?.parts?.get(one.name), depth + 1)]),
     );
   for (const { reads } of parts?.values() ?? []) values.reads.include(reads);
+  // The parts already watch everything that the text shows.
+  const formatter = parts === undefined ? values : values.fresh();
   // Formatting a whole log after each append would be slow.
-  const text = depth === 0 && length !== undefined ? `[… (${length})]` : values.ending(at, layout);
+  const text = depth === 0 && length !== undefined ? `[… (${length})]` : formatter.ending(at, layout);
   return { at, reads: values.reads, text, length, parts };
 }
 

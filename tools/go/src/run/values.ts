@@ -29,17 +29,20 @@ export class Values {
   readonly reads = new Reads();
   readonly #memory: Buffer;
   readonly #layoutOf: LayoutOf;
-  /** The bytes of the interface's value that is being formatted. */
-  #boxed = { from: 0, to: 0 };
+  readonly #watchesInterfaces: boolean;
+  /** The addresses that `reads` leaves out while we format the value in an interface. */
+  #unwatched = { from: 0, to: 0 };
 
-  constructor(memory: Buffer, layoutOf: LayoutOf) {
+  /** @param watchesInterfaces if false, `reads` also leaves out all that the value in an interface points to. */
+  constructor(memory: Buffer, layoutOf: LayoutOf, watchesInterfaces = true) {
+    this.#watchesInterfaces = watchesInterfaces;
     this.#memory = memory;
     this.#layoutOf = layoutOf;
   }
 
   /** Returns a formatter for the same memory that has read nothing yet. */
-  fresh(): Values {
-    return new Values(this.#memory, this.#layoutOf);
+  fresh({ watchesInterfaces = true } = {}): Values {
+    return new Values(this.#memory, this.#layoutOf, watchesInterfaces);
   }
 
   /** Reads a pointer or a length. They have 64 bits, but fit into 32. */
@@ -114,7 +117,7 @@ export class Values {
 
   /** Returns the memory, for reading these bytes. */
   #read(at: number, size: number): Buffer {
-    if (at < this.#boxed.from || at >= this.#boxed.to) this.reads.add(this.#memory, at, size);
+    if (at < this.#unwatched.from || at >= this.#unwatched.to) this.reads.add(this.#memory, at, size);
     return this.#memory;
   }
 
@@ -172,11 +175,12 @@ export class Values {
     // A value that is only a pointer is stored in the interface itself.
     if (!this.isShown(layout) || (layout.Size === WORD && /struct|array/.test(layout.Kind)))
       return layout.Name;
-    if (/ptr|map/.test(layout.Kind)) return inner(at + WORD, type);
-    const [outer, from] = [this.#boxed, this.word(at + WORD)];
-    this.#boxed = { from, to: from + layout.Size };
-    const text = inner(from, type);
-    this.#boxed = outer;
+    const [outer, data] = [this.#unwatched, this.word(at + WORD)];
+    const isPointer = /ptr|map/.test(layout.Kind);
+    if (!this.#watchesInterfaces) this.#unwatched = { from: 0, to: Infinity };
+    else if (!isPointer) this.#unwatched = { from: data, to: data + layout.Size };
+    const text = inner(isPointer ? at + WORD : data, type);
+    this.#unwatched = outer;
     return text;
   }
 
