@@ -1,9 +1,11 @@
 import { engine } from '@lockstep/runs';
 import { diffOf, readStops } from '@lockstep/site';
 import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
+import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { findLab } from '../../cli/src/labs/choose.ts';
+import { lockstep, makeFolder } from '../../cli/test/run-cli.ts';
 import { changedBy } from '../../site/src/functions.ts';
 import { checkPasses, checkPrevious } from '../src/solutions/check.ts';
 import { readLessons } from '../src/solutions/lessons.ts';
@@ -19,6 +21,28 @@ test('the short course visits six systems, at the same places in both languages'
   );
 });
 
+test.each([
+  ['raft', /voted for n2, whose log ends at index 1/],
+  ['shardkv', /was executed again after shard \d+ reached group/],
+])('the run that opens the stop of %s shows its failure', { tags: 'ci' }, async (lab, failure) => {
+  const command = /`npx lockstep (test [^`]*)`/.exec(stops.find((stop) => stop.lab === lab)?.text ?? '')?.[1];
+  const cwd = makeFolder();
+  symlinkSync(join(REPO_ROOT, 'labs'), join(cwd, 'labs'));
+  expect((await lockstep(command?.split(' ') ?? [], { cwd })).out).toMatch(failure);
+});
+
+// Another test compares the course page's sample with the command's output.
+test.each(['docs', 'docs/zh-CN'])(
+  'the last stop in %s quotes the figures of `compare kv dynamo`',
+  (folder) => {
+    const sample = readFileSync(join(REPO_ROOT, folder, 'course.md'), 'utf8').replace(/ +/g, ' ');
+    const { text = '' } = readStops(join(REPO_ROOT, folder, 'short-course.md')).at(-1) ?? {};
+    const rows = (text.match(/^\| [^|].*/gm) ?? []).map((row) => row.replace(/[| ]+/g, ' ').trim());
+    expect(rows).toHaveLength(4);
+    for (const row of rows) expect(sample).toContain(`${row}\n`);
+  },
+);
+
 describe.each(stops)('the stop at step $step of $lab', ({ lab: id, step, text, path, name }) => {
   const lab = findLab(labs, id);
   const lesson = readLessons(lab).lessons.find((one) => one.id === step && one.kind === 'required');
@@ -32,7 +56,13 @@ describe.each(stops)('the stop at step $step of $lab', ({ lab: id, step, text, p
   test('opens at a function that our step changes, and names only code that is given', () => {
     expect(changedBy(lesson)).toContainEqual({ path, name, nth: 0 });
     const given = Object.entries(lesson.before).flat().join('\n');
-    expect(text.split('`').filter((code, i) => i % 2 === 1 && !given.includes(code))).toEqual([]);
+    const names = text.split('`').filter((code, i) => i % 2 === 1 && !code.startsWith('npx '));
+    expect(names.filter((code) => !given.includes(code))).toEqual([]);
+  });
+
+  test('begins with a lesson or a run to watch', () => {
+    const [first] = text.trim().split('\n\n');
+    expect(first).toMatch(/^\*\*First, watch\*\*[^]*(site\.md#lessons|`npx lockstep )/);
   });
 
   test('fails as given, and passes with our step', { tags: 'ci' }, async () => {

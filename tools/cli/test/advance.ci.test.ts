@@ -40,11 +40,24 @@ test('without --advance, a watch keeps testing its step', async () => {
 });
 
 test.each([
-  ['raft', 'short/raft', '5b', 'en', /--watch\n.*next stop is "Consistency.*short-course\.md:\d+\)\.\s*$/s],
-  ['raft', 'short/raft', '5b', 'zh-CN', /下一站是“一致性/],
-  ['dynamo', 'short/dynamo', '8b', 'en', /last stop/],
+  [
+    'raft',
+    'short/raft',
+    '5b',
+    'en',
+    /--watch\n.*One design for step 5b.*next stop is "Consistency.*short-course\.md:\d+\)\.\s*$/s,
+  ],
+  ['raft', 'short/raft', '5b', 'zh-CN', /第 5b 步的一种设计.*下一站是“一致性/s],
+  [
+    'dynamo',
+    'short/dynamo',
+    '8b',
+    'en',
+    /One design for step 8b.*The price\..*stale reads +0 +\d+.*last stop/s,
+  ],
+  ['shardkv', 'short/shardkv', '2', 'en', /--watch\n.*next stop is "Faults/s],
   ['raft', 'short/raft', '5a', 'en', /--advance.*Work on step 5b/s],
-  ['raft', 'work/raft', '5b', 'en', /--advance.*Work on step 6/s],
+  ['raft', 'work/raft', '5b', 'en', /--advance.*One design for step 5b.*Work on step 6/s],
 ])(
   'only a stop leads on through the short course: %s in %s at %s (%s)',
   async (lab, folder, step, language, ending) => {

@@ -209,6 +209,8 @@ export interface PageStep extends StepSummary {
   readonly tests: readonly string[];
   /** The HTML that introduces the step's part. */
   readonly preface: string;
+  /** The HTML of our answer to the step's question. The step's own text has it too, in a fold. */
+  readonly design?: string | undefined;
   /** HTML that appears once the step has passed. */
   readonly whenDone?: string | undefined;
   readonly hasHints: boolean;

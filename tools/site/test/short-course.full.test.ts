@@ -26,6 +26,7 @@ test('the first evening leads to a stop, which gets its tick and leaves the lab 
   expect(await testStep(tab)).toMatch(/[1-9] failed/);
   await passWithOurCode(tab);
   await tab.text('.finished .stops a[href*=primary-backup]', '✓');
+  await tab.text('.finished .learned', 'One design');
   await tab.click('Performance');
   await tab.text('.cm-content', 'onSilence(worker: NodeId)');
   await tab.click('Short course');
@@ -52,4 +53,48 @@ test("the evening's challenge needs no Raft, and offers no crash that would fail
   expect(await tab.page.$('[aria-label^=Crash]')).toBeNull();
   await tab.page.locator('.challenges [href*=stale-read]').click();
   await tab.text('.brief', 'needs part B');
+});
+
+test('a stop opens with a run to watch, and the last one ends with the price of consistency', async ({
+  openLab,
+}) => {
+  const raft = await openLab('#/short-course/raft');
+  await raft.click('Show it here');
+  await raft.text('.verdict', 'n3 voted for n2', await raft.timeline());
+  const tab = await openLab('#/short-course/dynamo');
+  await tab.click('the last seven scenes');
+  await tab.text('.lesson .caption', 'stale read');
+  await tab.read(`location.hash = '#/lesson/course/13'`);
+  await tab.click('Back to: Short course');
+  expect(await tab.text('.sheet')).not.toContain('The price.');
+  await passWithOurCode(tab);
+  await tab.text('.finished table', 'stale reads');
+});
+
+test('the sharding stop of release 1.7.0 keeps its link and its tick, and its code stays in the history', async ({
+  open,
+  openLab,
+}) => {
+  const achieved = { tests: [], steps: ['2'], parts: ['A'], points: 0 };
+  const earlier = await open('#/course');
+  await earlier.text('.reading');
+  await earlier.read(`{
+    lockstepVersions.save('short-shardkv', { 'shardkv.ts': '', 'history.ts': '// My rebalance' });
+    lockstepVersions.setNote('achieved/short-shardkv', ${JSON.stringify(achieved)});
+    lockstepVersions.setNote('place/short-shardkv', { page: 'step-2', step: '2', at: 1 });
+  }`);
+  const tab = await openLab('#/short-course/shardkv/step-2');
+  await tab.text('.cm-content[aria-label="group.ts"]', 'execute(command');
+  await tab.page.reload();
+  await tab.click('Short course');
+  await tab.text('.stops a[href*=shardkv]', '✓');
+  const histories = `lockstepVersions.list('short-shardkv').map(({ files }) => files['history.ts'])`;
+  expect(await tab.read(histories)).toEqual([expect.stringContaining('rebalance('), '// My rebalance']);
+});
+
+test("a lab's step unfolds our answer once it passes", async ({ openLab }) => {
+  const tab = await openLab('#/lab/raft/step-5b');
+  expect(await tab.page.$('.design[open]')).toBeNull();
+  await passWithOurCode(tab);
+  await tab.text('.has-passed .design[open]', 'RequestVote carries');
 });

@@ -12,15 +12,27 @@ export function findDocument(name: string, language = ''): string | undefined {
     .find((path) => existsSync(path));
 }
 
-/** If the short course has a stop with this folder and step, returns a sentence on what follows it. */
-export function afterStop(io: Io, folder: string, step: string): string | undefined {
-  const path = findDocument(SHORT_COURSE, io.page?.tag);
-  if (path === undefined) return undefined;
-  const lines = readFileSync(path, 'utf8').split('\n');
+/** A stop of the short course, as the terminal needs it. */
+export interface FoundStop {
+  readonly document: string;
+  /** The Markdown from the stop's command to its end. */
+  readonly text: string;
+  /** A sentence on what follows the stop. */
+  readonly onward: string;
+}
+
+/** Finds the stop with this folder and step. A stop that has moved keeps its former command in a comment. */
+export function findStop(io: Io, folder: string, step: string): FoundStop | undefined {
+  const document = findDocument(SHORT_COURSE, io.page?.tag);
+  if (document === undefined) return undefined;
+  const lines = readFileSync(document, 'utf8').split('\n');
   const command = ` ${resolve(folder).split(sep).slice(-2).join('/')} --step ${step} `;
   const stop = lines.findIndex((line) => line.replaceAll('`', ' ').includes(command));
   if (stop < 0) return undefined;
   const next = lines.findIndex((line, i) => i > stop && line.startsWith('## '));
-  if (next < 0) return said(io, "That was the short course's last stop. Next, choose a whole lab.");
-  return said(io, `The next stop is "${lines[next]?.slice(3).trim()}" (${shortPath(path)}:${next + 1}).`);
+  const isLast = next < 0;
+  const onward = isLast
+    ? said(io, "That was the short course's last stop. Next, choose a whole lab.")
+    : said(io, `The next stop is "${lines[next]?.slice(3).trim()}" (${shortPath(document)}:${next + 1}).`);
+  return { document, text: lines.slice(stop, isLast ? undefined : next).join('\n'), onward };
 }

@@ -2,6 +2,7 @@ import { stepsOf, type Step } from '@lockstep/site/handout/steps';
 import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { courseFolder } from '../system/installation.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { shortPath } from '../terminal/shell.ts';
 
@@ -13,7 +14,7 @@ export function findHandout(
   { id, folder }: Pick<LabInfo, 'id' | 'folder'>,
   language = 'en',
 ): string | undefined {
-  const folders = IS_CHECKOUT ? [folder] : [resolve('labs', id), folder];
+  const folders = IS_CHECKOUT ? [folder] : [resolve(courseFolder() ?? '', 'labs', id), folder];
   return folders
     .flatMap((one) => [`README.${language}.md`, 'README.md'].map((name) => join(one, name)))
     .find((path) => existsSync(path));

@@ -13,18 +13,24 @@ export function isStudentEdition(): boolean {
 /** Returns a warning if the course around the current folder asks for another Lockstep than this one. */
 export function outdatedInstallation(): string | undefined {
   const own = isStudentEdition() ? readFileSync(join(ROOT, TARBALL_NAME), 'utf8') : undefined;
-  const wanted = tarballAround('.') ?? (own === undefined ? undefined : tarballAround(ROOT));
+  const wanted = (courseAround('.') ?? (own === undefined ? undefined : courseAround(ROOT)))?.tarball;
   if (wanted === undefined || wanted === own) return undefined;
   return own === undefined
     ? 'This isn\'t your course\'s Lockstep, so tests and points may differ. Run "npm install", and use "npx lockstep".'
     : 'The course has changed since you installed it, so tests, points and dates may differ. Run "npm install".';
 }
 
-function tarballAround(start: string): string | undefined {
+/** Returns the folder of the course that has installed this students' edition. */
+export function courseFolder(): string | undefined {
+  return isStudentEdition() ? (courseAround('.') ?? courseAround(ROOT))?.folder : undefined;
+}
+
+function courseAround(start: string): { readonly folder: string; readonly tarball: string } | undefined {
   const folder = resolve(start);
   const file = join(folder, 'package.json');
   // A pattern also reads a package.json that has a merge conflict.
   const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
-  const [name] = /lockstep-students-[^"/]*\.tgz/.exec(text) ?? [];
-  return name ?? (basename(folder) === '' ? undefined : tarballAround(dirname(folder)));
+  const [tarball] = /lockstep-students-[^"/]*\.tgz/.exec(text) ?? [];
+  if (tarball !== undefined) return { folder, tarball };
+  return basename(folder) === '' ? undefined : courseAround(dirname(folder));
 }

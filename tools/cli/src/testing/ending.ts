@@ -1,4 +1,5 @@
 import { describeCeiling, describeDeduction, testsOf } from '@lockstep/runs';
+import { findSteps } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
@@ -6,7 +7,7 @@ import { notePassed, passedBy } from '../code/passed-tests.ts';
 import { replayCommand } from '../failures/failure-view.ts';
 import { commandName } from '../labs/assignments.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
-import { afterStop } from '../labs/documents.ts';
+import { findStop } from '../labs/documents.ts';
 import { readSteps, showStep } from '../labs/handout-order.ts';
 import { outdatedInstallation } from '../system/installation.ts';
 import { EXIT } from '../terminal/exit.ts';
@@ -16,7 +17,7 @@ import { count } from '../terminal/table.ts';
 import { stepAndNext } from './advance.ts';
 import { suggestSearch } from './advice.ts';
 import { updatePassed } from './finished-steps.ts';
-import { showAchievement, showAfterwards } from './milestones.ts';
+import { explainPass, showAfterwards } from './milestones.ts';
 import { showNextStep } from './next-step.ts';
 import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './prepare.ts';
 import { showRaceChecks } from './races.ts';
@@ -117,10 +118,10 @@ function showStepAfter(io: Io, suite: SuiteRun): void {
   const { lab, options } = suite;
   const [done, next] = stepAndNext(io, suite);
   if (options.impl === undefined || done === undefined) return;
-  showAchievement(io, lab, done);
+  const stop = findStop(io, options.impl, done.id);
+  explainPass(io, lab, findSteps(readSteps(lab, io.page?.tag), options.step), stop);
   if (next !== undefined && options.advance === true) return;
-  const onward = afterStop(io, options.impl, done.id);
-  if (onward !== undefined) return io.out(onward);
+  if (stop !== undefined) return io.out(stop.onward);
   if (next !== undefined) showStep(io, lab, next);
   io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
 }

@@ -10,7 +10,7 @@ import {
   type Part,
 } from '../formats.ts';
 import { changedBy } from '../functions.ts';
-import { lineOfDeclaration } from '../handout/design.ts';
+import { DESIGN_FOLD, lineOfDeclaration } from '../handout/design.ts';
 import { sectionsOf, testsWithoutStep, WHEN_DONE, type Section, type Step } from '../handout/steps.ts';
 import type { WorkedStep } from '../worked-solution.ts';
 import {
@@ -38,9 +38,6 @@ export interface Handout {
 
 /** A sentence that only lists tests. A step's page shows its tests anyway. */
 const TEST_LIST = /(?:\bTests:|对应测试：)\s*(?:`[^`]+`(?:,|、|\s|and|和)*)+[.。]/g;
-
-/** The fold that answers a step's question. Unlike a hint, it opens only when the learner clicks it. */
-const DESIGN = /<details>(?=\s*<summary>(?:One design|一种设计)<)/g;
 
 /** Earlier handouts had their limits in sections with these ids, and links to those still work. */
 const LIMITS_ANCHORS = [LIMITS_ANCHOR, 'what-is-measured', 'the-range-of-the-tests'];
@@ -87,9 +84,10 @@ function stepPage(
   const preface = render(section.text, actions).html.trim();
   const [html = '', whenDone] = text
     .replace(TEST_LIST, '')
-    .replace(DESIGN, '<details class="design">')
+    .replace(DESIGN_FOLD, (fold) => fold.replace('<details>', '<details class="design">'))
     .split(WHEN_DONE)
     .map((one) => render(one, actions).html);
+  const design = DESIGN_FOLD.exec(text)?.[1];
   const points = parts
     .flatMap((one) => one.tests)
     .reduce((sum, test) => sum + (tests.includes(test.id) ? test.points : 0), 0);
@@ -99,6 +97,7 @@ function stepPage(
     points: Math.round(points * 100) / 100,
     tests,
     preface,
+    design: design && render(design, actions).html,
     whenDone,
     hasHints: /<details(?! class="design")/.test(html),
     opensAt: worked.filter((one) => one.id === id).map(changedBy)[0],

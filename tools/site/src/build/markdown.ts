@@ -40,8 +40,8 @@ export interface LabSetting extends Setting {
   include?(path: string, name?: string): Target | undefined;
 }
 
-/** The manual's section on lessons, in each language. On the site, a link to it opens the document's own lesson. */
-const LESSONS_ANCHORS = ['lessons', '导览'];
+/** A link to the manual's section on lessons, in each language. On the site, it opens a lesson. */
+const LESSONS_LINK = /(?:^|\/)site\.md#(?:lessons|导览)$/;
 
 /** Matches the page with a lab's limits in a link. Without the page's name, the link leads to that lab's handout. */
 const LIMITS_PAGE = /\blimits(\.[\w-]+)?\.md/;
@@ -112,15 +112,21 @@ export function renderText(
       const data = readFileSync(join(dirname(path), href)).toString('base64');
       return `<img src="data:image/svg+xml;base64,${data}" alt="${markup(alt)}">`;
     },
-    link({ href, tokens, text: name }) {
+    link({ href, title, tokens, text: name }) {
       // A button can't hold another button.
       const label = this.parser.parseInline(tokens).replace(/<\/?button[^>]*>/g, '');
       if (/^https?:/.test(href))
         return `<a href="${markup(href)}" target="_blank" rel="noreferrer">${label}</a>`;
+      if (LESSONS_LINK.test(href)) return linked(label, lessonOf(title, setting));
       return linked(label, targetOf(href, name.replaceAll('`', ''), path, setting));
     },
   };
   return { html: new Marked({ renderer }).parse(text, { async: false }), actions };
+}
+
+/** A link's title may name a scene, such as `course/7`. Otherwise the link opens the document's own lesson. */
+function lessonOf(scene: string | null | undefined, { route }: Setting): Target {
+  return { route: scene ? `#/lesson/${scene}` : route.replace(/^#\/(lab\/)?/, '#/lesson/') };
 }
 
 function linked(label: string, target: Target | undefined): string {
@@ -172,8 +178,6 @@ function targetOf(href: string, label: string, path: string, setting: LabSetting
   const [file = '', anchor = LIMITS_PAGE.test(href) ? LIMITS_ANCHOR : undefined] = href
     .replace(LIMITS_PAGE, '')
     .split('#');
-  if (/(^|\/)site\.md$/.test(file) && LESSONS_ANCHORS.includes(anchor ?? ''))
-    return { route: route.replace(/^#\/(lab\/)?/, '#/lesson/') };
   const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
   if (contract !== undefined && route.startsWith('#/lab/')) return { file: `${API_FOLDER}/${contract}` };
   const whole = join(dirname(path), file).replaceAll('\\', '/');

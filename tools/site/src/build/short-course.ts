@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { LIMITS_ANCHOR, type Files, type LabContent, type Stop } from '../formats.ts';
-import { siteText } from '../handout/site-text.ts';
-import { sectionsOf } from '../handout/steps.ts';
+import { siteText, withRunnableCommands } from '../handout/site-text.ts';
+import { sectionsOf, WHEN_DONE } from '../handout/steps.ts';
 import { renderText, type Setting } from './markdown.ts';
 
 /** A stop as the document describes it. */
@@ -31,14 +31,20 @@ export function stopContent(
   const page = whole.pages.find(({ step }) => step?.id === stop.step);
   // A teacher may have edited the handout.
   if (page?.step === undefined) return undefined;
-  const preface = renderText(text, '', { ...setting, starter }).html;
-  const step = { ...page.step, points: 0, preface, opensAt: [{ path, name, nth: 0 }] };
+  const actions = [...page.actions];
+  const [preface = '', whenDone] = withRunnableCommands(text, (one) => setting.actionOf(one) !== undefined)
+    .split(WHEN_DONE)
+    .map((one) => renderText(one, '', { ...setting, starter }, actions).html);
+  const step = { ...page.step, points: 0, preface, whenDone, opensAt: [{ path, name, nth: 0 }] };
   const tests = whole.parts.flatMap((part) => part.tests).filter(({ id }) => step.tests.includes(id));
   return {
     ...whole,
     stop,
     starter,
-    pages: [{ ...page, step }, ...whole.pages.filter(({ anchors }) => anchors.includes(LIMITS_ANCHOR))],
+    pages: [
+      { ...page, actions, step },
+      ...whole.pages.filter(({ anchors }) => anchors.includes(LIMITS_ANCHOR)),
+    ],
     parts: [{ id: step.part, title: stop.title, tests: tests.map((test) => ({ ...test, points: 0 })) }],
   };
 }

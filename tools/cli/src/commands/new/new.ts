@@ -8,7 +8,7 @@ import { workAround } from '../../code/own-work.ts';
 import { notePassed } from '../../code/passed-tests.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { withComments } from '../../labs/comments.ts';
-import { afterStop } from '../../labs/documents.ts';
+import { findStop } from '../../labs/documents.ts';
 import { readSteps, showStep } from '../../labs/handout-order.ts';
 import { editedStarter, starterFiles } from '../../labs/starter.ts';
 import { removeOutdatedSettings, showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
@@ -80,7 +80,7 @@ export async function startAtStep(
       ),
     );
   showStep(io, lab, step);
-  const advance = afterStop(io, target, step.id) === undefined ? ' --advance' : '';
+  const advance = findStop(io, target, step.id) === undefined ? ' --advance' : '';
   const tests =
     step.tests.length === 0 ? `--part ${step.part} --watch` : `--step ${step.id} --watch${advance}`;
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);

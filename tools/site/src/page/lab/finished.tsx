@@ -7,7 +7,7 @@ import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';
 import { downloadWork } from '../work-menu.tsx';
 import { useBench } from './bench.ts';
 import { Icon, Mark, sayPart } from './marks.tsx';
-import { destinationOf, pageToContinue, stepPages } from './outline.ts';
+import { destinationOf, pageToContinue, stepPages, type StepPage } from './outline.ts';
 import { PlaygroundLinks } from './playground-links.tsx';
 import { Text } from './text.tsx';
 
@@ -51,6 +51,7 @@ export function Milestone({
     <div class="finished">
       <Medal />
       <h1>{isEvening ? say('Your first evening is done') : say('Step passed')}</h1>
+      <Design page={stepPages(content).find((one) => one.step === step)} />
       <Text text={{ html, actions: page?.actions ?? [] }} />
       <p class="onward">
         {isEvening && <Onward href={`#/${SHORT_COURSE}`} label={say('Take the short course')} />}
@@ -65,12 +66,28 @@ export function Milestone({
   );
 }
 
+/** Our answer to a step's question, for a page that takes the step's place after a pass. */
+function Design({ page }: { readonly page: StepPage | undefined }): VNode | null {
+  if (page?.step.design === undefined) return null;
+  return (
+    <section class="learned">
+      <h2>{say('One design: {1}', page.title)}</h2>
+      <Text text={{ html: page.step.design, actions: page.actions }} />
+    </section>
+  );
+}
+
 function FinishedStop(): VNode {
+  const [page] = stepPages(useBench().content);
   const next = useSite().stops?.find((stop) => !hasPassed(stop));
   return (
     <div class="finished">
       <Medal />
       <h1>{next ? say('Step passed') : say('You have finished the short course')}</h1>
+      <Design page={page} />
+      {page?.step.whenDone !== undefined && (
+        <Text text={{ html: page.step.whenDone, actions: page.actions }} />
+      )}
       <p class="onward">
         <Onward
           href={next ? hrefOfStop(next) : '#/'}
@@ -93,7 +110,7 @@ function Onward({ href, label }: { readonly href: string; readonly label: string
 
 /** The page that follows a finished part. */
 export function Finished({ part, isFinished }: { readonly part: Part; readonly isFinished: boolean }): VNode {
-  const { lab, content, work, trials, href } = useBench();
+  const { lab, content, work, trials, justDone, href } = useBench();
   if (!isFinished) return <h1>{say("{1} isn't finished yet", sayPart(part))}</h1>;
   if (content.stop) return <FinishedStop />;
   const { achieved } = trials;
@@ -141,6 +158,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
         </button>
       </p>
       {isLabDone && <Afterwards />}
+      <Design page={stepPages(content).findLast(({ step }) => justDone.includes(step.id))} />
       <h2>{say('Your code has passed')}</h2>
       {!part.tests.every(({ id }) => trials.passesNow(id)) && (
         <p class="notice">

@@ -1,5 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import { SHORT_COURSE, type HandoutPage } from '../../formats.ts';
 import { useBench } from './bench.ts';
 import { stateOfStep } from './contents.tsx';
@@ -31,15 +32,8 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
         {step.part !== '0' && !stop && <span class="number">{step.id}</span>}
         {page.title}
       </h1>
-      {stop && (
-        <a class="button" href={`#/lesson/${stop.lab}`}>
-          {say('First, watch the five-minute lesson')}
-        </a>
-      )}
       {step.preface !== '' && siblings[0] === page && <div class={stop ? 'given' : 'preface'}>{preface}</div>}
-      <div class="text">
-        <Text text={page} />
-      </div>
+      <StepText page={page} />
       {step.whenDone !== undefined && trials.achieved.steps.includes(step.id) && (
         <div class="text learned">
           <Text text={{ html: step.whenDone, actions: page.actions }} />
@@ -71,6 +65,25 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
       )}
       <Stuck page={page} />
     </>
+  );
+}
+
+/** A step's own text. Once the step has passed, our answer to its question unfolds. */
+function StepText({ page }: { readonly page: StepPage }): VNode {
+  const { trials, justDone } = useBench();
+  const root = useRef<HTMLDivElement>(null);
+  const hasPassed = trials.achieved.steps.includes(page.step.id);
+  const isNew = justDone.includes(page.step.id);
+  useEffect(() => {
+    const design = root.current?.querySelector<HTMLDetailsElement>('.design');
+    if (!design || !hasPassed) return;
+    design.open = true;
+    if (isNew) design.scrollIntoView();
+  }, [hasPassed, isNew]);
+  return (
+    <div class={hasPassed ? 'text has-passed' : 'text'} ref={root}>
+      <Text text={page} />
+    </div>
   );
 }
 

@@ -100,11 +100,12 @@ const HANDOUT = `
 .text details { border-color: transparent; background: var(--link-tint); }
 .sheet .text details p { margin: .1rem 0 0; padding-bottom: .75rem; font-size: 14.5px; }
 .sheet .text .design { display: flow-root; border-color: var(--line); background: none; }
+.sheet .has-passed .design { border-color: var(--good); background: var(--good-tint); scroll-margin-top: 1rem; }
 .sheet .text .design p { margin: .7rem 0; padding: 0; font-size: inherit; }
 .sheet .text summary { display: list-item; list-style: none; padding-left: 2rem; position: relative; }
 .sheet .text summary::before { position: absolute; left: .9rem; }
 :is(.goals, .stuck, .finished) h2 { margin: 1.7rem 0 .55rem; font-size: 14px; }
-:is(.goals, .finished) ul, .mistakes { list-style: none; margin: 0; padding: 0; }
+.goals ul, .finished > ul, .mistakes { list-style: none; margin: 0; padding: 0; }
 .to-playground { display: flex; flex-wrap: wrap; align-items: center; gap: .4rem .6rem; margin-top: 1rem; }
 .goals ul { border: 1px solid var(--line); border-radius: .55rem; }
 .goals li { display: grid; grid-template-columns: auto 1fr auto; gap: .15rem .65rem; padding: .65rem .9rem;
@@ -160,7 +161,8 @@ const REWARDS = `
 .finished dl div:first-child dd { color: var(--good); }
 .finished .onward { display: flex; flex-wrap: wrap; justify-content: center; gap: .5rem; }
 .finished :is(h2, ul, .reading, .stops) { text-align: left; } .finished .stops { gap: .4rem; }
-.finished li { display: flex; gap: .5rem; margin: .25rem 0; font-size: 14px; }
+.finished .learned { margin: 1.2rem 0; } .finished .learned h2 { margin-top: .8rem; }
+.finished > ul li { display: flex; gap: .5rem; margin: .25rem 0; font-size: 14px; }
 .finished li .icon { margin-top: .22em; color: var(--good); }
 @keyframes lab-spin { to { rotate: 1turn; } }
 @keyframes lab-pop { from { scale: .3; opacity: 0; } }

@@ -11,6 +11,7 @@ import {
 } from '../../formats.ts';
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
+import { restartIfMoved } from '../stops.tsx';
 import { failureToShow, testsIn } from '../testing.ts';
 import { useWork, VERSIONS } from '../work.ts';
 import { BenchContext, useBench, type Bench } from './bench.ts';
@@ -47,6 +48,7 @@ interface Props {
 
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
+  useState(() => restartIfMoved(content));
   const work = useWork(content.stop ? stopId(lab.id) : lab.id, content.starter);
   const trials = useTrials(lab, content, below, work);
   const href = (page: string): string => `#/${content.stop ? SHORT_COURSE : 'lab'}/${lab.id}/${page}`;

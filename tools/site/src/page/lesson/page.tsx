@@ -2,7 +2,7 @@ import { Reel } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { stopId } from '../../formats.ts';
+import { stopId, type Stop } from '../../formats.ts';
 import { COURSE_LESSON, type Clip, type RecordedLesson } from '../../lesson/lesson.ts';
 import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { loadJson } from '../assets.ts';
@@ -151,30 +151,39 @@ function Caption({ clip }: { readonly clip: Clip }): VNode {
 /** A lab's lesson leads to its challenges and its first step. The course's lesson leads to the others. */
 function Ending({ id }: { readonly id: string }): VNode {
   const { labs, stops = [] } = useSite();
-  const begun = stops.filter(({ lab }) => lab === id && lastPlaceIn(stopId(lab)) !== undefined);
+  const stop = lastVisited(stops.filter(({ lab }) => id === COURSE_LESSON || lab === id));
   const { value: guide } = useLoaded(() => loadJson<Guide>(playgroundAsset(id)), []);
   const isFirstEvening = id === COURSE_LESSON && hasFirstEvening(labs);
   const links =
     id === COURSE_LESSON
       ? labs.filter(hasOwnLesson).map((lab) => [`#/lesson/${lab.id}`, lab.title])
       : [
-          ...begun.map((stop) => [hrefOfStop(stop), say('Back to: {1}', say('Short course'))]),
           [`#/playground/${id}/${guide?.challenges[0]?.id ?? ''}`, say('Try the challenges')],
           ...labs.filter((lab) => lab.id === id).map(() => [`#/lab/${id}/start`, say('Start the lab')]),
         ];
   return (
     <div class="ending">
+      {stop && (
+        <a href={hrefOfStop(stop)} class="onward">
+          {say('Back to: {1}', say('Short course'))}&nbsp;→
+        </a>
+      )}
       {isFirstEvening && (
-        <a href="#/lab/kv/start" class="onward">
+        <a href="#/lab/kv/start" class={stop ? '' : 'onward'}>
           {say('Start your first evening')}&nbsp;→
         </a>
       )}
       {id === COURSE_LESSON && <p>{say('Each system has a lesson like this one:')}</p>}
       {links.map(([href = '', label], i) => (
-        <a href={href} class={i === 0 && !isFirstEvening ? 'onward' : ''}>
+        <a href={href} class={i === 0 && !isFirstEvening && !stop ? 'onward' : ''}>
           {label}&nbsp;→
         </a>
       ))}
     </div>
   );
+}
+
+function lastVisited(stops: readonly Stop[]): Stop | undefined {
+  const visitOf = ({ lab }: Stop): number => lastPlaceIn(stopId(lab))?.at ?? 0;
+  return stops.filter((stop) => visitOf(stop) > 0).sort((a, b) => visitOf(b) - visitOf(a))[0];
 }

@@ -1,0 +1,76 @@
+import { stepsOf } from '@lockstep/site/handout/steps';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as installation from '../src/system/installation.ts';
+import { plainBlocks } from '../src/terminal/markdown.ts';
+import { explainPass } from '../src/testing/milestones.ts';
+import { makeFolder, quietIo, writeFiles } from './run-cli.ts';
+
+const DESIGN = `<details><summary>One design</summary>
+
+- Retry.
+
+**Why it works.** A copy arrives.
+
+In the library: [\`retry\`](../../libs/toy/src/clerk.ts).
+
+</details>`;
+const LIBRARY = { 'libs/toy/src/clerk.ts': '/* A clerk. */\nexport function retry() {\n}\n' };
+
+/** Returns what a learner sees after passing a step with this text. */
+function explain(text: string, files: Record<string, string> = {}): string {
+  const root = makeFolder();
+  const handout = `**1. Ask.** How?\n\n<details><summary>Hint: stuck?</summary>\n\nWait.\n\n</details>\n\n${text}\n`;
+  writeFiles(root, { 'labs/toy/README.md': handout, ...files });
+  const lab = { id: 'toy', folder: join(root, 'labs/toy') } as LabInfo;
+  const { io, said } = quietIo();
+  explainPass(io, lab, stepsOf(handout, []));
+  return said.join('\n');
+}
+
+function printed(markdown: string, columns: number): string {
+  return plainBlocks(quietIo(columns).io, markdown, '.').join('\n\n');
+}
+
+test('a passed step shows our design, and the line of the library that does it', () => {
+  expect(explain(DESIGN, LIBRARY)).toMatch(
+    /^\nOne design for step 1\..*\n\n- Retry\.\n\nWhy it works\. A copy arrives\.\n\n.*retry \(\S*clerk\.ts:2\)\n$/,
+  );
+});
+
+test("an edition without the library doesn't name it", () => {
+  expect(explain(DESIGN)).toMatch(/A copy arrives\.\n$/);
+});
+
+test('a step without a design shows nothing', () => {
+  expect(explain('')).toBe('');
+});
+
+test("a course doesn't show a design that only the package's handout has", () => {
+  const spy = vi.spyOn(installation, 'isStudentEdition').mockReturnValue(true);
+  onTestFinished(() => spy.mockRestore());
+  expect(explain(DESIGN)).toBe('');
+});
+
+test('a list is wrapped item by item, and code keeps its stars', () => {
+  expect(printed('- Wait for *all* of\n  the writes.\n- Use `2 * n`.', 20)).toBe(
+    '- Wait for all of\n  the writes.\n- Use `2 * n`.',
+  );
+});
+
+test('a sample keeps its lines', () => {
+  expect(printed('Try:\n\n```ts\nif (a) {\n\n  b(c * d);\n}\n```\n\nDone.', 10)).toBe(
+    'Try:\n\n  if (a) {\n\n    b(c * d);\n  }\n\nDone.',
+  );
+});
+
+test('a table that is too wide becomes a list', () => {
+  const table = '| owner | what happens |\n|---|---|\n| group 1 | it creates the shard and serves it |';
+  expect(printed(table, 80)).toBe('owner    what happens\ngroup 1  it creates the shard and serves it');
+  expect(printed(table, 40)).toBe('- owner: group 1 | what happens: it\n  creates the shard and serves it');
+});
+
+test('Chinese gets no space where a line of the handout ends', () => {
+  expect(printed('先等待，\n再回复。', 80)).toBe('先等待，再回复。');
+});
