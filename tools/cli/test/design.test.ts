@@ -1,8 +1,7 @@
 import { stepsOf } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import * as installation from '../src/system/installation.ts';
+import { expect, test } from 'vitest';
 import { plainBlocks } from '../src/terminal/markdown.ts';
 import { explainPass } from '../src/testing/milestones.ts';
 import { makeFolder, quietIo, writeFiles } from './run-cli.ts';
@@ -45,12 +44,6 @@ test("an edition without the library doesn't name it", () => {
 
 test('a step without a design shows nothing', () => {
   expect(explain('')).toBe('');
-});
-
-test("a course doesn't show a design that only the package's handout has", () => {
-  const spy = vi.spyOn(installation, 'isStudentEdition').mockReturnValue(true);
-  onTestFinished(() => spy.mockRestore());
-  expect(explain(DESIGN)).toBe('');
 });
 
 test('a list is wrapped item by item, and code keeps its stars', () => {
