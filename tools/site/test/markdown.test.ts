@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { renderHandout } from '../src/build/handout.ts';
 import { renderDocument } from '../src/build/markdown.ts';
+import { lineOfDeclaration } from '../src/handout/design.ts';
 
 test.each(['md', 'zh-CN.md'])('the page of limits ends README.%s, and links to it lead there', (ending) => {
   const folder = mkdtempSync(join(tmpdir(), 'handout-'));
@@ -29,6 +30,11 @@ test("a handout gets the limits that it shares with a lab that the site doesn't 
   const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
   const { html } = renderDocument(join(folder, 'toy/README.md'), setting);
   expect(html).toMatch(/<a href="#\/lab\/toy\/limits-page">shared[^]*6 calls/);
+});
+
+test.each(['hold', '#hold', 'Primary.#hold'])('the name %s leads to a private method', (name) => {
+  const source = 'class Primary {\n  send(): void {\n    this.#hold(() => {\n    });\n  }\n  #hold(\n';
+  expect(lineOfDeclaration(source, name)).toBe(6);
 });
 
 test.each([

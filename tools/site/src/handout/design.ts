@@ -9,7 +9,7 @@ const LIBRARY_LINK = /^(?:In the library: |库中的实现：)\[`([^`]+)`\]\(([^
 
 const TOP_LEVEL = /^(?:export |default |async )*(?:function\*?|class|const) (\w+)/;
 /** The head of a method ends with a bracket, unlike most calls at that depth. */
-const METHOD = /^ {2}(?:private |protected |override |static |async |get )*(#?\w+)(?=[<(]).*[({]$/;
+const METHOD = /^ {2}(?:private |protected |override |static |async |get )*#?(\w+)(?=[<(]).*[({]$/;
 
 /** Our answer to a step's question. */
 export interface Design {
@@ -32,9 +32,9 @@ export function withoutLibraryLinks(handout: string, isKept?: (file: string) => 
   return handout.replace(LIBRARY_LINK, (whole, _, file: string) => (isKept?.(file) === true ? whole : ''));
 }
 
-/** Returns the line on which a source file declares a name, such as `vote` or `Raft.vote`. */
+/** Returns the line on which a source file declares a name, such as `vote` or `Raft.vote`. It may be private. */
 export function lineOfDeclaration(source: string, name: string): number | undefined {
-  const own = name.split('.').at(-1);
+  const own = name.split(/[.#]/).at(-1);
   const declares = (line: string): boolean => (TOP_LEVEL.exec(line) ?? METHOD.exec(line))?.[1] === own;
   const at = source.split(/\r?\n/).findIndex(declares);
   return at < 0 ? undefined : at + 1;

@@ -47,7 +47,7 @@ export const LESSON_STYLE = `
 .telling footer .primary { background: var(--link); border-color: var(--link); color: var(--page); }
 .ending { display: grid; grid-template-columns: 1fr 1fr; gap: .5rem; margin-top: auto; padding-top: .8rem; }
 .ending p { grid-column: 1 / -1; margin: 0; color: var(--soft); }
-.ending a:has(+ p) { grid-column: 1 / -1; }
+.ending a:has(~ p) { grid-column: 1 / -1; }
 .ending + footer { margin-top: 0; padding-top: .4rem; }
 .ending a { padding: .6rem .7rem; border: 1px solid var(--link); border-radius: .6rem; font-weight: 600;
   color: var(--link); text-decoration: none; }
