@@ -22,7 +22,7 @@ const MOST_CHARACTERS = 40;
 /** Copies a variable, and reuses the parts of an older copy that are still right. */
 export function copyOf(outer: Values, view: DataView, { at, layout }: Variable, old?: Copy, depth = 0): Copy {
   if (old?.at === at && old.reads.areUnchanged(view)) return old;
-  // An interface inside a field is usually a command in a log. Watching what those point to would take most of the time.
+  // An interface inside a field is usually a command in a log, and watching what it points to is slow.
   const values = outer.fresh({ watchesInterfaces: depth === 0 });
   const { variables, length } = depth < MOST_DEPTH ? values.partsOf(at, layout) : {};
   const parts =
