@@ -32,6 +32,8 @@ const ENGLISH = {
   'forgotten again': "a forgotten clerk's next write must succeed, but it failed too",
   'key of another': "the lock {lock} used the key {key}, which doesn't belong to it",
   'leads again': 'the client could reach {leader}, which was the leader again',
+  'never forgotten':
+    "a new clerk's first write threw OutcomeUnknown, although the servers can't have forgotten it",
   'a majority in reach': 'a majority of the servers was reachable',
   'the server in reach': 'the server was reachable',
   told: 'gets an answer ({what})',

@@ -5,6 +5,7 @@ import { scaleWorlds } from '../scale/tests.ts';
 import { loneWorlds } from '../worlds/tests.ts';
 import { edgeCases } from './edge-cases.ts';
 import { exactlyOnce } from './exactly-once.ts';
+import { lateLockWrites } from './late-lock-writes.ts';
 import { locks } from './locks.ts';
 import { lostMessages } from './lost-messages.ts';
 import { savedState } from './saved-state.ts';
@@ -26,6 +27,7 @@ export const partA = definePart<Cluster>({
     ...onSlowLinks,
     ...savedState,
     ...locks,
+    lateLockWrites,
     loneWorlds,
     scaleWorlds.A,
   ],

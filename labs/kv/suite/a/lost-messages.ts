@@ -1,8 +1,10 @@
 import type { KvClerk } from '@lockstep/api';
+import { compose, repetition } from '@lockstep/test-harness/faults';
 import type { MessageFate, NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
+import { readAll } from '../../src/load.ts';
 import { SEQUENCE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALWAYS_UP } from '../shared/steps.ts';
@@ -77,5 +79,46 @@ const lostReply = defineTest<Cluster>({
     ]),
 });
 
+/** The delay of each duplicate in ms. It arrives after the later appends, and before the first one is retried. */
+const AGAIN_MS = 80;
+/** Long enough for one request and its reply. */
+const MOMENT_MS = 1;
+/** Too many for a server that keeps a fixed number of recent results within the size limit. */
+const LATER_APPENDS = 100;
+
+const overtaken = defineTest<Cluster>({
+  id: 'kv/A/overtaken-request',
+  title: 'Later requests finish before a retry',
+  about:
+    "An append's request is lost. Before the clerk retries, it finishes 100 other appends, and their " +
+    'duplicates arrive. Then the same happens after a lost reply. Each append must take effect once, and ' +
+    'return its own version.',
+  points: 0,
+  servers: 1,
+  network: reliable,
+  settings: { isAlone: true },
+  async run(cluster) {
+    let kept: KvClerk | undefined;
+    const appends =
+      (key: string, count: number): Task =>
+      async (client) => {
+        const clerk = (kept ??= client.makeClerk());
+        for (let i = 0; i < count; i++) await clerk.append(key, cluster.token());
+      };
+    const client = cluster.client(0);
+    // Some clerks open a session with their first write. The loss must hit the write itself.
+    await cluster.run(client, 'an append', appends('k0', 1));
+    for (const lost of ['request', 'reply'] as const) {
+      cluster.network.use(losing(lost));
+      const first = await cluster.begin(client, 'an append', appends('k0', 1));
+      await cluster.sleep(MOMENT_MS);
+      cluster.network.use(compose(reliable(), repetition(AGAIN_MS)));
+      const later = await cluster.begin(client, 'appends', appends('k1', LATER_APPENDS));
+      await cluster.ended([first, later], SEQUENCE_MS, ALWAYS_UP);
+      await cluster.run(client, 'a last look', readAll(2));
+    }
+  },
+});
+
 /** A learner's first faults, one at a time. `kv/A/unreliable` carries the points for these rules. */
-export const lostMessages = [lostRequest, lostReply];
+export const lostMessages = [lostRequest, lostReply, overtaken];

@@ -12,6 +12,7 @@ import { leaderChanges } from './leader-changes.ts';
 import { partitions } from './partitions.ts';
 import { powerFailures } from './power-failures.ts';
 import { repeatedRequests } from './repeated-requests.ts';
+import { replacedEntries } from './replaced-entries.ts';
 import { speedAndMessages } from './speed-and-messages.ts';
 
 /** Part B: the store on Raft. */
@@ -27,6 +28,7 @@ export const partB = definePart<Cluster>({
     released.storms.everything,
     ...speedAndMessages,
     ...leaderChanges,
+    replacedEntries,
     ...repeatedRequests,
     ...released.faults,
     storeWorlds,

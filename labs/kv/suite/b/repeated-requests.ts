@@ -144,5 +144,42 @@ const inherited = defineTest<Cluster, number[]>({
   },
 });
 
+/** Long enough to commit one write. */
+const COMMIT_MS = 100;
+/** Long enough for a server to boot, and too short for it to win an election. */
+const BOOT_MS = 20;
+
+const replayed = defineTest<Cluster>({
+  id: 'kv/B/replayed-request',
+  title: 'A retry reaches a leader that has just restarted',
+  about:
+    'An append commits, but its reply is lost, and all servers restart. The retry arrives while the ' +
+    "original is in the leader's log, but hasn't been applied again. The append must take effect only " +
+    'once (Raft §8).',
+  points: 0,
+  servers: 3,
+  network: reliable,
+  async run(cluster) {
+    const { servers, network, world } = cluster;
+    const clerk = cluster.clerk(cluster.client(0), { withinMs: LEADER_MS + LAG_MS + SETTLE_MS });
+    await clerk.append('k0', cluster.token());
+    for (const server of servers) network.block(server, cluster.client(0));
+    const retried = world.spawn(async () => {
+      await clerk.append('k0', cluster.token());
+    });
+    await cluster.sleep(COMMIT_MS);
+    cluster.crash(...servers);
+    cluster.restart(...servers);
+    network.heal();
+    await cluster.sleep(BOOT_MS);
+    delayApply(cluster, servers, STUCK_MS);
+    await cluster.waitForLeader();
+    await cluster.sleep(STUCK_MS);
+    delayApply(cluster, servers, 0);
+    await retried;
+    await clerk.get('k0');
+  },
+});
+
 /** Tests of requests that end up in the log twice. */
-export const repeatedRequests = [copies, inherited];
+export const repeatedRequests = [copies, replayed, inherited];

@@ -1,6 +1,7 @@
 import { OutcomeUnknown } from '@lockstep/api';
 import type { KvClerk } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
+import { compose, repetition } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
@@ -145,5 +146,37 @@ const reading = defineTest<Cluster>({
   },
 });
 
+/** The delay of each duplicate in ms. By then, other clerks have pushed the first one out. */
+const AGAIN_MS = 1000;
+const HOUR_MS = 3_600_000;
+
+const newcomer = defineTest<Cluster>({
+  id: 'kv/C/forgotten-newcomer',
+  title: "Duplicates of a forgotten clerk's first requests",
+  about:
+    'The server has to remember only four clerks. A new clerk appends once, and then others write until ' +
+    'it may be forgotten. Then all of its requests arrive again, from the very first. They look like a ' +
+    "new clerk's, but the append must not take effect twice. A clerk that really is new must be able to " +
+    "write, although its machine's clock is behind.",
+  points: 0,
+  servers: 1,
+  network: reliable,
+  settings: { clients: 2, maxLogBytes: LOG_BYTES, maxClerks: REMEMBERED },
+  async run(cluster) {
+    const other = cluster.client(1);
+    cluster.world.bendClock(other, { skewMs: HOUR_MS });
+    await cluster.waitForLeader();
+    cluster.network.use(compose(reliable(), repetition(AGAIN_MS)));
+    await cluster.clerk().append('k0', cluster.token());
+    cluster.network.use(reliable());
+    for (let i = 0; i < 2 * REMEMBERED; i++) await cluster.clerk(other).put('k1', cluster.token());
+    await cluster.sleep(AGAIN_MS);
+    await cluster.clerk(other).get('k0');
+    await cluster.run(cluster.client(0), 'a put', (client) =>
+      remembered(client, say('never forgotten', {}), () => client.makeClerk().put('k1', cluster.token())),
+    );
+  },
+});
+
 /** Tests of `maxClerks`. */
-export const forgottenClients = [forgotten, regulars, reading];
+export const forgottenClients = [forgotten, newcomer, regulars, reading];

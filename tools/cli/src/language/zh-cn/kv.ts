@@ -17,6 +17,7 @@ export const KV: Translation<typeof ENGLISH> = {
   'forgotten again': '被遗忘的 clerk 的下一次写入必须成功，但它也失败了',
   'key of another': '锁 {lock} 使用了不属于它的键 {key}',
   'leads again': '客户端能连上 {leader}，而且它已重新成为领导者',
+  'never forgotten': '新 clerk 的第一次写入抛出了 OutcomeUnknown，但服务器不可能已经遗忘它',
   'a majority in reach': '多数服务器都能连上',
   'the server in reach': '服务器能连上',
   told: '得到回复（{what}）',

@@ -53,12 +53,17 @@ const listed = rulesFrom('kv', [
     use: 'skipped',
     why: "MIT's kvraft doesn't have to batch requests, forget clerks, or work at these sizes.",
     tests: `B/messages B/scale-worlds B/backlog-worlds C/past-clients C/forgotten-clients C/remembered-clients
-      C/reading-client C/scale-worlds search/scale-worlds`,
+      C/forgotten-newcomer C/reading-client C/scale-worlds search/scale-worlds`,
   },
   {
     use: 'skipped',
     why: "MIT's tests measure the size of snapshots, not their number.",
     tests: 'C/snapshot-count C/no-snapshots',
+  },
+  {
+    use: 'skipped',
+    why: "MIT's tests never delay the entries that Raft applies.",
+    tests: 'B/replayed-request B/replaced-entries',
   },
   { use: 'skipped', why: "Go's `time.Now` keeps running across a restart.", tests: 'B/clock-worlds' },
   { use: 'skipped', why: "MIT's clerk may wait for a leader that is cut off.", tests: 'B/minority-worlds' },
