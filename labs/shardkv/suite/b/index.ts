@@ -4,10 +4,12 @@ import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { clockWorlds, movingWorlds } from '../worlds/tests.ts';
 import { deposedOwner } from './deposed-owner.ts';
+import { earlierOwners } from './earlier-owners.ts';
 import { emptyValues } from './empty-values.ts';
 import { firstGet } from './first-get.ts';
 import { formerOwner } from './former-owner.ts';
 import { independentOperations } from './independent-operations.ts';
+import { interleavedRetries } from './interleaved-retries.ts';
 import { joinLeave } from './join-leave.ts';
 import { laggingServer } from './lagging-server.ts';
 import { lateConfiguration } from './late-configuration.ts';
@@ -20,6 +22,7 @@ import { oneClient } from './one-client.ts';
 import { oneGroup } from './one-group.ts';
 import { powerFailures } from './power-failures.ts';
 import { quickReturn } from './quick-return.ts';
+import { rejectedCopy } from './rejected-copy.ts';
 import { rejection } from './rejection.ts';
 import { retries } from './retries.ts';
 import { retriesInBothGroups } from './retries-in-both-groups.ts';
@@ -51,6 +54,7 @@ export const partB = definePart<Cluster>({
     unassigned,
     unassignedRestart,
     formerOwner,
+    earlierOwners,
     deposedOwner,
     thereAndBack,
     quickReturn,
@@ -58,6 +62,8 @@ export const partB = definePart<Cluster>({
     emptyValues,
     retries,
     retriesInBothGroups,
+    interleavedRetries,
+    rejectedCopy,
     oneClient,
     unreliableStorm,
     powerFailures,

@@ -7,6 +7,7 @@ import { parkedWorlds, rejectionWorlds } from '../worlds/parked.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { transactionWorlds } from '../worlds/tests.ts';
 import { abandoned } from './abandoned.ts';
+import { abandonedAndMoved } from './abandoned-and-moved.ts';
 import { bank } from './bank.ts';
 import { basic } from './basic.ts';
 import { begunAlready } from './begun-already.ts';
@@ -28,7 +29,8 @@ import { readAllShards } from './read-all-shards.ts';
 import { readOneShard } from './read-one-shard.ts';
 import { readers } from './readers.ts';
 import { silentGroup } from './silent-group.ts';
-import { singleReads } from './single-reads.ts';
+import { oneKeyReads, singleReads } from './single-reads.ts';
+import { stalledReader } from './stalled-reader.ts';
 import { twoLeaders } from './two-leaders.ts';
 import { unreliableLoad } from './unreliable.ts';
 
@@ -42,6 +44,7 @@ export const partE = definePart<Cluster>({
     basic,
     lostReply,
     singleReads,
+    oneKeyReads,
     pairWorlds,
     latePrepares,
     twoLeaders,
@@ -55,7 +58,9 @@ export const partE = definePart<Cluster>({
     independentTransactions,
     noController,
     readers,
+    stalledReader,
     abandoned,
+    abandonedAndMoved,
     begunAlready,
     behind,
     copiedVotes,
