@@ -21,16 +21,16 @@ export const TIMINGS: readonly SweepPoint[] = [
     name: 'rare comparisons, large batches and a late cleanup',
     constants: {
       COMPARE_MS: 250,
-      AGAIN_MS: 50,
-      KEYS: 1000,
+      RETRY_MS: 50,
+      KEYS_PER_MESSAGE: 1000,
       // Step 9 says to ask all servers after 200 ms, which is one timeout and one pause.
       HURRY_MS: 200,
-      REMEMBER_MS: 15_000,
+      TOMBSTONE_WAIT_MS: 15_000,
     },
   },
   {
     name: 'frequent comparisons, small batches and an early cleanup',
-    constants: { COMPARE_MS: 70, KEYS: 10, REMEMBER_MS: 6000 },
+    constants: { COMPARE_MS: 70, KEYS_PER_MESSAGE: 10, TOMBSTONE_WAIT_MS: 6000 },
   },
   // The cleanup also drops the log's copies of the values, and those may stay for only five seconds.
   { name: 'rare fetches and long timeouts', ...log, changes: fetches(1000, 1000, 4000), seed: '486351' },
