@@ -91,5 +91,48 @@ const carried = defineTest<Cluster>({
   },
 });
 
+const aheadAndBehind = defineTest<Cluster>({
+  id: 'dynamo/A/newer-and-older-contexts',
+  title: 'A server has seen less than one client, and more than another',
+  about:
+    'Both servers have the first version of a key, but only n1 has the second. A client reads the second ' +
+    'version, and replaces it on n2. Then another client writes on n2, with a context from before all ' +
+    'that. The second version must stay gone.',
+  points: 0,
+  servers: 2,
+  async run(cluster) {
+    const [first, second] = [cluster.at(0), cluster.at(1)];
+    await cluster.ready();
+    await cluster.put(first, CART);
+    await cluster.settle([CART]);
+    const older = await cluster.read(first, CART);
+    cluster.split([first], [second]);
+    await cluster.put(first, CART, older);
+    const newer = await cluster.read(first, CART);
+    for (const look of [newer, older]) await cluster.put(second, CART, look);
+    await cluster.settle([CART]);
+  },
+});
+
+const travels = defineTest<Cluster>({
+  id: 'dynamo/A/context-travels',
+  title: 'A write reaches the server that has the version it replaced',
+  about:
+    "A client reads a version on n1, and replaces it on n2, which can't receive anything from n1. When " +
+    'the new version reaches n1, it must replace the old one there too.',
+  points: 0,
+  servers: 2,
+  async run(cluster) {
+    const [first, second] = [cluster.at(0), cluster.at(1)];
+    await cluster.ready();
+    cluster.network.block(first, second);
+    await cluster.put(first, CART);
+    await cluster.put(second, CART, await cluster.read(first, CART));
+    await cluster.sleep(1000);
+    await cluster.read(first, CART);
+    await cluster.settle([CART]);
+  },
+});
+
 /** Tests of which versions a write replaces. */
-export const concurrentVersions = [merged, unseen, lateDuplicate, carried];
+export const concurrentVersions = [merged, unseen, lateDuplicate, carried, aheadAndBehind, travels];

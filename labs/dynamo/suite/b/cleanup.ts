@@ -1,8 +1,9 @@
 import { defineTest } from '@lockstep/test-harness/suite';
+import type { Look } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundNothing, boundRemains } from '../shared/costs.ts';
 import { EMPTY_BYTES, FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
-import { keyNames } from '../shared/steps.ts';
+import { awaitCleanup, CART, keyNames, reboot } from '../shared/steps.ts';
 
 const forgotten = defineTest<Cluster>({
   id: 'dynamo/B/nothing-left',
@@ -52,6 +53,75 @@ const anew = defineTest<Cluster>({
   },
 });
 
+/** Writes the key three times and removes it, and waits for the cleanup. Returns what clients read after each write. */
+async function writeAndForget(cluster: Cluster, server: string): Promise<(Look | undefined)[]> {
+  const looks: (Look | undefined)[] = [];
+  for (let i = 0; i < 3; i++) {
+    await cluster.put(server, CART, looks.at(-1));
+    looks.push(await cluster.read(server, CART));
+  }
+  await cluster.remove(server, CART, looks.at(-1));
+  await awaitCleanup(cluster);
+  return looks;
+}
+
+const oldContexts = defineTest<Cluster>({
+  id: 'dynamo/B/old-contexts',
+  title: 'The first write after a cleanup has an old context',
+  about:
+    'Three clients read a key at different times. It is removed, and its tombstone is deleted. Then they ' +
+    "all write it, starting with the oldest context. None has seen the others' writes, so all three " +
+    'versions must survive.',
+  points: 0,
+  servers: 2,
+  async run(cluster) {
+    const server = cluster.at(0);
+    await cluster.ready();
+    for (const look of await writeAndForget(cluster, server)) await cluster.put(server, CART, look);
+    await cluster.settle([CART]);
+  },
+});
+
+const clockRestarts = defineTest<Cluster>({
+  id: 'dynamo/B/clock-restarts',
+  title: 'A removed key is written again, after the clock has started over',
+  about:
+    "A key is removed, and its tombstone is deleted. The server restarts, and so does its clock. A client's " +
+    'context from before the removal must not cover the next write.',
+  points: 0,
+  servers: 2,
+  resetsClocks: true,
+  async run(cluster) {
+    const server = cluster.at(0);
+    await cluster.ready();
+    // The old writes happen later in their boot than the new one does.
+    await cluster.sleep(1000);
+    const looks = await writeAndForget(cluster, server);
+    await reboot(cluster, [server]);
+    await cluster.put(server, CART);
+    await cluster.put(server, CART, looks.at(-1));
+    await cluster.settle([CART]);
+  },
+});
+
+const manyRestarts = defineTest<Cluster>({
+  id: 'dynamo/B/many-restarts',
+  title: "A context doesn't grow with restarts",
+  about:
+    "A server restarts 50 times, and a client replaces a key after each boot. The key's context must stay small.",
+  points: 0,
+  servers: 1,
+  async run(cluster) {
+    const server = cluster.at(0);
+    await cluster.ready();
+    for (let i = 0; i < 50; i++) {
+      await reboot(cluster, [server]);
+      await cluster.put(server, CART, await cluster.read(server, CART));
+    }
+    await cluster.look([CART]);
+  },
+});
+
 const reading = defineTest<Cluster>({
   id: 'dynamo/B/read-during-cleanup',
   title: 'Reads do not delay the cleanup',
@@ -80,4 +150,4 @@ const reading = defineTest<Cluster>({
 });
 
 /** Tests that servers delete their tombstones safely. */
-export const cleanup = [forgotten, anew, reading];
+export const cleanup = [forgotten, anew, oldContexts, clockRestarts, manyRestarts, reading];

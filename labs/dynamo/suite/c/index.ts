@@ -15,6 +15,7 @@ import { highestChange } from './highest-change.ts';
 import { membersChange } from './members-change.ts';
 import { owners } from './owners.ts';
 import { placementAndQuorums } from './placement-and-quorums.ts';
+import { quorums } from './quorums.ts';
 import { removedMeanwhile } from './removed-meanwhile.ts';
 import { standIns } from './stand-ins.ts';
 
@@ -25,6 +26,7 @@ export const partC = definePart<Cluster>({
   tests: [
     ...placementAndQuorums,
     ...owners,
+    ...quorums,
     released.whicheverServers,
     released.handoff,
     standIns,

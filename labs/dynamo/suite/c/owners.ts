@@ -9,6 +9,7 @@ import {
   CART,
   cutApart,
   fill,
+  healDuring,
   keyNames,
   LONG_KEY,
   ONE_COPY,
@@ -22,23 +23,6 @@ const FEW = { keys: keyNames(6), valueBytes: 4000 };
 async function awaitHandoff(cluster: Cluster): Promise<void> {
   await cluster.settle([]);
   await cluster.world.uncut(() => cluster.sleep(SETTLE_MS));
-}
-
-/** Starts a request during a partition. It has to finish only after the network has healed. */
-async function healDuring(cluster: Cluster, node: string, request: () => Promise<unknown>): Promise<void> {
-  const { world } = cluster;
-  let isAnswered = false;
-  cluster.patience = { withinMs: 2 * SETTLE_MS, everyMs: 50 };
-  void world.spawn(async () => {
-    await request();
-    isAnswered = true;
-  });
-  await world.sleep(2000);
-  await cluster.repair();
-  await world.until(() => isAnswered, {
-    withinMs: SETTLE_MS + cluster.patience.everyMs,
-    violation: () => broken('availability/still waiting', { node, limit: SETTLE_MS }, { kind: 'liveness' }),
-  });
 }
 
 const placed = defineTest<Cluster>({

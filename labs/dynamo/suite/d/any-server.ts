@@ -1,7 +1,9 @@
+import { disk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Cluster } from '../../src/cluster.ts';
+import { PROMPT, type Cluster } from '../../src/cluster.ts';
 import { boundData } from '../shared/costs.ts';
-import { CART, cutApart, ONE_COPY } from '../shared/steps.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
+import { CART, cutApart, ONE_COPY, reboot } from '../shared/steps.ts';
 
 const counter = defineTest<Cluster>({
   id: 'dynamo/D/counter-anywhere',
@@ -18,6 +20,34 @@ const counter = defineTest<Cluster>({
       await cluster.update(cluster.at(turn), 'visits', { kind: 'add', amount });
       await cluster.settleData(['visits']);
     }
+  },
+});
+
+const counterAlone = defineTest<Cluster>({
+  id: 'dynamo/D/counter-alone',
+  title: "A server adds to a counter while it can't reach the owner",
+  about:
+    'Two servers add to a counter that only one of them owns, and are cut off after the handoff. Each ' +
+    'accepts two additions at once, crashes right after its replies, and then adds a negative amount. ' +
+    'Every addition must count once.',
+  points: 0,
+  servers: 2,
+  settings: ONE_COPY,
+  async run(cluster) {
+    const add = (server: string, amount: number): Promise<void> =>
+      cluster.update(server, 'visits', { kind: 'add', amount });
+    await cluster.ready();
+    for (const server of cluster.servers) await add(server, 1);
+    await cluster.settleData(['visits']);
+    cutApart(cluster);
+    cluster.patience = { ...PROMPT, withinMs: SETTLE_MS };
+    for (const server of cluster.servers) {
+      cluster.world.useDisk(server, disk({ writeMs: [10, 10], survival: 0 }));
+      await Promise.all([add(server, 10), add(server, 100)]);
+      await reboot(cluster, [server]);
+      await add(server, -1000);
+    }
+    await cluster.settleData(['visits']);
   },
 });
 
@@ -65,4 +95,4 @@ const register = defineTest<Cluster>({
 });
 
 /** Tests of updates on a server that doesn't own the key. A store without part C may ignore the options. */
-export const anyServer = [counter, set, register];
+export const anyServer = [counter, counterAlone, set, register];

@@ -1,5 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { boundData } from '../shared/costs.ts';
 import { cutApart } from '../shared/steps.ts';
 
 /** Tests the `add` update. */
@@ -24,5 +25,20 @@ export const counter = defineTest<Cluster>({
       await cluster.ready();
     }
     await cluster.settleData(['visits']);
+  },
+});
+
+/** Tests that a counter doesn't keep each addition. */
+export const counterSize = defineTest<Cluster>({
+  id: 'dynamo/D/counter-size',
+  title: "A counter doesn't grow with its additions",
+  about:
+    'Two servers take turns adding to a counter, a hundred times in all. It must stay small on both disks.',
+  points: 0,
+  servers: 2,
+  async run(cluster) {
+    await cluster.ready();
+    await boundData(cluster, 'visits', () => ({ kind: 'add', amount: 1 }));
+    await cluster.lookAtData(['visits']);
   },
 });

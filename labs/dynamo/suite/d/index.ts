@@ -5,7 +5,7 @@ import { scaleWorlds } from '../scale/tests.ts';
 import { crashWorlds, lifeWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
 import { anyServer } from './any-server.ts';
 import { assignments } from './assignments.ts';
-import { counter } from './counter.ts';
+import { counter, counterSize } from './counter.ts';
 import { leavingServers } from './leaving-servers.ts';
 import { set } from './set.ts';
 
@@ -15,6 +15,7 @@ export const partD = definePart<Cluster>({
   title: 'Data that merges automatically',
   tests: [
     counter,
+    counterSize,
     set,
     released.register,
     assignments,

@@ -1,6 +1,7 @@
 import { disk } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../src/cluster.ts';
-import { EMPTY_BYTES, FORGET_MS } from './limits.ts';
+import { broken } from '../../src/words.ts';
+import { EMPTY_BYTES, FORGET_MS, SETTLE_MS } from './limits.ts';
 
 /** Returns the numbers from 0 to `n - 1`. */
 export function below(n: number): number[] {
@@ -45,6 +46,28 @@ export async function reboot(cluster: Cluster, servers: readonly string[]): Prom
 export async function awaitCleanup(cluster: Cluster): Promise<void> {
   await cluster.settle([]);
   await cluster.world.uncut(() => cluster.sleep(FORGET_MS));
+}
+
+/** Starts a request during a partition. It has to finish only after the network has healed. */
+export async function healDuring(
+  cluster: Cluster,
+  node: string,
+  request: () => Promise<unknown>,
+  outageMs = 2000,
+): Promise<void> {
+  const { world } = cluster;
+  let isAnswered = false;
+  cluster.patience = { withinMs: outageMs + 2 * SETTLE_MS, everyMs: 50 };
+  void world.spawn(async () => {
+    await request();
+    isAnswered = true;
+  });
+  await world.sleep(outageMs);
+  await cluster.repair();
+  await world.until(() => isAnswered, {
+    withinMs: SETTLE_MS + cluster.patience.everyMs,
+    violation: () => broken('availability/still waiting', { node, limit: SETTLE_MS }, { kind: 'liveness' }),
+  });
 }
 
 /** Crashes the second server while its disk stalls on the first one's keys. It must get them again. */
