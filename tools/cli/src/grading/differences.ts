@@ -58,13 +58,23 @@ export function notesOnPublished(
   const ofLabs = labs.flatMap((graded) => {
     const own = publicationOf(published ?? [], graded.lab, assignment);
     const name = assignment ?? graded.lab;
-    return own === undefined ? noteOnNoRecord(name, graded, file) : notesOnDifferences(name, own, graded);
+    if (own !== undefined) return notesOnDifferences(name, own, graded);
+    const isSettled = graded.reason === 'asked' || graded.reason === 'graded';
+    if (!isSettled) return noteOnNoRecord(name, graded, file);
+    const isUnpublished = published !== undefined && read.assignment?.isReleased === true;
+    return isUnpublished ? noteOnUnpublished(name) : [];
   });
   return [...ofLabs, ...notesOnWithdrawn(published ?? [], read)];
 }
 
-function noteOnNoRecord(name: string, { terms: { release = 1 }, reason }: GradedLab, file: string): string[] {
-  if (reason === 'asked' || reason === 'graded') return [];
+function noteOnUnpublished(name: string): string {
+  return (
+    `The settings release ${name}, but students don't have it. If they should, run "lockstep course" with ` +
+    '--update and --config.'
+  );
+}
+
+function noteOnNoRecord(name: string, { terms: { release = 1 } }: GradedLab, file: string): string[] {
   const version = versionOf(release);
   return [
     `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +

@@ -237,6 +237,18 @@ test('grading, exporting and updating all name a week that outdated settings wit
   expect(await update()).toContain('This update withdraws lab3c from students.');
 });
 
+test('a week that an outdated update has withdrawn is named when it is graded again or exported', async () => {
+  const current = TERM.replace(/termLateHours.*\n/, '').replace(', released: false', '');
+  write('grading.yaml', current);
+  await publish();
+  await grade('lab3c');
+  write('grading.yaml', TERM);
+  expect(await update()).toContain('correct the settings and update again');
+  write('grading.yaml', current);
+  expect(await grade('lab3c')).toContain("The settings release lab3c, but students don't have it.");
+  expect(await exported('lab3c')).toContain("The settings release lab3c, but students don't have it.");
+});
+
 test("a week that is released later doesn't take last year's tests either", async () => {
   const plain = TERM.replace(/termLateHours.*\n/, '');
   write('grading.yaml', plain.replace('due: 2026-10-15', 'testsFrom: 1.5.0, due: 2025-10-15'));

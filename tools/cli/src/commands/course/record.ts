@@ -30,7 +30,8 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
   // Only the lock file has the grace period.
   const locked = isOwn ? (lock?.published ?? []) : [];
   const told = before.map((one) => ({ ...publicationOf(locked, one.lab, one.assignment), ...one }));
-  for (const line of notesOnUpdate(told, after)) warn(line);
+  const changes = notesOnUpdate(told, after);
+  for (const line of changes) warn(line);
   if (!isOwn) {
     warn(
       `${file} records another course, so it stays as it is. If your students use ${shortPath(target)}, delete ` +
@@ -38,6 +39,11 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
     );
     return;
   }
+  if (changes.length > 0)
+    warn(
+      "If you didn't mean that, correct the settings and update again. Git alone can't undo an update, because " +
+        'the lock file changes too.',
+    );
   try {
     writeLock(config, { course: portablePath(dirname(file), target), published: after });
     io.out(said(io, `${file} records the students' terms for the grader. Keep it beside the settings.`));
