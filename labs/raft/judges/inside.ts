@@ -43,17 +43,35 @@ export function logMatching(): Judge<RaftSeen> {
   });
 }
 
-/** Leader completeness (Raft, Figure 3): the log of a new leader holds every entry committed in earlier terms. */
+/** An entry's term, and the server that first committed it, with that server's term at the time. */
+interface Commit {
+  readonly term: number;
+  readonly by: NodeId;
+  readonly inTerm: number;
+}
+
+/**
+ * Leader completeness (Raft, Figure 3): the log of a new leader holds every entry committed in earlier terms. So no
+ * later request conflicts with such an entry, and no server has a reason to delete it.
+ */
 export function logCompleteness(): Judge<RaftSeen> {
   const logs = new Map<NodeId, Map<number, number>>();
   const roles = new Map<NodeId, string>();
-  const committed = new Map<
-    number,
-    { readonly term: number; readonly by: NodeId; readonly inTerm: number }
-  >();
+  const committed = new Map<number, Commit>();
+  const boots = new Map<NodeId, number>();
 
-  return advisory('leader completeness', (seen, node) => {
+  return advisory('leader completeness', (seen, node, { boot }) => {
+    // What a crash erases isn't a deletion.
+    const before = new Map(boots.get(node) === boot ? logs.get(node) : undefined);
+    boots.set(node, boot);
     const terms = updateTerms(logs, node, seen);
+    for (const [index, term] of before) {
+      if (index <= seen.lastIncludedIndex || terms.get(index) === term) continue;
+      const commit = committed.get(index);
+      // A leader of an earlier term may still overwrite the entry on a minority.
+      if (commit?.term === term && commit.inTerm <= seen.currentTerm)
+        return broken('leader completeness/deleted', { node, index, term, other: commit.by });
+    }
     const role = `${seen.role} ${seen.currentTerm}`;
     const isNewLeader = seen.role === 'leader' && roles.get(node) !== role;
     roles.set(node, role);

@@ -238,6 +238,8 @@ const ENGLISH = {
     '{node} became leader of term {term} without the entry at index {index} (term {before}), which {other} ',
     'had committed',
   ],
+  'leader completeness/deleted':
+    '{node} deleted its entry at index {index} (term {term}), which {other} had committed',
   'persistent state/committed too far':
     '{node} has committed up to index {index}, but its log ends at {last}',
   'persistent state/voted twice': '{node} changed its vote in term {term} from {before} to {now}',

@@ -83,6 +83,24 @@ describe('leader completeness, inside (Raft, Figure 3)', () => {
     expect(violation?.message).toContain('without the entry at index 2');
   });
 
+  it('fires on a follower that deletes a committed entry', () => {
+    const violation = verdict(inspected('n2', '1:a 1:b'), committed, inspected('n2', '1:a'));
+    expect(violation?.message).toBe('n2 deleted its entry at index 2 (term 1), which n1 had committed');
+  });
+
+  it("doesn't call a crash or a snapshot a deletion", () => {
+    const holding = [inspected('n2', '1:a 1:b'), committed];
+    const compacted = inspected('n2', '', { lastIncludedIndex: 2, lastIncludedTerm: 1 });
+    expect(verdict(...holding, inspected('n2', '1:a', { boot: 2 }))).toBeUndefined();
+    expect(verdict(...holding, compacted)).toBeUndefined();
+  });
+
+  it('lets a leader of an earlier term overwrite an entry that a later one has committed', () => {
+    const later = inspected('n1', '1:a 1:b 3:d', { currentTerm: 3, commitIndex: 3 });
+    const overwritten = inspected('n2', '1:a 2:c', { currentTerm: 2 });
+    expect(verdict(inspected('n2', '1:a 1:b', { currentTerm: 1 }), later, overwritten)).toBeUndefined();
+  });
+
   it('forgives a leader of the same term or an earlier one', () => {
     expect(verdict(committed, inspected('n2', '', { role: 'leader', currentTerm: 1 }))).toBeUndefined();
   });

@@ -139,6 +139,8 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '{node} 和 {other} 在索引 {index} 的条目相同（任期 {term}），但前一个条目的任期分别是 {own} 和 {theirs}',
   'leader completeness/elected without':
     '{node} 成为任期 {term} 的领导者时，缺少索引 {index} 处的条目（任期 {before}），而 {other} 已经提交了该条目',
+  'leader completeness/deleted':
+    '{node} 删除了索引 {index} 处的条目（任期 {term}），而 {other} 已经提交了该条目',
   'persistent state/committed too far': '{node} 已提交到索引 {index}，但它的日志只到 {last}',
   'persistent state/voted twice': '{node} 在任期 {term} 把选票从 {before} 改成了 {now}',
   'persistent state/commit index': '{node} 的提交索引从 {before} 退回 {index}',
