@@ -5,6 +5,7 @@ const OWN = [
   'A/rivals',
   'A/late-promise',
   'B/stored-promise',
+  'B/kept-promise',
   'B/restarts',
   'B/takeover',
   'B/overruled',

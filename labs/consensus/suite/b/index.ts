@@ -3,7 +3,8 @@ import { adopted } from '../shared/adoption.ts';
 import { oldRequests } from '../shared/old-requests.ts';
 import { storedPromise } from '../shared/promises.ts';
 import { slowBoot } from '../shared/slow-boot.ts';
-import { partitionWorlds } from '../worlds/tests.ts';
+import { commitWorlds, partitionWorlds } from '../worlds/tests.ts';
+import { keptPromise } from './kept-promise.ts';
 import { lateTakeover } from './late-takeover.ts';
 import { leadsAgain } from './leads-again.ts';
 import { oldPromises } from './old-promises.ts';
@@ -139,5 +140,7 @@ export const partB: SharedPart = {
       points: 1,
     },
     partitionWorlds,
+    commitWorlds,
+    keptPromise,
   ],
 };

@@ -80,3 +80,13 @@ export const partitionWorlds: Shared = {
     'majority has accepted them.',
   points: 0,
 };
+
+export const commitWorlds: Shared = {
+  from: 'raft/B/commit-worlds',
+  title: 'Leaders are cut off as soon as they commit',
+  about:
+    'A leader commits a command with one follower, and is cut off before it can announce that. The follower ' +
+    "doesn't know that the command is committed, and the third server doesn't have it. Whichever of them " +
+    'takes over must keep the command.',
+  points: 0,
+};

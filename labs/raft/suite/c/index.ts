@@ -4,6 +4,7 @@ import { reliableChurn, unreliableChurn } from './churn.ts';
 import { figure8, figure8Unreliable } from './figure-8.ts';
 import { keptTerm } from './kept-term.ts';
 import { learnedTerm } from './learned-term.ts';
+import { minorityEntry } from './minority-entry.ts';
 import { overlappingWrites } from './overlapping-writes.ts';
 import { persist1, persist2, persist3, persistVote } from './persist.ts';
 import { slowDisk } from './slow-disk.ts';
@@ -28,5 +29,6 @@ export const partC = definePart<Cluster>({
     slowDisk,
     learnedTerm,
     keptTerm,
+    minorityEntry,
   ],
 });

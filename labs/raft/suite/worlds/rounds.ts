@@ -135,18 +135,70 @@ export const partitionWorlds = defineGeneralTest<Cluster, ShortRound[][]>({
   network: reliable,
   situations: { [COMMITTED]: 'always' },
   plan: (draw) => SERIES.map((takeovers) => drawSeries(draw, takeovers)),
-  async run(cluster, series) {
-    let [productive, commands] = [0, 0];
-    await cluster.agree('first');
-    for (const rounds of series) {
-      productive += await playRounds(cluster, rounds, () => {
-        const [latest] = cluster.claimants();
-        if (latest !== undefined) void cluster.start(latest, `${++commands}`);
-      });
-      // A deposed leader must step down before the next command, or it would be that third leader.
-      await waitAtMost(cluster, () => cluster.claimants().length === 1, PATIENCE_MS);
-      await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
-    }
-    if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);
-  },
+  run: playSeries,
 });
+
+/** A round that ends as soon as its leader commits a command, so no follower knows of that commit. */
+function drawCommit(draw: Draw, candidate: 'joined' | 'kept'): ShortRound {
+  return {
+    ...drawEach(draw, TAKEOVER),
+    faults: [{ kind: 'timeout', role: candidate }],
+    requestsAfterMs: [0],
+    awaits: 'progress',
+    arrivals: 0,
+    withinMs: 3000,
+  };
+}
+
+/** Who commits first decides how the logs differ in the election after that. */
+const FIRST_COMMITS: readonly Partial<ShortRound>[] = [
+  // The present leader: the logs end in the same term.
+  { majority: 'same' },
+  // A new leader: they end in different terms.
+  {},
+  // A new leader, while the old one accepts another command: they have the same length.
+  { requests: 1 },
+];
+
+/** After each first commit, the follower joins the server that missed it. Either of them may time out first. */
+function drawCommitSeries(draw: Draw): ShortRound[][] {
+  const series = FIRST_COMMITS.flatMap((first) =>
+    (['joined', 'kept'] as const).map((candidate) => [
+      { ...drawCommit(draw, 'joined'), ...first },
+      drawCommit(draw, candidate),
+    ]),
+  );
+  return draw.sample(series, series.length);
+}
+
+/** In `partition-worlds`, the network heals after each commit, so all servers learn of it before an election. */
+export const commitWorlds = defineGeneralTest<Cluster, ShortRound[][]>({
+  id: 'raft/B/commit-worlds',
+  title: 'Leaders are cut off as soon as they commit',
+  about:
+    'A leader commits a command with one follower, and is cut off before it can announce that. The follower ' +
+    "doesn't know that the command is committed, and the third server doesn't have it. These two must " +
+    'elect a leader that keeps the command (Raft §5.4.1).',
+  points: 0,
+  servers: 3,
+  network: reliable,
+  situations: { [COMMITTED]: 'always' },
+  plan: drawCommitSeries,
+  run: playSeries,
+});
+
+/** Lets the cluster recover after each series of rounds. */
+async function playSeries(cluster: Cluster, series: readonly ShortRound[][]): Promise<void> {
+  let [productive, commands] = [0, 0];
+  await cluster.agree('first');
+  for (const rounds of series) {
+    productive += await playRounds(cluster, rounds, () => {
+      const [latest] = cluster.claimants();
+      if (latest !== undefined) void cluster.start(latest, `${++commands}`);
+    });
+    // A deposed leader must step down before the next command, or it would be that third leader.
+    await waitAtMost(cluster, () => cluster.claimants().length === 1, PATIENCE_MS);
+    await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
+  }
+  if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);
+}

@@ -37,7 +37,7 @@ const listed = rulesFrom('raft', [
     use: 'safety',
     needs: 'commit',
     tests: `B/outdated-candidate B/latency B/slow-replies B/same-length B/lost-request B/partition-worlds
-      scenario/agreement`,
+      B/stale-tail B/late-request B/repair-point B/commit-worlds scenario/agreement`,
   },
   {
     use: 'safety',
@@ -48,7 +48,7 @@ const listed = rulesFrom('raft', [
       E/later-term E/last-entry E/late-answers E/replaced-end E/sent-again E/swarm E/write-costs E/prompt E/busy-costs
       E/worlds E/succession-worlds E/disk-worlds E/repair-worlds search/repair-worlds search/worlds
       search/succession-worlds search/disk-worlds search/events C/overlapping-writes E/single-fault-worlds
-      E/round-worlds C/vote-after-term C/slow-disk C/learned-term C/kept-term E/leads-twice`,
+      E/round-worlds C/vote-after-term C/slow-disk C/learned-term C/kept-term E/leads-twice C/minority-entry`,
   },
   {
     use: 'safety',
