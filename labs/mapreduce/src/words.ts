@@ -120,9 +120,27 @@ const ENGLISH = {
     'The coordinator reports that the job failed ({failure}), but it should have succeeded.',
   'job completion/late': "The job still isn't over after {waited} ms. {progress}",
   'job completion/never': 'Timed out after {waited} ms waiting for {what}. {progress}',
+  'job completion/idle task withheld': [
+    'n3 has been up for {waited} ms without a task, although nobody is running one of the map tasks. Only n2 is ',
+    'busy, and progress() reports map.running = {running}. A duplicate request must not be given a task.',
+  ],
+  'job completion/no task after a restart': [
+    "n1 restarted {waited} ms ago, and hasn't begun a task since. ",
+    "A new boot's requests aren't duplicates of the old boot's.",
+  ],
   'job completion/lines': 'map was called for {count} of the {total} lines of in/0',
   'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers, }.",
   'mappers started': '{count} workers to begin mapping',
+  'taken by a duplicate': [
+    "n3 got the task that n2 was still running, just after n2's old requests had arrived again. ",
+    'A late duplicate must change nothing.',
+  ],
+  'committed before the loss': [
+    "That key's output was already in the shared file system when {victim} was lost. ",
+    'A finished reduce task stays done.',
+  ],
+  'reduce calls': '{count} calls of reduce',
+  'map calls': '{count} calls of map',
   'maps done': '{count} finished map tasks',
   'maps undone': 'the coordinator to reset the finished map tasks of a lost machine',
   'outputs committed': '{count} committed outputs',

@@ -13,7 +13,7 @@ const IN_PROGRESS_MS = 200;
 /** Explains a service, a disk request or a backup that makes no progress. */
 export function stall(run: Run): Finding[] {
   const { violation } = run;
-  if (violation.kind !== 'liveness' || isAbout(violation, 'stability')) return [];
+  if (violation.kind !== 'liveness' || isAbout(violation, 'stability', 'output rule')) return [];
   // Without a log, the backup isn't to blame for its lag.
   if (leadOf(run, 'no log') !== undefined) return [];
   const machines = machinesOf(run);

@@ -169,6 +169,14 @@ const ENGLISH = {
   'availability/packet': "the guest hasn't answered packet {number} after {waited} ms: {destination}",
   'availability/held while busy':
     "the guest's answer to its first request hasn't gone out after {waited} ms. The guest is busy with the second.",
+  'availability/held while the log grows': [
+    "{sent} of the guest's {made} answers went out, and one has waited {waited} ms while the log kept growing. ",
+    'An output must not wait for entries that come after it.',
+  ],
+  'output rule/not replayed': [
+    'n1 sent an answer that depends on {needed} packets, but after the crash n2 could replay only {replayed}. An ',
+    'output must wait until the backup has every earlier entry, with no gap (§2.2).',
+  ],
   'availability/answered': 'the guest answered only {count} of {total} packets',
   'availability/not interrupted': "a packet arrived {waited} ms ago, but the guest still hasn't received it",
   'availability/spinning': [

@@ -3,7 +3,8 @@ import { COORDINATOR } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
-import { PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
+import { say } from '../../src/words.ts';
+import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
 interface Crashes {
@@ -74,6 +75,35 @@ export const silentWorker = defineTest<Cluster>({
     cluster.reached('a worker crashed inside of map');
     await cluster.succeed(mapMs + SLACK_MS + PER_FAILURE_MS);
     cluster.boundMapCalls(1, 2);
+  },
+});
+
+export const silentReducer = defineTest<Cluster>({
+  id: 'mapreduce/A/silent-reducer',
+  title: 'A worker crashes in a reduce task and stays down',
+  about:
+    'Two workers each run a reduce task that takes longer than the worker timeout. The worker that has no ' +
+    'map output crashes and never returns. Only its task may run again (paper §3.3).',
+  points: 0,
+  servers: 2,
+  network: reliable,
+  situations: { 'a worker crashed inside of reduce': 'always' },
+  avoidable: true,
+  async run(cluster) {
+    const { watch } = cluster;
+    const { reduceMs } = cluster.post({
+      app: 'word-count',
+      // These two keys are in different partitions.
+      inputs: [{ path: 'in/0', text: 'a b\n' }],
+      keyMs: 1.5 * WORKER_TIMEOUT_MS,
+      job: { reduceTasks: 2, backupTasks: false },
+    });
+    await cluster.when(say('reduce calls', { count: 2 }), () => watch.reduceCalls >= 2, 10);
+    const victim = cluster.workers.find((node) => !watch.mappers.has(node)) ?? cluster.worker(0);
+    if (watch.reducing.has(victim)) cluster.reached('a worker crashed inside of reduce');
+    cluster.crash(victim);
+    await cluster.succeed(reduceMs + SLACK_MS + PER_FAILURE_MS);
+    cluster.world.bound('reduce calls for each key', watch.reduceCalls / 2, { atMost: 1.5 });
   },
 });
 

@@ -1,6 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { crash, leftovers, silentWorker } from './crash.ts';
+import { crash, leftovers, silentReducer, silentWorker } from './crash.ts';
 import { earlyExit } from './early-exit.ts';
 import { emptyPartitions } from './empty-partitions.ts';
 import { jobCount } from './job-count.ts';
@@ -30,5 +30,6 @@ export const partA = definePart<Cluster>({
     littleMemory,
     silentWorker,
     leftovers,
+    silentReducer,
   ],
 });

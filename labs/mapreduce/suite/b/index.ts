@@ -6,10 +6,17 @@ import { orderWorlds } from '../worlds/any-order.ts';
 import { eventWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
 import { allCrash, coordinatorRestart, slowStart } from './coordinator-restarts.ts';
 import { diskErrors } from './disk-errors.ts';
-import { lostAfterFetch, lostDisk, lostEarly } from './lost-disk.ts';
+import { lostAfterCommit, lostAfterFetch, lostDisk, lostEarly } from './lost-disk.ts';
 import { oneExecution, redoneWhileRead } from './nondeterministic-maps.ts';
 import { hungToTheEnd, returning } from './returning-workers.ts';
-import { duplicates, everythingTwice, lossy, oldQuestions } from './unreliable-network.ts';
+import {
+  duplicates,
+  everythingTwice,
+  lateDuplicates,
+  lossy,
+  newBoot,
+  oldQuestions,
+} from './unreliable-network.ts';
 import { longApart, shortBreak, workersApart } from './workers-apart.ts';
 
 export const partB = definePart<Cluster>({
@@ -46,5 +53,8 @@ export const partB = definePart<Cluster>({
     lostEarly,
     longApart,
     diskErrors,
+    lostAfterCommit,
+    lateDuplicates,
+    newBoot,
   ],
 });

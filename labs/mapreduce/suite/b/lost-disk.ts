@@ -2,6 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
+import { say } from '../../src/words.ts';
 import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import type { Victim } from '../shared/plans.ts';
@@ -105,5 +106,40 @@ export const lostEarly = defineTest<Cluster>({
     cluster.world.bound('map calls after the loss of a machine', watch.mapCalls, {
       atMost: records + lostCalls,
     });
+  },
+});
+
+export const lostAfterCommit = defineTest<Cluster>({
+  id: 'mapreduce/B/lost-after-commit',
+  title: 'A machine is lost after it committed an output',
+  about:
+    'A worker finishes a map task and a reduce task, and is lost during the last reduce task. The job still ' +
+    "needs its map output, so that task must run again. Its finished reduce task mustn't (paper §3.3).",
+  points: 0,
+  servers: 2,
+  network: reliable,
+  situations: { 'a worker was lost inside of reduce': 'always' },
+  avoidable: true,
+  async run(cluster) {
+    const { watch } = cluster;
+    const { mapMs, reduceMs } = cluster.post({
+      app: 'word-count',
+      // Each of these keys has a partition to itself.
+      inputs: ['in/0', 'in/1'].map((path) => ({ path, text: 'a c g\n' })),
+      recordMs: 500,
+      keyMs: 1_000,
+      job: { reduceTasks: 3, backupTasks: false },
+    });
+    const isInLastTask = (): boolean => cluster.progress?.reduce.done === 2 && watch.reduced.size === 3;
+    await cluster.when(say('outputs committed', { count: 2 }), isInLastTask, 10);
+    const keys = cluster.committedKeys();
+    const callsBefore = cluster.reduceCallsOn(keys);
+    const [victim = cluster.worker(0)] = watch.reducing;
+    if (watch.reducing.has(victim)) cluster.reached('a worker was lost inside of reduce');
+    cluster.crash(victim, 'lost');
+    await cluster.succeed(mapMs + reduceMs + SLACK_MS + PER_FAILURE_MS);
+    const extra = cluster.reduceCallsOn(keys) - callsBefore;
+    const why = say('committed before the loss', { victim });
+    cluster.world.bound('reduce calls beyond one for each key', extra, { atMost: 0, why });
   },
 });

@@ -1,10 +1,19 @@
+import type { NodeId } from '@lockstep/api';
 import { compose, duplication, labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
-import { LOSSY_JOBS, LOSSY_MAP_CALLS, PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
-import { comingAgain, duplicating, unreliable } from '../shared/networks.ts';
+import type { Watch } from '../../src/watch.ts';
+import { broken, say } from '../../src/words.ts';
+import {
+  LOSSY_JOBS,
+  LOSSY_MAP_CALLS,
+  PER_FAILURE_MS,
+  SLACK_MS,
+  WORKER_TIMEOUT_MS,
+} from '../shared/limits.ts';
+import { comingAgain, duplicating, reliable, unreliable } from '../shared/networks.ts';
 
 export const lossy = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/unreliable',
@@ -120,3 +129,95 @@ export const oldQuestions = defineTest<Cluster, Input[]>({
     cluster.reached('the job was done');
   },
 });
+
+/** A worker that repeats this many requests, with a pause after each, misses its deadline. */
+const EARLY_TASKS = 50;
+
+export const newBoot = defineTest<Cluster>({
+  id: 'mapreduce/B/new-boot',
+  title: "A restarted worker's requests aren't duplicates",
+  about:
+    'The only worker finishes many tasks, and restarts. Its next requests may look like those of its earlier ' +
+    'boot, but they are new. It must get a task again.',
+  points: 0,
+  servers: 1,
+  network: reliable,
+  situations: { 'a worker restarted after many tasks': 'always' },
+  async run(cluster) {
+    const { watch } = cluster;
+    const inputs = Array.from({ length: EARLY_TASKS + 5 }, (_, i) => ({ path: `in/${i}`, text: `${i}\n` }));
+    cluster.post({ app: 'word-count', inputs, recordMs: 10, job: { reduceTasks: 1 } });
+    await cluster.when(say('map calls', { count: EARLY_TASKS }), () => watch.mapCalls >= EARLY_TASKS, 10);
+    cluster.crash('n1');
+    const callsBefore = watch.mapCalls;
+    cluster.restart('n1');
+    cluster.reached('a worker restarted after many tasks');
+    await cluster.world.until(() => watch.mapCalls > callsBefore, {
+      withinMs: PER_FAILURE_MS,
+      violation: () =>
+        broken('job completion/no task after a restart', { waited: PER_FAILURE_MS }, { kind: 'liveness' }),
+    });
+  },
+});
+
+const RECORD_MS = 100;
+
+/** By then, a worker that crashed at the start has timed out. */
+const LATE_MS = 3 * WORKER_TIMEOUT_MS;
+
+export const lateDuplicates = defineTest<Cluster>({
+  id: 'mapreduce/B/late-duplicates',
+  title: 'Late duplicates arrive while a task is idle',
+  about:
+    "n1 crashes, so its task becomes idle. n2 restarts once, and goes on to a long task. Then n2's earlier " +
+    "requests arrive again, from both of its boots. They must neither get the idle task nor take away n2's own. " +
+    'n3 starts last, and must get the idle task.',
+  points: 0,
+  servers: 3,
+  network: reliable,
+  situations: { 'old requests arrived again': 'always' },
+  async run(cluster) {
+    const { watch, network } = cluster;
+    const untilMapCalls = (count: number): Promise<boolean> =>
+      cluster.when(say('map calls', { count }), () => watch.mapCalls >= count, 10);
+    const inputs = Array.from({ length: 3 }, (_, i) => ({ path: `in/${i}`, text: `${i} some words\n` }));
+    const job = { reduceTasks: 1, backupTasks: false };
+    cluster.crash('n2');
+    cluster.crash('n3');
+    cluster.post({ app: 'word-count', inputs, recordMs: RECORD_MS, job });
+    await untilMapCalls(1);
+    cluster.crash('n1');
+
+    network.use(comingAgain(LATE_MS));
+    cluster.restart('n2');
+    await untilMapCalls(2);
+    cluster.crash('n2');
+    cluster.restart('n2');
+    await untilMapCalls(3);
+    // n2's next task outlasts the duplicates, and n3's deadline too.
+    await cluster.setPace('n2', (LATE_MS + 2 * SLACK_MS) / RECORD_MS);
+    await untilMapCalls(4);
+    const longRecord = currentRecord(watch, 'n2');
+    network.use(reliable());
+    await cluster.sleep(LATE_MS);
+    cluster.reached('old requests arrived again');
+
+    cluster.restart('n3');
+    await cluster.world.until(() => watch.mappers.has('n3'), {
+      withinMs: SLACK_MS,
+      violation: () => {
+        const values = { waited: SLACK_MS, running: cluster.progress?.map.running ?? 0 };
+        return broken('job completion/idle task withheld', values, { kind: 'liveness' });
+      },
+    });
+    const extra = currentRecord(watch, 'n3') === longRecord ? 1 : 0;
+    const why = say('taken by a duplicate', {});
+    cluster.world.bound('map calls beyond one for each record', extra, { atMost: 0, why });
+  },
+});
+
+/** Returns the record of a worker's latest call of map, unless that call has returned. */
+function currentRecord(watch: Watch, worker: NodeId): string | undefined {
+  const atMs = watch.lastCalls.get(worker)?.atMs;
+  return [...watch.unfinished.values()].find((call) => call.node === worker && call.atMs === atMs)?.item;
+}

@@ -1,7 +1,7 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { busyDisk, busyGuest, idle, timer } from './one-server.ts';
-import { disk, inputs, interrupts, logSent, replay } from './replay.ts';
+import { disk, inputs, interrupts, lateInterrupt, logSent, replay } from './replay.ts';
 import { lostCall, reordered, unreliable } from './unreliable-channel.ts';
 
 export const partA = definePart<Cluster>({
@@ -20,5 +20,6 @@ export const partA = definePart<Cluster>({
     reordered,
     idle,
     lostCall,
+    lateInterrupt,
   ],
 });

@@ -1,9 +1,11 @@
 import { labrpc, reordering } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { untilAnswered } from '../shared/answered.ts';
 import { checkCaughtUp } from '../shared/caught-up.ts';
-import { CATCH_UP_MS, FAILOVER_MS } from '../shared/limits.ts';
+import { CATCH_UP_MS, FAILOVER_MS, PROMPT_MS } from '../shared/limits.ts';
 
 export const logSent = defineTest<Cluster>({
   id: 'primary-backup/A/log-sent',
@@ -114,6 +116,38 @@ export const interrupts = defineTest<Cluster>({
       violation: () =>
         broken('availability/answered', { count: gauge.answers.size, total: 40 }, { kind: 'liveness' }),
     });
+    await checkCaughtUp(cluster);
+  },
+});
+
+/** The primary's slowdown. A backup that runs on its own soon overtakes it. */
+const SLOWNESS = 100;
+const instructionsIn = (ms: number): number => (ms * INSTRUCTIONS_PER_MS) / SLOWNESS;
+
+export const lateInterrupt = defineTest<Cluster>({
+  id: 'primary-backup/A/late-interrupt',
+  title: 'An interrupt after a long computation',
+  about:
+    "The primary's machine is slow. Its guest computes for more than half a second without an input, and then " +
+    "a packet interrupts it. Silence doesn't mean that the primary is idle, so the backup must never run " +
+    'further than the primary has (§2.1).',
+  points: 0,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge' },
+  situations: { 'the backup had replayed everything': 'always' },
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    await cluster.slowMachine('n1', SLOWNESS);
+    // A backup that waits for silence can't wait this long, or it would miss its deadline for catching up.
+    const quietMs = CATCH_UP_MS + world.draw.integer(20, 100);
+    // The first answer makes every design log both requests.
+    gauge.send(1, instructionsIn(30));
+    gauge.send(2, instructionsIn(2 * quietMs));
+    await untilAnswered(cluster, 1, PROMPT_MS);
+    await world.sleep(quietMs);
+    gauge.send(3, 100);
+    await untilAnswered(cluster, 3, 2 * PROMPT_MS);
     await checkCaughtUp(cluster);
   },
 });

@@ -4,8 +4,9 @@ import { burst } from './burst.ts';
 import { busyAfterOutput } from './busy-after-output.ts';
 import { claim } from './claim.ts';
 import { delay, quiet } from './delay-and-quiet.ts';
-import { lag } from './lag.ts';
-import { heldWrites, outputRule, ownEntry, slowAnswers, unheard, writes } from './output-rule.ts';
+import { lag, lostProgress } from './lag.ts';
+import { heldWrites, manyHeld, outputRule, ownEntry, slowAnswers, unheard, writes } from './output-rule.ts';
+import { earlierEntryLost, growingLog } from './release.ts';
 import { slowDisk } from './slow-disk.ts';
 import { gap, lateLog, lostEntry } from './end-of-log.ts';
 
@@ -29,5 +30,9 @@ export const partB = definePart<Cluster>({
     lostEntry,
     gap,
     lateLog,
+    growingLog,
+    earlierEntryLost,
+    lostProgress,
+    manyHeld,
   ],
 });

@@ -3,7 +3,8 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { MAX_WAITING_PACKETS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
-import { LAGGING_WORK_MS } from '../shared/limits.ts';
+import { untilAnswered } from '../shared/answered.ts';
+import { FAILOVER_MS, LAGGING_WORK_MS } from '../shared/limits.ts';
 
 /** A number of packets that fits into the guest and its network card. */
 const WORKING_PACKETS = 60;
@@ -42,6 +43,35 @@ export const lag = defineTest<Cluster>({
       violation: () => broken('availability/not done', {}, { kind: 'liveness' }),
     });
     world.bound('packets off the card that the guest did not have', most, { atMost: MAX_WAITING_PACKETS });
+    cluster.checkNobodyWentLive();
+  },
+});
+
+/** The slow backup replays this many instructions in 20 ms. */
+const SHORT_LAG = 20_000;
+
+/** The backup catches up in this time, and neither server suspects the other yet. */
+const BREAK_MS = 50;
+
+export const lostProgress = defineTest<Cluster>({
+  id: 'primary-backup/B/lost-progress',
+  title: "The backup's progress report is lost",
+  about:
+    'The primary waits at the lag limit. The backup catches up, but its messages are lost for 50 ms. The ' +
+    'primary must still learn that it may run again (§3.2).',
+  points: 0,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge', maxLag: SHORT_LAG },
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    await cluster.slowMachine('n2', 20);
+    gauge.send(1, 4 * SHORT_LAG);
+    await world.sleep(world.draw.integer(5, 15));
+    world.network.block('n2', 'n1');
+    await world.sleep(BREAK_MS);
+    world.network.heal();
+    await untilAnswered(cluster, 1, FAILOVER_MS);
     cluster.checkNobodyWentLive();
   },
 });

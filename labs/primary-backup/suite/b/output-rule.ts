@@ -35,6 +35,35 @@ export const outputRule = defineTest<Cluster>({
   },
 });
 
+/** The deadlines hold for up to this many waiting packets. */
+const HELD_PACKETS = 200;
+
+export const manyHeld = defineTest<Cluster>({
+  id: 'primary-backup/B/many-held',
+  title: 'The primary crashes with many held packets',
+  about:
+    'The backup gets the entries for 200 answers, but its acknowledgements are lost. The primary crashes ' +
+    'while it holds all those answers. The new primary must send every one of them (§2.2).',
+  points: 0,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge' },
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    world.network.block('n2', 'n1');
+    for (let number = 1; number <= HELD_PACKETS; number++) {
+      gauge.send(number, 0);
+      // The guest's network card can't take all of them at once.
+      if (number % 20 === 0) await world.sleep(2);
+    }
+    await world.sleep(world.draw.integer(5, 15));
+    world.crash('n1');
+    world.network.heal();
+    await cluster.nextLive('n1');
+    await cluster.settle();
+  },
+});
+
 export const unheard = defineTest<Cluster>({
   id: 'primary-backup/B/unheard',
   title: "An answer that the backup doesn't know about",

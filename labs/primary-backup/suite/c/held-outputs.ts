@@ -50,3 +50,46 @@ export const alone = defineTest<Cluster>({
     await checkIdleMessages(cluster, 1);
   },
 });
+
+export const nothingInFlight = defineTest<Cluster>({
+  id: 'primary-backup/C/nothing-in-flight',
+  title: 'The backup crashes after it has acknowledged everything',
+  about:
+    'The primary waits at the lag limit for a slow backup, which has acknowledged the whole log. Then the ' +
+    'backup crashes. The primary must notice that, although it has nothing to resend (§2.3).',
+  points: 0,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge', maxLag: 40_000 },
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    await cluster.slowMachine('n2', 4_000);
+    gauge.send(1, 200_000);
+    await world.sleep(world.draw.integer(20, 100));
+    world.crash('n2');
+    await untilAnswered(cluster, 1, FAILOVER_MS);
+  },
+});
+
+export const lostClaim = defineTest<Cluster>({
+  id: 'primary-backup/C/lost-claim',
+  title: 'The silent backup has taken over',
+  about:
+    'The link between the servers breaks, and the guest answers a request. The primary pauses until its ' +
+    'backup has taken over without that request. The old primary must never send the answer (§2.3).',
+  points: 0,
+  servers: 2,
+  network: () => labrpc(),
+  settings: { guest: 'gauge' },
+  async run(cluster) {
+    const { world, gauge } = cluster;
+    await world.sleep(world.draw.integer(20, 100));
+    cluster.cutLink('n1', 'n2');
+    gauge.send(1, 1_000);
+    await world.sleep(5);
+    world.pause('n1');
+    await cluster.nextLive('n1');
+    world.resume('n1');
+    await cluster.settle();
+  },
+});

@@ -6,7 +6,7 @@ import { clock, timer } from './clock-and-timer.ts';
 import { disk, readsPending } from './disk-requests.ts';
 import { failover, lagging } from './failover.ts';
 import { halt } from './halt.ts';
-import { alone, heldOutputs } from './held-outputs.ts';
+import { alone, heldOutputs, lostClaim, nothingInFlight } from './held-outputs.ts';
 import { diskOutage, longOutage } from './long-outage.ts';
 import { failedSend, firstPacket, inDoubt, lateSend } from './packets-in-doubt.ts';
 import { pause, split, unreachable } from './split-brain.ts';
@@ -39,5 +39,7 @@ export const partC = definePart<Cluster>({
     diskOutage,
     slowReplay,
     failoverAtScale,
+    nothingInFlight,
+    lostClaim,
   ],
 });

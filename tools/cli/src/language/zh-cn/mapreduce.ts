@@ -72,9 +72,19 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'job completion/failed': '协调者报告作业失败（{failure}），但这个作业应当成功。',
   'job completion/late': '过了 {waited} ms，作业仍未结束。{progress}',
   'job completion/never': '等待了 {waited} ms 仍未出现：{what}。{progress}',
+  'job completion/idle task withheld':
+    'n3 已启动 {waited} ms，仍没有领到任务，而有一个 map 任务无人执行。只有 n2 在忙，progress() 报告 map.running = {running}。不能给重复的请求分配任务。',
+  'job completion/no task after a restart':
+    'n1 在 {waited} ms 前重启，此后没有开始任何任务。新一次启动的请求不是上次启动的重复消息。',
   'job completion/lines': 'in/0 共 {total} 行，只对其中 {count} 行调用了 map',
   'worker exit/late': '作业已结束 {waited} ms，这些 worker 还没有退出：{workers、}。',
   'mappers started': '{count} 个 worker 开始执行 map',
+  'taken by a duplicate':
+    'n2 的旧请求刚刚再次到达，n3 就领到了 n2 仍在执行的任务。迟到的重复消息不能改变任何状态。',
+  'committed before the loss':
+    '{victim} 损坏时，这个键的输出已经在共享文件系统中。已完成的 reduce 任务不必重做。',
+  'reduce calls': '调用 {count} 次 reduce',
+  'map calls': '调用 {count} 次 map',
   'maps done': '完成 {count} 个 map 任务',
   'maps undone': '机器损坏后，协调者重置它完成过的 map 任务',
   'outputs committed': '{count} 个已提交的输出',

@@ -83,6 +83,10 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'address of': '服务地址指向 {server}',
   'address of one that is down': '服务地址指向已停机的 {server}',
   'availability/packet': '过了 {waited} ms，客户程序仍未响应数据包 {number}：{destination}',
+  'availability/held while the log grows':
+    '客户程序的 {made} 个回复中发出了 {sent} 个，有一个已经等了 {waited} ms，其间日志一直在增长。输出不能等待排在它后面的条目。',
+  'output rule/not replayed':
+    'n1 发出的回复取决于 {needed} 个数据包，但崩溃之后 n2 只能重放 {replayed} 个。备节点不留空缺地收齐之前的全部条目后，输出才能发出（§2.2）。',
   'availability/held while busy':
     '过了 {waited} ms，客户程序对第一个请求的回复仍未发出。它正忙于处理第二个请求。',
   'availability/answered': '{total} 个数据包中，客户程序只响应了 {count} 个',
