@@ -70,3 +70,10 @@ test.each([
     expect(advice + (await run(`test ${lab} --seeds 1 --jobs 1 --impl`))).toMatch(ending);
   },
 );
+
+test("full points beside a failed test come with a word that the code isn't right", async () => {
+  const cwd = makeFolder();
+  await lockstep('new mapreduce impl --step 4.1'.split(' '), { cwd });
+  const { out } = await lockstep('test mapreduce --impl impl --step 4.1 --jobs 1'.split(' '), { cwd });
+  expect(out).toMatch(/The failed tests carry no points.*\n.* (\d+) of \1 points/);
+});

@@ -14,8 +14,8 @@ export const interleavedRetries = defineTest<Cluster>({
   title: 'Both groups hold results that one clerk still needs',
   about:
     "Two groups execute one clerk's writes, but the replies are lost. Then a shard moves from one group " +
-    'to the other, and the clerk retries every write there. The new owner needs its own results and the ' +
-    "old owner's, whichever are newer.",
+    'to the other, and the clerk retries every write there. The new owner needs both its own results and the ' +
+    "old owner's. Either session may hold a result that the other lacks.",
   points: 0,
   servers: 1,
   network: reliable,

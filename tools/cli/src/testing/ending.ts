@@ -163,11 +163,13 @@ function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
   });
 }
 
-function notesOnUngraded({ lab }: SuiteRun, { tests }: SuiteReport): string[] {
-  const ids = tests.flatMap(({ id, status }) =>
-    status === 'fail' && lab.course?.ungraded?.includes(id) ? id : [],
-  );
-  return ids.length === 0 ? [] : [`Your course doesn't grade these failed tests: ${ids.join(', ')}`];
+function notesOnUngraded({ lab }: SuiteRun, { tests, points }: SuiteReport): string[] {
+  const failed = tests.filter(({ status }) => status === 'fail').map(({ id }) => id);
+  const ungraded = failed.filter((id) => lab.course?.ungraded?.includes(id));
+  if (ungraded.length > 0) return [`Your course doesn't grade these failed tests: ${ungraded.join(', ')}`];
+  const hasAllPoints = points.possible > 0 && points.earned === points.possible;
+  if (failed.length === 0 || !hasAllPoints) return [];
+  return ["The failed tests carry no points, but they show that your code isn't right yet."];
 }
 
 function notesOf(report: SuiteReport): string[] {
