@@ -132,11 +132,12 @@ describe('a step with general tests', () => {
 
   test('returns and announces each run once, with the result that it has without a cap', async () => {
     const resultsOf = (rows: readonly Row[]) =>
-      rows.map((row) => [keyOf(row), [row.verdict.status, row.counters.events]]).sort();
+      Object.fromEntries(rows.map((row) => [keyOf(row), [row.verdict.status, row.counters.events]]));
     await fc.assert(
       fc.asyncProperty(worlds, timing, async (outcomes, how) => {
         const { rows, heard } = await search(outcomes, how);
-        expect(resultsOf(rows)).toEqual(Object.entries(outcomes).sort());
+        expect(resultsOf(rows)).toEqual({ ...outcomes });
+        expect(rows).toHaveLength(Object.keys(outcomes).length);
         expect(heard).toEqual(expect.arrayContaining([...rows]));
         expect(heard).toHaveLength(rows.length);
       }),

@@ -3,7 +3,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { copyWorkspace, type CopiedWorkspace } from '../../nx-plugin/test/copied-workspace.ts';
+import { copyWorkspace, type CopiedWorkspace } from './copied-workspace.ts';
 import { run, type Ended } from './installed.ts';
 import { LIBRARIES, samplesIn } from './samples.ts';
 

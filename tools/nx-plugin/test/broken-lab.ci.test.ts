@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { copyWorkspace } from './copied-workspace.ts';
+import { copyWorkspace } from '../../editions/test/copied-workspace.ts';
 
 const copy = copyWorkspace();
 appendFileSync(join(copy.root, 'labs/dynamo/lab.ts'), 'const unfinished = ;');

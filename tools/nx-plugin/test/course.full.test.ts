@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { emptyFolder, filesBelow, install, lockstep, run } from '../../editions/test/installed.ts';
-import { copyWorkspace, type CopiedWorkspace } from './copied-workspace.ts';
+import { copyWorkspace, type CopiedWorkspace } from '../../editions/test/copied-workspace.ts';
 
 const SETTINGS = `version: lockstep-grading/1
 labs: { tally: { weight: 100 } }

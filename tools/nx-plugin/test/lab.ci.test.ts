@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, write
 import { dirname, join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { copyWorkspace, type CopiedWorkspace, type Ended } from './copied-workspace.ts';
+import { copyWorkspace, type CopiedWorkspace, type Ended } from '../../editions/test/copied-workspace.ts';
 
 const LAB = 'throw-away';
 const EXAMPLES = `examples/submissions/${LAB}`;

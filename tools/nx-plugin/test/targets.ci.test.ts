@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { copyWorkspace, type CopiedWorkspace } from './copied-workspace.ts';
+import { copyWorkspace, type CopiedWorkspace } from '../../editions/test/copied-workspace.ts';
 
 let workspace: CopiedWorkspace;
 const inCopy = (path: string): string => join(workspace.root, path);

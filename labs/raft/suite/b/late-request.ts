@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { commit, SETTLE_MS, STAGED } from '../shared/staging.ts';
-import { electBy, firstLeader } from './chosen-leaders.ts';
+import { electBy, firstLeader } from '../shared/chosen-leaders.ts';
 
 const SITUATION = 'a follower received an old request after it had acknowledged a later entry';
 

@@ -3,7 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ATTEMPT_MS, MAX_HEARTBEAT_MS } from '../shared/limits.ts';
 import { raiseTerm, STAGED, waitAtMost } from '../shared/staging.ts';
-import { connectOnly, electAndCutOff, electBy, firstLeader } from './chosen-leaders.ts';
+import { connectOnly, electAndCutOff, electBy, firstLeader } from '../shared/chosen-leaders.ts';
 
 const SITUATION = 'a leader was cut off before it could repair a log';
 

@@ -77,7 +77,7 @@ export class GroupService implements GroupRpc {
     const work = this.#inProgress.run(operationName(command), () =>
       this.#whenUnlocked<Transacted | Refusal | NotLeader>(
         () => {
-          // `look` finds this request's own attempt. `obstacle` finds a lock or a missing shard that would abort a new one.
+          // `look` finds this request's own attempt. `obstacle` finds what would abort a new one, such as a lock.
           const seen = transactions.look(command) ?? transactions.obstacle(command);
           // An attempt in progress is no reason to reject the request. `#transact` waits for its outcome.
           return seen?.kind === 'begun' ? undefined : seen;

@@ -33,9 +33,8 @@ export class Phrases {
    */
   add(said: string | Sentence, text: string = String(said)): string {
     if (typeof said === 'string') return text;
-    // Deleting first keeps the map in order of last use, so we evict the least recently used text. But V8 keeps each
-    // deleted entry in its bucket for long, which makes a frequent text slow. So only a crowded map pays for that.
-    if (this.#byText.size > CAPACITY / 2) this.#byText.delete(text);
+    // Deleting first keeps the map in order of last use, so we evict the least recently used text.
+    this.#byText.delete(text);
     this.#byText.set(text, cutPhrase(said));
     if (this.#byText.size > CAPACITY) {
       const [oldest = ''] = this.#byText.keys();

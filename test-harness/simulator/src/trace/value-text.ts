@@ -20,10 +20,10 @@ export function textOf(value: unknown, depth: number): string {
   const prototype: unknown = Object.getPrototypeOf(value) ?? Object.prototype;
   if (prototype === Object.prototype) return fieldsText(value, depth);
   if (HANDLE_METHODS.some((method) => method in value)) return '…';
-  const className = String(storedField(storedField(prototype, 'constructor'), 'name') ?? '');
+  const className = storedField(storedField(prototype, 'constructor'), 'name');
   // An instance may keep all of its state in private fields.
   const fields = Object.keys(value).length === 0 ? '{…}' : fieldsText(value, depth);
-  return `${className} ${fields}`.trimStart();
+  return typeof className === 'string' && className !== '' ? `${className} ${fields}` : fields;
 }
 
 /** Reads an object's own field without running a getter. */

@@ -38,7 +38,8 @@ export function solutionTo(lab: LabInfo, step: Step): WorkedStep {
   const worked = workedSteps(readSolution(lab.folder)).find(({ id }) => id === step.id);
   if (worked !== undefined) return worked;
   throw new UsageError(
-    `This copy of Lockstep doesn't have the solution to step ${step.id}. In a course, your teacher decides when to release it.`,
+    `This copy of Lockstep doesn't have the solution to step ${step.id}. ` +
+      'In a course, your teacher decides when to release it.',
   );
 }
 

@@ -148,7 +148,8 @@ function changesOnNode({ changes }: Past, phrase: Phrase): CodeNote[] {
 
 /** True for `currentTerm 1 → 2`, if the field's name matches and 2 is among the values. */
 function sets({ name = '', after }: CodeNote, field: RegExp, values: readonly unknown[]): boolean {
-  return field.test(fieldOf(name)) && values.some((value) => value !== undefined && String(value) === after);
+  const texts = values.filter((value) => typeof value === 'string' || typeof value === 'number').map(String);
+  return field.test(fieldOf(name)) && after !== undefined && texts.includes(after);
 }
 
 /** Code may put a prefix before its keys, and a sentence may quote them. */

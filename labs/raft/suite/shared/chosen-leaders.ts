@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
-import { campaign } from '../shared/staging.ts';
+import { campaign } from './staging.ts';
 
 /*
  * Until step 5b, any server can win an election, even if it lacks a committed entry. So the tests of step 5a choose
