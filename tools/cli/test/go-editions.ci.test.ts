@@ -33,7 +33,7 @@ test("a student can't skip part D by handing in code that looks like an earlier 
   writeFiles(cwd, { 'grading.yaml': `${CONFIG}goEdition: 2019` });
   expect(await lockstep(GRADE, { cwd })).toMatchObject({
     status: 2,
-    err: expect.stringContaining('edition 2019'),
+    err: expect.stringContaining('year 2019'),
   });
 });
 

@@ -1,24 +1,27 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { readSteps } from '../src/labs/handout-order.ts';
-import { ROOT } from '../src/terminal/root.ts';
-import { explainPass } from '../src/testing/milestones.ts';
-import { quietIo, writeFiles } from './run-cli.ts';
+import { makeFolder, quietIo, writeFiles } from '../run-cli.ts';
 
-// The students' edition is installed in a course, and the student is in another folder than the course's root.
-vi.mock('../src/terminal/root.ts', async () => {
-  const [{ mkdtempSync }, { tmpdir }] = [await import('node:fs'), await import('node:os')];
-  return { ROOT: `${mkdtempSync(`${tmpdir()}/course-`)}/node_modules/lockstep` };
+const ROOT_MODULE = '../../src/terminal/root.ts';
+const RUNNER = '@lockstep/test-harness/runner';
+
+// The students' package is installed in a course, and the student is in another folder than the course's root.
+const course = makeFolder();
+const ROOT = join(course, 'node_modules/lockstep');
+
+// Test files share a process, so modules that are loaded already would keep the real values.
+vi.resetModules();
+vi.doMock(ROOT_MODULE, () => ({ ROOT }));
+vi.doMock(RUNNER, async (original) => ({ ...(await original<object>()), IS_CHECKOUT: false }));
+afterAll(() => {
+  for (const path of [ROOT_MODULE, RUNNER]) vi.doUnmock(path);
+  vi.resetModules();
 });
-vi.mock('@lockstep/test-harness/runner', async (original) => ({
-  ...(await original<object>()),
-  IS_CHECKOUT: false,
-}));
 
-const course = dirname(dirname(ROOT));
-afterAll(() => rmSync(course, { recursive: true }));
+const { readSteps } = await import('../../src/labs/handout-order.ts');
+const { explainPass } = await import('../../src/testing/milestones.ts');
 
 const QUESTION = '**1. Ask.** How?\n\n';
 const withDesign = (text: string): string =>
