@@ -20,7 +20,11 @@ const BUGS: Record<string, readonly [file: string, find: string, replace: string
     "if (args.operation.kind === 'get' && this.replica.raft?.status().isLeader) return this.store.execute(args); $&",
   ],
   'sessions-left-behind': ['group.ts', 'delete shards[shard];', '$& Object.assign(data, { sessions: {} });'],
-  'told-once': ['sync.ts', '// The peer is unreachable.', 'pending.clear(); isCompared = true; //'],
+  'told-once': [
+    'sync.ts',
+    'ignoreUnavailable(error);',
+    'this.replica.pendingFor(this.peer).clear(); this.hasCompared = true;',
+  ],
   'output-before-ack': ['primary.ts', '\n    await this.channel?.hold();', ''],
 };
 
