@@ -253,7 +253,7 @@ export class SimNode {
     }
     // Run the code that waited for the promises which this event resolved. Otherwise it would run during a later event.
     this.world.drain();
-    // Let the judges look at the node. If it died during the event, finish the crash now that none of its code is running.
+    // Let the judges look at the node. If it died during the event, finish the crash now that its code has stopped.
     if (incarnation.alive) incarnation.sample();
     else if (this.incarnation === incarnation) this.crash('crash in an event');
   }
