@@ -9,7 +9,7 @@ export class Cancellation {
 
   constructor() {
     this.cancelled = new Promise((_, reject) => (this.#reject = reject));
-    // Nobody may be waiting when it rejects, and an unhandled rejection would crash the worker.
+    // It may reject while no code awaits it, and an unhandled rejection would crash the worker.
     this.cancelled.catch(() => {});
   }
 

@@ -98,7 +98,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     // A newer request has already arrived, so the worker isn't waiting for this reply.
     if (turn < member.turn) return Promise.resolve(this.#reply({ kind: 'wait' }));
     if (turn > member.turn) this.#beginTurn(member, turn, report);
-    // A retry gets the same reply. If it got another task, nobody would run the first one.
+    // A retry gets the same reply. If it got another task, the first one would never run.
     if (member.reply !== undefined) return Promise.resolve(member.reply);
     return this.#holdRequest(member);
   }

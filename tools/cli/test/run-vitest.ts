@@ -24,7 +24,7 @@ export function startVitest(cwd: string, args: readonly string[], env = {}) {
   return { child, output: () => output };
 }
 
-/** Runs vitest once. `listed` has all tests, and `results` those that ran. */
+/** Runs vitest once. `listed` has all tests, and `results` has the tests that ran. */
 export async function runVitest(cwd: string, args: readonly string[] = [], env = {}) {
   const file = join(makeFolder(), 'results.json');
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile=${file}`];

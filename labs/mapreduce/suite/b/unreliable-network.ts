@@ -219,5 +219,7 @@ export const lateDuplicates = defineTest<Cluster>({
 /** Returns the record of a worker's latest call of map, unless that call has returned. */
 function currentRecord(watch: Watch, worker: NodeId): string | undefined {
   const atMs = watch.lastCalls.get(worker)?.atMs;
-  return [...watch.unfinished.values()].find((call) => call.node === worker && call.atMs === atMs)?.item;
+  const ownCalls = [...watch.unfinished.values()].filter((call) => call.node === worker);
+  const latest = ownCalls.find((call) => call.atMs === atMs);
+  return latest?.item;
 }

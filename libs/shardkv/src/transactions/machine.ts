@@ -54,7 +54,7 @@ export class TransactionMachine {
     for (const part of partsOf(reads, writes)) {
       const shard = this.#ownership.served(part.shard);
       if (shard?.participant.locks.conflictWith(part) === true) return { kind: 'locked' };
-      // Nobody can vote for a shard that is unassigned, or still on its way to this group.
+      // No group can vote for a shard that is unassigned, or still on its way to this group.
       const isUnassigned = shards[part.shard] === NO_GROUP;
       const isIncoming = shard === undefined && this.#ownership.isAssigned(part.shard);
       if (isUnassigned || isIncoming) return { kind: 'awaited' };

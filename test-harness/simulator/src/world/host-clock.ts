@@ -98,7 +98,9 @@ const SHORTEST_TIMEOUT_MS = 150;
 export function fireTimeout(world: World, node: SimNode): void {
   let latest: TimerWork | undefined;
   world.forEachScheduled((event) => {
-    if (event instanceof TimerWork && event.node === node && event.rank > (latest?.rank ?? 0)) latest = event;
+    const isOwnTimer = event instanceof TimerWork && event.node === node;
+    if (!isOwnTimer) return;
+    if (event.rank > (latest?.rank ?? 0)) latest = event;
   });
   if (latest !== undefined) world.schedule(world.nowUs, node.index, latest);
 }

@@ -127,7 +127,7 @@ function notesOnChanges({ folder, results }: Graded, now: Grading): string[] {
   ];
 }
 
-/** Adds to a lab's terms what affects its points, but is no part of what students are told. */
+/** Returns a lab's terms, and the private settings that also affect its points, such as hidden tests. */
 function gradedBy(header: Header, id: string): Parameters<typeof compareTerms>[0] {
   const lab = header.labs.find((one) => one.id === id);
   if (lab === undefined) return {};

@@ -81,7 +81,7 @@ function originOfSnapshot({ changes }: Past, phrase: Phrase): CodeNote | undefin
   return changes.find((change) => sets(change, SNAPSHOT, [index]));
 }
 
-/** A sentence contrasts a vote with the one that the node had cast `before`, or `first`. */
+/** Finds the write of a node's earlier vote. A sentence names that vote in its value `before` or `first`. */
 function originOfVote(past: Past, phrase: Phrase): CodeNote | undefined {
   const candidate = namedIn({ phrase }, 'before') ?? namedIn({ phrase }, 'first');
   if (typeof candidate !== 'string' || !past.servers.includes(candidate)) return undefined;
@@ -90,7 +90,7 @@ function originOfVote(past: Past, phrase: Phrase): CodeNote | undefined {
   return changesOnNode(past, phrase).findLast((change) => sets(change, VOTE, names));
 }
 
-/** A sentence contrasts a term with the node's `own`, or with the one that it had `before`. */
+/** Finds the write of a node's own term. A sentence names that term in its value `before` or `own`. */
 function originOfTerm(past: Past, phrase: Phrase): CodeNote | undefined {
   const term = namedIn({ phrase }, 'before') ?? namedIn({ phrase }, 'own');
   return changesOnNode(past, phrase).find((change) => sets(change, TERM, [term]));
@@ -120,10 +120,11 @@ function originOfToken(past: Past, sentence: Phrase): CodeNote | undefined {
     );
     // A value that has a token twice began with the second copy.
     const repeat = writes.find(({ after = '' }) => after.indexOf(token) < after.lastIndexOf(token));
+    if (repeat !== undefined) return repeat;
     // Queues and sessions hold a value too, but they only pass it on.
-    return (
-      repeat ?? writes.find((write) => isOfKey(write, sentence)) ?? writes[0] ?? firstSave(past, token) ?? []
-    );
+    const writeOfKey = writes.find((write) => isOfKey(write, sentence));
+    const firstWrite = writeOfKey ?? writes[0];
+    return firstWrite ?? firstSave(past, token) ?? [];
   });
   return origins.sort((a, b) => a.atMs - b.atMs).at(-1);
 }

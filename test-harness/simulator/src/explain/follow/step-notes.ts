@@ -75,9 +75,8 @@ export class StepNotes {
       const tokens = tokensIn(after);
       // Counters pass through all small numbers, so only a text counts as an old value.
       const old = before?.startsWith('"') ? before : undefined;
-      return this.#named.some(
-        (value) => value === old || value === after || tokens.some((token) => value.includes(token)),
-      );
+      const sharesToken = (value: string): boolean => tokens.some((token) => value.includes(token));
+      return this.#named.some((value) => value === old || value === after || sharesToken(value));
     });
   }
 

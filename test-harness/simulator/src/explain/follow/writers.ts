@@ -65,9 +65,7 @@ function notesOfSteps(
 ): (CodeNote | undefined)[] {
   const named = stepsOfEvidence(story);
   const besides = (main?: Moment): (CodeNote | undefined)[] =>
-    named
-      .filter((step) => step.node !== main?.node || step.atMs !== main?.atMs)
-      .map((step) => steps.notable(step));
+    named.filter((step) => !isSameStep(step, main)).map((step) => steps.notable(step));
 
   const mistake = story.wrong ?? story.decision;
   if (mistake?.node) return [...steps.explaining(mistake, origin), ...besides(mistake)];
@@ -80,6 +78,10 @@ function notesOfSteps(
   // If the value began elsewhere, the failing step only passed it on, unless it overwrote it.
   const own = origin === undefined ? steps.explaining(failing) : [steps.overwriting(failing, origin)];
   return [...own, ...besides(failing)];
+}
+
+function isSameStep(one: Moment, other: Moment | undefined): boolean {
+  return one.node === other?.node && one.atMs === other?.atMs;
 }
 
 /** A row about a call also names the step that answered it. */
@@ -96,7 +98,8 @@ function failedMs({ violation, endMs }: FailedRun<unknown>, { evidence }: Story)
   const moments = evidence.flatMap(({ at }): Moment | [] => at ?? []);
   const hasReply = moments.some((at) => 'kind' in at && at.kind === 'replied');
   const isHistory = violation.kind === 'safety' && violation.node === undefined;
-  return isHistory && hasReply ? Math.max(...moments.map(({ atMs }) => atMs)) : endMs;
+  if (!isHistory || !hasReply) return endMs;
+  return Math.max(...moments.map(({ atMs }) => atMs));
 }
 
 /** A save isn't among the notes. It comes after the changes of its step. */
