@@ -18,8 +18,12 @@ interface Graph {
   readonly dependencies: Readonly<Record<string, readonly { readonly target: string }[]>>;
 }
 
-/** The tests of these packages read, pack or copy the whole repository, or start the command line. */
-const TAKE_ALL = ['bench', 'checks', 'cli', 'editions', 'nx-plugin', 'site'].map((name) => `tools/${name}`);
+/** The tests of these packages read, pack or copy the whole repository. */
+const TAKE_ALL = ['tools/checks', 'tools/editions', 'tools/nx-plugin'];
+
+/** The tests of these start the command line, which may load anything but our checks, benchmarks and tests. */
+const TAKE_PRODUCT = ['tools/bench', 'tools/cli', 'tools/site'];
+const NOT_PRODUCT = ['tools/bench', 'tools/checks'];
 
 const load = createRequire(import.meta.url);
 let graph: Graph;
@@ -62,7 +66,8 @@ test('a change in a package reruns only the tests that depend on it', () => {
     const again = changed(sources.oneOf(folder) ?? '');
     return behind.flatMap(([one, found]) => {
       const runs = again.includes(`${one}:test`);
-      const isRight = runs === (found.has(folder) || TAKE_ALL.includes(one));
+      const takesIt = TAKE_ALL.includes(one) || (TAKE_PRODUCT.includes(one) && !NOT_PRODUCT.includes(folder));
+      const isRight = runs === (found.has(folder) || takesIt);
       return isRight ? [] : `${folder} changes, and ${one} ${runs ? 'runs' : 'does not run'}`;
     });
   });
@@ -101,8 +106,18 @@ test("every package can be linted and type-checked alone, and a lab's tag covers
 });
 
 test("a changed guide reruns the document checks and the tests that read or copy it, but no lab's", () => {
-  const readers = TAKE_ALL.map((folder) => `${folder}:test`);
+  const readers = [...TAKE_ALL, ...TAKE_PRODUCT].map((folder) => `${folder}:test`).toSorted();
   expect(changed('docs/architecture.md')).toEqual(['.:documents', '.:format', '.:translations', ...readers]);
+});
+
+test.each([
+  ['labs/raft/test/suite.test.ts', 'labs/raft'],
+  ['labs/raft/test/reports.tsv', 'labs/raft'],
+  ['tools/cli/test/course.test.ts', 'tools/cli'],
+  ['tools/site/test/playground.test.ts', 'tools/site'],
+])("a change of %s reruns its package's tests, and no others but those that read everything", (path, own) => {
+  const tests = changed(path).filter((target) => target.endsWith(':test'));
+  expect(tests).toEqual([own, ...TAKE_ALL].map((folder) => `${folder}:test`).toSorted());
 });
 
 test('a handout defines the steps, so it is an input wherever its lab is one of all', () => {

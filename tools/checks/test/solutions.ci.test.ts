@@ -65,17 +65,12 @@ describe.each(labs)('the worked solution of $id', (lab) => {
       expect(after[file], `the step changes nothing near ${file}:${line}`).not.toContain(around?.join('\n'));
     });
 
-    test(
-      `passes this turn's share of its ${SEEDS} seeds and of the earlier tests, and its mistakes fail`,
-      FULL,
-      async () => {
-        expect(broken(await checkMistakes(trials, lesson))).toEqual([]);
-        const own = lesson.tests.filter((one) => repeated.includes(one));
-        expect(broken(await checkPasses(trials, lesson, own, SEEDS))).toEqual([]);
-        const earlier = inThisTurn(testsSoFar(lessons, lesson), lessons.indexOf(lesson));
-        expect(broken(await checkPasses(trials, lesson, earlier, 1))).toEqual([]);
-      },
-    );
+    test(`passes this turn's share of its ${SEEDS} seeds and of the earlier tests`, FULL, async () => {
+      const own = lesson.tests.filter((one) => repeated.includes(one));
+      expect(broken(await checkPasses(trials, lesson, own, SEEDS))).toEqual([]);
+      const earlier = inThisTurn(testsSoFar(lessons, lesson), lessons.indexOf(lesson));
+      expect(broken(await checkPasses(trials, lesson, earlier, 1))).toEqual([]);
+    });
   });
 
   for (const { id } of inThisTurn(lab.parts.slice(0, -1), labs.indexOf(lab)))

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applyBug, parseBug, type Bug } from '../submission/patch.ts';
 import { buildReference, readReference, type ReferenceSources } from '../bundle/build.ts';
@@ -68,7 +68,8 @@ export function testsOfBugs(
       if (bugs.length === 0) throw new Error(`${folder} has no bugs`);
       for (const bug of bugs) trials.changedBy(bug);
     });
-    const chosen = vitest.isSample === true ? sampleOf(lab, bugs) : bugs;
+    const unsampled = isTabulated(lab, folder) ? inThisTurn(bugs) : bugs;
+    const chosen = vitest.isSample === true ? sampleOf(lab, bugs) : unsampled;
     const few = process.env['LOCKSTEP_CI'] === '1' ? chosen.slice(0, 2) : [];
     const reported = vitest.isSample === true ? few : inThisTurn(bugs);
     for (const bug of chosen) {
@@ -107,6 +108,11 @@ export async function variantTests(labId: string, vitest: CatalogueVitest): Prom
       else vitest.test(`${name} passes the suite`, () => trials.expectPassed(variant, tests), STUCK_MS);
     }
   });
+}
+
+/** The check of a lab's table of reports runs all of its bugs, so a turn needs to run only its own share again. */
+function isTabulated(lab: LabInfo, folder: string): boolean {
+  return folder === join(lab.folder, 'bugs') && existsSync(join(lab.folder, 'test', 'reports.tsv'));
 }
 
 function generalTestsOf({ parts }: LabInfo): string[] {

@@ -9,8 +9,11 @@ import { readLessons, withMistake } from '../solutions/lessons.ts';
 import { Trials } from '../solutions/trials.ts';
 import { changedLines, type Place } from './places.ts';
 
-/** A general test may need as many seeds to catch a bug as it gets in grading. */
-const BUG_SEEDS = 10;
+/** A test must catch its bug within this many seeds. */
+const BUG_SEEDS = 3;
+
+/** A general test picks its faults at random, so it gets as many seeds as in grading. */
+const GENERAL_BUG_SEEDS = 10;
 
 /** A stored mistake or bug. */
 export interface Subject {
@@ -18,6 +21,8 @@ export interface Subject {
   readonly id: string;
   /** The runs that may catch it, in the order in which to try them. */
   readonly runs: readonly { readonly test: TestInfo; readonly seed: string }[];
+  /** The properties that it may break. If a mistake lists none, it may break any. */
+  readonly breaks: readonly string[];
   readonly load: () => Promise<FaultyCode>;
 }
 
@@ -37,15 +42,20 @@ export function subjectsOf(labs: readonly LabInfo[], lab: LabInfo): Subject[] {
     lesson.mistakes.map((mistake): Subject => ({
       id: `${lesson.id}/${mistake.id}`,
       runs: runsFor(mistake, lesson.tests, DEFAULT_SEEDS),
+      breaks: mistake.breaks,
       load: async () => {
         const files = withMistake(lesson, mistake);
         return { loaded: await trials.load(files), files, changed: changedLines(lesson.after, files) };
       },
     })),
   );
+  const tests = everyTestOf(lab);
+  const isCaughtByGeneralTest = ({ caughtBy }: Bug): boolean =>
+    tests.some(({ id, general }) => id === caughtBy && general === true);
   const bugs = readCatalogue(lab).map(({ bug }): Subject => ({
     id: `bugs/${bug.id}`,
-    runs: runsFor(bug, everyTestOf(lab), BUG_SEEDS),
+    runs: runsFor(bug, tests, isCaughtByGeneralTest(bug) ? GENERAL_BUG_SEEDS : BUG_SEEDS),
+    breaks: bug.breaks,
     load: () => loadBug(references, lab, bug),
   }));
   return [...mistakes, ...bugs];
