@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
@@ -23,11 +23,32 @@ const GO_EXAMPLE = join(REPO_ROOT, 'tools/go/example');
 const hasGo = spawnSync('go', ['version']).status === 0;
 
 /** The installations share a cache, or each would compile Go's standard library again. */
+const GO_CACHE = { LOCKSTEP_CACHE: join(tmpdir(), 'cache-for-go') };
+
 async function expectGoToPass(project: string, lab = 'raft', test = 'A/initial-election'): Promise<void> {
   const args = ['test', lab, '--impl', GO_EXAMPLE, '--test', test, '--seeds', '1'];
-  const env = { LOCKSTEP_CACHE: join(tmpdir(), 'cache-for-go') };
-  const { output } = await run(project, join(project, 'node_modules/.bin/lockstep'), args, env);
+  const { output } = await run(project, join(project, 'node_modules/.bin/lockstep'), args, GO_CACHE);
   expect(output).toContain('1 of 1 test passed');
+}
+
+/** The example's Raft must fail if it grants every vote, and the report must point into its code. */
+async function expectGoFailureExplained(project: string): Promise<void> {
+  const raft = join(project, 'in-go/raft1/raft.go');
+  cpSync(GO_EXAMPLE, join(project, 'in-go'), { recursive: true });
+  writeFileSync(raft, readFileSync(raft, 'utf8').replace('r.votedFor < 0 ||', 'true ||'));
+  const args = ['test', 'raft', '--impl', 'in-go', '--test', 'A/two-candidates', '--seeds', '1', '--no-race'];
+  const { status, output } = await run(project, join(project, 'node_modules/.bin/lockstep'), args, GO_CACHE);
+  expect(status, output).toBe(1);
+  expect(output).toMatch(/voted for both[^]*raft1\/raft\.go:\d+/);
+}
+
+async function expectVitestToPass(project: string): Promise<void> {
+  await lockstep(project, 'new', 'raft');
+  const work = copyExample('raft/async-loops', join(project, 'work/raft'));
+  const args = ['--no-install', 'vitest', 'run', '-t', 'raft/A/re-election'];
+  const { status, output } = await run(work, 'npx', args, { LOCKSTEP_SEED: '1', NO_COLOR: '1' });
+  expect(status, output).toBe(0);
+  expect(output).toMatch(/Tests +1 passed/);
 }
 
 async function packedByNpm(): Promise<string> {
@@ -142,7 +163,7 @@ describe('the package, installed in an empty folder', () => {
     ['the git URL', () => Promise.resolve(`git+file://${REPO_ROOT}`)],
     ['the tarball of npm pack', packedByNpm],
   ])('works the same when installed from %s, including in scripts', async (_, source) => {
-    const project = await projectWith(await source());
+    const project = await projectWith(await source(), 'vitest@4.1.12');
     copyExample('raft/async-loops', join(project, 'mine'));
     const test = 'lockstep test raft --impl mine --part A --seeds 1 --json results.json';
     writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', scripts: { test } }));
@@ -152,7 +173,9 @@ describe('the package, installed in an empty folder', () => {
     const graded = await lockstep(project, 'grade', 'class', '--lab', 'raft', '--seeds', '1');
     expect(graded.output).toContain('100 of 100 points');
     await runSamples(project, ['rsm', 'host']);
+    await expectVitestToPass(project);
     if (hasGo) await expectGoToPass(project);
+    if (hasGo) await expectGoFailureExplained(project);
     expect(await run(project, 'npx', ['--no-install', 'lockstep-cli', '--version'])).toMatchObject({
       status: 0,
     });
