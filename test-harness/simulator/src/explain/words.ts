@@ -36,7 +36,7 @@ export const EXPLAIN = sentences('explain', {
   'woken late': 'The work that completed the example began only now, when {name} returned on {node}.',
   poll: 'The loop on {node} kept waking up, so it may only have been waiting for other code.',
   waiting: '{what}{notes}{place}.',
-  'waiting/similar': '; {count} such waits on {nodes, } took {time}',
+  'waiting/similar': "; {count} such waits on {nodes, } filled {time} of the test's wait",
   'waiting/rivals': '; goroutines at {lines, } woke at the same instant',
   'waiting/await': '{node} has been at this await ever since',
   'waiting/blocked': 'A goroutine on {node} has been waiting {what} ever since',

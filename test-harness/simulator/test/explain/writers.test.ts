@@ -111,6 +111,12 @@ describe('the origin', () => {
     expect(placesOf(notes, { values: { node: 'n1', key: 'k1' } })).toEqual([20]);
   });
 
+  test("of a value isn't repeated by the line that queues it for the disk", () => {
+    const notes = [change(2, 10, 'data["k"]', `"${A}"`), change(2, 30, 'batch["k"]', `"${A}"`)];
+    const at = { kind: 'wrote', node: 'n1', atMs: 2 } as Fact;
+    expect(placesOf(notes, { values: { value: A }, at })).toEqual([10]);
+  });
+
   test('of an entry is the first write of its command at that index', () => {
     const entry = '{term: 1, command: "lost#2f5a90e1"}';
     const notes = [
@@ -143,6 +149,14 @@ describe('the origin', () => {
     notes.push(change(100, 70, 'applied', '2'));
     const values = { node: 'n1', term: 2, before: 3 };
     expect(placesOf(notes, { id: 'term monotonicity/back', values })).toEqual([30, 50]);
+  });
+
+  test('of a term is followed by the exit at which a restart gave up, but by no other exit', () => {
+    const notes = [change(3, 30, 'currentTerm', '3'), condition('left', 100, [50])];
+    const report = { id: 'term monotonicity/led', values: { node: 'n1', term: 0, before: 3 } };
+    const boot = { kind: 'boot', node: 'n1', atMs: 99 } as Fact;
+    expect(placesOf(notes, { ...report, at: boot })).toEqual([30, 50]);
+    expect(placesOf(notes, report)).toEqual([30]);
   });
 
   test.each(['"n3"', '2'])('of the first of two votes is the line that set votedFor to %s', (name) => {
@@ -187,6 +201,15 @@ describe('a step that went wrong', () => {
     expect(placesOf(notes, { id: 'stale term', values, wrongMs: 5 })).toEqual([30, 50]);
   });
 
+  test('shows its first change too, since the later ones may only follow from it', () => {
+    const counted = [1, 5].map((atMs) => change(atMs, 10, 'votes', '2'));
+    expect(placesOf([...counted, change(5, 30, 'role', '"leader"')], { wrongMs: 5 })).toEqual([30, 10]);
+  });
+
+  test("doesn't show the return of a helper, after which it went on to change something", () => {
+    expect(placesOf([condition('left', 5), change(5, 30, 'votes', '2')], { wrongMs: 5 })).toEqual([30]);
+  });
+
   test('shows its rarest change, and no routine condition', () => {
     const routine = [1, 2, 3, 5].flatMap((atMs) => [change(atMs, 10, 'ticks', '2'), condition('left', atMs)]);
     expect(placesOf([change(5, 30, 'epoch', '2'), ...routine], { wrongMs: 5 })).toEqual([30]);
@@ -217,6 +240,11 @@ describe('a step in the evidence', () => {
     expect(placesOf([change(5, 10, 'term', '3')], { values: { term: 3 }, at })).toEqual([10]);
     expect(placesOf([change(5, 10, 'log.length', '0')], { at })).toEqual([10]);
     expect(placesOf([condition('left', 5)], { at })).toEqual([1]);
+  });
+
+  test('that saved shows the first change of the named value', () => {
+    const notes = [change(5, 10, 'term', '3'), change(5, 30, 'batch["term"]', '3')];
+    expect(placesOf(notes, { values: { term: 3 }, at: { ...at, kind: 'wrote' } as Fact })).toEqual([10]);
   });
 
   test("shows no other change, and nothing of another node's", () => {

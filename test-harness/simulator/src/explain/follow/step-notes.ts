@@ -31,20 +31,30 @@ export class StepNotes {
       this.#counts.set(pathOf(same[0]), new Set(same.map(({ atMs }) => atMs)).size);
   }
 
-  /** Returns a step's change of a named value, or else a rare condition or loss. Many steps have neither. */
+  /** Returns a step's first change of a named value, or else a rare exit or loss. Many steps have neither. */
   notable(step: Moment): CodeNote | undefined {
-    const isNotable = (note: CodeNote): boolean => this.#isRare(note) && (!isChange(note) || isLoss(note));
-    return this.#namedChange(step) ?? this.#rarestFirst(step).find(isNotable);
+    const isNotable = (note: CodeNote): boolean => this.#isRare(note) && (isExit(note) || isLoss(note));
+    return this.#during(step).find((note) => this.#isNamed(note)) ?? this.#rarestFirst(step).find(isNotable);
   }
 
-  /** Returns a change and a condition of a step that went wrong. If it changed nothing, any early exit says why. */
+  /**
+   * Returns what a step that went wrong did: its most telling change, its first change, and a rare condition. The
+   * first change tends to be the decision, and the later ones its consequences. If nothing changed, any exit says why.
+   */
   explaining(step: Moment, origin?: CodeNote): CodeNote[] {
     const notes = this.#rarestFirst(step);
+    const first = this.#during(step).find(isChange);
+    const named = notes.filter((note) => this.#isNamed(note));
     const overwrite = origin && this.overwriting(step, origin);
-    const change = overwrite ?? this.#namedChange(step) ?? notes.find(isChange);
+    const telling = overwrite ?? named.find((note) => note !== first) ?? named[0] ?? notes.find(isChange);
     const condition = notes.find((note) => !isChange(note) && this.#isRare(note));
-    const exit = change === undefined ? notes.find(({ kind }) => kind === 'left') : undefined;
-    return [change, condition ?? exit].filter((note) => note !== undefined);
+    const exit = first === undefined ? notes.find(isExit) : undefined;
+    return [telling, first, condition ?? exit].filter((note) => note !== undefined);
+  }
+
+  /** Returns the exit at which a step ended, unless steps often end there. */
+  rareExit(step: Moment): CodeNote | undefined {
+    return this.#rarestFirst(step).find((note) => isExit(note) && this.#isRare(note));
   }
 
   /** Returns the condition that decided a handler's reply. In a stall, it does that again and again. */
@@ -69,20 +79,22 @@ export class StepNotes {
     );
   }
 
-  /** Returns a step's change to or from a value that the report names. */
-  #namedChange(step: Moment): CodeNote | undefined {
-    return this.#rarestFirst(step).find(({ before, after }) => {
-      const tokens = tokensIn(after);
-      // Counters pass through all small numbers, so only a text counts as an old value.
-      const old = before?.startsWith('"') ? before : undefined;
-      const sharesToken = (value: string): boolean => tokens.some((token) => value.includes(token));
-      return this.#named.some((value) => value === old || value === after || sharesToken(value));
-    });
+  /** True for a change to or from a value that the report names. */
+  #isNamed({ before, after }: CodeNote): boolean {
+    const tokens = tokensIn(after);
+    // Counters pass through all small numbers, so only a text counts as an old value.
+    const old = before?.startsWith('"') ? before : undefined;
+    const sharesToken = (value: string): boolean => tokens.some((token) => value.includes(token));
+    return this.#named.some((value) => value === old || value === after || sharesToken(value));
   }
 
   /** Of equally rare notes the later comes first, because it's closer to the step's outcome. */
   #rarestFirst(step: Moment): CodeNote[] {
-    return this.#during(step)
+    const notes = this.#during(step);
+    // If the step went on to change something, only a helper had returned.
+    const lastChange = notes.findLastIndex(isChange);
+    return notes
+      .filter((note, i) => !isExit(note) || i > lastChange)
       .reverse()
       .sort((a, b) => this.#countOf(a) - this.#countOf(b));
   }
@@ -98,6 +110,10 @@ export class StepNotes {
 
 function isChange({ kind }: CodeNote): boolean {
   return kind === 'changed';
+}
+
+function isExit({ kind }: CodeNote): boolean {
+  return kind === 'left';
 }
 
 /** True if a change removes a value, or shortens a list. */

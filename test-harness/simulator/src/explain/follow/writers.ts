@@ -14,7 +14,7 @@ import { StepNotes, type Moment } from './step-notes.ts';
 const MAX_NOTES = 4;
 
 /** A row about one of these facts reports one act of a node. What else it did in that step is beside the point. */
-const ACTS: readonly unknown[] = ['sent', 'wrote', 'read', 'used', 'seen'];
+const ACTS: readonly unknown[] = ['sent', 'read', 'used', 'seen'];
 
 /** What the rest of a report says. */
 interface Story {
@@ -37,7 +37,8 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[]
   const origin = originIn(run, story, pastOf(run, notes, untilMs), sentences);
   const ofSteps = notesOfSteps(run, story, new StepNotes(notes, sentences), origin);
 
-  const oncePerLine = groupBy([origin, ...ofSteps].filter(isDefined), ({ stack }) => stack[0]);
+  const picked = [origin, ...ofSteps.filter((note) => !isCopyOf(origin, note))].filter(isDefined);
+  const oncePerLine = groupBy(picked, ({ stack }) => stack[0]);
   return oncePerLine.slice(0, MAX_NOTES).map(([note]) => ({ ...note, order: orderOf(note, notes) }));
 }
 
@@ -75,9 +76,16 @@ function notesOfSteps(
   if (kind === 'budget' || node === undefined) return besides();
 
   const failing = { node, atMs: endMs };
-  // If the value began elsewhere, the failing step only passed it on, unless it overwrote it.
-  const own = origin === undefined ? steps.explaining(failing) : [steps.overwriting(failing, origin)];
-  return [...own, ...besides(failing)];
+  if (origin === undefined) return [...steps.explaining(failing), ...besides(failing)];
+  // The value began elsewhere, so the failing step only passed it on, unless it overwrote it or failed to restore it.
+  const hasRestarted = named.some((step) => 'kind' in step && step.kind === 'boot' && step.node === node);
+  const exit = hasRestarted ? steps.rareExit(failing) : undefined;
+  return [steps.overwriting(failing, origin), exit, ...besides(failing)];
+}
+
+/** The step that made a value often goes on to queue it for the disk. That line has nothing to add. */
+function isCopyOf(origin: CodeNote | undefined, note: CodeNote | undefined): boolean {
+  return note?.after !== undefined && note.after === origin?.after && isSameStep(note, origin);
 }
 
 function isSameStep(one: Moment, other: Moment | undefined): boolean {

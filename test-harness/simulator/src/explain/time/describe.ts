@@ -8,7 +8,7 @@ import { leadOf, listNodes } from '../facts.ts';
 import { quoteBriefly } from '../values.ts';
 import { say } from '../words.ts';
 
-/** Similar waits, and the time that they took together. */
+/** Similar waits, and how much of the test's wait they fill together. One of them may have begun earlier. */
 export interface Share {
   readonly waits: readonly [Wait, ...Wait[]];
   readonly ms: number;
