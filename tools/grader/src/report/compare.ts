@@ -176,9 +176,13 @@ function testCause(
   before: TestResult | undefined,
   after: TestResult | undefined,
 ): string | undefined {
-  if (after === undefined) return before === undefined ? undefined : `${id} no longer counts`;
-  if (before === undefined)
-    return `${id} is new: ${formatPoints(after.points)} of ${formatPoints(after.possible)}`;
+  // A test without points can change a grade only by failing.
+  const matters = ({ possible, status }: TestResult): boolean => possible > 0 || status !== 'pass';
+  if (after === undefined) return before && matters(before) ? `${id} no longer counts` : undefined;
+  if (before === undefined) {
+    const points = `${formatPoints(after.points)} of ${formatPoints(after.possible)}`;
+    return matters(after) ? `${id} is new: ${points}` : undefined;
+  }
   if (isSame(before.points, after.points)) return undefined;
   if (isSame(before.points / before.possible, after.points / after.possible)) return RESCALED;
   const change = `${id}: ${formatPoints(before.points)} → ${formatPoints(after.points)}`;
