@@ -1,4 +1,4 @@
-import { discoverLabs } from '@lockstep/test-harness/runner';
+import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { once } from 'node:events';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -112,6 +112,13 @@ test('the groups of every lab have each of its graded tests exactly once', async
     const graded = lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id));
     expect(ids.filter((id) => !id.includes('/0/')).sort()).toEqual(graded.sort());
   }
+});
+
+test("a step has the tests that a course doesn't grade, as in lockstep test --step", async () => {
+  const [raft] = await discoverLabs('raft');
+  const lab = { ...raft, course: { ungraded: ['raft/B/late-request'] } } as LabInfo;
+  const steps = groupTests(quietIo().io, lab, undefined).flatMap(({ groups }) => groups);
+  expect(steps.find(({ name }) => name.startsWith('step 5a:'))?.tests).toContain('raft/B/late-request');
 });
 
 describe('lockstep new in a folder of 1.7.0', () => {

@@ -1,6 +1,5 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { OwnTests } from '../code/own-tests.ts';
-import { chooseTests } from '../labs/choose.ts';
 import { readSteps } from '../labs/handout-order.ts';
 import { said, type Io } from '../terminal/io.ts';
 
@@ -13,19 +12,19 @@ export interface Group {
 }
 
 /**
- * Lists the tests that `lockstep test` runs on a folder, and those of the lab's first steps. They're grouped by part,
- * and then by the handout's steps.
+ * Lists a lab's tests, grouped by part and then by the handout's steps. Like `--part` and `--step`, a group includes
+ * the tests that a course doesn't grade.
  */
 export function groupTests(io: Io, lab: LabInfo, own: OwnTests | undefined): Group[] {
   const parts = [lab.firstSteps, ...lab.parts, own?.part].filter((part) => part !== undefined);
-  const chosen = new Set(chooseTests({ ...lab, parts }, {}).map(({ id }) => id));
+  const inParts = new Set(parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
 
   // A step's name starts in English in every language, so that `-t "step 1:"` works for everyone.
   const steps = readSteps(lab, io.page?.tag).map(({ id, title, part, tests }) => ({
     part,
     name: `step ${id}: ${title}`,
     groups: [],
-    tests: tests.filter((test) => chosen.has(test)),
+    tests: tests.filter((test) => inParts.has(test)),
   }));
   const inSteps = new Set(steps.flatMap(({ tests }) => tests));
 
@@ -34,7 +33,7 @@ export function groupTests(io: Io, lab: LabInfo, own: OwnTests | undefined): Gro
     return {
       name: `Part ${part.id}: ${said(io, part.title)}`,
       groups: steps.filter((step) => step.part === part.id && hasTests(step)),
-      tests: ids.filter((id) => chosen.has(id) && !inSteps.has(id)),
+      tests: ids.filter((id) => !inSteps.has(id)),
     };
   });
   return groups.filter(hasTests);
