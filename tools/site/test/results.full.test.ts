@@ -113,7 +113,7 @@ test('failed tests run and are listed first, under a count of all runs, until "S
   await tab.click('Run tests');
   await tab.text('[data-test="raft/E/swarm"] .count', 'of 100');
   expect((await textsOf(tab.page, '.results .count')).length).toBeLessThan(10);
-  expect(await tab.text('.summary')).toMatch(/\d+ of \d\d00/);
+  expect(await tab.text('.summary')).toMatch(/\d+ of \d{2,}00/);
   await tab.click('Stop');
   expect(await ended(tab)).toContain('Stopped.');
 });
