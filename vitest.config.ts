@@ -40,7 +40,7 @@ const LONGEST = [
   'libs/guest-machine/test/',
   'labs/kv/test/suite',
   'tools/checks/test/solutions',
-  ...(full ? ['labs/shardkv/test/bugs'] : []),
+  ...(full ? ['tools/checks/test/reports.ci'] : []),
   'tools/editions/test/packages',
   'tools/editions/test/node-versions',
   'tools/nx-plugin/test/lab',
