@@ -24,6 +24,7 @@ function pairOf(labId: string, ids: readonly string[]): Subject {
   return {
     id: ids.join('+'),
     runs: lesson.tests.filter(({ id }) => id === mistake.caughtBy).map((one) => ({ test: one, seed: '1' })),
+    breaks: [],
     load: async () => ({ loaded: await new Trials(engine, labs, lab).load(files), files: {}, changed: [] }),
   };
 }

@@ -1,9 +1,10 @@
-import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
+import { discoverLabs } from '@lockstep/test-harness/runner';
 import { once } from 'node:events';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createVitest } from 'vitest/node';
+import { findLab } from '../src/labs/choose.ts';
 import { groupTests, type Group } from '../src/vitest/groups.ts';
 import { lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
 import { runVitest, startVitest } from './run-vitest.ts';
@@ -115,8 +116,9 @@ test('the groups of every lab have each of its graded tests exactly once', async
 });
 
 test("a step has the tests that a course doesn't grade, as in lockstep test --step", async () => {
-  const [raft] = await discoverLabs('raft');
-  const lab = { ...raft, course: { ungraded: ['raft/B/late-request'] } } as LabInfo;
+  const terms = { points: {}, otherSuites: {}, hiddenPoints: 0, summary: [], rules: [] };
+  const course = { ...terms, ungraded: ['raft/B/late-request'] };
+  const lab = { ...findLab(await discoverLabs('raft'), 'raft'), course };
   const steps = groupTests(quietIo().io, lab, undefined).flatMap(({ groups }) => groups);
   expect(steps.find(({ name }) => name.startsWith('step 5a:'))?.tests).toContain('raft/B/late-request');
 });

@@ -109,14 +109,12 @@ describe('two gradings of a class', () => {
   });
 
   test('name a new test without points only if it fails', () => {
-    const [passing, failing] = [2, 1].flatMap((passed) => row('ann', passed).labs[0]?.tests ?? []);
-    const added = [
-      { ...passing, id: 'toy/A/passes', points: 0, possible: 0 },
-      { ...failing, id: 'toy/A/fails', points: 0, possible: 0 },
-    ];
+    const added = [2, 1]
+      .flatMap((passed) => row('ann', passed).labs[0]?.tests ?? [])
+      .map((one) => ({ ...one, id: `toy/A/${one.status}`, points: 0, possible: 0 }));
     const before = row('ann', 2);
     const labs = before.labs.map((lab) => ({ ...lab, tests: [...lab.tests, ...added] }));
     const [change] = comparePoints(results(before), results({ ...before, points: 9, labs }));
-    expect(change?.causes).toEqual(['toy/A/fails is new: 0 of 0']);
+    expect(change?.causes).toEqual(['toy/A/fail is new: 0 of 0']);
   });
 });

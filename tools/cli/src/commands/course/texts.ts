@@ -78,7 +78,8 @@ ${rows.join('\n')}
 what broke, when and on which server, and prints a command that replays the exact run.
 
 To [run the same tests in your editor](docs/vitest.md), install vitest with \`npm install --no-save vitest@4\`. You can
-then also run \`npx vitest\` in \`work/${id}\`. A plain \`npm install\` removes vitest, so install it again after an update.
+then also run \`npx vitest\` in \`work/${id}\`. A plain \`npm install\` removes vitest,
+so install it again after an update.
 
 \`npx lockstep site\` opens the labs in a browser, with each system's five-minute lesson and its playground.
 
