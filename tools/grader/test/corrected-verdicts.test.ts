@@ -23,7 +23,6 @@ test.each([
   ['primary-backup/D/worlds', 'single-machine equivalence', 'no packet twice'],
   ['primary-backup/D/disk-worlds', 'one disk', 'no packet lost'],
   ['kv/C/worlds', 'progress', 'linearizability'],
-  ['paxos/E/scale-worlds', 'bytes to catch up', 'agreement'],
 ])('a stored failure of %s from 1.2.0 is repeated if it broke "%s", but not "%s"', (id, wrong, right) => {
   const isRepeated = (property: string, release: number): boolean => {
     const verdict = { status: 'fail', kind: 'safety', property, message: '', atMs: 0 } as const;
@@ -51,7 +50,7 @@ test.each([
   ['zab/search/worlds', 'calls for each of many commands', true],
   ['raft/E/busy-costs', 'calls for each of many commands', false],
   ['paxos/E/worlds', 'bytes to catch up', true],
-  ['paxos/E/scale-worlds', 'bytes to catch up', false],
+  ['zab/E/scale-worlds', 'bytes to catch up', false],
   ['primary-backup/C/scale-worlds', 'availability', true],
   ['primary-backup/D/transition-worlds', 'availability', false],
   ['mapreduce/C/jobs', 'job completion', true],
@@ -67,6 +66,20 @@ test.each([
     isRepeated,
     false,
   ]);
+});
+
+test("a stored failure of Paxos's scale-worlds up to 1.7.0 is repeated if catching up cost too much", () => {
+  const isRepeated = (property: string, release: number): boolean => {
+    const verdict = { status: 'fail', kind: 'budget', property, message: '', atMs: 0 } as const;
+    return isCorrected({ ...makeRow('paxos/E/scale-worlds', '1', 'pass'), verdict }, {} as Job, release);
+  };
+  const releases = [7, 12, 13];
+  expect(releases.map((release) => isRepeated('disk writes to catch up', release))).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect(isRepeated('agreement', 7)).toBe(false);
 });
 
 test("a stored failure of shardkv from 1.4.0 is repeated only on a student's own Raft", () => {

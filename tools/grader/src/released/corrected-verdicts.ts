@@ -170,9 +170,9 @@ const CORRECTIONS: readonly Correction[] = [
     until: 7,
     affects: violations(/^dynamo\//, 'bytes sent to make ten keys equal', 'bytes sent by equal copies'),
   },
-  // These releases didn't allow for commands that a new leader proposes again.
+  // These releases didn't allow for all commands that a new leader proposes again.
   {
-    until: 7,
+    until: 12,
     affects: violations(/^paxos\/\w+\/scale-worlds/, ...CATCHING_UP),
   },
   // These releases accused a backup that crashed while it took over.

@@ -96,6 +96,12 @@ function busyLinks(base: NetworkModel): NetworkModel {
   return compose(base, uniformDelay(LINK_MS / 2, LINK_MS), limitedBandwidth(BYTES_PER_MS));
 }
 
+/** The many commands of a round, and the bytes that an absent server misses with them. */
+interface Backlog {
+  readonly commands: number;
+  readonly bytes: number;
+}
+
 class SizeSteps {
   readonly #cluster: Cluster;
   readonly #snapshots: boolean;
@@ -121,13 +127,14 @@ class SizeSteps {
     const first = await this.#commit('together');
     const { majority, minority } = split(cluster, first.node, round.place);
     cluster.crash(...minority);
-    if (round.returns === 'as voters') return this.#returnAsVoters(first.node, majority, minority, round);
+    if (round.returns === 'as voters') return this.#returnAsVoters(first, majority, minority, round);
     const slow = majority[round.place % majority.length] ?? first.node;
     if (round.stalls) await onServer(cluster, slow, 'stall', ({ service }) => service.slowDown(STALL_MS, 1));
-    const bytes = await this.#startBacklog(first.node, round);
+    const started = await this.#startBacklog(first.node, round);
     const last = await this.#commit('missed', majority);
+    this.#noteAbandoned(first, started, last);
     if (minority.length === 0) return;
-    if (round.returns === 'quietly') await this.#returnQuietly(minority, first, last, bytes);
+    if (round.returns === 'quietly') await this.#returnQuietly(minority, first, last, started.bytes);
     else if (round.returns === 'under load') await this.#returnUnderLoad(minority, last, round);
     else await this.#returnAsCandidates(majority, minority);
     recover(cluster);
@@ -219,8 +226,7 @@ class SizeSteps {
     for (const node of rest) cluster.network.block(leader, node);
   }
 
-  /** Returns the bytes that an absent server has missed. */
-  async #startBacklog(leader: NodeId, { backlog, bytes, isSnapshotLate }: SizePlan): Promise<number> {
+  async #startBacklog(leader: NodeId, { backlog, bytes, isSnapshotLate }: SizePlan): Promise<Backlog> {
     const cluster = this.#cluster;
     this.#items += Math.ceil((2 * bytes) / PIECE_BYTES);
     if (!this.#snapshots) {
@@ -229,10 +235,17 @@ class SizeSteps {
       await cluster.start(leader, carrying(bytes));
       await cluster.sleep(ITEM_MS);
     } else if (isSnapshotLate) await cluster.start(leader, snapshottingLate(bytes));
-    const started = await this.#startMany(leader, backlog, ONE_OF_MANY);
-    if (!this.#snapshots) return 1.5 * bytes + COMMAND_BYTES * started;
+    const commands = await this.#startMany(leader, backlog, ONE_OF_MANY);
+    if (!this.#snapshots) return { commands, bytes: 1.5 * bytes + COMMAND_BYTES * commands };
     await cluster.start(leader, isSnapshotLate ? RELEASES_SNAPSHOT : snapshotting(bytes));
-    return bytes + COMMAND_BYTES * this.#items;
+    return { commands, bytes: bytes + COMMAND_BYTES * this.#items };
+  }
+
+  /** A leader may be replaced before it has sent its whole backlog. The log then grew by less than that backlog. */
+  #noteAbandoned(before: Start, { commands, bytes }: Backlog, after: Start): void {
+    if (after.index - before.index >= commands) return;
+    this.#abandoned.commands += commands;
+    this.#abandoned.bytes += bytes;
   }
 
   /** Starts up to `count` commands in growing bursts, and returns how many it started. */
@@ -311,7 +324,7 @@ class SizeSteps {
 
   /** The followers' services stall during the backlog, and until the leader has been replaced. */
   async #returnAsVoters(
-    leader: NodeId,
+    first: Start,
     majority: NodeId[],
     minority: NodeId[],
     round: SizePlan,
@@ -319,11 +332,11 @@ class SizeSteps {
     const cluster = this.#cluster;
     for (const node of majority.slice(1))
       await onServer(cluster, node, 'stall', ({ service }) => service.stall());
-    await this.#startBacklog(leader, round);
+    const started = await this.#startBacklog(first.node, round);
     await pass(cluster, STALL_MS / 2);
     cluster.restart(...minority);
-    await electWhileBehind(cluster, leader, this.#withinMs + AGREE_MS);
-    await this.#commit('caught up', cluster.connected);
+    await electWhileBehind(cluster, first.node, this.#withinMs + AGREE_MS);
+    this.#noteAbandoned(first, started, await this.#commit('caught up', cluster.connected));
     recover(cluster);
   }
 
