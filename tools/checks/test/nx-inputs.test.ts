@@ -115,7 +115,7 @@ test.each([
   ['labs/raft/test/reports.tsv', 'labs/raft'],
   ['tools/cli/test/course.test.ts', 'tools/cli'],
   ['tools/site/test/playground.test.ts', 'tools/site'],
-])("a change of %s reruns its package's tests, and no others but those that read everything", (path, own) => {
+])('editing %s reruns only its own package and the packages that read everything', (path, own) => {
   const tests = changed(path).filter((target) => target.endsWith(':test'));
   expect(tests).toEqual([own, ...TAKE_ALL].map((folder) => `${folder}:test`).toSorted());
 });

@@ -44,9 +44,8 @@ export class StepNotes {
   explaining(step: Moment, origin?: CodeNote): CodeNote[] {
     const notes = this.#rarestFirst(step);
     const first = this.#during(step).find(isChange);
-    const named = notes.filter((note) => this.#isNamed(note));
     const overwrite = origin && this.overwriting(step, origin);
-    const telling = overwrite ?? named.find((note) => note !== first) ?? named[0] ?? notes.find(isChange);
+    const telling = overwrite ?? this.#namedChange(notes, first) ?? notes.find(isChange);
     const condition = notes.find((note) => !isChange(note) && this.#isRare(note));
     const exit = first === undefined ? notes.find(isExit) : undefined;
     return [telling, first, condition ?? exit].filter((note) => note !== undefined);
@@ -77,6 +76,12 @@ export class StepNotes {
     return this.#notes.filter(
       ({ node, atMs }) => node === step.node && (atMs === step.atMs || atMs === begunMs),
     );
+  }
+
+  /** Returns a change of a named value. The step's first change is shown anyway, so any other is preferred. */
+  #namedChange(notes: readonly CodeNote[], first: CodeNote | undefined): CodeNote | undefined {
+    const named = notes.filter((note) => this.#isNamed(note));
+    return named.find((note) => note !== first) ?? named[0];
   }
 
   /** True for a change to or from a value that the report names. */

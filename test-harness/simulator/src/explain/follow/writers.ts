@@ -85,7 +85,8 @@ function notesOfSteps(
 
 /** The step that made a value often goes on to queue it for the disk. That line has nothing to add. */
 function isCopyOf(origin: CodeNote | undefined, note: CodeNote | undefined): boolean {
-  return note?.after !== undefined && note.after === origin?.after && isSameStep(note, origin);
+  if (origin?.after === undefined || note === undefined) return false;
+  return note.after === origin.after && isSameStep(note, origin);
 }
 
 function isSameStep(one: Moment, other: Moment | undefined): boolean {
