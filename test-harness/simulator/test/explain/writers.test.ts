@@ -117,6 +117,11 @@ describe('the origin', () => {
     expect(placesOf(notes, { values: { value: A }, at })).toEqual([10]);
   });
 
+  test("of a value isn't repeated by another line of the wrong step that wrote the same", () => {
+    const notes = [change(2, 30, 'pending', `"${A}"`), change(2, 10, 'data["k"]', `"${A}"`)];
+    expect(placesOf(notes, { values: { value: A, key: 'k' }, wrongMs: 2 })).toEqual([10]);
+  });
+
   test('of an entry is the first write of its command at that index', () => {
     const entry = '{term: 1, command: "lost#2f5a90e1"}';
     const notes = [
