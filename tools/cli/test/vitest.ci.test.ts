@@ -134,6 +134,8 @@ export default { resolve: { alias: { '@lockstep/api': api } } };
   test('adds the graded tests, keeps the code, and says how to install vitest', async () => {
     const cwd = makeFolder({ 'raft.ts': '// mine', 'vitest.config.mjs': settings.replaceAll('\n', '\r\n') });
     const { out } = await lockstep(['new', 'raft', '.'], { cwd });
+    expect(out).toContain('Updated for this version of Lockstep: vitest.config.mjs\n');
+    expect(out).not.toMatch(/Added.*vitest\.config/);
     expect(out).toContain('npm install --save-dev vitest');
     expect(readFileSync(join(cwd, 'vitest.config.mjs'), 'utf8')).toContain("labTests('raft')");
     expect(readFileSync(join(cwd, 'raft.ts'), 'utf8')).toBe('// mine');

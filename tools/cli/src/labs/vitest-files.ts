@@ -4,7 +4,7 @@
  */
 import { API_FOLDER, type Files } from '@lockstep/site/formats';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -55,9 +55,9 @@ export default {
   return { [SETTINGS_FILE]: settings, [LAB_TEST_FILE]: LAB_TEST };
 }
 
-/** Deletes the settings that an earlier release wrote, unless the user has changed them. */
-export function removeOutdatedSettings(folder: string): void {
-  if (settingsIn(folder) === OUTDATED_SETTINGS) rmSync(join(folder, SETTINGS_FILE));
+/** True if a file in the folder holds the settings that an earlier release wrote, unchanged by the user. */
+export function isOutdatedSettings(folder: string, path: string): boolean {
+  return path === SETTINGS_FILE && settingsIn(folder) === OUTDATED_SETTINGS;
 }
 
 /** Says how to run a work folder's tests with vitest, and what is missing for that. */

@@ -11,7 +11,7 @@ import { withComments } from '../../labs/comments.ts';
 import { findStop } from '../../labs/documents.ts';
 import { readSteps, showStep } from '../../labs/handout-order.ts';
 import { editedStarter, starterFiles } from '../../labs/starter.ts';
-import { removeOutdatedSettings, showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
+import { isOutdatedSettings, showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
 import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io, type Speech } from '../../terminal/io.ts';
@@ -96,11 +96,11 @@ function refuseFile(target: string): void {
 export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}`): Promise<number> {
   const lab = findLab(await usableLabs(), labId);
   const target = resolve(folder);
-  const { added, kept } = addFiles(target, {
+  const written = addFiles(target, {
     'hidden.ts': asHiddenTest(sampleFor(io, lab)),
     'tsconfig.json': suiteSettings(lab, target, REPO_ROOT),
   });
-  showWritten(io, target, { added, kept });
+  showWritten(io, target, written);
   io.out(said(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
   const file = shellWord(join(shortPath(target), 'hidden.ts'));
   const work = resolve(begunWork(lab));
@@ -119,7 +119,6 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
       `${shortPath(target)} has no ${lab.entry}. Create it first: ${nextCommand(io, `new ${lab.id} ${shown}`)}`,
     );
   const sample = 'tests/first.lockstep.ts';
-  removeOutdatedSettings(target);
   const written = addFiles(target, {
     [sample]: sampleFor(io, lab),
     'tests/tsconfig.json': suiteSettings(lab, join(target, 'tests'), REPO_ROOT),
@@ -146,9 +145,11 @@ function workRoot(): string {
   return IS_CHECKOUT && isInside(REPO_ROOT, process.cwd()) ? REPO_ROOT : '.';
 }
 
-/** The files that were added to a folder, and those that already existed. */
+/** What happened to each file that a folder needs. */
 export interface Written {
   readonly added: readonly string[];
+  /** Files that an earlier release wrote, and that the user hadn't edited. */
+  readonly updated: readonly string[];
   readonly kept: readonly string[];
 }
 
@@ -159,33 +160,37 @@ export function writeWork(
   lab: LabInfo,
   code: Files = starterFiles(io, lab),
 ): Written {
-  removeOutdatedSettings(target);
   const written = addFiles(target, { ...withSettings(code), ...vitestFiles(lab, target) });
   refreshTypes(io, target);
   return written;
 }
 
-/** Writes the files that don't exist yet. */
+/** Writes the files that are missing or outdated. */
 function addFiles(target: string, files: Files): Written {
   const added: string[] = [];
+  const updated: string[] = [];
   const kept: string[] = [];
   try {
     for (const [path, text] of Object.entries(files)) {
       const file = join(target, path);
       const isThere = existsSync(file);
-      (isThere ? kept : added).push(path);
-      if (isThere) continue;
+      if (isThere && !isOutdatedSettings(target, path)) {
+        kept.push(path);
+        continue;
+      }
+      (isThere ? updated : added).push(path);
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, text);
     }
   } catch (error) {
     throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
   }
-  return { added, kept };
+  return { added, updated, kept };
 }
 
-function showWritten(io: Io, target: string, { added, kept }: Written): void {
+function showWritten(io: Io, target: string, { added, updated, kept }: Written): void {
   if (added.length > 0) io.out(said(io, `Added to ${shortPath(target)}: ${added.join(', ')}`));
+  if (updated.length > 0) io.out(said(io, `Updated for this version of Lockstep: ${updated.join(', ')}`));
   if (kept.length > 0) io.out(said(io, `Kept existing files: ${kept.join(', ')}`));
   io.out('');
 }
