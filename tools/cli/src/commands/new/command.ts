@@ -11,7 +11,7 @@ interface NewOptions {
 export function addNew(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('new')
-    .description("Create a folder with a lab's starter code. Existing files are never overwritten.")
+    .description("Create a folder with a lab's starter code. It never overwrites your work.")
     .argument('<lab>', 'the lab, e.g. raft')
     .argument('[folder]', 'the folder to create (default: work/<lab>)')
     .addOption(
