@@ -115,6 +115,6 @@ describe('two gradings of a class', () => {
     const before = row('ann', 2);
     const labs = before.labs.map((lab) => ({ ...lab, tests: [...lab.tests, ...added] }));
     const [change] = comparePoints(results(before), results({ ...before, points: 9, labs }));
-    expect(change?.causes).toEqual(['toy/A/fail is new: 0 of 0']);
+    expect(change?.causes).toEqual(["toy/A/fail is new, and didn't pass"]);
   });
 });

@@ -180,8 +180,9 @@ function testCause(
   const matters = ({ possible, status }: TestResult): boolean => possible > 0 || status !== 'pass';
   if (after === undefined) return before && matters(before) ? `${id} no longer counts` : undefined;
   if (before === undefined) {
-    const points = `${formatPoints(after.points)} of ${formatPoints(after.possible)}`;
-    return matters(after) ? `${id} is new: ${points}` : undefined;
+    if (!matters(after)) return undefined;
+    if (after.possible === 0) return `${id} is new, and didn't pass`;
+    return `${id} is new: ${formatPoints(after.points)} of ${formatPoints(after.possible)}`;
   }
   if (isSame(before.points, after.points)) return undefined;
   if (isSame(before.points / before.possible, after.points / after.possible)) return RESCALED;
