@@ -13,7 +13,7 @@ test('a program that compiled against a release still compiles, apart from the l
   const found = [...breaksOf(releases, { paths: importPaths(), files: {} })];
   const lines = found.flatMap(([version, breaks]) => breaks.map((one) => `${version} ${one}`));
   expect([...releases.keys()]).toEqual(
-    expect.arrayContaining(['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0']),
+    expect.arrayContaining(['1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0', '1.8.0']),
   );
   expect(listed.length, 'known-breaks.txt gets no new line').toBeLessThanOrEqual(92);
   const advice = 'Restore the old type. Make a new member #private, or add a function instead.';

@@ -15,6 +15,7 @@ import RELEASE_1_4_0 from '../../runs/src/released/release-1.4.0.json';
 import RELEASE_1_5_0 from '../../runs/src/released/release-1.5.0.json';
 import RELEASE_1_6_0 from '../../runs/src/released/release-1.6.0.json';
 import RELEASE_1_7_0 from '../../runs/src/released/release-1.7.0.json';
+import RELEASE_1_8_0 from '../../runs/src/released/release-1.8.0.json';
 import { makeLab, makeTest, rowOf, ScriptedEngine, TOY, ToyClass } from './helpers.ts';
 
 const GENERAL = 'raft/E/worlds';
@@ -163,6 +164,7 @@ test.each([
   ...Object.entries(RELEASE_1_5_0).map(([id, lab]) => ({ release: 10, id, ...lab })),
   ...Object.entries(RELEASE_1_6_0).map(([id, lab]) => ({ release: 11, id, ...lab })),
   ...Object.entries(RELEASE_1_7_0).map(([id, lab]) => ({ release: 12, id, ...lab })),
+  ...Object.entries(RELEASE_1_8_0).map(([id, lab]) => ({ release: 13, id, ...lab })),
 ])(
   'a class of release $release keeps each test of $id with its points',
   async ({ release, id, tests, scoring }) => {

@@ -7,6 +7,7 @@ import RELEASE_AD442E77 from './release-1.4.0.json';
 import RELEASE_36863EB7 from './release-1.5.0.json';
 import RELEASE_F9BF7F42 from './release-1.6.0.json';
 import RELEASE_DC8A5375 from './release-1.7.0.json';
+import RELEASE_758FE48D from './release-1.8.0.json';
 import TESTS_6D09C285 from './tests-6d09c285.json';
 
 /*
@@ -51,6 +52,7 @@ const RECORDS: readonly Readonly<Record<string, LabRecord>>[] = [
   RELEASE_36863EB7,
   RELEASE_F9BF7F42,
   RELEASE_DC8A5375,
+  RELEASE_758FE48D,
 ];
 
 /** All released versions, oldest first. */
