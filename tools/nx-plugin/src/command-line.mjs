@@ -86,7 +86,7 @@ async function parseWith(command, words) {
   let argv = { _: [] };
   // After the handler, yargs moves the words behind `--` to the others.
   const handler = (/** @type {typeof argv} */ given) => void (argv = { ...given, _: [...given._] });
-  await load('yargs/yargs')()
+  await load('yargs')()
     .command({ ...command, handler })
     .exitProcess(false)
     .parseAsync(words);
