@@ -1,5 +1,5 @@
-import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
@@ -9,6 +9,7 @@ import {
   type TestProjectInlineConfiguration,
 } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { prepareEnvironment } from './test-harness/test/environment.ts';
 
 /**
  * Each package with a test folder is one project, under its Nx name. So `vitest run --project raft` and `nx test
@@ -187,26 +188,12 @@ function sourcesIn(folder: string): string[] {
     .map((path) => join(folder, path));
 }
 
-/**
- * Creates the parent of all temporary folders. It's deleted on exit, so tests needn't clean up. This file is loaded
- * once per project, and all projects share the folder.
- */
-function makeTemporary(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-tests-'));
-  // Sandboxed children run as another user, and load programs from this folder.
-  chmodSync(folder, 0o711);
-  process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));
-  return folder;
-}
-
-const temporary = (process.env['LOCKSTEP_TESTS_FOLDER'] ??= makeTemporary());
-
 export default defineConfig(({ mode }) => ({
   root,
   plugins: [labSuites()],
   test: {
     watch: false,
-    env: { TMPDIR: temporary },
+    env: prepareEnvironment(),
     pool: 'forks',
     // A process per file would cost more than many files take. A test that mocks a module imports it again.
     isolate: false,

@@ -1,5 +1,5 @@
 import { transform } from 'esbuild';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import os, { tmpdir } from 'node:os';
@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { vi } from 'vitest';
 import { shareChildren } from '../../../test-harness/runner/src/process/child-keeper.ts';
+import { userVariables } from '../../../test-harness/test/user-variables.ts';
 import { run } from '../src/run.ts';
 import { processIo, type Io } from '../src/terminal/io.ts';
 
@@ -25,7 +26,7 @@ export interface Outcome {
 /** How a command is run. */
 export interface RunOptions {
   readonly cwd: string;
-  /** The command's environment variables, in addition to PATH, HOME and CI. */
+  /** The command's environment variables, in addition to CI and {@link userVariables}. */
   readonly env?: Readonly<Record<string, string>>;
   /** Called whenever there is new output, with all output so far and a function that presses Ctrl-C. */
   readonly onOutput?: (text: string, interrupt: () => void) => void;
@@ -94,8 +95,7 @@ export function lockstepProcess(args: readonly string[], options: RunOptions): P
 }
 
 function variablesFor({ env }: RunOptions): Record<string, string> {
-  const { PATH = '', HOME = '' } = process.env;
-  return { PATH, HOME, CI: '1', ...env };
+  return { ...userVariables(), CI: '1', ...env };
 }
 
 /** The output of a command so far. */
@@ -109,6 +109,17 @@ class Written {
   constructor({ onOutput }: RunOptions, interrupt: () => void) {
     this.#tell = () => onOutput?.(this.out + this.err, interrupt);
   }
+}
+
+/** Returns the arguments of each command of Lockstep that a text suggests. A real shell splits them. */
+export function commandsIn(text: string): string[][] {
+  const found = text.matchAll(/(?:lockstep\.mjs'?|npx lockstep) (.*?)(?:"\.)?$/gm);
+  const lines = new Set(Array.from(found, ([, line]) => line));
+  return [...lines].map((line) =>
+    execFileSync('sh', ['-c', `printf '%s\\n' ${line}`], { encoding: 'utf8' })
+      .trimEnd()
+      .split('\n'),
+  );
 }
 
 /** Creates a temporary folder with these files. */

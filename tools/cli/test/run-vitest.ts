@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { userVariables } from '../../../test-harness/test/user-variables.ts';
 import { makeFolder, ROOT } from './run-cli.ts';
 
 interface Result {
@@ -13,10 +14,9 @@ interface Result {
 
 /** Starts vitest as a student would, without the variables of the vitest that runs this test. */
 export function startVitest(cwd: string, args: readonly string[], env = {}) {
-  const { PATH, HOME, TMPDIR } = process.env;
   const child = spawn(process.execPath, [join(ROOT, 'node_modules/vitest/vitest.mjs'), ...args], {
     cwd,
-    env: { PATH, HOME, TMPDIR, NO_COLOR: '1', ...env },
+    env: { ...userVariables(), NO_COLOR: '1', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';

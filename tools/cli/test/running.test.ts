@@ -251,7 +251,7 @@ describe('a test that fails', () => {
   test('keeps its rows within 80 columns', () => {
     const rows = outcome.out
       // Outside the checkout, commands and handouts have its path.
-      .replace(/node \S+lockstep\.mjs/g, 'npx lockstep')
+      .replace(/node .+lockstep\.mjs'?/g, 'npx lockstep')
       .replaceAll(ROOT, '')
       .split('\n')
       .filter((line) => !line.includes('.lockstep/failures') && !line.includes('FILE'));

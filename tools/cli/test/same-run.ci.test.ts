@@ -2,22 +2,19 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { idleRaft, lockstep, makeFolder, ROOT, unluckyRaft, writeFiles, type Outcome } from './run-cli.ts';
+import {
+  commandsIn,
+  idleRaft,
+  lockstep,
+  makeFolder,
+  ROOT,
+  unluckyRaft,
+  writeFiles,
+  type Outcome,
+} from './run-cli.ts';
 
 const EXAMPLES = join(ROOT, 'examples/submissions');
 const OWN = "Ann's $work";
-
-/** Lets a real shell split each command in a text. */
-function commandsIn(text: string): string[][] {
-  const lines = [...text.matchAll(/(?:lockstep\.mjs'?|npx lockstep) (.*?)(?:"\.)?$/gm)].map(
-    ([, line]) => line,
-  );
-  return [...new Set(lines)].map((line) =>
-    execFileSync('sh', ['-c', `printf '%s\\n' ${line}`], { encoding: 'utf8' })
-      .trimEnd()
-      .split('\n'),
-  );
-}
 
 /** Pastes each command of a report on broken code. Each must show a failure, or the help for a step. */
 async function pasteAll({ out }: Outcome, cwd: string): Promise<void> {

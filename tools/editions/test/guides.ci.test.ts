@@ -17,6 +17,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { userVariables } from '../../../test-harness/test/user-variables.ts';
 import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
 
 const CORES = Number(process.env['LOCKSTEP_CORES'] ?? 8);
@@ -111,10 +112,9 @@ async function run(desk: string, command: string, { says, more = '', folder = ''
     )
     .match(/[^\s"]+/g);
   const launcher = join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs');
-  const { PATH, HOME, TMPDIR } = process.env;
   const child = spawn(process.execPath, ['-r', join(desk, '../machine.cjs'), launcher, ...(args ?? [])], {
     cwd: join(desk, folder),
-    env: { PATH, HOME, TMPDIR, CI: '1', LOCKSTEP_CACHE: join(desk, '../cache') },
+    env: { ...userVariables(), CI: '1', LOCKSTEP_CACHE: join(desk, '../cache') },
   });
   let output = '';
   for (const stream of [child.stdout, child.stderr])

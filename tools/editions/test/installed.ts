@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
+import { userVariables } from '../../../test-harness/test/user-variables.ts';
 import { packLockstep } from '../src/index.ts';
 
 /** An empty folder outside of the checkout. */
@@ -43,12 +44,10 @@ export interface Ended {
 
 /** Runs a program until it exits. Environment variables that point to the checkout are removed. */
 export function run(cwd: string, command: string, args: readonly string[], env = {}): Promise<Ended> {
-  // A mirror of the registry may have its own certificate authority.
-  const { PATH, HOME, NODE_EXTRA_CA_CERTS } = process.env;
   const child = spawn(command, args, {
     cwd,
     // npm's warnings and notices depend on its version and the user's settings.
-    env: { PATH, HOME, NODE_EXTRA_CA_CERTS, npm_config_loglevel: 'error', ...env },
+    env: { ...userVariables(), npm_config_loglevel: 'error', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { translate } from '../../../cli/src/language/translate.ts';
 import { withComments } from '../../../cli/src/labs/comments.ts';
-import { lockstep, makeFolder, ROOT } from '../../../cli/test/run-cli.ts';
+import { commandsIn, lockstep, makeFolder, ROOT } from '../../../cli/test/run-cli.ts';
 
 /** The first section of a lab's handout. */
 function firstSteps(lab: string, page = 'README.md'): string {
@@ -43,6 +43,11 @@ function follow(lab: string, starter: string, steps = firstSteps(lab), samples =
   return code;
 }
 
+/** The arguments of the command in the first line that matches. */
+function suggestedAt(line: RegExp, output: string): string[] {
+  return commandsIn(line.exec(output)?.[0] ?? '')[0] ?? [];
+}
+
 /** The voting code, which the handout leaves to the reader. */
 function vote(code: string): string {
   return code
@@ -75,22 +80,22 @@ function vote(code: string): string {
 test('the first steps of the Raft handout make the first two tests pass', async () => {
   const cwd = makeFolder();
   const made = await lockstep(['new', 'raft', 'work'], { cwd });
-  const [, next = ''] = /lockstep\.mjs (test .*) --watch/.exec(made.out) ?? [];
-  const untouched = await lockstep([...next.split(' '), '--seeds', '1'], { cwd, env: { COLUMNS: '80' } });
+  const next = suggestedAt(/.* test .*(?= --watch)/, made.out);
+  const untouched = await lockstep([...next, '--seeds', '1'], { cwd, env: { COLUMNS: '80' } });
   expect(untouched.out).toContain('not implemented: Raft part A: status()');
   expect(untouched.out).not.toContain('…');
   expect(untouched.err).not.toContain('type error');
   expect(untouched.status).toBe(1);
   const [code, types] = [join(cwd, 'work/raft.ts'), join(cwd, 'work/rpc.ts')];
   writeFileSync(code, follow('raft', readFileSync(code, 'utf8')));
-  const first = await lockstep(next.split(' '), { cwd });
+  const first = await lockstep(next, { cwd });
   expect(first.err).not.toContain('type error');
   const seen = first.out.split('\n').map(squeezed);
   expect(seen).toEqual(expect.arrayContaining(shownBy('raft')));
-  const [, onward = ''] = /Next: .*lockstep\.mjs (test .*)/.exec(first.out) ?? [];
-  const unfinished = await lockstep(onward.split(' '), { cwd });
-  const [, again = ''] = /lockstep\.mjs (replay .*three-servers-1\.json)$/m.exec(unfinished.out) ?? [];
-  expect(await lockstep(again.split(' '), { cwd })).toMatchObject({
+  const onward = suggestedAt(/Next: .* test .*/, first.out);
+  const unfinished = await lockstep(onward, { cwd });
+  const again = suggestedAt(/.* replay .*three-servers-1\.json$/m, unfinished.out);
+  expect(await lockstep(again, { cwd })).toMatchObject({
     status: 1,
     out: expect.stringContaining('the same as when it was recorded'),
   });
