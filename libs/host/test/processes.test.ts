@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startChild } from '../src/index.ts';
@@ -63,8 +62,7 @@ describe('a child process', () => {
     expect((await child.ended).output).toMatch(/Cannot find module/);
   });
 
-  // oxlint-disable-next-line no-restricted-properties -- it looks a process up in /proc, which is Linux's alone
-  it.skipIf(!existsSync('/proc/self'))('exits when its parent is killed', async () => {
+  it('exits when its parent is killed', async () => {
     // The parent is a separate process here. It starts the child, prints its pid, and is killed.
     const source = `
       const { fork } = require('node:child_process');

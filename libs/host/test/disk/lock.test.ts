@@ -84,23 +84,20 @@ describe('a directory lock', () => {
     }
   });
 
-  // oxlint-disable-next-line no-restricted-properties -- not every system has the kernel's lock that Linux has
-  it.runIf(process.platform === 'linux')(
-    'of a process in another container holds until that process exits',
-    async () => {
-      // The pid in such a lock file is meaningless here: it belongs to another process, or to none.
-      leaveLock(7, { pid: 2 ** 30, startedAt: '', token: 't' });
-      const other = spawn('flock', [directory, 'cat'], { stdio: ['pipe', 'pipe', 'inherit'] });
-      other.stdin.write('locked');
-      await new Promise((resolve) => other.stdout.once('data', resolve));
-      await expect(lockDirectory(directory)).rejects.toThrow('in use by a process in another container');
-      other.stdin.end();
-      await new Promise((resolve) => other.on('exit', resolve));
-      const lock = await lockDirectory(directory);
-      await expect(lockDirectory(directory)).rejects.toThrow(`process ${process.pid}`);
-      await lock.release();
-    },
-  );
+  it('of a process in another container holds until that process exits', async ({ skip }) => {
+    skip(process.platform !== 'linux', 'Only Linux has the program flock');
+    // The pid in such a lock file is meaningless here: it belongs to another process, or to none.
+    leaveLock(7, { pid: 2 ** 30, startedAt: '', token: 't' });
+    const other = spawn('flock', [directory, 'cat'], { stdio: ['pipe', 'pipe', 'inherit'] });
+    other.stdin.write('locked');
+    await new Promise((resolve) => other.stdout.once('data', resolve));
+    await expect(lockDirectory(directory)).rejects.toThrow('in use by a process in another container');
+    other.stdin.end();
+    await new Promise((resolve) => other.on('exit', resolve));
+    const lock = await lockDirectory(directory);
+    await expect(lockDirectory(directory)).rejects.toThrow(`process ${process.pid}`);
+    await lock.release();
+  });
 
   it('can be released after the directory has been deleted', async () => {
     const lock = await lockDirectory(directory);

@@ -84,7 +84,8 @@ describe('a child process', () => {
   it('gets an empty environment, and the root as its folder', async () => {
     const lines: string[] = [];
     process.env['LOCKSTEP_SECRET'] = 'x';
-    const code = `const { PWD, ...env } = process.env;
+    // A shell adds the first variable to every process, and macOS the second.
+    const code = `const { PWD, __CF_USER_TEXT_ENCODING, ...env } = process.env;
       require('fs').writeSync(3, JSON.stringify([process.cwd(), env]) + '\\n')`;
     const end = await runChild({ ...options, script: script(code), onLine: (text) => lines.push(text) });
     delete process.env['LOCKSTEP_SECRET'];
@@ -103,7 +104,8 @@ describe('a child process', () => {
     expect((await runChild({ ...options, script: flood })).killed).toBe('flood');
   });
 
-  it("leaves no processes behind, even without the system's sandbox", async () => {
+  it("leaves no processes behind, even without the system's sandbox", async ({ skip }) => {
+    skip(process.platform !== 'linux', 'Only Linux has /proc');
     const lines: string[] = [];
     useOsWalls('off');
     onTestFinished(() => useOsWalls('auto'));

@@ -41,8 +41,8 @@ const words = (line: string): string[] =>
   [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');
 
 describe("Redis's documentation", () => {
-  // oxlint-disable-next-line no-restricted-properties -- not every machine has redis-cli; .ci/run installs it
-  test.runIf(HAS_REDIS_CLI)('holds for redis-cli', async () => {
+  test('holds for redis-cli', async ({ skip }) => {
+    skip(!HAS_REDIS_CLI, "redis-cli isn't installed");
     const steps = [...(EXAMPLES['SET'] ?? []), ...MISTAKES];
     const { port } = await start();
     const typed = steps.map(([line]) => line);
@@ -212,24 +212,21 @@ test('a store with a password rejects commands before AUTH, with the same errors
   );
 });
 
-// oxlint-disable-next-line no-restricted-properties -- only Linux tells of the timers of its connections
-test.runIf(existsSync('/proc/net/tcp'))(
-  'the operating system detects a client that disappears without closing',
-  async () => {
-    const { port } = await start();
-    await client(port).ping();
-    const own = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`;
-    const findTimers = (): unknown[] => {
-      const lines = readFileSync('/proc/net/tcp', 'utf8').split('\n');
-      const fields = lines.map((line) => line.trim().split(/\s+/));
-      return fields.flatMap(([, local, , state, , timer]) =>
-        local === own && state === '01' ? timer?.slice(0, 2) : [],
-      );
-    };
-    // 02 is the kernel's code for the keepalive timer.
-    await expect.poll(findTimers).toEqual(['02']);
-  },
-);
+test('the operating system detects a client that disappears without closing', async ({ skip }) => {
+  skip(!existsSync('/proc/net/tcp'), 'Only Linux shows the timers of its connections');
+  const { port } = await start();
+  await client(port).ping();
+  const own = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`;
+  const findTimers = (): unknown[] => {
+    const lines = readFileSync('/proc/net/tcp', 'utf8').split('\n');
+    const fields = lines.map((line) => line.trim().split(/\s+/));
+    return fields.flatMap(([, local, , state, , timer]) =>
+      local === own && state === '01' ? timer?.slice(0, 2) : [],
+    );
+  };
+  // 02 is the kernel's code for the keepalive timer.
+  await expect.poll(findTimers).toEqual(['02']);
+});
 
 test('clients over the limit get an error, and the others keep working', async () => {
   const parts = {

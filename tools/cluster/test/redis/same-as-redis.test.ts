@@ -91,8 +91,8 @@ async function ask(path: string, lines: readonly string[]): Promise<string> {
   return withoutIds(answer);
 }
 
-// oxlint-disable-next-line no-restricted-properties -- not every machine has redis-server; .ci/run installs it
-test.runIf(HAS_REDIS_SERVER)('replies are byte for byte the same as those of Redis', async () => {
+test('replies are byte for byte the same as those of Redis', async ({ skip }) => {
+  skip(!HAS_REDIS_SERVER, "redis-server isn't installed");
   const redis = await startRedis();
   const typed = [...Object.values(EXAMPLES), MISTAKES].map((steps) => steps.map(([line]) => line));
   for (const start of [[], ['HELLO 3']])

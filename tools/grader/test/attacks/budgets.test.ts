@@ -67,9 +67,10 @@ describe('the budgets', () => {
 });
 
 describe('the time and memory limits', () => {
-  test.each(WALL_ATTACKS)('stop $id, and nothing else would', (attack) => {
+  test.for(WALL_ATTACKS)('stop $id, and nothing else would', (attack, { skip }) => {
+    skip(!isStoppedHere(attack), "This needs Linux's prlimit");
     const { walled, control } = walls.get(attack.id) ?? {};
-    if (isStoppedHere(attack)) expect(walled).toBe(`${attack.kind}: ${attack.property}`);
+    expect(walled).toBe(`${attack.kind}: ${attack.property}`);
     // Without the limits, a loop runs until it is killed, and a memory hog earns the points.
     const earned = { hasStarted: true, verdict: attack.kind === 'hang' ? undefined : 'pass' };
     if (control !== undefined) expect(control).toEqual(earned);

@@ -63,9 +63,10 @@ describe('a program that has escaped the JavaScript sandbox', () => {
     expect(await attack(`require('fs').writeSync(3, 'got\\n');`, 'all')).toBe(true);
   });
 
-  test.each(PROCESS_ATTACKS.map((one) => [one.id, one] as const))(
+  test.for(PROCESS_ATTACKS.map((one) => [one.id, one] as const))(
     '%s only without the sandbox',
-    async (_id, one) => {
+    async ([id, one], { skip }) => {
+      skip(id === 'follows-proc' && process.platform !== 'linux', 'Only Linux has /proc');
       const isControlled = isFull || one.id === 'writes-a-file';
       if (isControlled) expect(await attack(one.script, 'none')).toBe(true);
       // The operating system must stop the attacks that Node's flags allow, where it can.
