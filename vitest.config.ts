@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
   configDefaults,
@@ -8,7 +8,7 @@ import {
   type Plugin,
   type TestProjectInlineConfiguration,
 } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { BaseSequencer, type TestSpecification, type Vitest } from 'vitest/node';
 import { prepareEnvironment } from './test-harness/test/environment.ts';
 
 /**
@@ -181,6 +181,41 @@ function labSuites(): Plugin {
   };
 }
 
+/** Adds the tests of each lab that bundles one of the files. vitest would only find the tests that import them. */
+function withLabTests(files: readonly string[]): string[] {
+  const paths = files.map((file) => relative(root, file).replaceAll('\\', '/'));
+  const isChanged = (folder: string): boolean =>
+    paths.some((path) => path.startsWith(`${folder}/`) && !path.startsWith(`${folder}/test/`));
+  const tests = packageFolders()
+    .filter((folder) => folder.startsWith('labs/') && foldersBehind(folder).some(isChanged))
+    .flatMap((lab) => sourcesIn(join(root, lab, 'test')));
+  return [...files, ...tests.map((file) => file.replaceAll('\\', '/'))];
+}
+
+/** vitest resolves paths against `root`, but a user in a package's folder types them relative to that folder. */
+function resolveTypedPaths({ config }: Vitest): void {
+  const { outputFile, related } = config;
+  if (typeof outputFile === 'string') config.outputFile = resolve(outputFile);
+  else for (const [name, file] of Object.entries(outputFile ?? {})) outputFile[name] = resolve(file);
+  // These are already resolved, and may have been absolute from the start. So both readings count.
+  related?.push(...related.map((file) => resolve(relative(root, file)).replaceAll('\\', '/')));
+}
+
+/** Adapts `--outputFile`, `--changed` and `related` to this repository. */
+function commandLine(): Plugin {
+  return {
+    name: 'command-line',
+    configureVitest({ vitest, project }) {
+      // This hook runs once for each project.
+      if (project !== vitest.projects[0]) return;
+      resolveTypedPaths(vitest);
+      const { config, vcs } = vitest;
+      if (config.related !== undefined) config.related = withLabTests(config.related);
+      vitest.vcs = { findChangedFiles: async (options) => withLabTests(await vcs.findChangedFiles(options)) };
+    },
+  };
+}
+
 /** Lists a package's TypeScript files, without its tests. */
 function sourcesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -190,7 +225,7 @@ function sourcesIn(folder: string): string[] {
 
 export default defineConfig(({ mode }) => ({
   root,
-  plugins: [labSuites()],
+  plugins: [labSuites(), commandLine()],
   test: {
     watch: false,
     env: prepareEnvironment(),
