@@ -15,6 +15,12 @@ function pageData(file: string): string {
   return inflateRawSync(Buffer.from(data, 'base64')).toString();
 }
 
+async function unpack(sample: string): Promise<string> {
+  const cwd = makeFolder();
+  await extract({ file: join(RELEASED, sample), cwd });
+  return cwd;
+}
+
 describe.each([
   ['de04aba-primary-backup.json', 'f7a14141923bd624', 'split brain'],
   ['cd46579-raft.json', 'f1afb6f82df03fb0', 'conflicting leaders'],
@@ -132,8 +138,7 @@ test('a failure that 6ab7c56d stored replays on the clerk and the Raft of that r
 });
 
 test('a failure that ad442e77 remembered is repeated after a fix, and replays on its stored code', async () => {
-  const cwd = makeFolder();
-  await extract({ file: join(RELEASED, 'ad442e77-remembered.tgz'), cwd });
+  const cwd = await unpack('ad442e77-remembered.tgz');
   cpSync(join(ROOT, 'tools/grader/test/fixtures/handed-in/okhan'), join(cwd, 'mine'), { recursive: true });
   const args = ['test', 'raft', '--impl', 'mine', '--test', 'A/many-elections', '--minutes', '0'];
   expect((await lockstep(args, { cwd })).out).toMatch(/seed 133.*That pass may be luck/s);
@@ -143,14 +148,10 @@ test('a failure that ad442e77 remembered is repeated after a fix, and replays on
 });
 
 describe('the failure with lines, recorded changes and prints that dc8a5375 stored', () => {
-  async function unpack(): Promise<string> {
-    const cwd = makeFolder();
-    await extract({ file: join(RELEASED, 'dc8a5375-raft-lines.tgz'), cwd });
-    return cwd;
-  }
+  const sample = 'dc8a5375-raft-lines.tgz';
 
   test('opens whole, and has a page without its code', async () => {
-    const text = readFileSync(join(await unpack(), 'failure.json'), 'utf8');
+    const text = readFileSync(join(await unpack(sample), 'failure.json'), 'utf8');
     const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
     expect(parseFailure(text)).toMatchObject(stored);
     const cwd = makeFolder({ 'failure.json': text });
@@ -161,9 +162,34 @@ describe('the failure with lines, recorded changes and prints that dc8a5375 stor
   });
 
   test('replays with its hash, and shows the same change and prints', async () => {
-    const { status, out } = await lockstep(['replay', 'failure.json'], { cwd: await unpack() });
+    const { status, out } = await lockstep(['replay', 'failure.json'], { cwd: await unpack(sample) });
     expect([status, out]).toEqual([1, expect.stringContaining('Trace hash: 6f5162c30d23fc8f, the same')]);
     expect(out).toMatch(/currentTerm 2 → 1 \(\S*raft\.ts:142/);
     expect(out).toContain('standing in term 2');
+  });
+});
+
+// Both ran on our Raft, so a change to its timing or its messages would break their replays.
+describe.each([
+  { release: 'dc8a5375', line: 56, code: "value: kind === 'append' ? old.value + value : value" },
+  { release: '758fe48d4', line: 70, code: 'entries.set(key, { value: newValue, version });' },
+])("the store's failure with lines and recorded changes that $release stored", ({ release, line, code }) => {
+  const sample = `${release}-kv-lines.tgz`;
+
+  test('opens whole, and has a page without its code', async () => {
+    const text = readFileSync(join(await unpack(sample), 'failure.json'), 'utf8');
+    const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
+    expect(parseFailure(text)).toMatchObject(stored);
+    const cwd = makeFolder({ 'failure.json': text });
+    await lockstep(['view', 'failure.json', '--out', 'page.html'], { cwd });
+    const page = pageData(join(cwd, 'page.html'));
+    expect(page).toContain('took effect twice');
+    expect(page).toContain(code);
+  });
+
+  test('replays with its hash, and shows the same change', async () => {
+    const { status, out } = await lockstep(['replay', 'failure.json'], { cwd: await unpack(sample) });
+    expect([status, out]).toEqual([1, expect.stringContaining('Trace hash: 5463f731844344a7, the same')]);
+    expect(out).toMatch(RegExp(`entries\\["k2"\\] = [^(]*\\(\\S*store\\.ts:${line}\\b`));
   });
 });
