@@ -57,6 +57,7 @@ describe('the programs of earlier releases', () => {
     ['1.5.0', 'raft', /"survived"/],
     ['1.6.0', 'zab', /"delivered"/],
     ['1.7.0', 'raft', /"replicated"/],
+    ['1.8.0', 'kv', /"appended"/],
   ])("a teacher's suite of %s for %s reports its failure as a sentence", async (version, lab, sentence) => {
     const suite = ['--suite', `${RELEASED}/${version}/${lab}.suite.ts`, '--part', 'H', '--seeds', '1'];
     expect((await workspace.run('lockstep', 'test', lab, ...suite)).stdout).toMatch(sentence);
