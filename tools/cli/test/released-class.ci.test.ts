@@ -2,9 +2,11 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults, type Results } from '@lockstep/grader';
 import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
+import { extract } from 'tar';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { needGo } from '../../go/test/example.ts';
+import { readLock, type Lock } from '../src/grading/lock-file.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 /**
@@ -296,5 +298,56 @@ describe('a term with assignments that 36863eb7 graded', () => {
     cpSync(join(FIXTURES, 'handed-in/jdoe'), join(cwd, 'work/raft'), { recursive: true });
     const replayed = await lockstep(replay.split(' '), { cwd });
     expect([replayed.status, replayed.out]).toEqual([1, expect.stringContaining('This is the graded run.')]);
+  });
+});
+
+// In `warmup`, one test has its own `seeds`, Ann is late despite an extension, and Bob has an override.
+describe('a term whose terms 758fe48d4 recorded', () => {
+  const GRADED = ['warmup', 'election'];
+
+  async function unpack(): Promise<string> {
+    const cwd = makeFolder();
+    await extract({ file: join(ROOT, 'tools/editions/test/fixtures/released-term-758fe48d4.tgz'), cwd });
+    return cwd;
+  }
+
+  test('has a lock file and results that open whole', async () => {
+    const cwd = await unpack();
+    const { course, published } = JSON.parse(readFileSync(join(cwd, 'grading.lock.json'), 'utf8')) as Lock;
+    expect(readLock(join(cwd, 'grading.yaml'))).toMatchObject({ course, published });
+    for (const name of GRADED) {
+      const file = join(cwd, 'results', name, 'results.json');
+      expect(readResults(file)).toMatchObject(JSON.parse(readFileSync(file, 'utf8')) as Results);
+    }
+  });
+
+  test('is exported and regraded without a warning, keeps its points, and repeats no run', async () => {
+    const [cwd, released] = [await unpack(), await unpack()];
+    for (const name of GRADED) {
+      const out = `results/${name}`;
+      const exportCsv = () => lockstep(['results', 'export', 'csv', '--from', out], { cwd });
+      const before = await exportCsv();
+      expect([before.status, before.err]).toEqual([0, '']);
+
+      const args = ['grade', 'class', '--config', 'grading.yaml', '--assignment', name];
+      const { status, err } = await lockstep(args, { cwd });
+      expect(status, err).toBe(0);
+      expect(err).not.toMatch(/→|--update|lock/);
+      expect(grades(cwd, out)).toEqual(grades(released, out));
+      expect(storedRuns(cwd, out)).toEqual(storedRuns(released, out));
+      expect(await exportCsv()).toEqual(before);
+    }
+  });
+
+  test("draws a warning once a late rule or a test's seeds have changed", async () => {
+    const cwd = await unpack();
+    const settings = readFileSync(join(cwd, 'grading.yaml'), 'utf8');
+    const changed = settings.replace('Hour: 2', 'Hour: 4').replace('re-election: 3', 're-election: 2');
+    writeFileSync(join(cwd, 'grading.yaml'), changed);
+    const exported = await lockstep(['results', 'export', 'csv', '--from', 'results/warmup'], { cwd });
+    expect(exported.err).toContain('penaltyPerHour: 2 → 4');
+    expect(exported.err).toMatch(/raft\/A\/re-election.*: 3 → 2/);
+    const args = 'grade class --config grading.yaml --assignment warmup --dry-run'.split(' ');
+    expect((await lockstep(args, { cwd })).err).toMatch(/told other terms[^]*penaltyPerHour: 2 → 4/);
   });
 });

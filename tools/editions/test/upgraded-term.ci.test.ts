@@ -23,7 +23,8 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
     expect(status, out + err).toBe(0);
     return out + err;
   };
-  await teacher('course course --update --config grading.yaml');
+  // A changed term is printed as "then → now".
+  expect(await teacher('course course --update --config grading.yaml')).not.toContain('→');
   cpSync(join(cwd, 'course'), home, { recursive: true });
   await install(home, '--ignore-scripts', '--prefer-offline');
 
@@ -61,6 +62,7 @@ test.each([
   ['36863eb7-f9bf7f42', { election: 20, log: 40 }],
   ['f9bf7f42', { election: 12, log: 24 }],
   ['dc8a5375', { election: 12, log: 24 }],
+  ['758fe48d4', { election: 12, log: 24 }],
 ])('after an upgrade from %s, a student earns the same at home as from the grader', upgrade);
 
 test('so does a student whose course has skipped a release', { tags: 'full' }, () =>
