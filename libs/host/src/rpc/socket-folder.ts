@@ -28,8 +28,8 @@ export class SocketFolder {
 
   /** Returns a socket for each node. */
   addressesOf(ids: readonly NodeId[]): Record<NodeId, PeerAddress> {
-    const fit = this.#hasSockets && ids.every((id) => isShort(socketOf(this.#wanted, id)));
-    const folder = fit ? this.#wanted : (this.#temporary ??= mkdtempSync(join(tmpdir(), 'lockstep-run-')));
+    const fit = this.#hasSockets && haveRoom(ids, this.#wanted);
+    const folder = fit ? this.#wanted : (this.#temporary ??= makeTemporary(ids));
     return Object.fromEntries(ids.map((id) => [id, { path: socketOf(folder, id) }]));
   }
 
@@ -38,6 +38,17 @@ export class SocketFolder {
     if (this.#temporary !== undefined) rmSync(this.#temporary, { recursive: true, force: true });
     this.#temporary = undefined;
   }
+}
+
+function makeTemporary(ids: readonly NodeId[]): string {
+  const prefix = 'lockstep-run-';
+  // The user's temporary folder may have a long path too. mkdtemp adds six characters.
+  const parent = haveRoom(ids, join(tmpdir(), `${prefix}XXXXXX`)) ? tmpdir() : '/tmp';
+  return mkdtempSync(join(parent, prefix));
+}
+
+function haveRoom(ids: readonly NodeId[], folder: string): boolean {
+  return ids.every((id) => isShort(socketOf(folder, id)));
 }
 
 function socketOf(folder: string, id: NodeId): string {

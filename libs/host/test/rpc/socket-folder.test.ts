@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
 import { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -26,4 +26,14 @@ test('sockets go into one temporary folder if the file system has none', async (
   expect(folderOf(sockets)).toBe(folder);
   sockets.clean();
   expect(existsSync(folder)).toBe(false);
+});
+
+test("leaves the user's temporary folder if a socket's path would be too long there too", async () => {
+  const deep = join(tmpdir(), 'x'.repeat(100));
+  mkdirSync(deep, { recursive: true });
+  vi.stubEnv('TMPDIR', deep);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const sockets = await SocketFolder.open(deep);
+  onTestFinished(() => sockets.clean());
+  expect(folderOf(sockets)).toMatch(/^\/tmp\/lockstep-run-\w+$/);
 });
