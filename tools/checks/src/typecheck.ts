@@ -46,7 +46,9 @@ function check(configuration: string): boolean {
   const incremental = ['--incremental', '--tsBuildInfoFile', cached(`${configuration}.tsbuildinfo`)];
   const args = [TSC, '--noEmit', '--pretty', 'false', '--checkers', '1', ...incremental, '-p', configuration];
   if (hasOnlyOurLabs) args.push('--noImplicitOverride');
-  return spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'inherit' }).status === 0;
+  // The compiler believes PWD. If a link leads to the clone, it would load our packages twice, by both paths.
+  const env = { ...process.env, PWD: ROOT };
+  return spawnSync(process.execPath, args, { cwd: ROOT, env, stdio: 'inherit' }).status === 0;
 }
 
 mkdirSync(CACHE, { recursive: true });
