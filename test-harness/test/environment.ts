@@ -12,12 +12,17 @@ const PERSONAL = [
   /^NODE_USE_ENV_PROXY$/,
 ];
 
+/** A Unix socket's path has at most 103 bytes, and the tests and Chromium add up to 70 to this. macOS's has 56. */
+const LONGEST_TEMPORARY_BYTES = 32;
+
 /**
  * Creates the parent of all temporary folders, and returns its real path. On macOS a link leads to the temporary
  * folder, and a program that enters it sees only the real path. It's deleted on exit, so tests needn't clean up.
  */
 function makeTemporary(): string {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-tests-')));
+  const usual = realpathSync(tmpdir());
+  const isTooLong = process.platform !== 'win32' && Buffer.byteLength(usual) > LONGEST_TEMPORARY_BYTES;
+  const folder = mkdtempSync(join(isTooLong ? realpathSync('/tmp') : usual, 'lockstep-tests-'));
   // Sandboxed children run as another user, and load programs from this folder.
   chmodSync(folder, 0o711);
   process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));

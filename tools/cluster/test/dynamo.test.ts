@@ -29,7 +29,8 @@ beforeAll(async () => {
     events: { listening: (port, id) => void ports.set(id, port) },
   });
   clusters.opened(() => (ending.abort(), outcome));
-  await vi.waitUntil(() => ports.size === 2, UNLESS_STUCK);
+  // If the cluster can't start, this fails with its error and doesn't wait.
+  await Promise.race([outcome, vi.waitUntil(() => ports.size === 2, UNLESS_STUCK)]);
   [left, right] = [clusters.connect(ports.get('n1') ?? 0), clusters.connect(ports.get('n2') ?? 0)];
 });
 

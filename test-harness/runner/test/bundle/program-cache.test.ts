@@ -22,7 +22,7 @@ describe('bundles of our own programs', () => {
     const folder = folderOf({ 'a.ts': `export const a = 'first';` });
     const program = {
       name: 'test-program',
-      source: `import { a } from '${folder}/a.ts'; import { z } from 'zod'; console.log(a, typeof z);`,
+      source: `import { a } from ${JSON.stringify(`${folder}/a.ts`)}; import { z } from 'zod'; console.log(a, typeof z);`,
     };
     const first = await bundleOf(program);
     const made = statSync(first).mtimeMs;
@@ -43,7 +43,10 @@ describe('bundles of our own programs', () => {
 
   it('are identified by the content of their sources', async () => {
     const folder = folderOf({ 'a.ts': `export const a = 'kept';` });
-    const program = { name: 'test-program', source: `import { a } from '${folder}/a.ts'; console.log(a);` };
+    const program = {
+      name: 'test-program',
+      source: `import { a } from ${JSON.stringify(`${folder}/a.ts`)}; console.log(a);`,
+    };
     const first = await bundleOf(program);
     const made = statSync(first).mtimeMs;
     copyFileSync(`${folder}/a.ts`, `${folder}/copy.ts`);
@@ -71,7 +74,10 @@ describe('bundles of our own programs', () => {
 
   it('can be built by several callers at once', async () => {
     const folder = folderOf({ 'a.ts': `export const a = 'many';` });
-    const program = { name: 'test-program', source: `import { a } from '${folder}/a.ts'; console.log(a);` };
+    const program = {
+      name: 'test-program',
+      source: `import { a } from ${JSON.stringify(`${folder}/a.ts`)}; console.log(a);`,
+    };
     const paths = await Promise.all(Array.from({ length: 5 }, () => bundleOf(program)));
     expect(new Set(paths).size).toBe(1);
   });
@@ -79,7 +85,7 @@ describe('bundles of our own programs', () => {
   it("are removed after long disuse, while other programs' folders are left alone", async () => {
     const foreign = mkdtempSync(join(cacheFolderHere(), 'test-'));
     // Build a new bundle each time, because the cache is cleaned only when something is added.
-    const program = { name: 'test-program', source: `console.log('${foreign}');` };
+    const program = { name: 'test-program', source: `console.log(${JSON.stringify(foreign)});` };
     const unused = join(cacheFolderHere(), `cli-${'0'.repeat(16)}-${'0'.repeat(16)}`);
     mkdirSync(unused, { recursive: true });
     onTestFinished(() => rmSync(foreign, { recursive: true, force: true }));
@@ -90,7 +96,7 @@ describe('bundles of our own programs', () => {
 
   it('fail with the file and line if a source has an error', async () => {
     const folder = folderOf({ 'a.ts': `export const a = ;` });
-    const program = { name: 'test-program', source: `import '${folder}/a.ts';` };
+    const program = { name: 'test-program', source: `import ${JSON.stringify(`${folder}/a.ts`)};` };
     await expect(bundleOf(program)).rejects.toThrow(/a\.ts:1:17/);
   });
 });
