@@ -33,6 +33,7 @@ const STUCK_MS = (full ? 60 : 15) * 60_000;
 
 /** The slowest files start first. If one started last, it would leave the other core idle. */
 const LONGEST = [
+  'tools/editions/test/machines.full',
   'tools/chaos/test/chaos.full',
   'labs/shardkv/test/suite',
   // These need no lab. A second test that did would build all labs again, before the first has cached them.
@@ -225,6 +226,8 @@ function sourcesIn(folder: string): string[] {
 
 export default defineConfig(({ mode }) => ({
   root,
+  // Vite's own search for this file fails if the clone's path has brackets.
+  tsconfig: join(root, 'tsconfig.base.json'),
   plugins: [labSuites(), commandLine()],
   test: {
     watch: false,

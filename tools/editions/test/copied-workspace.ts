@@ -39,9 +39,12 @@ export interface CopiedWorkspace {
  * Copies the working tree, uncommitted changes included, to a temporary folder.
  *
  * @param place puts a dependency into the copy.
+ * @param copy an empty folder for the copy.
  */
-export function copyWorkspace(place: Place = symlinkSync): CopiedWorkspace {
-  const copy = mkdtempSync(join(tmpdir(), 'lockstep-copy-'));
+export function copyWorkspace(
+  place: Place = symlinkSync,
+  copy = mkdtempSync(join(tmpdir(), 'lockstep-copy-')),
+): CopiedWorkspace {
   cpSync(root, copy, {
     recursive: true,
     filter: (path) => path === root || !NOT_COPIED.has(basename(path)),
