@@ -1,9 +1,11 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import ts from 'typescript';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { createVitest } from 'vitest/node';
+import { createVitest, type CliOptions } from 'vitest/node';
 import { findLab } from '../src/labs/choose.ts';
 import { groupTests, type Group } from '../src/vitest/groups.ts';
 import { lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
@@ -17,6 +19,29 @@ async function workAt(lab: string, step: string): Promise<string> {
   await lockstep(['new', lab, 'work', '--step', step], { cwd });
   return join(cwd, 'work');
 }
+
+/** Makes a store in a work folder run on the Raft in another folder. */
+function useRaft(store: string, raft: string): void {
+  const settings = readFileSync(join(store, 'vitest.config.mjs'), 'utf8');
+  const option = JSON.stringify({ with: [`raft=${raft}`] });
+  writeFiles(store, { 'vitest.config.mjs': settings.replace("labTests('kv')", `labTests('kv', ${option})`) });
+}
+
+/** Lists the test files that vitest would run. */
+async function chosenFiles(root: string, options: CliOptions): Promise<string[]> {
+  const vitest = await createVitest('test', { root, watch: false, ...options });
+  try {
+    return (await vitest.getRelevantTestSpecifications()).map(({ moduleId }) => relative(root, moduleId));
+  } finally {
+    await vitest.close();
+  }
+}
+
+const UNIT_TEST = `import { NotImplemented } from '@lockstep/api';
+import { expect, test } from 'vitest';
+
+test('a stub throws an error', () => expect(new NotImplemented('vote')).toBeInstanceOf(Error));
+`;
 
 describe('vitest in a work folder', () => {
   test("gives the verdicts of lockstep test, and a failure's cited lines are its stack frames", async () => {
@@ -66,11 +91,46 @@ describe('vitest in a work folder', () => {
   test("runs a store on the student's own Raft if the settings name it", async () => {
     const [cwd, raft] = [await workAt('kv', '9'), await workAt('raft', '2')];
     appendFileSync(join(raft, 'raft.ts'), "throw new Error('my own Raft');");
-    const settings = readFileSync(join(cwd, 'vitest.config.mjs'), 'utf8');
-    const option = JSON.stringify({ with: [`raft=${raft}`] });
-    writeFiles(cwd, { 'vitest.config.mjs': settings.replace("labTests('kv')", `labTests('kv', ${option})`) });
+    useRaft(cwd, raft);
     const { status, output } = await runVitest(cwd, ['-t', 'kv/B/basic$'], ONE_SEED);
     expect([status, output]).toEqual([1, expect.stringContaining('my own Raft')]);
+  });
+
+  test('says to finish an unwritten lower layer first', async () => {
+    const [cwd, below] = [await workAt('kv', '9'), makeFolder()];
+    await lockstep(['new', 'raft', '.'], { cwd: below });
+    useRaft(cwd, below);
+    const { results } = await runVitest(cwd, ['-t', 'kv/B/basic$'], ONE_SEED);
+    expect(results[0]?.failureMessages.join()).toContain('Finish that lab first');
+  });
+
+  test('cancels a run on a save, and then runs all tests on the new code', async () => {
+    const cwd = await workAt('raft', '2');
+    const code = readFileSync(join(cwd, 'raft.ts'), 'utf8');
+    writeFiles(cwd, { 'helper.test.ts': UNIT_TEST });
+    // The unit test waits for the lab's tests, so the save drops it from the first run.
+    const args = ['--watch', '--no-file-parallelism', '--reporter=verbose'];
+    const { child, output } = startVitest(cwd, args, { LOCKSTEP_SEEDS: '50' });
+    onTestFinished(() => void child.kill());
+    await expect.poll(output).toContain('✓ lab.test.mjs');
+
+    writeFileSync(join(cwd, 'raft.ts'), `const = 1;\n${code}`);
+    await expect.poll(output).toMatch(/RERUN[^]*Test Files/);
+    const [cancelled, next] = output().split('RERUN');
+    expect(cancelled).not.toMatch(/of \d+ points/);
+    expect(next).toMatch(/^ +raft\.ts[^]*Test Files +1 failed \| 1 passed/);
+  });
+
+  test('stops after three hangs, and fails the other tests', { tags: ['full'] }, async () => {
+    const cwd = await workAt('raft', '2');
+    const code = readFileSync(join(cwd, 'raft.ts'), 'utf8');
+    writeFiles(cwd, { 'raft.ts': code.replace('): Raft {', '): Raft { for (;;);') });
+    const { status, results } = await runVitest(cwd, ['-t', 'Part A:'], ONE_SEED);
+    expect([status, new Set(results.map((one) => one.status))]).toEqual([1, new Set(['failed'])]);
+    expect(
+      results.filter(({ failureMessages }) => failureMessages.join().includes('Replay it')),
+    ).toHaveLength(3);
+    expect(results.at(-1)?.failureMessages.join()).toContain('First fix the tests that hung or crashed');
   });
 
   test('shows type errors after a pass, and fails only the own tests if those are broken', async () => {
@@ -92,7 +152,7 @@ describe('vitest in a work folder', () => {
     const cwd = await workAt('raft', '2');
     writeFiles(cwd, { 'vitest.config.mjs': 'export default {};' });
     const { status, output } = await runVitest(cwd);
-    expect([status, output]).toEqual([1, expect.stringContaining("without Lockstep's plugin")]);
+    expect([status, output]).toEqual([1, expect.stringContaining('No test suite found')]);
   });
 
   // The Vitest extension for VS Code lists tests with this call.
@@ -104,6 +164,49 @@ describe('vitest in a work folder', () => {
     const names = [...(file?.children.allTests() ?? [])].map(({ fullName }) => fullName);
     expect(names).toContain('Part A: Leader election > step 2: Step down > raft/A/re-election');
   });
+});
+
+describe('vitest --changed and vitest related', () => {
+  test("count a store's sources, its own tests and its lower layer, under any name", async () => {
+    const top = makeFolder();
+    const [store, raft] = [join(top, 'my (2) [labs]/kv'), join(top, 'my (2) [labs]/{my,raft}')];
+    await lockstep(['new', 'kv', store], { cwd: top });
+    await lockstep(['new', 'raft', raft], { cwd: top });
+    useRaft(store, raft);
+    const git = (...args: string[]): void => void execFileSync('git', args, { cwd: top, stdio: 'ignore' });
+    git('init');
+    git('add', '.');
+    git('-c', 'user.name=Ann', '-c', 'user.email=ann@example.com', 'commit', '-m', 'Start');
+
+    writeFiles(store, { 'notes.md': 'No source.' });
+    expect(await chosenFiles(store, { changed: true })).toEqual([]);
+    for (const file of [join(store, 'tests/mine.lockstep.ts'), join(raft, 'new.ts'), join(raft, '日志.ts')]) {
+      writeFiles(dirname(file), { [basename(file)]: '' });
+      expect(await chosenFiles(store, { changed: true }), file).toEqual(['lab.test.mjs']);
+      rmSync(file);
+    }
+    expect(await chosenFiles(store, { related: ['kv.ts'] })).toEqual(['lab.test.mjs']);
+    expect(await chosenFiles(store, { related: ['../other/raft.ts'] })).toEqual([]);
+  });
+
+  test("count a library's sources for its lab's suite in the repository", async () => {
+    const options = { project: ['raft', 'dynamo'], related: ['libs/raft/src/receivers.ts'] };
+    const files = await chosenFiles(ROOT, options);
+    expect(files).toContain(join('labs/raft/test/suite.test.ts'));
+    expect(files.filter((file) => file.includes('dynamo'))).toEqual([]);
+  });
+});
+
+test("an editor finds the types in a unit test, and they don't change those of the solution", async () => {
+  const cwd = await workAt('raft', '2');
+  const timer = 'export const timer: number = setTimeout(() => {}, 1);';
+  writeFiles(cwd, { 'helper.test.ts': UNIT_TEST, 'timer.ts': timer });
+  const { config } = ts.readConfigFile(join(cwd, 'tsconfig.json'), (path) => ts.sys.readFile(path));
+  config.compilerOptions.paths.vitest = [join(ROOT, 'node_modules/vitest/dist/index.d.ts')];
+  const { fileNames, options } = ts.parseJsonConfigFileContent(config, ts.sys, cwd);
+  expect(fileNames.map((file) => basename(file))).toContain('helper.test.ts');
+  const errors = ts.getPreEmitDiagnostics(ts.createProgram(fileNames, options));
+  expect(errors.map(({ messageText }) => messageText)).toEqual([]);
 });
 
 test('the groups of every lab have each of its graded tests exactly once', async () => {
@@ -149,11 +252,15 @@ export default { resolve: { alias: { '@lockstep/api': api } } };
   });
 });
 
-test("submit and the grader ignore vitest's files", async () => {
+test("vitest's files and a unit test don't disturb the type check, submit or the grader", async () => {
   const cwd = makeFolder({
     'few.yaml': 'version: lockstep-grading/1\nlabs:\n  raft:\n    tests: [raft/A/initial-election]\n',
   });
   await lockstep(['new', 'raft', 'class/ann', '--step', '2'], { cwd });
+  writeFiles(cwd, { 'class/ann/helper.test.ts': UNIT_TEST });
+  const args = ['--impl', 'class/ann', '--test', 'A/initial-election', '--seed', '1'];
+  const tested = await lockstep(['test', 'raft', ...args], { cwd });
+  expect([tested.status, tested.out + tested.err]).toEqual([0, expect.not.stringContaining('helper')]);
   const submitted = await lockstep(['submit', 'raft', 'class/ann', '--out', 'class/bob.zip'], { cwd });
   const graded = await lockstep(['grade', 'class', '--config', 'few.yaml', '--seeds', '1'], { cwd });
   expect([submitted.status, graded.status]).toEqual([0, 0]);
@@ -170,6 +277,15 @@ test("in a library's folder, vitest runs only that library's tests", async () =>
   const { child, output } = startVitest(join(ROOT, 'libs/kv'), ['list', '--filesOnly']);
   await once(child, 'close');
   expect(new Set(output().match(/^\[.*?\]/gm))).toEqual(new Set(['[@lockstep/kv]']));
+});
+
+test("in a library's folder, --outputFile and related take paths relative to that folder", async () => {
+  const cwd = join(ROOT, 'libs/raft');
+  const file = '.lockstep/vitest-results.json';
+  onTestFinished(() => rmSync(join(cwd, file), { force: true }));
+  const choice = ['related', 'src/receivers.ts', '--run', '-t', 'no such test'];
+  await once(startVitest(cwd, [...choice, '--reporter=json', `--outputFile=${file}`]).child, 'close');
+  expect(JSON.parse(readFileSync(join(cwd, file), 'utf8')).testResults).not.toEqual([]);
 });
 
 test("in a folder without tests, vitest says where to run it, and doesn't start all of Lockstep's", async () => {

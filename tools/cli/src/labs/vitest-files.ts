@@ -1,6 +1,6 @@
 /*
- * The two files that let vitest run a lab's graded tests in a work folder. They name only the lab, so they never go out
- * of date. The plugin in ../vitest does the work.
+ * The two files that let vitest run a lab's graded tests in a work folder. They name only the lab.
+ * The plugin in ../vitest does the work.
  */
 import { API_FOLDER, type Files } from '@lockstep/site/formats';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
@@ -15,11 +15,22 @@ import { shortPath } from '../terminal/shell.ts';
 export const LAB_TEST_FILE = 'lab.test.mjs';
 
 /** Without settings of its own, vitest would use those of a folder further up. */
-const SETTINGS_FILE = 'vitest.config.mjs';
+export const SETTINGS_FILE = 'vitest.config.mjs';
 
 const PLUGIN = 'lockstep/vitest';
 
-const LAB_TEST = `// Run "npx vitest" in this folder.
+/** An editor opens this text for every test. Without the plugin, vitest fails the file because it has no tests. */
+const LAB_TEST = `// This file stands for the lab's tests. The plugin in ${SETTINGS_FILE} adds them
+// when vitest runs, so there is nothing to edit here.
+//
+// If a test fails, its report names the broken rule and the lines of your code.
+// The lab's handout describes the tests, and "lockstep replay" repeats a failing run.
+//
+// If vitest finds no tests in this file, run "npx vitest" in this folder.
+`;
+
+/** What 1.8.0 wrote. In an editor, it looks like the cause of every failure. */
+const OUTDATED_LAB_TEST = `// Run "npx vitest" in this folder.
 // The plugin in ${SETTINGS_FILE} then replaces this text with the lab's graded tests.
 throw new Error(
   "vitest ran without Lockstep's plugin. Run it in the folder of ${LAB_TEST_FILE}. " +
@@ -34,6 +45,12 @@ const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
 
 export default { resolve: { alias: { '@lockstep/api': api } } };
 `;
+
+/** The texts that earlier releases wrote, and that `lockstep new` replaces. */
+export const OUTDATED_VITEST_FILES: Files = {
+  [SETTINGS_FILE]: OUTDATED_SETTINGS,
+  [LAB_TEST_FILE]: OUTDATED_LAB_TEST,
+};
 
 /**
  * Returns the files for a work folder.
@@ -53,11 +70,6 @@ export default {
 };
 `;
   return { [SETTINGS_FILE]: settings, [LAB_TEST_FILE]: LAB_TEST };
-}
-
-/** True if a file in the folder holds the settings that an earlier release wrote, unchanged by the user. */
-export function isOutdatedSettings(folder: string, path: string): boolean {
-  return path === SETTINGS_FILE && settingsIn(folder) === OUTDATED_SETTINGS;
 }
 
 /** Says how to run a work folder's tests with vitest, and what is missing for that. */
@@ -80,7 +92,8 @@ export function showVitestAdvice(io: Io, lab: LabInfo, folder: string): void {
   if (resolvesFrom(folder, 'vitest/package.json')) return;
   // The teacher's updates replace a course's package.json, so a student shouldn't change it.
   const flag = lab.course === undefined ? '--save-dev' : '--no-save';
-  io.out(said(io, `For that, first install vitest: npm install ${flag} vitest@4`));
+  // npm picks the newest version that runs on the user's Node.
+  io.out(said(io, `For that, first install vitest: npm install ${flag} vitest`));
 }
 
 /** A folder outside any project can't import Lockstep by name, so it gets this installation's path. */
@@ -98,10 +111,9 @@ function resolvesFrom(folder: string, name: string): boolean {
   }
 }
 
-/** Reads the folder's settings. Git may have changed their line endings. */
 function settingsIn(folder: string): string | undefined {
   const file = join(folder, SETTINGS_FILE);
-  return existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\r\n', '\n') : undefined;
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 }
 
 /** Quotes a lab's id or a URL, in which `%27` stands for a quote. */

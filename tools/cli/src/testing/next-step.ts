@@ -27,14 +27,7 @@ export { nextStep, stepOfFailure } from './advised-step.ts';
 export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<boolean> {
   const { suite, rows, report, failing } = tested;
   const { lab, loaded, options } = suite;
-  const layer = failing.length === 0 ? rows.flatMap((row) => unwrittenLayers(suite, row))[0] : undefined;
-  if (layer !== undefined) {
-    const labs = await usableLabs();
-    const { id } = labOfLayer(labs, assignedLab(labs, lab, layer.lab), layer.path);
-    const command = nextCommand(io, `test ${id} --impl ${shellWord(layer.path)}`);
-    io.out(said(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
-    return true;
-  }
+  if (await showUnwrittenLayer(io, tested)) return true;
   const shown = failing[0] && (await recheckUnbegun(tested, failing[0], signal));
   const [steps, passed, hasChosenStep] = [readSteps(lab), passedBy(loaded), options.step !== undefined];
   const progress = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
@@ -45,6 +38,17 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   showDirections(io, suite, advice, shown);
   if (!advice.isFirst && shown !== undefined) offerHelp(io, suite, advice.step, shown);
   return advice.isFirst;
+}
+
+/** If the runs only failed at a stub in a lower layer, says to finish that lab first, and returns true. */
+export async function showUnwrittenLayer(io: Io, { suite, rows, failing }: Tested): Promise<boolean> {
+  const layer = failing.length === 0 ? rows.flatMap((row) => unwrittenLayers(suite, row))[0] : undefined;
+  if (layer === undefined) return false;
+  const labs = await usableLabs();
+  const { id } = labOfLayer(labs, assignedLab(labs, suite.lab, layer.lab), layer.path);
+  const command = nextCommand(io, `test ${id} --impl ${shellWord(layer.path)}`);
+  io.out(said(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
+  return true;
 }
 
 /** Lists the learner's layers that have the stub at which a run ended. */

@@ -134,7 +134,7 @@ function thenOwnTests(
     const first = await awaitRuns(listeners);
     const bail = options.bail;
     if (own.requests.length === 0 || hasStopped(first, bail, signal)) return first;
-    const job = { ...jobBase(own.loaded), tellPlaces: base.tellPlaces === true };
+    const job = { ...jobBase(own.loaded), tellPlaces: base.tellPlaces === true, earlier: base.earlier ?? [] };
     const parallel = options.jobs;
     const second = await runMany(engine, job, own.requests, { parallel, bail, signal, ...listeners });
     return { ...second, rows: [...first.rows, ...second.rows] };

@@ -9,6 +9,7 @@ import { shortPath } from '../terminal/shell.ts';
 import { showLogHint, showTotals } from '../testing/ending.ts';
 import { explainFirst } from '../testing/failures.ts';
 import { updatePassed } from '../testing/finished-steps.ts';
+import { showUnwrittenLayer } from '../testing/next-step.ts';
 import { prepareSuite, type SuiteRun } from '../testing/prepare.ts';
 import { withKnownFailures } from '../testing/repeat-known.ts';
 import { requestOf, type TestFlags } from '../testing/request.ts';
@@ -34,6 +35,7 @@ export class LabRun {
   readonly #finished: Tested[] = [];
   /** As in `lockstep test`, all tests share the time for checking fixes. */
   #checkMsLeft = CHECK_MS;
+  #isCancelled = false;
 
   private constructor(target: Target, suite: SuiteRun) {
     this.#target = target;
@@ -65,7 +67,13 @@ export class LabRun {
 
   /** Runs one test with all seeds, as `lockstep test --test ID` does. Rejects with its report if it doesn't pass. */
   async test(id: string, signal: AbortSignal): Promise<void> {
-    const suite = { ...narrowed(this.#suite, id), keepers: this.#keepers, recorder: this.#recorder };
+    signal.addEventListener('abort', () => (this.#isCancelled = true));
+    const suite = {
+      ...narrowed(this.#suite, id),
+      base: { ...this.#suite.base, earlier: this.#rowsBefore(id) },
+      keepers: this.#keepers,
+      recorder: this.#recorder,
+    };
     const lines: string[] = [];
     const io = ioInto(lines, this.#target);
     const whole = await withPlainErrors(this.#target, async () => {
@@ -80,6 +88,8 @@ export class LabRun {
       if (tested === undefined) throw new Error(`${id} has no result`);
       await explainFirst(io, tested, signal);
       if (tested.failures.length === 0) lines.push(...describeUnexplained(io, tested.report.tests));
+      if (tested.rows.length === 0) showLostTests(io, suite.base.earlier);
+      await showUnwrittenLayer(io, tested);
       return this.#repeatKnownFailures(io, id, tested, signal);
     });
     this.#finished.push(whole);
@@ -89,6 +99,15 @@ export class LabRun {
       throw new ReportError(text, saved === undefined ? [] : framesOfReport(text, saved.failure));
     // A pass can come with a remark, such as how well a fix was checked.
     if (text !== '') console.log(text);
+  }
+
+  /**
+   * Returns the rows that count towards a test's limit on hangs and crashes. As in `lockstep test`, the lab's tests
+   * share one limit, and the user's own tests share another.
+   */
+  #rowsBefore(id: string): Row[] {
+    const own = new Set(this.#suite.own.requests.map(({ test }) => test));
+    return this.#finished.flatMap(({ rows }) => rows).filter(({ test }) => own.has(test) === own.has(id));
   }
 
   async #repeatKnownFailures(io: Io, id: string, tested: Tested, signal: AbortSignal): Promise<Tested> {
@@ -106,7 +125,8 @@ export class LabRun {
   /** Stops the child processes, and prints the points of the tests that ran. */
   async finish(): Promise<void> {
     await Promise.all([...this.#keepers, this.#recorder].map((keeper) => keeper.close()));
-    if (this.#finished.length === 0) return;
+    // A cancelled run has no score, and its code may have changed since.
+    if (this.#isCancelled || this.#finished.length === 0) return;
     const { lab, loaded, seeds } = this.#suite;
     const tests = this.#finished.flatMap(({ suite }) => suite.tests);
     const rows: Row[] = this.#finished.flatMap((tested) => tested.rows);
@@ -126,6 +146,12 @@ export class LabRun {
     // vitest would label the output of `console.log` with the last part's name.
     process.stdout.write(`${lines.join('\n').trim()}\n\n`);
   }
+}
+
+/** Names the tests that made the runner skip this one. vitest prints their reports far above. */
+function showLostTests(io: Io, earlier: readonly Row[]): void {
+  const lost = new Set(earlier.filter(({ traceHash }) => traceHash === '').map(({ test }) => test));
+  if (lost.size > 0) io.out(said(io, `First fix the tests that hung or crashed: ${[...lost].join(', ')}`));
 }
 
 /** Returns the suite with only one of its tests. */

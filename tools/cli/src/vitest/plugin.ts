@@ -1,21 +1,16 @@
-import { findLayer } from '@lockstep/runs';
-import { isIgnored } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { EventEmitter } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { layerFolders } from '../code/layers.ts';
+import { basename, dirname, join } from 'node:path';
 import { loadOwnTests } from '../code/own-tests.ts';
-import { LAB_TEST_FILE } from '../labs/vitest-files.ts';
+import { LAB_TEST_FILE, SETTINGS_FILE } from '../labs/vitest-files.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { groupTests } from './groups.ts';
 import { noTestRan } from './no-test-ran.ts';
+import { Restarter, type Watching } from './restart.ts';
+import { isSource, literalGlob, sourceGlobs, sourceRoots, sourcesIn } from './sources.ts';
 import { ioInto, loadLab, type Target } from './target.ts';
 import { brokenOwnTestsCode, failingCode, testFileCode } from './test-file.ts';
-
-/** The files that a solution or its own tests may import. */
-const SOURCE = /\.(ts|mts|json)$/i;
 
 const SETTINGS = {
   // With `-t`, a hundred skipped tests would push the chosen ones off the screen.
@@ -30,19 +25,21 @@ interface PluginContext {
 }
 
 /** The part of a running vitest that we use. */
-interface Vitest {
+interface Vitest extends Watching {
   readonly config: {
-    readonly root: string;
+    readonly watch: boolean;
+    readonly forceRerunTriggers: string[];
     readonly testNamePattern?: RegExp;
     readonly reporters: unknown[];
   };
-  readonly vite: { readonly watcher: EventEmitter };
+  readonly vite: { readonly watcher: EventEmitter & { add(paths: readonly string[]): void } };
 }
 
 /** The hooks of our Vite plugin. They're declared here because a course may not have Vite installed. */
 export interface Plugin {
   readonly name: string;
   config(): object;
+  configResolved(config: { readonly root: string }): Promise<void>;
   configureVitest(context: { readonly vitest: Vitest }): void;
   transform(this: PluginContext, code: string, path: string): Promise<string | undefined>;
 }
@@ -53,24 +50,36 @@ export interface Plugin {
  * @param program the URL of the module that exports this function.
  */
 export function labTestsPlugin(program: string, lab: string, layers: readonly string[]): Plugin {
+  const targetIn = (folder: string): Target => ({
+    lab,
+    folder,
+    with: layers,
+    columns: process.stdout.columns,
+  });
+  let folder = '';
+  let roots: readonly string[] = [];
   return {
     name: 'lockstep',
     config: () => ({ test: SETTINGS }),
+    async configResolved({ root }) {
+      folder = root;
+      roots = await sourceRoots(targetIn(root));
+    },
     configureVitest({ vitest }) {
-      vitest.config.reporters.push(noTestRan(() => vitest.config.testNamePattern));
-      rerunOnNewSources(vitest);
+      const { config } = vitest;
+      config.reporters.push(noTestRan(() => config.testNamePattern));
+      // `--changed` and `related` follow only imports and these globs.
+      config.forceRerunTriggers.push(...sourceGlobs(roots), literalGlob(join(folder, SETTINGS_FILE)));
+      if (config.watch) restartOnSave(vitest, folder, roots);
     },
     async transform(_code, path) {
       if (basename(path) !== LAB_TEST_FILE) return undefined;
-      const target: Target = { lab, folder: dirname(path), with: layers, columns: process.stdout.columns };
+      const target = targetIn(dirname(path));
       const io = ioInto([], target);
-      // Lockstep bundles the code itself, so vitest doesn't see the imports. These calls make --watch rerun the tests.
-      const watch = (folder: string): void => sourcesIn(folder).forEach((file) => this.addWatchFile(file));
-      watch(target.folder);
+      // These calls make vitest list the tests again after a change.
+      for (const file of (await sourceRoots(target)).flatMap(sourcesIn)) this.addWatchFile(file);
       try {
-        const loaded = await loadLab(target);
-        foldersBelow(loaded.labs, loaded.lab, target).forEach(watch);
-        return await codeOfTests(io, program, target, loaded.lab);
+        return await codeOfTests(io, program, target, (await loadLab(target)).lab);
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
         return failingCode(said(io, error.message));
@@ -90,29 +99,18 @@ async function codeOfTests(io: Io, program: string, target: Target, lab: LabInfo
   }
 }
 
-/** `addWatchFile` covers only the files that exist. A new one may be a missing import, or a test. */
-function rerunOnNewSources({ config: { root }, vite: { watcher } }: Vitest): void {
+/** Restarts the lab's tests when a source is saved, added or deleted. */
+function restartOnSave(vitest: Vitest, folder: string, roots: readonly string[]): void {
+  const { watcher } = vitest.vite;
+  const restarter = new Restarter(vitest);
+  vitest.config.reporters.push(restarter);
   const onFile = (path: string): void => {
-    const isInWork = !relative(root, path).split(sep).some(isIgnored);
-    if (isInWork && SOURCE.test(path)) watcher.emit('change', join(root, LAB_TEST_FILE));
+    if (!isSource(roots, path)) return;
+    // `addWatchFile` covers only the files that existed. A new one may be a missing import, or a test.
+    watcher.emit('change', join(folder, LAB_TEST_FILE));
+    restarter.onSave();
   };
-  watcher.on('add', onFile);
-  watcher.on('unlink', onFile);
-}
-
-/** Lists the folders of a lab's lower layers: the student's own, and in a clone our libraries. */
-function foldersBelow(labs: readonly LabInfo[], lab: LabInfo, target: Target): string[] {
-  const own = layerFolders(labs, lab, { impl: target.folder, with: target.with });
-  const layers = lab.layers.map((id) => findLayer(labs, id));
-  const entries = layers.flatMap(({ reference, libraries }) => [reference, ...Object.values(libraries)]);
-  return [...own, ...entries.filter((entry) => existsSync(entry)).map((entry) => dirname(entry))];
-}
-
-function sourcesIn(folder: string): string[] {
-  const entries = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isIgnored(name));
-  return entries.flatMap((entry) => {
-    const path = resolve(folder, entry.name);
-    if (entry.isDirectory()) return sourcesIn(path);
-    return SOURCE.test(entry.name) ? [path] : [];
-  });
+  // vitest names a rerun after the last event that it sees, which should be the user's.
+  for (const event of ['change', 'add', 'unlink']) watcher.prependListener(event, onFile);
+  watcher.add(roots);
 }

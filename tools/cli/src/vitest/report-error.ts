@@ -30,7 +30,7 @@ export class ReportError extends Error {
   }
 }
 
-/** Returns the frames of a failure's report. Its marked line comes first, because an editor opens the first frame. */
+/** Returns the frames of a failure's report. Its marked line comes first, because vitest quotes the first frame. */
 export function framesOfReport(report: string, failure: Failure): Frame[] {
   const index = new LineIndex(failure.lines);
   const culprit = culpritOf(failure, index);

@@ -77,7 +77,7 @@ ${rows.join('\n')}
 \`npx lockstep test ${id} --part A --watch\` reruns a part every time you save. When a test fails, it shows
 what broke, when and on which server, and prints a command that replays the exact run.
 
-To [run the same tests in your editor](docs/vitest.md), install vitest with \`npm install --no-save vitest@4\`. You can
+To [run the same tests in your editor](docs/vitest.md), install vitest with \`npm install --no-save vitest\`. You can
 then also run \`npx vitest\` in \`work/${id}\`. A plain \`npm install\` removes vitest,
 so install it again after an update.
 
