@@ -21,6 +21,16 @@ async function unpack(sample: string): Promise<string> {
   return cwd;
 }
 
+/** Checks that reading a sample's failure loses nothing. Returns the data of its page, made without its code. */
+async function openWhole(sample: string): Promise<string> {
+  const text = readFileSync(join(await unpack(sample), 'failure.json'), 'utf8');
+  const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
+  expect(parseFailure(text)).toMatchObject(stored);
+  const cwd = makeFolder({ 'failure.json': text });
+  await lockstep(['view', 'failure.json', '--out', 'page.html'], { cwd });
+  return pageData(join(cwd, 'page.html'));
+}
+
 describe.each([
   ['de04aba-primary-backup.json', 'f7a14141923bd624', 'split brain'],
   ['cd46579-raft.json', 'f1afb6f82df03fb0', 'conflicting leaders'],
@@ -151,12 +161,7 @@ describe('the failure with lines, recorded changes and prints that dc8a5375 stor
   const sample = 'dc8a5375-raft-lines.tgz';
 
   test('opens whole, and has a page without its code', async () => {
-    const text = readFileSync(join(await unpack(sample), 'failure.json'), 'utf8');
-    const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
-    expect(parseFailure(text)).toMatchObject(stored);
-    const cwd = makeFolder({ 'failure.json': text });
-    await lockstep(['view', 'failure.json', '--out', 'page.html'], { cwd });
-    const page = pageData(join(cwd, 'page.html'));
+    const page = await openWhole(sample);
     expect(page).toContain('standing in term 2');
     expect(page).toContain('if (term === this.currentTerm) return;');
   });
@@ -177,12 +182,7 @@ describe.each([
   const sample = `${release}-kv-lines.tgz`;
 
   test('opens whole, and has a page without its code', async () => {
-    const text = readFileSync(join(await unpack(sample), 'failure.json'), 'utf8');
-    const stored = { ...(JSON.parse(text) as object), revision: expect.any(Number) as unknown };
-    expect(parseFailure(text)).toMatchObject(stored);
-    const cwd = makeFolder({ 'failure.json': text });
-    await lockstep(['view', 'failure.json', '--out', 'page.html'], { cwd });
-    const page = pageData(join(cwd, 'page.html'));
+    const page = await openWhole(sample);
     expect(page).toContain('took effect twice');
     expect(page).toContain(code);
   });
