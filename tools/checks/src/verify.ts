@@ -8,8 +8,8 @@ import { Command } from 'commander';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import nxPackage from 'nx/package.json' with { type: 'json' };
 import { addUp } from './add-up.ts';
 import { ROOT } from './files.ts';
 import { emptyParts, packagesOf, PARTS, record, type Outcome } from './full-run.ts';
@@ -125,7 +125,7 @@ async function step(name: string, ...args: readonly string[]): Promise<Outcome> 
     ...(values.full ? { LOCKSTEP_CI: '1', LOCKSTEP_FULL: '1', LOCKSTEP_TURN: TURN } : {}),
   };
   // Not node_modules/.bin/nx, which is a shell script on Windows.
-  const nx = createRequire(import.meta.url).resolve('nx/bin/nx');
+  const nx = join(ROOT, 'node_modules/nx', nxPackage.bin.nx);
   const start = performance.now();
   const streams = args.includes('stream') ? 'inherit' : 'pipe';
   const child = spawn(process.execPath, [nx, ...args], {

@@ -1,22 +1,10 @@
+import type { ProjectGraph } from '@nx/devkit';
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
+import { askNx, inputsOf, inputsOfAll } from './nx-tasks.ts';
 import { Sources } from './sources.ts';
-
-interface Project {
-  readonly data: {
-    readonly root: string;
-    readonly tags: readonly string[];
-    readonly targets: Readonly<Record<string, { readonly cache?: boolean }>>;
-  };
-}
-
-interface Graph {
-  readonly nodes: Readonly<Record<string, Project>>;
-  readonly dependencies: Readonly<Record<string, readonly { readonly target: string }[]>>;
-}
 
 /** The tests of these packages read, pack or copy the whole repository. */
 const TAKE_ALL = ['tools/checks', 'tools/editions', 'tools/nx-plugin'];
@@ -25,26 +13,14 @@ const TAKE_ALL = ['tools/checks', 'tools/editions', 'tools/nx-plugin'];
 const TAKE_PRODUCT = ['tools/bench', 'tools/cli', 'tools/site'];
 const NOT_PRODUCT = ['tools/bench', 'tools/checks'];
 
-const load = createRequire(import.meta.url);
-let graph: Graph;
+let graph: ProjectGraph;
 let sources: Sources;
 /** The files that Nx hashes before it replays a result, by the package's folder and the target. */
-const inputs = new Map<string, ReadonlySet<string>>();
+let inputs: ReadonlyMap<string, ReadonlySet<string>>;
 
-beforeAll(async () => {
-  process.env['NX_DAEMON'] = 'false';
-  const { createProjectGraphAsync } = load('nx/src/project-graph/project-graph');
-  const { HashPlanInspector } = load('nx/src/hasher/hash-plan-inspector');
-  graph = await createProjectGraphAsync({ exitOnError: false });
-  const inspector = new HashPlanInspector(graph, REPO_ROOT);
-  await inspector.init();
-  for (const [project, { data }] of Object.entries(graph.nodes)) {
-    const cached = Object.keys(data.targets).filter((target) => data.targets[target]?.cache === true);
-    for (const target of cached) {
-      const plans = inspector.inspectTaskInputs({ project, target });
-      inputs.set(`${data.root}:${target}`, new Set(plans[`${project}:${target}`].files));
-    }
-  }
+beforeAll(() => {
+  ({ graph } = askNx('graph', '--print') as { graph: ProjectGraph });
+  inputs = inputsOfAll(graph);
   sources = new Sources(packages());
 });
 
@@ -56,6 +32,11 @@ function packages(): string[] {
 function changed(path: string): string[] {
   return [...inputs].flatMap(([target, files]) => (files.has(path) ? target : [])).toSorted();
 }
+
+test("these tests read the inputs' patterns as Nx does", () => {
+  // This task has patterns of every kind: of the workspace, of nested projects, with braces and with exclusions.
+  expect(inputs.get('tools/runs:test')).toEqual(new Set(inputsOf('runs:test')));
+});
 
 test('a change in a package reruns only the tests that depend on it', () => {
   const behind = packages()
@@ -83,15 +64,19 @@ test("every file that a package's tests run is one of their inputs", () => {
   expect(missing).toEqual([]);
 });
 
-test('a change affects no lab that is independent of it', async () => {
-  const { filterAffected } = load('nx/src/project-graph/affected/affected-project-graph');
-  const labsAffectedBy = async (file: string): Promise<string[]> => {
-    const { nodes }: Graph = await filterAffected(graph, [{ file, getChanges: () => [] }]);
-    return Object.keys(nodes).filter((name) => nodes[name]?.data.tags.includes('floor:labs'));
-  };
-  expect(await labsAffectedBy('tools/go/src/editions.ts')).toEqual([]);
-  expect(await labsAffectedBy('libs/dynamo/src/index.ts')).toEqual(['dynamo']);
-  expect(new Set(await labsAffectedBy('libs/raft/src/rules.ts'))).toEqual(
+test('a change affects no lab that is independent of it', () => {
+  const labsAffectedBy = (file: string): string[] =>
+    askNx(
+      'show',
+      'projects',
+      '--affected',
+      `--files=${file}`,
+      '--projects=tag:floor:labs',
+      '--json',
+    ) as string[];
+  expect(labsAffectedBy('tools/go/src/editions.ts')).toEqual([]);
+  expect(labsAffectedBy('libs/dynamo/src/index.ts')).toEqual(['dynamo']);
+  expect(new Set(labsAffectedBy('libs/raft/src/rules.ts'))).toEqual(
     new Set(['raft', 'consensus', 'paxos', 'zab', 'kv', 'shardkv']),
   );
 });
@@ -101,7 +86,7 @@ test("every package can be linted and type-checked alone, and a lab's tag covers
     expect(changed(sources.oneOf(folder) ?? '')).toEqual(
       expect.arrayContaining([`${folder}:lint`, `${folder}:typecheck`]),
     );
-  const tagged = Object.values(graph.nodes).filter(({ data }) => data.tags.includes('lab:kv'));
+  const tagged = Object.values(graph.nodes).filter(({ data }) => data.tags?.includes('lab:kv'));
   expect(tagged.map(({ data }) => data.root).toSorted()).toEqual(['labs/kv', 'libs/kv', 'libs/rsm']);
 });
 
@@ -159,7 +144,7 @@ test('packages have no circular dependencies', () => {
 
 test('packages with tests have a cached test target; labs, grading and benchmarks are not cached', () => {
   for (const { data } of Object.values(graph.nodes))
-    expect(data.targets['test']?.cache === true, data.root).toBe(
+    expect(data.targets?.['test']?.cache === true, data.root).toBe(
       existsSync(join(REPO_ROOT, data.root, 'test')),
     );
   expect([...inputs.keys()].filter((target) => /:(lab|grade|bench)$/.test(target))).toEqual([]);

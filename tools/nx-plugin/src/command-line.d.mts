@@ -1,5 +1,2 @@
-/** Returns the arguments that the target gets from the words after `nx`. Throws if Nx would drop one. */
-export function targetArguments(
-  words: readonly string[],
-  isDefined: (configuration: string) => boolean,
-): Promise<string[]>;
+/** Returns the arguments that the target gets from the words after `nx`. Throws if they stand on both sides of `--`. */
+export function targetArguments(words: readonly string[]): string[];

@@ -1,94 +1,80 @@
 // @ts-check
-// Nx sorts a command line into its own options and the target's arguments. Some words end up in neither group.
-import { createRequire } from 'node:module';
+// Nx gives a plugin the raw command line, and doesn't say which words are for the target.
 
-/** Loads Nx's modules, and the copy of yargs that they use. */
-const load = createRequire(createRequire(import.meta.url).resolve('nx/package.json'));
-
-const ADVICE = `Put all of the target's arguments after "--".`;
-
-/**
- * What Nx's parser makes of a command line.
- *
- * @typedef {object} Parsed
- * @property {string[]} before the target's arguments before any `--`
- * @property {string[] | undefined} after the words after `--`
- * @property {string[]} ignored the flags that Nx accepts in this command, but doesn't use
- * @property {string | undefined} configuration
- */
+/** Nx's own flags. Any other flag counts as the target's, so a flag that is missing here never hides an argument. */
+const SWITCHES = flags(`
+  agents all batch cloud disable-nx-cache disable-remote-cache dte exclude-task-dependencies help nx-bail
+  nx-ignore-cycles prod skip-nx-cache skip-remote-cache skip-sync stdin tui uncommitted untracked use-agents verbose
+  version`);
+const WITH_VALUE = flags(`
+  base c configuration explain graph head max-parallel output-style parallel project runner tui-auto-exit`);
+/** In `run-many` and `affected`, these take every word up to the next flag. Elsewhere they take one. */
+const WITH_LIST = flags('exclude files p projects t target targets');
 
 /**
- * Returns the arguments that the target gets from the words after `nx`. Throws if Nx would drop one.
+ * Returns the arguments that the target gets from the words after `nx`. Throws if they stand on both sides of `--`,
+ * because Nx would silently drop those before it.
  *
  * @param {readonly string[]} words
- * @param {(configuration: string) => boolean} isDefined whether any target has this configuration
- * @returns {Promise<string[]>}
+ * @returns {string[]}
  */
-export async function targetArguments(words, isDefined) {
-  const { before, after, ignored, configuration } = await parse(words);
-  if (after !== undefined && before.length > 0)
-    throw new Error(`Nx would ignore "${before.join(' ')}". ${ADVICE}`);
-
-  const ownWords = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
-  const taken = ownWords.find((word) => ignored.includes(word.replace(/=.*/s, '')));
-  if (taken !== undefined)
-    throw new Error(`Nx would take "${taken}" as its own option, and ignore it. ${ADVICE}`);
-  if (configuration !== undefined && !isDefined(configuration))
-    throw new Error(`No target has the configuration "${configuration}". ${ADVICE}`);
-  return after ?? before;
+export function targetArguments(words) {
+  const separator = words.indexOf('--');
+  if (separator === -1) return withoutNxWords(words);
+  const dropped = withoutNxWords(words.slice(0, separator));
+  if (dropped.length > 0)
+    throw new Error(`Nx would ignore "${dropped.join(' ')}". Put all of the target's arguments after "--".`);
+  return words.slice(separator + 1);
 }
 
 /**
- * Uses Nx's own definitions of its commands, so that we need no list of its options.
+ * Removes Nx's flags with their values, and the words that name the task.
  *
  * @param {readonly string[]} words
- * @returns {Promise<Parsed>}
  */
-async function parse(words) {
-  const [name = ''] = words;
-  const { yargsRunManyCommand } = load('nx/src/command-line/run-many/command-object');
-  const { yargsAffectedCommand } = load('nx/src/command-line/affected/command-object');
-  const forMany = [yargsRunManyCommand, yargsAffectedCommand].find(({ command }) => name.startsWith(command));
-  if (forMany !== undefined) {
-    const joined = load('nx/bin/init-local').rewriteTargetsAndProjects(['node', 'nx', ...words]);
-    // Nx has read the standard input already.
-    const rest = joined.filter((/** @type {string} */ word) => word !== '--stdin');
-    const argv = await parseWith({ ...forMany, command: name }, rest);
-    return { before: argv._.slice(1), after: argv['--'], configuration: argv.configuration, ignored: [] };
-  }
-
-  const { yargsRunCommand, yargsNxInfixCommand } = load('nx/src/command-line/run/command-object');
-  const isRun = name === 'run';
-  const argv = await parseWith(isRun ? yargsRunCommand : yargsNxInfixCommand, words);
-  const [, second = '-'] = words;
-  // vitest has these flags too. Nx prefers the target and the project that are named without a flag.
-  const ignored = [
-    '--exclude',
-    ...(!isRun || second.includes(':') ? ['-t', '--target'] : []),
-    ...(!isRun && !second.startsWith('-') ? ['-p', '--project'] : []),
-  ];
-  return {
-    before: argv._.slice(isRun ? 1 : 0),
-    after: argv['--'],
-    configuration: argv.configuration,
-    ignored,
-  };
+function withoutNxWords(words) {
+  const isForMany = /^(run-many|affected)/.test(words[0] ?? '');
+  // One task has two names, as in `test raft` or `run raft:test`.
+  let namesLeft = isForMany ? 1 : 2;
+  let valuesLeft = 0;
+  return words.filter((word, index) => {
+    if (word.startsWith('-')) {
+      const count = valueCount(word, words[index + 1] ?? '', isForMany);
+      valuesLeft = count ?? 0;
+      return count === undefined;
+    }
+    if (valuesLeft > 0) valuesLeft--;
+    else if (namesLeft > 0) namesLeft--;
+    else return true;
+    return false;
+  });
 }
 
 /**
- * Returns what a command's handler would get.
+ * Returns how many of the following words belong to a flag of Nx's, or `undefined` if the flag is the target's.
  *
- * @param {object} command
- * @param {readonly string[]} words
- * @returns {Promise<{ _: string[], '--'?: string[], configuration?: string }>}
+ * @param {string} flag
+ * @param {string} next
+ * @param {boolean} isForMany
  */
-async function parseWith(command, words) {
-  let argv = { _: [] };
-  // After the handler, yargs moves the words behind `--` to the others.
-  const handler = (/** @type {typeof argv} */ given) => void (argv = { ...given, _: [...given._] });
-  await load('yargs')()
-    .command({ ...command, handler })
-    .exitProcess(false)
-    .parseAsync(words);
-  return argv;
+function valueCount(flag, next, isForMany) {
+  const name = normalized(flag.replace(/^--no-|=.*/gs, ''));
+  if (![SWITCHES, WITH_VALUE, WITH_LIST].some((names) => names.has(name))) return undefined;
+  if (flag.includes('=') || flag.startsWith('--no-')) return 0;
+  if (SWITCHES.has(name)) return ['true', 'false'].includes(next) ? 1 : 0;
+  return isForMany && WITH_LIST.has(name) ? Infinity : 1;
+}
+
+/** @param {string} names */
+function flags(names) {
+  return new Set(names.trim().split(/\s+/).map(normalized));
+}
+
+/**
+ * Nx accepts both `--skip-nx-cache` and `--skipNxCache`.
+ *
+ * @param {string} flag
+ */
+function normalized(flag) {
+  return flag.replace(/^-+/, '').replace(/-(.)/g, (_, letter) => String(letter).toUpperCase());
 }

@@ -1,7 +1,6 @@
 // @ts-check
 // Nx loads this file for every command, so it's plain JavaScript and needs no compiler.
 import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { targetArguments } from './command-line.mjs';
 
@@ -11,7 +10,7 @@ const TYPES = ['default', '^default', '{workspaceRoot}/{package-lock,tsconfig*}.
 /**
  * Gives every package its tags, and the targets `lint` and `typecheck`.
  *
- * @type {import('nx/src/devkit-exports').CreateNodesV2}
+ * @type {import('@nx/devkit').CreateNodesV2}
  */
 export const createNodesV2 = [
   '{{libs,labs,tools,test-harness}/*,test-harness}/package.json',
@@ -20,25 +19,14 @@ export const createNodesV2 = [
 ];
 
 /**
- * Refuses a command line if Nx would drop a part of it. Turns off the cache if the target gets arguments, because they
- * may name any file to read or to write, and a target's inputs can't cover that.
+ * Turns off the cache if the target gets arguments, because they may name any file to read or to write, and a
+ * target's inputs can't cover that. Refuses a command line if Nx would drop some of those arguments.
  *
- * @type {import('nx/src/devkit-exports').PreTasksExecution}
+ * @type {import('@nx/devkit').PreTasksExecution}
  */
-export const preTasksExecution = async (_options, { argv }) => {
-  const args = await targetArguments(argv.slice(2), isConfiguration);
-  if (args.length > 0) process.env['NX_SKIP_NX_CACHE'] = 'true';
+export const preTasksExecution = (_options, { argv }) => {
+  if (targetArguments(argv.slice(2)).length > 0) process.env['NX_SKIP_NX_CACHE'] = 'true';
 };
-
-/** @param {string} name */
-function isConfiguration(name) {
-  /** @type {typeof import('nx/src/devkit-exports')} */
-  const { readCachedProjectGraph } = createRequire(import.meta.url)('nx/src/devkit-exports');
-  const targets = Object.values(readCachedProjectGraph().nodes).flatMap(({ data }) =>
-    Object.values(data.targets ?? {}),
-  );
-  return targets.some(({ configurations = {} }) => name in configurations);
-}
 
 /**
  * @param {string} folder

@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ExecutorContext } from 'nx/src/devkit-exports';
+import type { ExecutorContext } from '@nx/devkit';
 import { describe, expect, test } from 'vitest';
 import { targetArguments } from '../src/command-line.mjs';
 import { argumentsOf } from '../src/executors/arguments.ts';
@@ -60,33 +60,32 @@ describe('the arguments for lockstep', () => {
 });
 
 describe("Nx's command line", () => {
-  const read = (line: string): Promise<string[]> => targetArguments(line.split(' '), (name) => name === 'ci');
+  const read = (line: string): string => targetArguments(line.split(' ')).join(' ');
 
   test.each([
     ['lint', ''],
-    ['test raft --skip-nx-cache --batch=false --parallel 1 -c ci', ''],
-    ['test --project raft', ''],
-    ['run raft -t test', ''],
+    ['test raft --skip-nx-cache --batch false --parallel 1 -c ci', ''],
+    ['test --skipNxCache --no-tui raft', ''],
     ['run-many -t test lint -p raft kv --exclude zab --outputStyle stream', ''],
     ['affected -t test --base main', ''],
-    ['affected -t test --stdin', ''],
-    ['lint raft ../other', '../other'],
+    ['lint --fix', '--fix'],
+    ['lint raft --verbose ../other', '../other'],
+    ['lint raft --exclude zab ../other', '../other'],
+    ['run-many --targets=lint ../other', '../other'],
     ['run raft:lab --step 1 -count 3', '--step 1 -count 3'],
     ['affected -t test --changed', '--changed'],
+    ['run-many -t lab -p raft kv --skip-nx-cache -- --impl work', '--impl work'],
     ['test raft -- suite -t figure-8 --exclude x', 'suite -t figure-8 --exclude x'],
-  ])('"%s" gives the target "%s"', async (line, expected) => {
-    expect((await read(line)).join(' ')).toBe(expected);
+  ])('"%s" gives the target "%s"', (line, expected) => {
+    expect(read(line)).toBe(expected);
   });
 
   test.each([
     ['lab raft --impl work/raft -- --step 1', '"--impl work/raft"'],
+    ['lab raft --impl=work/raft --', '"--impl=work/raft"'],
+    ['grade raft class -- --seeds 1', '"class"'],
     ['run-many -t lab --impl work -- --step 1', '"--impl work"'],
-    ['test raft -t figure-8', '"-t"'],
-    ['run raft:test -t figure-8', '"-t"'],
-    ['test raft --project kv', '"--project"'],
-    ['test raft --exclude=suite', '"--exclude=suite"'],
-    ['test raft -c other.config.ts', '"other.config.ts"'],
-  ])('"%s" is refused, because Nx would drop %s', async (line, dropped) => {
-    await expect(read(line)).rejects.toThrow(dropped);
+  ])('"%s" is refused, because Nx would drop %s', (line, dropped) => {
+    expect(() => read(line)).toThrow(dropped);
   });
 });

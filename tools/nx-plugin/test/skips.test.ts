@@ -2,6 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { ViteUserConfig } from 'vitest/config';
 import { startVitest } from 'vitest/node';
 import { skipsIn } from '../src/executors/test/skips.ts';
 
@@ -24,7 +25,7 @@ test('a skipped test is named, unless it belongs to a higher tier', { tags: 'ci'
     maxWorkers: 1,
     reporters: [{}],
   };
-  const vitest = await startVitest('test', [], options, { test: { tags } });
+  const vitest = await startVitest('test', [], options, { test: { tags } } satisfies ViteUserConfig);
   await vitest.close();
   expect(skipsIn(vitest.state.getTestModules(), root).toSorted()).toEqual([
     'go.test.js: skipped 1 (no Go)',

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { Tree } from 'nx/src/devkit-exports';
+import type { Tree } from '@nx/devkit';
 import { lab } from '../src/generators/lab/lab.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));

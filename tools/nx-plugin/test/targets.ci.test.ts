@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { copyWorkspace, type CopiedWorkspace } from '../../editions/test/copied-workspace.ts';
+import { targetArguments } from '../src/command-line.mjs';
 
 let workspace: CopiedWorkspace;
 const inCopy = (path: string): string => join(workspace.root, path);
@@ -43,11 +44,33 @@ test.each([
   ['test raft --impl work/class/ann', /Unknown option `--impl`.*nx lab/s],
   ['test raft --seeds 20 --batch=false', /Unknown option `--seeds`/],
   ['test raft --watch', /can't use --watch/],
-  ['test raft -c other.config.ts', /No target has the configuration/],
+  ['lint raft --impl work/class/ann', /--impl/],
   ['lab raft --impl work/class/ann -- --step 1', /Nx would ignore "--impl/],
   ['typecheck raft --strict', /Unknown option '--strict'/],
 ])('nx %s fails, and says why', async (line, reason) => {
   expect(await nx(line)).toEqual([1, expect.stringMatching(reason)]);
+});
+
+/** Returns the flags that a command's help lists. */
+async function flagsOf(program: string, command: string): Promise<string[]> {
+  const { stdout, stderr } = await workspace.run(program, command, '--help');
+  const flags = (stdout + stderr).match(/(?<=^ {2,6}(-[\w-]+, )*)--?[a-z][\w-]*/gim) ?? [];
+  expect(flags.length).toBeGreaterThan(15);
+  return flags.filter((flag) => !['-h', '--help'].includes(flag));
+}
+
+test.each(['run-many', 'affected'])('the plugin knows every flag of nx %s', async (command) => {
+  expect(targetArguments([command, ...(await flagsOf('nx', command))])).toEqual([]);
+});
+
+test.each([
+  ['lab', 'test'],
+  ['grade', 'grade'],
+])('nx %s keeps no option of lockstep %s for itself', async (target, command) => {
+  const flags = [...(await flagsOf('lockstep', command)), '-run', '-race', '-count', '-failfast', '-v'];
+  const { stdout } = await workspace.run('nx', target, 'raft', '--graph=stdout', ...flags);
+  expect(stdout.replace(/\s/g, '')).toContain(JSON.stringify(flags));
+  expect(targetArguments([target, 'raft', ...flags])).toEqual(flags);
 });
 
 test('a pass is replayed, unless an argument may have named a file outside the inputs', async () => {

@@ -1,7 +1,7 @@
 /* `nx lab` and `nx grade` pass their arguments to `lockstep`, which alone knows and checks its options. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { ExecutorContext } from 'nx/src/devkit-exports';
+import type { ExecutorContext } from '@nx/devkit';
 
 /** The options of an executor that runs another program. */
 export interface PassedOptions {

@@ -1,4 +1,4 @@
-import type { ExecutorContext } from 'nx/src/devkit-exports';
+import type { ExecutorContext } from '@nx/devkit';
 import { argumentsOf, type PassedOptions } from '../arguments.ts';
 import { runLockstep } from '../lockstep.ts';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import type { ExecutorContext, TaskGraph } from 'nx/src/devkit-exports';
+import type { ExecutorContext, TaskGraph } from '@nx/devkit';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
 import type { PassedOptions } from '../arguments.ts';
 import { refusalOf } from './check-arguments.ts';

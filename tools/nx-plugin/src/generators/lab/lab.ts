@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Tree } from 'nx/src/devkit-exports';
-import { workspaceRoot } from 'nx/src/utils/workspace-root';
+import { workspaceRoot, type Tree } from '@nx/devkit';
 import { format, type FormatConfig } from 'oxfmt';
 import { namesOf, render, type Names } from './names.ts';
 
