@@ -17,12 +17,14 @@ import { cacheFolderHere } from '../../src/index.ts';
 import { labIn } from '../../src/run/labs.ts';
 import { folderOf } from '../run/echo.ts';
 
+const quotedFile = (folder: string): string => JSON.stringify(join(folder, 'a.ts'));
+
 describe('bundles of our own programs', () => {
   it('are cached until a source changes', async () => {
     const folder = folderOf({ 'a.ts': `export const a = 'first';` });
     const program = {
       name: 'test-program',
-      source: `import { a } from ${JSON.stringify(`${folder}/a.ts`)}; import { z } from 'zod'; console.log(a, typeof z);`,
+      source: `import { a } from ${quotedFile(folder)}; import { z } from 'zod'; console.log(a, typeof z);`,
     };
     const first = await bundleOf(program);
     const made = statSync(first).mtimeMs;
@@ -45,7 +47,7 @@ describe('bundles of our own programs', () => {
     const folder = folderOf({ 'a.ts': `export const a = 'kept';` });
     const program = {
       name: 'test-program',
-      source: `import { a } from ${JSON.stringify(`${folder}/a.ts`)}; console.log(a);`,
+      source: `import { a } from ${quotedFile(folder)}; console.log(a);`,
     };
     const first = await bundleOf(program);
     const made = statSync(first).mtimeMs;
@@ -76,7 +78,7 @@ describe('bundles of our own programs', () => {
     const folder = folderOf({ 'a.ts': `export const a = 'many';` });
     const program = {
       name: 'test-program',
-      source: `import { a } from ${JSON.stringify(`${folder}/a.ts`)}; console.log(a);`,
+      source: `import { a } from ${quotedFile(folder)}; console.log(a);`,
     };
     const paths = await Promise.all(Array.from({ length: 5 }, () => bundleOf(program)));
     expect(new Set(paths).size).toBe(1);
@@ -96,7 +98,7 @@ describe('bundles of our own programs', () => {
 
   it('fail with the file and line if a source has an error', async () => {
     const folder = folderOf({ 'a.ts': `export const a = ;` });
-    const program = { name: 'test-program', source: `import ${JSON.stringify(`${folder}/a.ts`)};` };
+    const program = { name: 'test-program', source: `import ${quotedFile(folder)};` };
     await expect(bundleOf(program)).rejects.toThrow(/a\.ts:1:17/);
   });
 });
