@@ -34,6 +34,23 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server redis-tools
       - run: bash .ci/run
 
+  # The README's two commands, on each Node that docs/installation.md names.
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24, 26]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm start
+      - run: npm cit
+
   # The release gate in parts, and both kinds of search.
   full:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
