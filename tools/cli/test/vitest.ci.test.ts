@@ -128,7 +128,7 @@ describe('vitest in a work folder', () => {
     const { status, results } = await runVitest(cwd, ['-t', 'Part A:'], ONE_SEED);
     expect([status, new Set(results.map((one) => one.status))]).toEqual([1, new Set(['failed'])]);
     expect(
-      results.filter(({ failureMessages }) => failureMessages.join().includes('Replay it')),
+      results.filter(({ failureMessages }) => failureMessages.join().includes('seed 1: hang')),
     ).toHaveLength(3);
     expect(results.at(-1)?.failureMessages.join()).toContain('First fix the tests that hung or crashed');
   });
