@@ -1,4 +1,9 @@
-/* The tasks, attempts and files of a run's last job. The protocol is the student's, so we tell them by what they do. */
+/*
+ * Reconstructs the tasks, attempts and files of a run's last job.
+ *
+ * The protocol is the student's, so we can't read a task's number from a message. Instead we watch what a worker does
+ * after a message from the coordinator. If it calls map for the lines of split 3, that is an attempt at map 3.
+ */
 import { outputPath, type Application, type Job } from '@lockstep/api';
 import { fieldsOf, groupBy, observationsOf, requestBehind } from '@lockstep/test-harness/explain';
 import type { Fact, FailedRun, Received, Returned, Stamp, Used } from '@lockstep/test-harness/explain';
@@ -14,6 +19,9 @@ import { say } from './words.ts';
 
 /** A failed run of this lab. */
 export type Run = FailedRun<Seen | Peeked>;
+
+/** Where a step came from: the messages that its node was handling. */
+type Origin = Parameters<typeof requestBehind>[1];
 
 /** A map task with its input and the first byte of its split, or a reduce task with its output. */
 export interface Task {
@@ -71,110 +79,169 @@ export class JobRecord {
   readonly files: File[] = [];
   /** The types of the values that map emits. */
   readonly types = new Set<string>();
-  readonly #open = new Map<string, File>();
-  readonly #latest = new Map<string, Attempt>();
-  readonly #running = new Map<string, Call>();
+  /** The files that exist now, by node and path. */
+  readonly #existingFiles = new Map<string, File>();
+  /** Each worker's latest attempt since it booted. */
+  readonly #latestAttempts = new Map<string, Attempt>();
+  /** The latest call of the application, by node and argument. */
+  readonly #latestCalls = new Map<string, Call>();
 
-  constructor(whole: Run, { job, app, blockBytes }: Peeked & { kind: 'posting' }) {
-    const posted = observationsOf(whole, 'job-posted').at(-1);
-    this.run = { ...whole, facts: whole.facts.filter(({ atMs }) => atMs >= (posted?.atMs ?? 0)) };
+  constructor(wholeRun: Run, { job, app, blockBytes }: Peeked & { kind: 'posting' }) {
+    const posted = observationsOf(wholeRun, 'job-posted').at(-1);
+    const postedMs = posted?.atMs ?? 0;
+    this.run = { ...wholeRun, facts: wholeRun.facts.filter(({ atMs }) => atMs >= postedMs) };
     this.job = job;
     this.blockBytes = blockBytes ?? { shared: BLOCK_BYTES, local: BLOCK_BYTES };
     this.app = makeApp(app, { draw: () => 0, failures: 0 });
-    this.maps = splitsOf(job, posted?.seen.records ?? {}).map(({ path, start, lines }, number) => {
-      const task = { name: say('map task', { number }), path, start, attempts: [] };
-      for (const line of lines) this.lines.push({ ...line, task, keys: this.#keysOf(path, line), calls: [] });
+
+    // First, the work that the job requires.
+    const splits = splitsOf(job, posted?.seen.records ?? {});
+    this.maps = splits.map(({ path, start, lines }, number) => {
+      const task: Task = { name: say('map task', { number }), path, start, attempts: [] };
+      for (const line of lines) this.#addLine(task, line);
       return task;
     });
-    this.reduces = Array.from({ length: job.reduceTasks }, (_, number) => {
-      return { name: say('reduce task', { number }), path: outputPath(job.output, number), attempts: [] };
-    });
-    for (const fact of this.run.facts) this.#follow(fact);
-    const keyOf = ({ task, text }: Line): string => `${task.path}\n${text}`;
-    const byText = new Map(groupBy(this.lines, keyOf).map((same) => [keyOf(same[0]), same]));
-    for (const attempt of this.attempts) {
-      const tasks = attempt.calls.flatMap((call) => {
-        if (call.path === undefined) return this.taskOf(call.argument);
-        // We can't tell equal lines apart, so a call counts for all of them.
-        const same = byText.get(`${call.path}\n${call.argument}`) ?? [];
-        for (const line of same) line.calls.push(call);
-        return same.every(({ task }) => task === same[0]?.task) ? (same[0]?.task ?? []) : [];
-      });
-      // A faulty attempt may stray into its neighbours' lines or keys.
-      attempt.task ??= tasks[(tasks.length - 1) >> 1];
-      attempt.task?.attempts.push(attempt);
-    }
+    this.reduces = Array.from({ length: job.reduceTasks }, (_, number) => reduceTask(job, number));
+
+    // Then what the workers did, and which task each attempt was for.
+    for (const fact of this.run.facts) this.#track(fact);
+    this.#matchAttemptsToTasks();
   }
 
   /** Returns the reduce task that the contract gives a key. */
   taskOf(key: string): Task | undefined {
-    return this.reduces[unlessThrown(() => partitionOf(this.app, key, this.job)) ?? -1];
+    const partition = unlessThrown(() => partitionOf(this.app, key, this.job));
+    return partition === undefined ? undefined : this.reduces[partition];
   }
 
-  #keysOf(path: string, { text }: InputLine): Line['keys'] {
-    const keys: string[] = [];
+  /** Runs map on a line, to learn what a correct worker would emit. */
+  #addLine(task: Task, line: InputLine): void {
+    const emitted: string[] = [];
     const emit = (key: string, value: unknown): void => {
-      keys.push(key);
+      emitted.push(key);
       this.types.add(typeOf(value));
     };
-    const context = { path, count: () => undefined, emit };
-    return unlessThrown(() => this.app.map(text, context) ?? true) && keys;
+    const keys = unlessThrown(() => {
+      void this.app.map(line.text, { path: task.path, count: () => undefined, emit });
+      return emitted;
+    });
+    this.lines.push({ ...line, task, keys, calls: [] });
   }
 
-  #follow(fact: Fact<Seen | Peeked>): void {
-    if (fact.kind === 'crash') this.#latest.delete(fact.node);
-    if (fact.kind === 'used') this.#use(fact);
-    if (fact.kind === 'sent' && fact.to !== COORDINATOR) this.#attemptOf(fact);
+  #track(fact: Fact<Seen | Peeked>): void {
+    if (fact.kind === 'crash') this.#latestAttempts.delete(fact.node);
+    if (fact.kind === 'used') this.#trackFileUse(fact);
+    // A reduce attempt may begin with a fetch, and never get as far as a file or a call of reduce.
+    if (fact.kind === 'sent' && fact.to !== COORDINATOR) this.#attemptBehind(fact);
     if (fact.kind !== 'seen') return;
-    const { node, atMs, event, seen } = fact;
-    if (seen.kind === 'disk-lost')
-      for (const [key, file] of this.#open) if (file.node === seen.node) this.#open.delete(key);
-    const what =
-      'line' in seen ? { argument: seen.line, path: seen.path } : 'key' in seen && { argument: seen.key };
-    if (what === false || seen.kind === 'reduce-input') return;
-    const id = `${node} ${what.argument}`;
+
+    const { seen } = fact;
+    if (seen.kind === 'disk-lost') this.#forgetFilesOf(seen.node);
+    if (seen.kind === 'reduce-input') return;
     const hasReturned = seen.kind === 'mapped' || seen.kind === 'reduced';
-    if (hasReturned)
-      return void Object.assign(this.#running.get(id) ?? {}, { hasReturned, returnedMs: atMs });
-    const call = { node, atMs, event, ...what, hasReturned };
-    this.#running.set(id, call);
-    this.#attemptOf(fact)?.calls.push(call);
+    if ('line' in seen) this.#trackCall(fact, { argument: seen.line, path: seen.path, hasReturned });
+    else if ('key' in seen) this.#trackCall(fact, { argument: seen.key, hasReturned });
   }
 
-  #use(use: Used): void {
+  #forgetFilesOf(node: string): void {
+    for (const [id, file] of this.#existingFiles) {
+      if (file.node === node) this.#existingFiles.delete(id);
+    }
+  }
+
+  /** Records that a call of map or reduce began or returned. */
+  #trackCall(fact: Stamp & Origin, details: Omit<Call, keyof Stamp>): void {
+    const { node, atMs, event } = fact;
+    const id = `${node} ${details.argument}`;
+    if (details.hasReturned) {
+      const begun = this.#latestCalls.get(id);
+      if (begun === undefined) return;
+      begun.hasReturned = true;
+      begun.returnedMs = atMs;
+      return;
+    }
+    const call = { node, atMs, event, ...details };
+    this.#latestCalls.set(id, call);
+    this.#attemptBehind(fact)?.calls.push(call);
+  }
+
+  /** Applies a call such as `local.append` or `shared.rename` to our copy of the files. */
+  #trackFileUse(use: Used): void {
     const [store, method] = use.name.split('.');
-    const { path, to, bytes } = Object.fromEntries(fieldsOf(use.args));
-    const attempt = this.#attemptOf(use);
+    const args = Object.fromEntries(fieldsOf(use.args));
+    const { to, bytes } = args;
+    const path = String(args['path']);
     const node = store === 'local' ? use.node : undefined;
-    const id = `${node} ${String(path)}`;
-    const file = this.#open.get(id) ?? { path: String(path), node, appends: [], bytes: [], reads: [] };
+    const id = `${node} ${path}`;
+    const file = this.#existingFiles.get(id) ?? { path, node, appends: [], bytes: [], reads: [] };
+    const attempt = this.#attemptBehind(use);
+
     if (method === 'read') file.reads.push(use);
     if (bytes instanceof Uint8Array) {
-      if (file.appends.push({ ...use, attempt }) === 1) this.files.push(file);
+      if (file.appends.length === 0) this.files.push(file);
+      file.appends.push({ ...use, attempt });
       for (const byte of bytes) file.bytes.push(byte);
-      this.#open.set(id, file);
+      this.#existingFiles.set(id, file);
     }
-    if ((method === 'remove' || method === 'rename') && use.error === undefined) this.#open.delete(id);
+    const hasSucceeded = use.error === undefined;
+    if (hasSucceeded && (method === 'remove' || method === 'rename')) this.#existingFiles.delete(id);
+
+    // Only a rename has a target.
     if (typeof to !== 'string') return;
-    if (use.error === undefined) {
+    if (hasSucceeded) {
       file.renamed = { to, use };
-      this.#open.set(`${node} ${to}`, file);
+      this.#existingFiles.set(`${node} ${to}`, file);
     }
+    // The output's name identifies the task, even if the attempt reduced no key or the wrong ones.
     if (attempt !== undefined) attempt.task ??= this.reduces.find((task) => task.path === to);
   }
 
-  /** Code without lines doesn't show the message behind each step, so the worker's latest attempt stands in. */
-  #attemptOf(fact: Parameters<typeof requestBehind>[1] & Stamp): Attempt | undefined {
-    const { node } = fact;
-    const request = node === COORDINATOR ? undefined : requestBehind(this.run, fact);
-    if (request?.call.node !== COORDINATOR && request?.call.to !== COORDINATOR) return this.#latest.get(node);
+  /** Returns the attempt that a worker's step belongs to. The first step after a message starts a new attempt. */
+  #attemptBehind(step: Stamp & Origin): Attempt | undefined {
+    const { node } = step;
+    const request = node === COORDINATOR ? undefined : requestBehind(this.run, step);
+    // A record without source lines doesn't link every step to its message, so the latest attempt stands in.
+    if (request === undefined) return this.#latestAttempts.get(node);
+    const isFromCoordinator = request.call.node === COORDINATOR || request.call.to === COORDINATOR;
+    if (!isFromCoordinator) return this.#latestAttempts.get(node);
+
     const known = this.attempts.findLast((attempt) => attempt.request === request);
     if (known !== undefined) return known;
     const attempt = { node, request, calls: [] };
     this.attempts.push(attempt);
-    this.#latest.set(node, attempt);
+    this.#latestAttempts.set(node, attempt);
     return attempt;
   }
+
+  /** Gives each line its calls of map, and each task its attempts. */
+  #matchAttemptsToTasks(): void {
+    const idOf = ({ task, text }: Line): string => `${task.path}\n${text}`;
+    const linesById = new Map<string, Line[]>();
+    for (const equalLines of groupBy(this.lines, idOf)) linesById.set(idOf(equalLines[0]), equalLines);
+
+    for (const attempt of this.attempts) {
+      const tasks: (Task | undefined)[] = [];
+      for (const call of attempt.calls) {
+        if (call.path === undefined) {
+          tasks.push(this.taskOf(call.argument));
+          continue;
+        }
+        // We can't tell equal lines apart, so a call counts for all of them.
+        const lines = linesById.get(`${call.path}\n${call.argument}`) ?? [];
+        for (const line of lines) line.calls.push(call);
+        const task = lines[0]?.task;
+        if (task !== undefined && lines.every((line) => line.task === task)) tasks.push(task);
+      }
+      // A faulty attempt may stray into its neighbours' lines or keys, so its middle call decides.
+      const middle = Math.floor((tasks.length - 1) / 2);
+      attempt.task ??= tasks[middle];
+      attempt.task?.attempts.push(attempt);
+    }
+  }
+}
+
+function reduceTask(job: Job, number: number): Task {
+  return { name: say('reduce task', { number }), path: outputPath(job.output, number), attempts: [] };
 }
 
 /** Calls a function of the application, which may throw on purpose. */

@@ -2,6 +2,7 @@ import type { UnbegunFinder } from '@lockstep/test-harness/explain';
 import type { Seen } from '../src/seen.ts';
 import { say } from './words.ts';
 
+/** The tests that can't pass without backup tasks (§3.6). */
 const NEED_BACKUPS = ['C/backup-tasks', 'C/stuck-record'];
 
 /** Recognizes a coordinator that starts no backup tasks yet: no line and no key of the last job was begun twice. */
@@ -14,11 +15,10 @@ export const unbegun: UnbegunFinder<unknown, Seen> = () => {
       if (seen.kind === 'reducing') begun.push(seen.key);
     },
     find({ test, violation }) {
-      const isDue = NEED_BACKUPS.includes(test) && violation.kind !== 'safety' && begun.length > 0;
-      return (
-        isDue &&
-        new Set(begun).size === begun.length && { sentence: say('no backups', {}), test: 'C/backup-tasks' }
-      );
+      if (!NEED_BACKUPS.includes(test) || violation.kind === 'safety') return false;
+      const hasRepeats = new Set(begun).size < begun.length;
+      if (begun.length === 0 || hasRepeats) return false;
+      return { sentence: say('no backups', {}), test: 'C/backup-tasks' };
     },
   };
 };
