@@ -1,3 +1,4 @@
+/* What a judge or a test attaches to a violation, so that an explainer knows where to start. */
 import type { NodeId } from '@lockstep/api';
 import type { Lead, LostValue } from '@lockstep/test-harness/explain';
 import type { Occurrence } from '@lockstep/test-harness/suite';

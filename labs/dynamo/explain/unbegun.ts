@@ -6,11 +6,15 @@ import { say } from './words.ts';
 export const unbegun: UnbegunFinder<unknown, DynamoSeen> = () => {
   const kinds = new Set<DynamoSeen['kind']>();
   return {
-    observe: ({ kind }) => void kinds.add(kind),
-    find: ({ test, counters }) =>
-      kinds.has('writing') &&
-      kinds.has('written') &&
-      counters.diskWrites === 0 &&
-      !test.startsWith('0/') && { sentence: say('no disk', {}), test: 'A/restart' },
+    observe({ kind }) {
+      kinds.add(kind);
+    },
+    find({ test, counters }) {
+      // The tests of part 0 don't need a disk.
+      if (test.startsWith('0/')) return false;
+      const hasConfirmed = kinds.has('writing') && kinds.has('written');
+      if (!hasConfirmed || counters.diskWrites > 0) return false;
+      return { sentence: say('no disk', {}), test: 'A/restart' };
+    },
   };
 };

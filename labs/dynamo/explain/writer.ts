@@ -1,6 +1,12 @@
-/* Follows a missing version back to the server that wrote it. */
+/*
+ * Finds a server that gave two versions the same dot, which is a server's name and a sequence number.
+ *
+ * For example, n1 numbers v1 as (n1, 1), crashes, forgets its counter, and numbers v2 as (n1, 1) too. The other
+ * servers take v2 for a version that they already have, and discard it.
+ */
 import { contains, detailOf, factsOf, restartOf } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, Finding, Sent, Wrote } from '@lockstep/test-harness/explain';
+import { describeBoot } from './disks.ts';
 import type { Lost } from './leads.ts';
 import { say } from './words.ts';
 
@@ -8,28 +14,39 @@ import { say } from './words.ts';
 const VALUE = /^<v\d+-[^>]*>/;
 const VERSION_CHARACTERS = 120;
 
-/** A value in a disk entry, and what the entry stores right beside it. */
+/** A value in a disk entry. */
 interface Version {
   readonly value: string;
+  /** What the entry stores right beside the value, as text. In most designs, that is the dot. */
   readonly label: string;
-  readonly holder: unknown;
+  /** The object, array or map that contains the value. */
+  readonly container: unknown;
+}
+
+/** A version, with the write that stored it. */
+interface StoredVersion extends Version {
+  readonly entryName: string;
+  readonly write: Wrote;
 }
 
 /** Finds the versions in a disk entry of any design. */
-export function versionsIn(holder: unknown): Version[] {
-  if (typeof holder !== 'object' || holder === null || ArrayBuffer.isView(holder)) return [];
-  const fields: [unknown, unknown][] = holder instanceof Map ? [...holder] : Object.entries(holder);
+export function versionsIn(container: unknown): Version[] {
+  if (typeof container !== 'object' || container === null || ArrayBuffer.isView(container)) return [];
+  const fields: [unknown, unknown][] = container instanceof Map ? [...container] : Object.entries(container);
   return fields.flatMap(([name, field]) => {
-    const [value] = typeof field === 'string' ? (VALUE.exec(field) ?? []) : [];
+    const value = typeof field === 'string' ? VALUE.exec(field)?.[0] : undefined;
     if (value === undefined) return versionsIn(field);
-    const others = fields.filter(([, other]) => other !== field).map(([, other]) => other);
+
     // A map from dots to values has the dot in the name.
-    const isDot = !Array.isArray(holder) && /\d/.test(String(name));
-    return [{ value, holder, label: isDot ? String(name) : JSON.stringify(others, plain) }];
+    const isNamedByDot = !Array.isArray(container) && /\d/.test(String(name));
+    if (isNamedByDot) return [{ value, container, label: String(name) }];
+    const siblings = fields.map(([, sibling]) => sibling).filter((sibling) => sibling !== field);
+    return [{ value, container, label: JSON.stringify(siblings, toJson) }];
   });
 }
 
-function plain(_: string, value: unknown): unknown {
+/** `JSON.stringify` would print every map and set as `{}`, and throw on a bigint. */
+function toJson(_: string, value: unknown): unknown {
   if (value instanceof Map || value instanceof Set) return [...value];
   return typeof value === 'bigint' ? String(value) : value;
 }
@@ -38,41 +55,55 @@ function plain(_: string, value: unknown): unknown {
 export function reusedDot(run: FailedRun, { key, text }: Lost): Finding | undefined {
   // An entry that isn't named after the key may hold other keys, which have dots of their own.
   if (key === '') return undefined;
-  const versions = factsOf(run, 'wrote').flatMap((at) =>
-    at.entries
-      .filter(([name]) => name.endsWith(key))
-      .flatMap(([name, content]) => versionsIn(content).map((version) => ({ ...version, name, at }))),
-  );
-  const own = versions.find(({ value, label, at }) => value === text && isDotOf(at.node, label));
-  if (own === undefined) return undefined;
-  const { node } = own.at;
+  const versions = storedVersions(run, key);
+  const missing = versions.find(({ value, label, write }) => value === text && isDotOf(write.node, label));
+  if (missing === undefined) return undefined;
+
   for (const other of versions) {
-    if (
-      other.at.node !== node ||
-      other.name !== own.name ||
-      other.label !== own.label ||
-      other.value === text
-    )
-      continue;
-    const [first, second] = other.at.atMs < own.at.atMs ? [other, own] : [own, other];
-    // A server may reuse the dot of a discarded write that never left it.
-    const sent =
-      first.at.lostMs !== undefined && factsOf(run, 'sent').find((call) => contains(call.value, first.value));
-    if (sent === undefined) continue;
-    const restart = restartOf(run, node, first.at.atMs, second.at.atMs);
-    return {
-      summary: say('lost/same dot', { node, value: second.value, other: first.value }),
-      evidence: [
-        ...[first, second].map(({ at, holder }) => ({
-          at,
-          sentence: say('numbered', { node, content: detailOf(holder, VERSION_CHARACTERS) }),
-        })),
-        sent && { at: sent, sentence: say('sent early', { node, value: first.value }) },
-        restart && { at: restart, sentence: say('booted', { node }) },
-      ],
-    };
+    if (other.value === text || !hasSameDot(other, missing)) continue;
+    const [first, second] = other.write.atMs < missing.write.atMs ? [other, missing] : [missing, other];
+    if (first.write.lostMs === undefined) return describeReuse(run, first, second);
+
+    // A crash discarded the first write. The server may reuse that dot, unless the version had already left it.
+    const leak = factsOf(run, 'sent').find((call) => contains(call.value, first.value));
+    if (leak !== undefined) return describeReuse(run, first, second, leak);
   }
   return undefined;
+}
+
+/** Returns every version that any server wrote to an entry that is named after a key. */
+function storedVersions(run: FailedRun, key: string): StoredVersion[] {
+  const stored: StoredVersion[] = [];
+  for (const write of factsOf(run, 'wrote')) {
+    for (const [entryName, content] of write.entries) {
+      if (!entryName.endsWith(key)) continue;
+      for (const version of versionsIn(content)) stored.push({ ...version, entryName, write });
+    }
+  }
+  return stored;
+}
+
+function hasSameDot(a: StoredVersion, b: StoredVersion): boolean {
+  return a.write.node === b.write.node && a.entryName === b.entryName && a.label === b.label;
+}
+
+function describeReuse(run: FailedRun, first: StoredVersion, second: StoredVersion, leak?: Sent): Finding {
+  const { node } = first.write;
+  const restart = restartOf(run, node, first.write.atMs, second.write.atMs);
+  return {
+    summary: say('lost/same dot', { node, value: second.value, other: first.value }),
+    evidence: [
+      describeVersion(first),
+      describeVersion(second),
+      leak && { at: leak, sentence: say('sent early', { node, value: first.value }) },
+      restart && describeBoot(restart),
+    ],
+  };
+}
+
+function describeVersion({ write, container }: StoredVersion): Evidence {
+  const content = detailOf(container, VERSION_CHARACTERS);
+  return { at: write, sentence: say('numbered', { node: write.node, content }) };
 }
 
 /** A dot has a server's name and a number. */
