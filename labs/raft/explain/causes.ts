@@ -1,4 +1,7 @@
-/* A student's code has several faults, and harmless oddities too. This says which of them can cause which failure. */
+/*
+ * Decides which mistakes can cause which failure. Unfinished code often has several. If a test finds two different
+ * entries at one index, an election timer that fired too soon isn't the reason, so the report mustn't open with it.
+ */
 import type { Finding } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import { leaderless } from './leaderless.ts';
@@ -6,7 +9,7 @@ import { leaderless } from './leaderless.ts';
 /** Safety is about terms and their leaders, or about the log. Liveness is about a stable leader, or any other delay. */
 type Harm = 'terms' | 'log' | 'no leader' | 'delay';
 
-const OF_TERMS = ['election safety', 'election needs a majority', 'term monotonicity'];
+const TERM_PROPERTIES = ['election safety', 'election needs a majority', 'term monotonicity'];
 
 /** What each mistake can lead to, by its title. */
 const HARMS = {
@@ -42,20 +45,25 @@ export type Title = keyof typeof HARMS;
 
 /** Reports whether a mistake can do this harm. */
 export function canCause(title: Title, harm: Harm): boolean {
-  return HARMS[title].some((one) => one === harm);
+  const harms: readonly Harm[] = HARMS[title];
+  return harms.includes(harm);
 }
 
 /** Lists the mistakes that can't have caused this failure. */
 export function ruledOutFor(run: LogRun, breaches: readonly Finding[]): string[] {
   const harm = harmOf(run);
-  const titles = (Object.keys(HARMS) as Title[]).filter((title) => !canCause(title, harm));
+  const titles = Object.keys(HARMS) as Title[];
+  const ruledOut = titles.filter((title) => !canCause(title, harm));
   // Broken timers on several servers cause races that unfinished code isn't meant to survive yet.
-  const isStorm = breaches.filter(({ wrong }) => wrong?.title === 'election too soon').length > 1;
-  return titles.filter((title) => !isStorm || title !== 'election too soon');
+  const earlyElections = breaches.filter(({ wrong }) => wrong?.title === 'election too soon');
+  if (earlyElections.length > 1) return ruledOut.filter((title) => title !== 'election too soon');
+  return ruledOut;
 }
 
 function harmOf(run: LogRun): Harm {
   const { kind, property, lead } = run.violation;
-  if (kind !== 'liveness' && kind !== 'budget') return OF_TERMS.includes(property) ? 'terms' : 'log';
-  return lead?.kind === 'unprovoked' || leaderless(run).length > 0 ? 'no leader' : 'delay';
+  const isAboutProgress = kind === 'liveness' || kind === 'budget';
+  if (!isAboutProgress) return TERM_PROPERTIES.includes(property) ? 'terms' : 'log';
+  if (lead?.kind === 'unprovoked' || leaderless(run).length > 0) return 'no leader';
+  return 'delay';
 }

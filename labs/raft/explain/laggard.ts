@@ -1,13 +1,13 @@
+/*
+ * Explains why a server didn't apply an entry in time. Say that n3 never applies index 7. The entry had to reach n3,
+ * get onto its disk, be committed there, and go to its service. We report the first of those steps that didn't happen.
+ */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import {
   deliveriesOf,
-  describeCalls,
   factsOf,
-  fieldsOf,
   holdersAt,
-  IN_FLIGHT_MS,
-  kindsOfCalls,
   leaderAt,
   leadOf,
   movesOf,
@@ -15,20 +15,18 @@ import {
   restartOf,
   withMajority,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Observed, Sent } from '@lockstep/test-harness/explain';
-import type { Inspected } from '../src/seen.ts';
+import type { Finding, Observed, Role, Sent } from '@lockstep/test-harness/explain';
 import type { LogRun, LogStall } from '../src/leads.ts';
-import { handling } from './trigger.ts';
+import type { Inspected } from '../src/seen.ts';
+import { describeRepeats, describeReplication } from './replication.ts';
+import { describeHandling } from './trigger.ts';
 import { say } from './words.ts';
-
-/** A number must take this many values before we call it a trend. */
-const MIN_STEPS = 8;
 
 /** A server that applies nothing for this long counts as stuck. */
 const STUCK_MS = 1_000;
 
-/** How many kinds of calls a report shows. */
-const MAX_KINDS = 2;
+/** The server that is behind, its leader, and the index that the test is waiting for. */
+type Lag = { readonly node: NodeId; readonly leader: NodeId; readonly index: number };
 
 /** Shows how far the entry got that a server is waiting for: sent, stored, committed or applied. */
 export function laggard(run: LogRun): Finding[] {
@@ -36,119 +34,105 @@ export function laggard(run: LogRun): Finding[] {
   if (behind === undefined) return [];
   const { node, index, command } = behind;
   const leader = leaderAt(run, withMajority(run, run.servers));
-  const involved = [...new Set([node, leader?.node ?? node])];
-  const states = involved.flatMap((server) => statesOf(run, server).slice(-1)).map(describeState);
-  const [stuck] = involved.flatMap((server) => unapplied(run, server));
-  if (stuck !== undefined) return [stuck, { evidence: states }];
-  const [own, leaders] = [node, leader?.node ?? ''].map((server) => statesOf(run, server).at(-1)?.seen);
-  const snapshot =
-    observationsOf(run, 'compacted').findLast((one) => one.node === leader?.node)?.seen.index ?? 0;
-  const values = { node, leader: leader?.node ?? '', index };
-  const last = own?.lastIndex ?? Infinity;
-  // The leader may have ignored the service's snapshot, and kept its log.
-  const isCompacted =
-    Math.min(snapshot, leaders?.lastIncludedIndex ?? Infinity) > last && leader?.node !== node;
-  const isUncommitted = (own?.commitIndex ?? Infinity) < index && (leaders?.commitIndex ?? 0) >= index;
-  const entry = isCompacted
-    ? { summary: say('behind/snapshot', { ...values, last, index: snapshot }) }
-    : followEntry(run, values, command, isUncommitted);
-  const sent = factsOf(run, 'sent').filter(
-    (call) =>
-      call.node === leader?.node && call.atMs >= leader.atMs && (call.to === node || call.node === node),
-  );
-  return [describeLink(run, node, sent, sinceMs), entry, { evidence: states }];
+  const involved = leader === undefined || leader.node === node ? [node] : [node, leader.node];
+  const lastStates = involved.flatMap((server) => statesSinceBoot(run, server).slice(-1));
+  const states = { evidence: lastStates.map(describeState) };
+
+  // If a server doesn't apply what it has committed, its messages are beside the point.
+  for (const server of involved) {
+    const stuck = committedButNotApplied(run, server);
+    if (stuck !== undefined) return [stuck, states];
+  }
+
+  const lag = { node, leader: leader?.node ?? '', index };
+  const replication = describeReplication(run, node, callsOfLeader(run, leader, node), sinceMs);
+  const entry = missingSnapshot(run, lag) ?? followEntry(run, lag, command);
+  return [replication, entry, states];
+}
+
+/** Returns what the leader has sent to `node` since it won. If `node` is the leader itself, all of its calls count. */
+function callsOfLeader(run: LogRun, leader: Role | undefined, node: NodeId): Sent[] {
+  if (leader === undefined) return [];
+  const calls = factsOf(run, 'sent').filter((call) => call.node === leader.node && call.atMs >= leader.atMs);
+  return leader.node === node ? calls : calls.filter(({ to }) => to === node);
 }
 
 /** Returns what `inspect()` has shown since a server booted. */
-function statesOf(run: LogRun, node: NodeId): Observed<Inspected>[] {
+function statesSinceBoot(run: LogRun, node: NodeId): Observed<Inspected>[] {
   const bootMs = restartOf(run, node)?.atMs ?? 0;
-  return observationsOf(run, 'inspected').filter((one) => one.node === node && one.atMs >= bootMs);
+  return observationsOf(run, 'inspected').filter((state) => state.node === node && state.atMs >= bootMs);
+}
+
+function lastState(run: LogRun, node: NodeId): Inspected | undefined {
+  return statesSinceBoot(run, node).at(-1)?.seen;
 }
 
 function describeState({ node, seen }: Observed<Inspected>): Sentence {
-  const { lastIndex, commitIndex, lastIncludedIndex: index } = seen;
-  const snapshot = index > 0 ? say('snapshot', { index }) : '';
+  const { lastIndex, commitIndex, lastIncludedIndex } = seen;
+  const snapshot = lastIncludedIndex > 0 ? say('snapshot', { index: lastIncludedIndex }) : '';
   return say('state', { node, lastIndex, commitIndex, snapshot });
 }
 
 /** Reports a server that has long known that its next entry is committed, and has applied nothing since. */
-function unapplied(run: LogRun, node: NodeId): Finding[] {
-  const statuses = observationsOf(run, 'status').filter((one) => one.node === node);
+function committedButNotApplied(run: LogRun, node: NodeId): Finding | undefined {
+  const recentMs = run.endMs - STUCK_MS;
+  const statuses = observationsOf(run, 'status').filter((status) => status.node === node);
   const applied = statuses.at(-1)?.seen.applied ?? 0;
-  const at = statesOf(run, node).find(({ seen }) => seen.commitIndex > applied);
-  const isMoving = statuses.some(({ atMs, seen }) => seen.applied !== applied && atMs > run.endMs - STUCK_MS);
-  if (at === undefined || at.atMs > run.endMs - STUCK_MS || isMoving) return [];
-  const summary = say('not applied', { node, commitIndex: at.seen.commitIndex, index: applied + 1 });
-  return [
-    {
-      summary,
-      evidence: [handling(run, node, at.atMs)],
-      wrong: { title: 'committed entry not applied', at },
-    },
-  ];
-}
+  // A server that is still working through a backlog is slow, but it isn't stuck.
+  const isApplying = statuses.some(({ atMs, seen }) => atMs > recentMs && seen.applied !== applied);
+  if (isApplying) return undefined;
 
-function followEntry(
-  run: LogRun,
-  values: { readonly node: NodeId; readonly leader: NodeId; readonly index: number },
-  command: string | undefined,
-  isUncommitted: boolean,
-): Finding {
-  if (command === undefined) return {};
-  const nodes = holdersAt(movesOf(run, command));
-  const disks = nodes.length > 0 && say('on disks', { index: values.index, nodes });
-  if (nodes.includes(values.node))
-    return isUncommitted ? { summary: say('behind/uncommitted', values) } : { evidence: [disks] };
-  const { call } = deliveriesOf(run, command, values.node).at(-1) ?? {};
-  // The server may have been right to reject the entry, so that is no headline.
-  if (call !== undefined)
-    return { evidence: [call.atMs < run.endMs - STUCK_MS && describeRepeats([call]), disks] };
-  // If no message shows the command, the code may use an encoding of its own.
-  const isVisible =
-    factsOf(run, 'gap').length === 0 &&
-    run.servers.some((server) => deliveriesOf(run, command, server).length > 0);
-  return { summary: isVisible ? say('behind/unsent', values) : undefined, evidence: [disks] };
-}
-
-/** Describes what the leader kept sending during the wait, or else the last thing that it sent. */
-function describeLink(run: LogRun, node: NodeId, sent: readonly Sent[], sinceMs: number): Finding {
-  const last = sent.at(-1);
-  if (last === undefined) return {};
-  const isLate = ({ atMs }: Sent): boolean => 2 * atMs >= sinceMs + run.endMs;
-  if (!isLate(last)) return { evidence: [describeRepeats([last])] };
-  const settled = sent.filter(
-    ({ atMs, returned }) => atMs >= sinceMs && (returned || atMs < run.endMs - IN_FLIGHT_MS),
-  );
-  const arrived = settled.filter(({ received }) => received !== undefined);
-  const kinds = kindsOfCalls(arrived.some(isLate) ? arrived : settled)
-    .filter((calls) => calls.some(isLate))
-    .slice(0, MAX_KINDS);
-  // A transfer that has stopped, such as a snapshot's, matters more than the heartbeats after it.
-  const other = sent.findLast(({ method }) => kinds.every(([first]) => first.method !== method));
-  const isStopped = other !== undefined && (other.atMs >= sinceMs || other.returned === undefined);
+  const commit = statesSinceBoot(run, node).find(({ seen }) => seen.commitIndex > applied);
+  if (commit === undefined || commit.atMs > recentMs) return undefined;
   return {
-    summary: kinds.map((calls) => describeTrend(node, calls)).find((trend) => trend !== undefined),
-    evidence: [isStopped && describeRepeats([other]), ...kinds.map(describeRepeats)],
+    summary: say('not applied', { node, commitIndex: commit.seen.commitIndex, index: applied + 1 }),
+    evidence: [describeHandling(run, node, commit.atMs)],
+    wrong: { title: 'committed entry not applied', at: commit },
   };
 }
 
-function describeRepeats(calls: readonly [Sent, ...Sent[]]): Evidence {
-  return { at: calls.at(-1), sentence: describeCalls(calls) };
+/** Reports a follower whose next entry the leader has discarded, so that only a snapshot can help (Raft §7). */
+function missingSnapshot(run: LogRun, lag: Lag): Finding | undefined {
+  if (lag.leader === lag.node) return undefined;
+  const snapshot = observationsOf(run, 'compacted').findLast(({ node }) => node === lag.leader);
+  const snapshotIndex = snapshot?.seen.index ?? 0;
+  // The leader may have ignored the service's snapshot, and kept its log.
+  const lastIncludedIndex = lastState(run, lag.leader)?.lastIncludedIndex ?? Infinity;
+  const lastDiscarded = Math.min(snapshotIndex, lastIncludedIndex);
+  const last = lastState(run, lag.node)?.lastIndex ?? Infinity;
+  if (lastDiscarded > last)
+    return { summary: say('behind/snapshot', { ...lag, last, index: snapshotIndex }) };
+  return undefined;
 }
 
-/** Reports a number in the requests that keeps falling, or that rises and keeps starting over. */
-function describeTrend(node: NodeId, calls: readonly [Sent, ...Sent[]]): Sentence | undefined {
-  const requests = calls.filter(({ to }) => to === calls[0].to).map(({ value }) => new Map(fieldsOf(value)));
-  for (const field of requests[0]?.keys() ?? []) {
-    const series = requests.map((request) => request.get(field)).filter((value) => typeof value === 'number');
-    const [start = 0, end = 0] = [series[0], series.at(-1)];
-    const falls = series.filter((value, i) => value < (series[i - 1] ?? value));
-    const rises = series.filter((value, i) => value > (series[i - 1] ?? value));
-    const peak = rises.reduce((a, b) => Math.max(a, b), 0);
-    if (falls.length >= MIN_STEPS && rises.length === 0)
-      return say('behind/counting down', { node, field, start, end, count: falls.length });
-    if (falls.length > 2 && falls.every((value) => value === 0))
-      return say('behind/starting over', { node, field, end: peak, count: falls.length });
+/** Looks for the command on the server's disk, and then in the messages that reached the server. */
+function followEntry(run: LogRun, lag: Lag, command: string | undefined): Finding {
+  if (command === undefined) return {};
+  const holders = holdersAt(movesOf(run, command));
+  const onDisks = holders.length > 0 && say('on disks', { index: lag.index, nodes: holders });
+  if (holders.includes(lag.node)) {
+    if (isCommittedOnlyOnLeader(run, lag)) return { summary: say('behind/uncommitted', lag) };
+    return { evidence: [onDisks] };
   }
-  return undefined;
+
+  const delivery = deliveriesOf(run, command, lag.node).at(-1);
+  if (delivery !== undefined) {
+    // The server may have been right to reject the entry, so that is no headline.
+    const hasLeaderStopped = delivery.call.atMs < run.endMs - STUCK_MS;
+    return { evidence: [hasLeaderStopped && describeRepeats([delivery.call]), onDisks] };
+  }
+  const summary = isVisibleInMessages(run, command) ? say('behind/unsent', lag) : undefined;
+  return { summary, evidence: [onDisks] };
+}
+
+function isCommittedOnlyOnLeader(run: LogRun, { node, leader, index }: Lag): boolean {
+  const followerCommit = lastState(run, node)?.commitIndex ?? Infinity;
+  const leaderCommit = lastState(run, leader)?.commitIndex ?? 0;
+  return followerCommit < index && leaderCommit >= index;
+}
+
+/** We can't claim that a command was never sent if the record has a gap, or if the code encodes its commands. */
+function isVisibleInMessages(run: LogRun, command: string): boolean {
+  if (factsOf(run, 'gap').length > 0) return false;
+  return run.servers.some((server) => deliveriesOf(run, command, server).length > 0);
 }

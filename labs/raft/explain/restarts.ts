@@ -1,7 +1,11 @@
+/*
+ * Describes what a restart did to a server's state. If n2 votes twice in term 3, the row "n2 restarted with votedFor
+ * undefined instead of n1" between the two votes shows that the mistake is in persistence, and not in the vote.
+ */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { describeWrite, factsOf, groupBy, observationsOf, restartOf } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Stamp } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Stamp, Wrote } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
@@ -16,29 +20,45 @@ const MAX_WRITES = 2;
  * show whether the state was never written or never read back.
  */
 export function describeRestart(run: LogRun, node: NodeId, fromMs = 0, toMs = Infinity): Evidence[] {
-  const boots = factsOf(run, 'boot').filter(
-    (one) => one.node === node && one.atMs > fromMs && one.atMs <= toMs,
-  );
-  const boot =
-    boots.findLast((one) => (changesAt(run, one)?.length ?? 0) > 0) ?? restartOf(run, node, fromMs, toMs);
+  const boot = lastDamagingBoot(run, node, fromMs, toMs) ?? restartOf(run, node, fromMs, toMs);
   if (boot === undefined) return [];
+  const writes = seemsIntact(run, node, boot.atMs) ? [] : lastWritesBefore(run, boot);
+  const evidence: Evidence[] = writes.map((at) => ({ at, sentence: describeWrite(at) }));
+
   const changes = changesAt(run, boot) ?? [];
-  const isReady = observationsOf(run, 'status').some(
-    (one) => one.node === node && one.atMs >= boot.atMs && one.atMs <= toMs,
-  );
-  const writes = factsOf(run, 'wrote').filter(
-    (write) => write.node === node && write.atMs < boot.atMs && write.entries.length > 0,
-  );
-  const latest = groupBy(writes.toReversed(), ({ entries }) =>
-    [...new Set(entries.map(([key]) => key.replace(/\d+/g, '')))].join(),
-  );
-  return [
-    ...latest
-      .slice(0, seemsIntact(run, node, boot.atMs) ? 0 : MAX_WRITES)
-      .map(([at]) => ({ at, sentence: describeWrite(at) })),
-    { at: boot, sentence: say(changes.length === 0 ? 'booted' : 'booted with changes', { node, changes }) },
-    ...(isReady || toMs === Infinity ? [] : [{ at: { atMs: toMs }, sentence: say('booting', { node }) }]),
-  ];
+  const id = changes.length === 0 ? 'booted' : 'booted with changes';
+  evidence.push({ at: boot, sentence: say(id, { node, changes }) });
+
+  // A server that handles requests while it's still reading its disk acts on an empty state.
+  if (toMs !== Infinity && !hasFinishedBooting(run, boot, toMs)) {
+    evidence.push({ at: { atMs: toMs }, sentence: say('booting', { node }) });
+  }
+  return evidence;
+}
+
+function lastDamagingBoot(run: LogRun, node: NodeId, fromMs: number, toMs: number): Stamp | undefined {
+  const boots = factsOf(run, 'boot').filter((boot) => boot.node === node);
+  const inPeriod = boots.filter(({ atMs }) => atMs > fromMs && atMs <= toMs);
+  return inPeriod.findLast((boot) => (changesAt(run, boot) ?? []).length > 0);
+}
+
+function hasFinishedBooting(run: LogRun, boot: Stamp, byMs: number): boolean {
+  const statuses = observationsOf(run, 'status').filter(({ node }) => node === boot.node);
+  return statuses.some(({ atMs }) => atMs >= boot.atMs && atMs <= byMs);
+}
+
+/** Returns the last write of each kind, newest first. Otherwise a run of entries would hide the write of the vote. */
+function lastWritesBefore(run: LogRun, boot: Stamp): Wrote[] {
+  const writes = factsOf(run, 'wrote').filter(({ node, atMs }) => node === boot.node && atMs < boot.atMs);
+  const newestFirst = writes.filter(({ entries }) => entries.length > 0).toReversed();
+  const byKind = groupBy(newestFirst, kindOfWrite);
+  return byKind.slice(0, MAX_WRITES).map(([newest]) => newest);
+}
+
+/** Writes are of one kind if their keys differ only in numbers, like `log/7` and `log/8`. */
+function kindOfWrite({ entries }: Wrote): string {
+  const stems = entries.map(([key]) => key.replace(/\d+/g, ''));
+  return [...new Set(stems)].join();
 }
 
 /** Describes the restart of a failing server that hasn't got back to what it had applied before it crashed. */
@@ -46,12 +66,12 @@ export function failedRecovery(run: LogRun): Finding[] {
   const { node = '', kind } = run.violation;
   const boot = restartOf(run, node);
   if (boot === undefined || kind === 'budget' || seemsIntact(run, node)) return [];
-  const statuses = observationsOf(run, 'status').filter((one) => one.node === node);
-  const before = statuses.findLast(({ atMs }) => atMs < boot.atMs)?.seen.applied ?? 0;
-  const hasRecovered = statuses.some(
-    ({ atMs, seen }) => atMs >= boot.atMs && atMs < run.endMs && seen.applied >= before,
-  );
-  return hasRecovered ? [] : [{ evidence: describeRestart(run, node, boot.atMs - 1) }];
+  const statuses = observationsOf(run, 'status').filter((status) => status.node === node);
+  const appliedBefore = statuses.findLast(({ atMs }) => atMs < boot.atMs)?.seen.applied ?? 0;
+  // The run's last step is the failure itself, so it doesn't count as progress.
+  const sinceBoot = statuses.filter(({ atMs }) => atMs >= boot.atMs && atMs < run.endMs);
+  if (sinceBoot.some(({ seen }) => seen.applied >= appliedBefore)) return [];
+  return [{ evidence: describeRestart(run, node, boot.atMs - 1) }];
 }
 
 /** True if `inspect()` showed the same state before and after a server's last restart up to `toMs`. */
@@ -61,16 +81,21 @@ export function seemsIntact(run: LogRun, node: NodeId, toMs = Infinity): boolean
 }
 
 /** Compares `inspect()` before and after a restart. Returns `undefined` if either is unknown. */
-export function changesAt(run: LogRun, { node, atMs }: Stamp): Sentence[] | undefined {
-  const states = observationsOf(run, 'inspected').filter((one) => one.node === node);
-  const [before, after] = [states.findLast((one) => one.atMs < atMs), states.find((one) => one.atMs >= atMs)];
+export function changesAt(run: LogRun, boot: Stamp): Sentence[] | undefined {
+  const states = observationsOf(run, 'inspected').filter(({ node }) => node === boot.node);
+  const before = states.findLast(({ atMs }) => atMs < boot.atMs)?.seen;
+  const after = states.find(({ atMs }) => atMs >= boot.atMs)?.seen;
+  if (before === undefined || after === undefined) return undefined;
   // A later term shows that the server has moved on since it read its state.
-  if (before === undefined || after === undefined || after.seen.currentTerm > before.seen.currentTerm)
-    return undefined;
-  // Unless the algorithm keeps its log, a restarted server may show only the part that it knows to be chosen.
-  const fields = PERSISTENT.filter((field) => field !== 'lastIndex' || run.settings['keepsLog'] !== false);
-  return fields.flatMap((field) => {
-    const [old, now] = [String(before.seen[field]), String(after.seen[field])];
-    return old === now ? [] : [say('changed', { field, old, now })];
-  });
+  if (after.currentTerm > before.currentTerm) return undefined;
+
+  const changes: Sentence[] = [];
+  for (const field of PERSISTENT) {
+    // Unless the algorithm keeps its log, a restarted server may show only the part that it knows to be chosen.
+    if (field === 'lastIndex' && run.settings['keepsLog'] === false) continue;
+    const old = String(before[field]);
+    const now = String(after[field]);
+    if (old !== now) changes.push(say('changed', { field, old, now }));
+  }
+  return changes;
 }

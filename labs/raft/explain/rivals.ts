@@ -1,50 +1,86 @@
-import { groupBy, leadOf, listNodes, methodOf, shapeOf, type Finding } from '@lockstep/test-harness/explain';
-import { campaignOf, describeRound, isRejection } from './campaigns.ts';
+/*
+ * Explains two leaders in one term. Any two majorities share a server, so either that server backed both candidates,
+ * or one of them counted wrongly. We show both elections, and look for that server.
+ */
+import { groupBy, leadOf, listNodes, methodOf, shapeOf } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Received, Replied, Stamp } from '@lockstep/test-harness/explain';
 import type { LogRun, Rivals } from '../src/leads.ts';
+import { campaignOf, describeRound, isRejection } from './campaigns.ts';
 import { describeRestart } from './restarts.ts';
 import { say } from './words.ts';
+
+/** How many phases of each election a report shows, such as a pre-vote and a vote. */
+const MAX_PHASES = 2;
+
+/** How one of the leaders won. */
+interface Election {
+  /** The arrivals of its requests. */
+  readonly requests: readonly Received[];
+  /** The replies that it had when it won. */
+  readonly replies: readonly Replied[];
+  readonly evidence: readonly Evidence[];
+}
+
+/** What one server did in the first election, and in the second. */
+type Pair<Step> = readonly [first: Step, second: Step];
 
 /** Shows the replies with which two servers won the same term, and the restart of a server that answered both. */
 export function rivals(run: LogRun): Finding[] {
   const { winners = [] } = leadOf<Rivals>(run, 'rivals') ?? {};
-  const campaigns = winners.map(({ node, atMs }) => {
-    const phases = groupBy(campaignOf(run, node, atMs), methodOf).slice(0, 2);
-    const replies = phases
-      .flat()
-      .flatMap(({ returned }) => (returned !== undefined && returned.atMs <= atMs ? returned.reply : []))
-      // A one-way message always gets an empty reply.
-      .filter(({ value }) => value !== undefined && value !== null);
-    const requests = phases.flat().flatMap(({ received }) => received ?? []);
-    return { requests, replies, rounds: phases.flatMap((calls) => describeRound(calls, atMs)) };
-  });
-  const [early = [], late = []] = campaigns.map(({ replies }) => replies);
-  const both = early.flatMap((one) =>
-    late
-      .filter(
-        ({ node, value }) =>
-          node === one.node && shapeOf(value) === shapeOf(one.value) && !isRejection(value),
-      )
-      .map((two) => ({ one, two })),
-  );
-  const nodes = listNodes(both.map(({ one }) => one.node));
+  if (winners.length === 0) return [];
+  const elections = winners.map((winner) => electionOf(run, winner));
+  const [first, second] = elections;
+  const doubleVotes = pairByNode(first?.replies, second?.replies).filter(isDoubleVote);
   // If votes travel as calls of their own, any server that both winners reached may have given them.
-  const [first = [], second = []] = campaigns.map(({ requests }) => requests);
-  const reached = first.flatMap((one) =>
-    second.filter(({ node }) => node === one.node).map((two) => ({ one, two })),
-  );
-  const [restart = []] = (early.length + late.length > 0 ? both : reached)
-    .map(({ one, two }) =>
-      describeRestart(run, one.node, Math.min(one.atMs, two.atMs), Math.max(one.atMs, two.atMs)),
-    )
-    .filter((rows) => rows.length > 0);
-  const summary = nodes.length > 0 ? say('backed both', { nodes }) : undefined;
-  return winners.length === 0
-    ? []
-    : [
-        {
-          summary,
-          decision: both[0]?.two,
-          evidence: [...campaigns.flatMap(({ rounds }) => rounds), ...restart],
-        },
-      ];
+  const hasReplies = [first, second].some((election) => election?.replies.length);
+  const suspects = hasReplies ? doubleVotes : pairByNode(first?.requests, second?.requests);
+
+  const voters = listNodes(doubleVotes.map(([vote]) => vote.node));
+  const summary = voters.length > 0 ? say('backed both', { nodes: voters }) : undefined;
+  const secondVote = doubleVotes[0]?.[1];
+  const rounds = elections.flatMap(({ evidence }) => evidence);
+  return [{ summary, decision: secondVote, evidence: [...rounds, ...describeRestartBetween(run, suspects)] }];
+}
+
+function electionOf(run: LogRun, { node, atMs: wonMs }: Rivals['winners'][number]): Election {
+  const phases = groupBy(campaignOf(run, node, wonMs), methodOf).slice(0, MAX_PHASES);
+  const requests: Received[] = [];
+  const replies: Replied[] = [];
+  for (const { received, returned } of phases.flat()) {
+    if (received !== undefined) requests.push(received);
+    if (returned === undefined || returned.atMs > wonMs) continue;
+    // A one-way message always gets an empty reply.
+    const { reply } = returned;
+    if (reply.value !== undefined && reply.value !== null) replies.push(reply);
+  }
+  return { requests, replies, evidence: phases.flatMap((calls) => describeRound(calls, wonMs)) };
+}
+
+function pairByNode<Step extends Stamp>(
+  firsts: readonly Step[] = [],
+  seconds: readonly Step[] = [],
+): Pair<Step>[] {
+  const pairs: Pair<Step>[] = [];
+  for (const first of firsts) {
+    for (const second of seconds) {
+      if (first.node === second.node) pairs.push([first, second]);
+    }
+  }
+  return pairs;
+}
+
+/** We don't know the replies' format, so any two of the same shape count, unless they are rejections. */
+function isDoubleVote([first, second]: Pair<Replied>): boolean {
+  return shapeOf(second.value) === shapeOf(first.value) && !isRejection(second.value);
+}
+
+/** A server that restarted between the two elections may have forgotten its vote. */
+function describeRestartBetween(run: LogRun, suspects: readonly Pair<Stamp>[]): Evidence[] {
+  for (const [first, second] of suspects) {
+    const fromMs = Math.min(first.atMs, second.atMs);
+    const toMs = Math.max(first.atMs, second.atMs);
+    const restart = describeRestart(run, first.node, fromMs, toMs);
+    if (restart.length > 0) return restart;
+  }
+  return [];
 }

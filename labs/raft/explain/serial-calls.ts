@@ -1,4 +1,9 @@
-import { factsOf, methodOf, type Finding } from '@lockstep/test-harness/explain';
+/*
+ * Finds a loop that awaits each peer's reply before it calls the next peer. While n2 is down, n3 then gets each
+ * heartbeat only after the call to n2 has timed out, and starts an election.
+ */
+import { factsOf, methodOf } from '@lockstep/test-harness/explain';
+import type { Finding, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
@@ -6,24 +11,41 @@ import { say } from './words.ts';
 /** Waiting this long for one peer can cost another its election timeout. */
 const LONG_MS = 150;
 
+/** A call that was sent only once another had failed. */
+interface Delay {
+  readonly sent: Sent;
+  readonly failed: Sent;
+}
+
 /** Reports that a server's request to one peer had to wait until its call to another peer had failed. */
 export function serialCalls(run: LogRun): Finding[] {
   if (run.violation.kind !== 'liveness') return [];
-  const failures = new Map(factsOf(run, 'failed').map((failed) => [failed.event, failed]));
+  const delay = lastDelay(run);
+  if (delay === undefined) return [];
+  const { sent, failed } = delay;
+  const time = formatMs(sent.atMs - failed.atMs);
+  const values = { node: sent.node, to: sent.to, other: failed.to, method: methodOf(sent), time };
+  return [{ evidence: [{ at: sent, sentence: say('sent in turn', values) }] }];
+}
+
+function lastDelay(run: LogRun): Delay | undefined {
+  const failedByEvent = new Map(factsOf(run, 'failed').map(({ event, call }) => [event, call]));
   const lastSentMs = new Map<string, number>();
-  const waits = factsOf(run, 'sent').flatMap((sent) => {
-    const { node, to, method, atMs, event } = sent;
-    const beforeMs = lastSentMs.get(`${node} ${to} ${method}`) ?? 0;
-    lastSentMs.set(`${node} ${to} ${method}`, atMs);
+  let delay: Delay | undefined;
+  for (const sent of factsOf(run, 'sent')) {
+    const link = `${sent.node} ${sent.to} ${sent.method}`;
+    const previousMs = lastSentMs.get(link) ?? 0;
+    lastSentMs.set(link, sent.atMs);
     // The send is the very next event, so no timer or message came in between.
-    const { call } = failures.get(event - 1) ?? {};
-    if (call?.node !== node || call.method !== method || call.to === to) return [];
-    return atMs - Math.max(call.atMs, beforeMs) > LONG_MS ? [{ sent, call }] : [];
-  });
-  return waits.slice(-1).map(({ sent: at, call }) => {
-    const values = { node: at.node, to: at.to, other: call.to, method: methodOf(at) };
-    return {
-      evidence: [{ at, sentence: say('sent in turn', { ...values, time: formatMs(at.atMs - call.atMs) }) }],
-    };
-  });
+    const failed = failedByEvent.get(sent.event - 1);
+    if (failed === undefined || !isToNextPeer(failed, sent)) continue;
+    // If the peer got another such request in the meantime, it waited only since then.
+    const waitedMs = sent.atMs - Math.max(failed.atMs, previousMs);
+    if (waitedMs > LONG_MS) delay = { sent, failed };
+  }
+  return delay;
+}
+
+function isToNextPeer(failed: Sent, sent: Sent): boolean {
+  return failed.node === sent.node && failed.method === sent.method && failed.to !== sent.to;
 }

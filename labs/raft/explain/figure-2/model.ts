@@ -1,4 +1,8 @@
-/* What the messages of a run prove about its servers. */
+/*
+ * What the messages of a run prove about its servers. We can't see a server's log, so we keep two bounds on it. If n2
+ * has acknowledged index 5, and a request for indexes 6 to 8 has just arrived, its log has at least five entries and at
+ * most eight.
+ */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Fact, Received } from '@lockstep/test-harness/explain';
@@ -35,15 +39,31 @@ export interface Handling extends Pick<Server, 'term' | 'atLeast' | 'atMost'> {
 
 /** What a leader has sent to one follower, and what it got back. */
 export interface Progress {
+  /** The highest matchIndex that the replies justify. */
   match: number;
+  /** The latest request, or the leader's victory if it has sent none. */
   sent: Step;
   /** The kind and position of the latest request, and when they last changed. */
   shape?: string;
   variedMs?: number;
   /** When a request last went beyond `match`. */
   offeredMs?: number;
-  /** The first of the latest replies that all had the same outcome for the same request. */
-  repeated?: { readonly key: string; readonly at: Step; count: number };
+  repeated?: Repetition;
+}
+
+/** A follower's latest replies that all had the same outcome for the same request. */
+export interface Repetition {
+  /** Identifies the request and the outcome. */
+  readonly key: string;
+  /** The first of these replies. */
+  readonly at: Step;
+  count: number;
+}
+
+/** The arrival of a granted vote, or of an acknowledgement. */
+interface PositiveReply {
+  readonly at: Step;
+  readonly isVote: boolean;
 }
 
 /** A term that a server has won. */
@@ -61,6 +81,8 @@ export interface Leadership {
 
 /** Bounds on one server's state. A rule reports a step only if it's wrong for every state within them. */
 export class Server {
+  readonly id: NodeId;
+
   /** A lower bound on its term. */
   term = 0;
   /** The highest term that it has ever reported. Faulty code may go back from it. */
@@ -68,6 +90,9 @@ export class Server {
   /** The highest term of a leader that has reached it. */
   offeredTerm = 0;
   isLeader = false;
+  /** The latest term that it has won. */
+  leadership: Leadership | undefined;
+
   /** Its log contains this entry. */
   atLeast = START;
   /** Its disk contains this entry, because it has acknowledged it. */
@@ -78,29 +103,34 @@ export class Server {
   exactly: EntryId | undefined;
   /** It may ignore requests about entries before this index, which are committed or compacted. */
   settled = 0;
+
+  /** The requests that it has received, and hasn't replied to yet. */
   readonly handling = new Map<Received, Handling>();
+  /** Its first vote in each term. */
   readonly votes = new Map<number, { readonly to: NodeId; readonly at: Step }>();
+  /** The terms in which it has asked for votes since it booted, with the log that it claimed and the votes it got. */
   readonly candidacies = new Map<number, { last: EntryId | undefined; readonly voters: Set<NodeId> }>();
-  led: Leadership | undefined;
-  /** The reply that last raised `durable`, and a later accepted request that ended before it. */
+
+  /** The reply that last raised `durable`. */
   acknowledged: Step | undefined;
+  /** A request that it accepted after `acknowledged`, and that ended before `durable`. */
   shorter: { readonly at: Step; readonly index: number } | undefined;
   /** The latest reply that it got, if that was positive. */
-  latestYes: { readonly at: Step; readonly isVote: boolean } | undefined;
+  latestYes: PositiveReply | undefined;
   /** The latest positive reply to a request of an earlier term, and the term in which it arrived. */
-  staleYes: (Server['latestYes'] & { readonly term: number }) | undefined;
+  staleYes: (PositiveReply & { readonly term: number }) | undefined;
   /** The latest request that it has accepted from a leader. */
   accepted: Received | undefined;
   /** Its replies to stale requests with entries, and where those ended. It may have taken them all the same. */
   readonly staleOffers: { readonly at: Step; readonly end: EntryId }[] = [];
+
+  /** Its latest crash. */
   crash: Step | undefined;
   /** Since when it has run with no pause, slow disk or wrong clock. Rules about time apply only then. */
   steadySinceMs = Infinity;
   hasWrongClock = false;
   /** The latest reason to restart its election timer, and the requests that it has rejected since. */
   timer: { readonly since: Step; readonly rejected: Step[] } | undefined;
-
-  readonly id: NodeId;
 
   constructor(id: NodeId) {
     this.id = id;
@@ -110,14 +140,29 @@ export class Server {
     this.timer = { since, rejected: [] };
   }
 
-  /** How much of a period it has run undisturbed. */
+  /** After a crash, we can count only on what the server has acknowledged, and on its votes. */
+  loseVolatileState(crash: Step): void {
+    this.crash = crash;
+    this.steadySinceMs = Infinity;
+    this.term = 0;
+    this.isLeader = false;
+    this.atLeast = this.durable;
+    this.exactly = undefined;
+    this.latestYes = undefined;
+    this.handling.clear();
+    this.candidacies.clear();
+  }
+
+  /** How much of a period it has run undisturbed. The result is negative if none of the period counts. */
   steadyMs(fromMs: number, toMs: number): number {
-    return this.hasWrongClock ? -1 : toMs - Math.max(fromMs, this.steadySinceMs);
+    if (this.hasWrongClock) return -1;
+    return toMs - Math.max(fromMs, this.steadySinceMs);
   }
 
   /** Returns its crash after `earlier`, if there was one. */
   crashSince(earlier: Step | undefined): Step | undefined {
-    return earlier && this.crash && this.crash.atMs >= earlier.atMs ? this.crash : undefined;
+    if (earlier === undefined || this.crash === undefined) return undefined;
+    return this.crash.atMs >= earlier.atMs ? this.crash : undefined;
   }
 }
 
@@ -146,22 +191,27 @@ export class Model {
 
   /** The steps from which the cluster hasn't recovered, oldest first. */
   breachesAt(endMs: number): Breach[] {
-    return [...this.#breaches.values()]
-      .filter(({ isOver }) => isOver?.() !== true)
-      .filter(
-        ({ at, graceMs }) =>
-          graceMs === undefined || (this.servers.get(at.node)?.steadyMs(at.atMs, endMs) ?? 0) > graceMs,
-      )
-      .sort((a, b) => a.at.atMs - b.at.atMs);
+    const lasting = [...this.#breaches.values()].filter((breach) => !hasRecoveredFrom(breach));
+    const certain = lasting.filter((breach) => this.#isPastGrace(breach, endMs));
+    return certain.sort((a, b) => a.at.atMs - b.at.atMs);
   }
 
+  #isPastGrace({ at, graceMs }: Breach, endMs: number): boolean {
+    if (graceMs === undefined) return true;
+    const steadyMs = this.servers.get(at.node)?.steadyMs(at.atMs, endMs) ?? 0;
+    return steadyMs > graceMs;
+  }
+
+  /** Records a breach. A mistake tends to repeat, so we keep only a server's first lasting breach of each kind. */
   report(breach: Breach): void {
     const key = `${breach.at.node} ${breach.title}`;
     const known = this.#breaches.get(key);
-    if (known === undefined || known.isOver?.() === true) this.#breaches.set(key, breach);
-    if (breach.isOver !== undefined || !canCause(breach.title, 'log')) return;
+    if (known === undefined || hasRecoveredFrom(known)) this.#breaches.set(key, breach);
+    // Our bounds assume that the servers follow the rules. After permanent damage, they would accuse correct steps.
+    const isPermanent = breach.isOver === undefined;
+    if (!isPermanent || !canCause(breach.title, 'log')) return;
     this.knowsLogs = false;
-    this.isStopped ||= canCause(breach.title, 'terms');
+    if (canCause(breach.title, 'terms')) this.isStopped = true;
   }
 
   isMajority(count: number): boolean {
@@ -171,9 +221,12 @@ export class Model {
   /** Notes that a server may now have this log. */
   allow(server: Server, log: EntryId): void {
     if (this.mayHave(server, log)) return;
-    server.atMost = [...server.atMost.filter((old) => !this.tree.has(log, old)), log];
+    // The new bound covers those that are a prefix of it.
+    const otherBranches = server.atMost.filter((old) => !this.tree.has(log, old));
+    server.atMost = [...otherBranches, log];
   }
 
+  /** Reports whether any log within the upper bound has this entry. */
   mayHave({ atMost }: Pick<Server, 'atMost'>, entry: EntryId): boolean {
     return atMost.some((log) => this.tree.has(log, entry));
   }
@@ -185,8 +238,11 @@ export class Model {
 
   /** Says what a log has instead of this entry. */
   showInstead(log: EntryId, { index }: EntryId): Sentence {
-    return log.index < index
-      ? say('ends', { last: this.show(log) })
-      : say('has another term', { term: this.tree.at(log, index).term });
+    if (log.index < index) return say('ends', { last: this.show(log) });
+    return say('has another term', { term: this.tree.at(log, index).term });
   }
+}
+
+function hasRecoveredFrom({ isOver }: Breach): boolean {
+  return isOver?.() === true;
 }
