@@ -204,9 +204,9 @@ export default {
       severity: 'error',
       from: {
         path: ['^labs/[^/]+/(?:judges|src|suite)/', '^tools/go/src/'],
-        pathNot: ['^labs/consensus/src/index\\.ts$', '/(?:adapt|explain)\\.ts$'],
+        pathNot: ['^labs/consensus/src/index\\.ts$', '/(?:adapt|explain)\\.ts$', '^tools/go/src/.*/explain/'],
       },
-      to: { path: ['^labs/[^/]+/explain/', '^tools/go/src/.*/explain\\.ts$'] },
+      to: { path: ['^labs/[^/]+/explain/', '^tools/go/src/.*/explain(?:\\.ts$|/)'] },
     },
     {
       name: 'suite-folders',

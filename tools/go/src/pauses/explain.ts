@@ -1,41 +1,40 @@
 /*
+ * Names the pause of ours that exposed a bug. Say that `Submit` calls `Start`, and only then takes the lock to register
+ * for the result. If we pause before that `Lock`, the result comes first, and `Submit` waits forever.
+ *
  * A run has hundreds of pauses, and nearly all are harmless. Leaving one out changes the rest of the run, and so hides
  * unrelated bugs too. So we go by the record: the pause split some work, the server's state changed in between, and
  * the failure points at that work.
  */
 import { groupBy, LineIndex, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
-import type { Explainer, Fact, FailedRun, Finding } from '@lockstep/test-harness/explain';
+import type { Explainer, Fact, FailedRun, Finding, Sent } from '@lockstep/test-harness/explain';
 import type { Lab, Observation, Occurrence } from '@lockstep/test-harness/suite';
 import { say } from '../run/words.ts';
 import { recordingPauses, type Pause } from './record.ts';
 import { Sections } from './sections.ts';
 
+/** How many of the fields that changed during a pause a report names. */
 const MOST_FIELDS = 4;
+
 /** A call that has been pending for this long isn't merely in progress. */
 const PENDING_MS = 1000;
+
+/** A run's facts, by {@link keyOf} their node and time. */
+type FactsByMoment = ReadonlyMap<string, readonly Fact[]>;
 
 /** Makes an adapted lab's reports name a pause before a `Lock` that is on the path to the failure. */
 export function namingPauses<Driver, Script, Seen extends Observation>(
   lab: Lab<Driver, Script, Seen>,
 ): Lab<Driver, Script, Seen> {
-  const explainers = (lab.explainers ?? []).map(oncePerRun);
+  const labExplainers = (lab.explainers ?? []).map(oncePerRun);
   let pauses: Pause[] = [];
-  const explain: Explainer<never> = (run) => {
-    const fatal = pauseBeforeDeadlock(run, pauses);
-    if (fatal !== undefined) return [{ ...describePause(run, fatal), isAlwaysShown: true }];
-    const suspects = suspectsAmong(run, pauses);
-    if (suspects.length === 0) return [];
-    const own = explainers.flatMap((explainer) => [...explainer(run)]);
-    // The simulator asks these two only if a lab finds nothing.
-    const general = own.length > 0 ? [] : [...stalledCalls(run), ...lostValue(run)];
-    const pause = pauseBehind(run, suspects, [...own, ...general]);
-    return pause === undefined ? [] : [describePause(run, pause), ...general];
-  };
+  const explain: Explainer<never> = (run) => explainPauses(run, pauses, labExplainers);
   return {
     ...lab,
     // A report has room for only the first findings.
-    explainers: [explain, ...explainers],
+    explainers: [explain, ...labExplainers],
     judges(world) {
+      // A new run begins.
       pauses = [];
       return lab.judges(world);
     },
@@ -43,36 +42,60 @@ export function namingPauses<Driver, Script, Seen extends Observation>(
   };
 }
 
+/** Both we and the simulator ask the lab's explainers, and they can be slow. */
 function oncePerRun(explainer: Explainer<never>): Explainer<never> {
-  const known = new WeakMap<object, Finding[]>();
+  const cache = new WeakMap<object, Finding[]>();
   return (run) => {
-    const findings = known.get(run) ?? [...explainer(run)];
-    known.set(run, findings);
+    const findings = cache.get(run) ?? [...explainer(run)];
+    cache.set(run, findings);
     return findings;
   };
 }
 
-/** Returns a pause that let others get ahead on a healthy server, and left its goroutine blocked in a deadlock. */
-function pauseBeforeDeadlock(run: FailedRun, pauses: readonly Pause[]): Pause | undefined {
-  const { waits = [], violation, lines } = run;
-  const stuck = waits.filter(
-    ({ on, ended, atMs }) => on === 'lock' && !ended && run.endMs - atMs >= PENDING_MS,
-  );
-  return pauses.findLast(({ node, atMs, endMs = atMs, isBlocked, changed, stack }) => {
-    if (isBlocked !== true || (violation.kind !== 'liveness' && violation.node !== node)) return false;
-    const sinceMs = stuck.find((wait) => wait.node === node)?.atMs ?? -Infinity;
-    const wasOvertaken = sinceMs < endMs || (changed.size > 0 && sinceMs - endMs < PENDING_MS);
-    return atMs <= sinceMs && wasOvertaken && new Sections(lines?.files ?? []).locksAgain(stack);
-  });
+function explainPauses(
+  run: FailedRun<never>,
+  pauses: readonly Pause[],
+  labExplainers: readonly Explainer<never>[],
+): Finding[] {
+  const fatal = pauses.findLast(ledToDeadlockIn(run));
+  if (fatal !== undefined) return [{ ...describePause(run, fatal), isAlwaysShown: true }];
+  const suspects = suspectsAmong(run, pauses);
+  if (suspects.length === 0) return [];
+
+  const labFindings = labExplainers.flatMap((explainer) => [...explainer(run)]);
+  // The simulator asks these two only if a lab finds nothing. Our finding would silence them, so we pass theirs on.
+  const general = labFindings.length > 0 ? [] : [...stalledCalls(run), ...lostValue(run)];
+  const pause = pauseBehind(run, suspects, [...labFindings, ...general]);
+  return pause === undefined ? [] : [describePause(run, pause), ...general];
+}
+
+/** Returns a test for a pause that let others get ahead on a healthy server, and left its goroutine in a deadlock. */
+function ledToDeadlockIn({ waits = [], violation, lines, endMs }: FailedRun): (pause: Pause) => boolean {
+  const lockWaits = waits.filter(({ on, ended }) => on === 'lock' && !ended);
+  const stuck = lockWaits.filter(({ atMs }) => endMs - atMs >= PENDING_MS);
+  return (pause) => {
+    const mayBeInvolved = violation.kind === 'liveness' || violation.node === pause.node;
+    if (pause.isBlocked !== true || !mayBeInvolved) return false;
+    const deadlockMs = stuck.find(({ node }) => node === pause.node)?.atMs;
+    // If the server was already stuck, the pause changed nothing.
+    if (deadlockMs === undefined || deadlockMs < pause.atMs) return false;
+    const resumedMs = pause.endMs ?? pause.atMs;
+    const beganDuringPause = deadlockMs < resumedMs;
+    const beganSoonAfterChange = pause.changed.size > 0 && deadlockMs - resumedMs < PENDING_MS;
+    if (!beganDuringPause && !beganSoonAfterChange) return false;
+    return new Sections(lines?.files ?? []).locksAgain(pause.stack);
+  };
 }
 
 /** Returns the pauses that let others change the server's state in the middle of some work. */
 function suspectsAmong({ violation, lines, endMs }: FailedRun, pauses: readonly Pause[]): Pause[] {
   if (violation.kind === 'budget') return [];
-  const sections = new Sections(lines?.files ?? []);
   const overtaken = pauses.filter(({ changed, atMs }) => changed.size > 0 && atMs <= endMs);
-  const stacks = [...new Set(overtaken.map(({ stack }) => stack))].filter((one) => sections.locksAgain(one));
-  return overtaken.filter(({ stack }) => stacks.includes(stack));
+  // Many pauses share a stack, so we read the source once for each.
+  const sections = new Sections(lines?.files ?? []);
+  const stacks = new Set(overtaken.map(({ stack }) => stack));
+  const midWork = new Set([...stacks].filter((stack) => sections.locksAgain(stack)));
+  return overtaken.filter(({ stack }) => midWork.has(stack));
 }
 
 /** Returns the latest pause that the violation or the findings lead to. */
@@ -81,16 +104,27 @@ function pauseBehind(
   pauses: readonly Pause[],
   findings: readonly Finding[],
 ): Pause | undefined {
-  const { kind, node, events = [] } = run.violation;
-  const cited: Occurrence[] = [{ node, atMs: run.endMs }, ...events];
-  for (const { wrong, evidence = [] } of findings)
-    for (const one of [wrong, ...evidence]) if (one && 'at' in one && one.at) cited.push(one.at);
-  const keys = new Set(cited.map(keyOf));
-  const steps = new Map(groupBy(run.facts, keyOf).map((facts) => [keyOf(facts[0]), facts]));
+  const cited = new Set(citedMoments(run, findings).map(keyOf));
+  const factsByMoment = new Map(groupBy(run.facts, keyOf).map((facts) => [keyOf(facts[0]), facts]));
   return pauses.findLast((pause) => {
-    const isStalled = kind === 'liveness' && pause.isPending === true && run.endMs - pause.atMs >= PENDING_MS;
-    return isStalled || momentsOf(pause, pause.endMs ?? run.endMs, steps).some((at) => keys.has(keyOf(at)));
+    // A call that never returns leaves nothing for a finding to cite.
+    const neverReturned = pause.isPending === true && run.endMs - pause.atMs >= PENDING_MS;
+    if (neverReturned && run.violation.kind === 'liveness') return true;
+    const moments = momentsOf(pause, pause.endMs ?? run.endMs, factsByMoment);
+    return moments.some((moment) => cited.has(keyOf(moment)));
   });
+}
+
+/** Returns the moment of the violation, and all others that the report will mention. */
+function citedMoments({ violation, endMs }: FailedRun, findings: readonly Finding[]): Occurrence[] {
+  const { node, events = [] } = violation;
+  const moments: Occurrence[] = [{ node, atMs: endMs }, ...events];
+  for (const { wrong, evidence = [] } of findings) {
+    for (const row of [wrong, ...evidence]) {
+      if (row && 'at' in row && row.at) moments.push(row.at);
+    }
+  }
+  return moments;
 }
 
 function keyOf({ node, atMs }: Occurrence): string {
@@ -98,29 +132,39 @@ function keyOf({ node, atMs }: Occurrence): string {
 }
 
 /** Returns both ends of a pause, and the moments of the request before it and of the calls after it. */
-function momentsOf(pause: Pause, endMs: number, steps: ReadonlyMap<string, readonly Fact[]>): Occurrence[] {
-  const { node, isHandler } = pause;
-  const factsAt = (atMs: number): readonly Fact[] => steps.get(keyOf({ node, atMs })) ?? [];
-  const sentMs = factsAt(endMs).find((one) => one.kind === 'wrote')?.durableMs ?? endMs;
-  const calls = factsAt(sentMs).filter((one) => one.kind === 'sent');
-  const request = factsAt(pause.atMs).findLast((one) => one.kind === 'received');
-  if (isHandler && request !== undefined) calls.push(request.call);
-  const messages = calls.flatMap((call) => [call, call.received, call.reply, call.returned]);
-  return [pause, { node, atMs: endMs }, ...messages.filter((one) => one !== undefined)];
+function momentsOf(pause: Pause, resumedMs: number, factsByMoment: FactsByMoment): Occurrence[] {
+  const { node } = pause;
+  const factsAt = (atMs: number): readonly Fact[] => factsByMoment.get(keyOf({ node, atMs })) ?? [];
+  // If the goroutine persists its state, its calls leave only once that write is durable.
+  const write = factsAt(resumedMs).find((fact) => fact.kind === 'wrote');
+  const sentMs = write?.durableMs ?? resumedMs;
+  const calls = factsAt(sentMs).filter((fact) => fact.kind === 'sent');
+  const request = factsAt(pause.atMs).findLast((fact) => fact.kind === 'received');
+  if (pause.isHandler && request !== undefined) calls.push(request.call);
+  return [pause, { node, atMs: resumedMs }, ...calls.flatMap(momentsOfCall)];
+}
+
+function momentsOfCall(call: Sent): Occurrence[] {
+  return [call, call.received, call.reply, call.returned].filter((moment) => moment !== undefined);
 }
 
 function describePause(run: FailedRun, { node, atMs, endMs = run.endMs, stack, changed }: Pause): Finding {
-  const lines = new LineIndex(run.lines);
-  const [line, caller] = stack
-    .map((place) => lines.idOf(place))
-    .map((id) => ({ id, name: lines.nameOf(id) }));
+  const index = new LineIndex(run.lines);
+  const ids = stack.map((place) => index.idOf(place));
+  const [line, caller] = ids.map((id) => ({ id, name: index.nameOf(id) }));
   const name = line?.name ?? '';
   // Many solutions take all their locks through one function.
   const place = caller === undefined ? name : say('called from', { place: name, caller: caller.name });
-  const fields = [...changed].slice(0, MOST_FIELDS).join(', ') + (changed.size > MOST_FIELDS ? ', …' : '');
-  const values = { node, ms: Number((endMs - atMs).toPrecision(2)), place, fields };
+  const ms = Number((endMs - atMs).toPrecision(2));
+  const values = { node, ms, place, fields: listFields(changed) };
   const at = { node, atMs };
   if (changed.size === 0)
     return { evidence: [{ at, sentence: say('paused before a deadlock', values), line }] };
   return { evidence: [{ at, sentence: say('paused', values), line }, say('pauses are rare', {})] };
+}
+
+function listFields(fields: ReadonlySet<string>): string {
+  const names = [...fields].slice(0, MOST_FIELDS);
+  if (fields.size > MOST_FIELDS) names.push('…');
+  return names.join(', ');
 }

@@ -1,3 +1,8 @@
+/*
+ * Explains a wrong result of a replicated key/value store in Go. Its applyCh is out of our sight, so we go by what we
+ * can see: RPCs, the Persisters, and who claims to lead. For example, if a Put that was acknowledged never reached a
+ * majority of Persisters, and its leader later dropped it, then the server replied before the entry was committed.
+ */
 import {
   factsOf,
   fieldsOf,
@@ -14,94 +19,154 @@ import {
   StoreRun,
   valueOf,
 } from '@lockstep/test-harness/explain';
-import type { Fact, FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
+import type {
+  Evidence,
+  Fact,
+  FailedRun,
+  Finding,
+  Operation,
+  Sent,
+  Stamp,
+} from '@lockstep/test-harness/explain';
 import { GO, say } from '../../run/words.ts';
 import { describeCall, MAYBE } from './clerks.ts';
 import type { StoreRun as GoStoreRun } from './run.ts';
 
-/** A Go server's applyCh is out of our sight, so this follows a wrong write through Persisters and snapshots. */
+/** A versioned Put, with the error that the clerk returned. */
+type Put = GoStoreRun['puts'][number];
+
+/** A server's report that it leads. */
+interface Leader extends Stamp {
+  readonly term: unknown;
+}
+
+/** Follows a write that was lost or repeated through the Persisters and snapshots. */
 export function savedEntries(run: FailedRun): Finding[] {
   const store = new StoreRun(run, [run.servers]);
   const { key = '', operation, missed, repeated } = findAnomaly(store) ?? {};
   const write = missed ?? repeated;
-  const answer = store.answerAt(operation?.returned);
-  if (write === undefined || answer === undefined || valueOf(write, key) === '') return [];
-  const { node, atMs: untilMs } = answer;
-  // A snapshot also drops an entry, but only one that a majority has stored.
-  const moves = movesOf(run, valueOf(write, key));
-  const wasRare = moves.every(({ atMs }) => 2 * holdersAt(moves, atMs).length < run.servers.length);
-  const drop = moves.find((move) => move.isDrop && move.node === store.answerAt(write.returned)?.node);
-  if (missed !== undefined && wasRare && drop !== undefined) {
-    const only = (fact: Fact<unknown>): boolean => fact.kind === 'wrote' && fact.node === drop.node;
-    const summary = say('write replaced', { node: drop.node, write: nameOf(write) });
-    return [{ summary }, ...historyOf(run, valueOf(write, key), { only, untilMs, most: 2 })];
-  }
-  const arrivals = factsOf(run, 'received').filter((one) => one.node === node && one.atMs <= untilMs);
-  const snapshot = arrivals.findLast(
-    ({ call, atMs }) => /snap/i.test(call.method) && atMs > write.called.atMs,
-  );
-  const boot = restartOf(run, node, write.called.atMs, untilMs);
-  const installed = snapshot && noteAt(snapshot, say('snapshot arrived', { node, from: snapshot.call.node }));
-  return [{ evidence: [installed, boot && noteAt(boot, say('restarted', { node }))] }];
+  const wrongAnswer = store.answerAt(operation?.returned);
+  // We find a write by its value, and an empty value would match everywhere.
+  if (write === undefined || wrongAnswer === undefined || valueOf(write, key) === '') return [];
+  const replaced = missed && replacedWrite(store, missed, key, wrongAnswer.atMs);
+  return replaced ?? [describeRebuiltState(run, write, wrongAnswer)];
 }
 
-/** Finds a Put in the violation that was rejected, although it was read, or no other Put used its version. */
+/** Reports a write that a server acknowledged and then dropped, and that was never on a majority. */
+function replacedWrite(
+  store: StoreRun,
+  write: Operation,
+  key: string,
+  untilMs: number,
+): Finding[] | undefined {
+  const { run } = store;
+  const value = valueOf(write, key);
+  const moves = movesOf(run, value);
+  // A snapshot also drops an entry, but only one that a majority has stored.
+  const wasOnlyOnMinority = moves.every(({ atMs }) => 2 * holdersAt(moves, atMs).length < run.servers.length);
+  const acknowledger = store.answerAt(write.returned)?.node;
+  const drop = moves.find((move) => move.isDrop && move.node === acknowledger);
+  if (!wasOnlyOnMinority || drop === undefined) return undefined;
+
+  const summary = say('write replaced', { node: drop.node, write: nameOf(write) });
+  const isItsWrite = (fact: Fact<unknown>): boolean => fact.kind === 'wrote' && fact.node === drop.node;
+  return [{ summary }, ...historyOf(run, value, { only: isItsWrite, untilMs, most: 2 })];
+}
+
+/** Shows a snapshot or a restart between the write and the wrong answer. Either can lose a part of the state. */
+function describeRebuiltState(run: FailedRun, write: Operation, { node, atMs: untilMs }: Stamp): Finding {
+  const sinceMs = write.called.atMs;
+  const requests = factsOf(run, 'received').filter((request) => request.node === node);
+  const inBetween = requests.filter(({ atMs }) => atMs > sinceMs && atMs <= untilMs);
+  const snapshot = inBetween.findLast(({ call }) => /snap/i.test(call.method));
+  const installed = snapshot && noteAt(snapshot, say('snapshot arrived', { node, from: snapshot.call.node }));
+  const boot = restartOf(run, node, sinceMs, untilMs);
+  const restarted = boot && noteAt(boot, say('restarted', { node }));
+  return { evidence: [installed, restarted] };
+}
+
+/**
+ * Finds a Put in the violation that was rejected although it took effect. The usual case: the first reply is lost, the
+ * retry gets ErrVersion because of the first copy, and the clerk returns that instead of ErrMaybe.
+ */
 export function rejectedRetry(run: FailedRun, { puts }: GoStoreRun): Finding[] {
-  if (run.violation.phrase?.id === 'go/contract/ErrMaybe') return unfoundedDoubt(run);
+  if (run.violation.phrase?.id === 'go/contract/ErrMaybe') return needlessMaybe(run);
   if (!GO.isAbout(run.violation, 'linearizability')) return [];
-  const used = new Set(
-    puts.flatMap(({ key, version, error }) => (['OK', MAYBE].includes(error) ? `${version} ${key}` : [])),
-  );
   const store = new StoreRun(run, [run.servers]);
-  for (const named of namedOperations(store).filter(({ output }) => output === false)) {
-    const { input } = named;
-    const put = puts.find(
-      (one) => input.op === 'put-if' && one.value === input.value && one.version === input.version,
-    );
-    if (put === undefined) continue;
+  const rejections = namedOperations(store).filter(({ output }) => output === false);
+  for (const rejection of rejections) {
+    const put = findPut(puts, rejection);
+    if (put === undefined || !mayHaveTakenEffect(store, puts, put)) continue;
     const operation = describeCall(put);
-    const entry = fingerprint({ value: put.value, version: put.version + 1 });
-    const wasRead = store.operations.some(({ output }) => fingerprint(output) === entry);
-    if (used.has(`${put.version} ${put.key}`) && !wasRead) continue;
-    const calls = store.callsOf(named).filter(({ received }) => received !== undefined);
-    const evidence = outcomesOf({ ...run, endMs: Infinity }, store.toLeaders(calls));
     if (put.error === 'ErrNoKey') return [{ evidence: [say('no such key', { operation })] }];
-    if (calls.length > 1)
-      return [
-        { summary: say('retry got ErrVersion', { operation }), rule: say('return ErrMaybe', {}), evidence },
-      ];
+    const copies = store.callsOf(rejection).filter(({ received }) => received !== undefined);
+    if (copies.length < 2) continue;
+    const evidence = describeAnswers(run, store.toLeaders(copies));
+    return [
+      { summary: say('retry got ErrVersion', { operation }), rule: say('return ErrMaybe', {}), evidence },
+    ];
   }
   return [];
 }
 
+function findPut(puts: readonly Put[], { input }: Operation): Put | undefined {
+  if (input.op !== 'put-if') return undefined;
+  return puts.find(({ value, version }) => value === input.value && version === input.version);
+}
+
+/** True if a Get returned this Put's value, or if no other Put can have used its version. */
+function mayHaveTakenEffect(store: StoreRun, puts: readonly Put[], put: Put): boolean {
+  const entry = fingerprint({ value: put.value, version: put.version + 1 });
+  if (store.operations.some(({ output }) => fingerprint(output) === entry)) return true;
+  const rivals = puts.filter(({ key, version }) => key === put.key && version === put.version);
+  return !rivals.some(({ error }) => error === 'OK' || error === MAYBE);
+}
+
 /** Lists the answers to a Put that returned ErrMaybe, unless the Get after it was the one that went wrong. */
-function unfoundedDoubt(run: FailedRun): Finding[] {
+function needlessMaybe(run: FailedRun): Finding[] {
   const store = new StoreRun(run, [run.servers]);
-  const put = store.operations.findLast(
-    ({ returned, output }) => returned !== undefined && output === undefined,
-  );
+  const isInDoubt = ({ returned, output }: Operation): boolean =>
+    returned !== undefined && output === undefined;
+  const put = store.operations.findLast(isInDoubt);
   if (put === undefined || findAnomaly(store) !== undefined) return [];
-  const calls = outcomesOf({ ...run, endMs: Infinity }, store.callsOf(put));
-  return [{ evidence: [...calls, say('return ErrMaybe', {})] }];
+  const answers = describeAnswers(run, store.callsOf(put));
+  return [{ evidence: [...answers, say('return ErrMaybe', {})] }];
+}
+
+/** The clerk is done with these calls, so none counts as in flight, however close to the end of the run it was. */
+function describeAnswers(run: FailedRun, calls: readonly Sent[]): Evidence[] {
+  return outcomesOf({ ...run, endMs: Infinity }, calls);
 }
 
 /** A store's tests don't judge its Raft. But if a group had two leaders in one term, that is the place to look. */
 export function twoLeaders(run: FailedRun, groupOf: (node: string) => unknown = () => 0): Finding[] {
-  let leaders: (Observed<unknown> & { readonly term: unknown })[] = [];
+  let leaders: Leader[] = [];
   for (const fact of run.facts) {
     // A group may return with empty disks, and use its terms again.
     if (fact.kind === 'boot') leaders = leaders.filter(({ node }) => node !== fact.node);
-    if (fact.kind !== 'seen') continue;
-    const { kind, term, isLeader } = Object.fromEntries(fieldsOf(fact.seen));
-    if (kind !== 'status' || isLeader !== true) continue;
-    const first = leaders.find((one) => one.term === term && groupOf(one.node) === groupOf(fact.node));
-    if (first === undefined) leaders.push({ ...fact, term });
-    else if (first.node !== fact.node) {
-      const values = { node: fact.node, other: first.node, term: Number(term) };
-      const evidence = [first, fact].map((one) => noteAt(one, say('won', { ...values, node: one.node })));
-      const summary = say('both lead', values);
-      return [{ summary, evidence, rule: say('test Raft first', {}) }];
-    }
+    const leader = asLeader(fact);
+    if (leader === undefined) continue;
+    const group = groupOf(leader.node);
+    const first = leaders.find(({ node, term }) => term === leader.term && groupOf(node) === group);
+    if (first === undefined) leaders.push(leader);
+    else if (first.node !== leader.node) return [describeRivals(first, leader)];
   }
   return [];
+}
+
+function asLeader(fact: Fact<unknown>): Leader | undefined {
+  if (fact.kind !== 'seen') return undefined;
+  const { kind, term, isLeader } = Object.fromEntries(fieldsOf(fact.seen));
+  return kind === 'status' && isLeader === true ? { ...fact, term } : undefined;
+}
+
+function describeRivals(first: Leader, second: Leader): Finding {
+  const values = { node: second.node, other: first.node, term: Number(second.term) };
+  const describeWin = (leader: Leader): Evidence =>
+    noteAt(leader, say('won', { ...values, node: leader.node }));
+  return {
+    summary: say('both lead', values),
+    evidence: [describeWin(first), describeWin(second)],
+    rule: say('test Raft first', {}),
+  };
 }

@@ -1,0 +1,56 @@
+/* Reads and lists the RPCs of a sharded store. Their types are the solution's own, so we go by the fields' names. */
+import { describeCall, fieldsOf, quote } from '@lockstep/test-harness/explain';
+import type { Finding, Sent } from '@lockstep/test-harness/explain';
+import { groupOf } from '../names.ts';
+
+/** How many calls of one story a report lists. */
+export const MOST_CALLS = 4;
+
+/** Two values count as equal if they begin with this many equal characters. */
+const COMPARED_LENGTH = 1000;
+
+const WRONG_LEADER = /wrong.?leader|not.?leader/i;
+
+/** True for a server of a group that can own shards, unlike a clerk, a controller or the configurations' store. */
+export function isInShardGroup(node: string): boolean {
+  return (groupOf(node) ?? 0) > 0;
+}
+
+/** True if a call arrived, and wasn't turned away by a follower. Most calls only search for the leader. */
+export function reachedLeader({ received, reply }: Sent): boolean {
+  if (received === undefined) return false;
+  for (const [name, value] of fieldsOf(reply?.value)) {
+    // A follower replies with `Err: "ErrWrongLeader"`, or with `WrongLeader: true`.
+    if (typeof value === 'string' && WRONG_LEADER.test(value)) return false;
+    if (value === true && WRONG_LEADER.test(name)) return false;
+  }
+  return true;
+}
+
+/** Reports whether a field with a name such as `Shard` or `ShardIds` has this number. */
+export function mentionsShard(args: unknown, shard: number): boolean {
+  const shardFields = fieldsOf(args).filter(([name]) => /shard|^sid/i.test(name));
+  return shardFields.some(([, value]) => (Array.isArray(value) ? value.includes(shard) : value === shard));
+}
+
+/** Returns the number of the configuration that a call is for, or 0. */
+export function configNumberOf({ value }: Sent): number {
+  const [, number] = fieldsOf(value).find(([name]) => name === 'Num') ?? [];
+  return Number(number ?? 0);
+}
+
+/** Returns a text by which to recognize the copies of a message. */
+export function contentsOf(value: unknown): string {
+  return quote(value, COMPARED_LENGTH);
+}
+
+/** Keeps the last call of each kind, in order. */
+export function lastOfEach(calls: readonly Sent[], kindOf: (call: Sent) => string): Sent[] {
+  const lastByKind = new Map(calls.map((call) => [kindOf(call), call]));
+  return [...lastByKind.values()].sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Shows each call with its reply. */
+export function listCalls(calls: readonly Sent[]): Finding {
+  return { evidence: calls.map((at) => ({ at, sentence: describeCall(at) })) };
+}

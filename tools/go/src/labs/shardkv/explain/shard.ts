@@ -1,0 +1,124 @@
+/*
+ * Follows the shard of a failed operation from owner to owner. For example, a controller that was cut off may send its
+ * InstallShard long after its successor has finished that move. If the group accepts it, newer values are lost.
+ */
+import { factsOf, hasString, keysOf, noteAt, quote } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Operation, Sent, StoreRun } from '@lockstep/test-harness/explain';
+import { groupOf, shardOfKey } from '../names.ts';
+import type { ShardRun } from '../run.ts';
+import { say } from '../words.ts';
+import { configNumberOf, contentsOf, isInShardGroup, lastOfEach, listCalls } from './calls.ts';
+import { mentionsShard, MOST_CALLS, reachedLeader } from './calls.ts';
+import { explainConfiguration } from './configurations.ts';
+
+/** How many of a shard's owners a report names, and how many groups' last calls it lists. */
+const MOST_GROUPS = 3;
+
+const CLERK = /^c\d/;
+
+/** A group that got the shard, and the number of the configuration in which it did. */
+type Owner = { readonly number: number; readonly gid: number };
+
+/** Shows the owners of an operation's shard, and the calls that moved it before the operation returned. */
+export function* explainShard(
+  store: StoreRun,
+  run: ShardRun,
+  { input, returned }: Operation,
+): Iterable<Finding> {
+  const [key = ''] = keysOf(input);
+  const shard = shardOfKey(key, run.edition);
+  const untilMs = returned?.atMs ?? Infinity;
+  const internalCalls = store.calls.filter(({ node, atMs }) => !CLERK.test(node) && atMs <= untilMs);
+  const callsToGroups = internalCalls.filter(({ to }) => isInShardGroup(to));
+  if (callsToGroups.length === 0 && wentToSeveralGroups(store, key))
+    yield { evidence: [say('never moved', {})] };
+
+  const moves = callsToGroups.filter((call) => reachedLeader(call) && isAboutShard(call, shard, key));
+  yield* explainLateCall(moves);
+  yield listCalls(withoutRetries(moves).slice(-MOST_CALLS));
+
+  const owners = ownersOf(run, shard);
+  const owner = owners.at(-1);
+  const latestOwners = owners.slice(-MOST_GROUPS).map((values) => say('owner', values));
+  const history = say('owners', { key: quote(key), shard, owners: latestOwners });
+  const movedMs = moves.at(-1)?.atMs ?? 0;
+  yield { evidence: [history, ...describeRestarts(store, owner?.gid, movedMs, untilMs)] };
+
+  if (run.edition.hasVersions) {
+    // A move whose configuration never became the current one was interrupted, or had lost a race.
+    const newestMove = Math.max(0, ...moves.slice(-MOST_CALLS).map(configNumberOf));
+    if (newestMove > (owner?.number ?? 0)) yield explainConfiguration(store, run, untilMs);
+  } else if (returned === undefined) {
+    yield lastCallOfEachGroup(internalCalls);
+  }
+}
+
+function wentToSeveralGroups(store: StoreRun, key: string): boolean {
+  const requests = store.calls.filter(({ value, to }) => hasString(value, key) && isInShardGroup(to));
+  const gids = new Set(requests.map(({ to }) => groupOf(to)));
+  return gids.size > 1;
+}
+
+function isAboutShard({ value, reply }: Sent, shard: number, key: string): boolean {
+  return mentionsShard(value, shard) || hasString([value, reply?.value], key);
+}
+
+/** Keeps the last of equal calls between two groups. Any server of a group may send or receive a retry. */
+function withoutRetries(calls: readonly Sent[]): Sent[] {
+  return lastOfEach(calls, ({ node, to, method, value, reply }) => {
+    const sender = groupOf(node) ?? node;
+    return [sender, groupOf(to), method, contentsOf([value, reply?.value])].join();
+  });
+}
+
+function ownersOf(run: ShardRun, shard: number): Owner[] {
+  const owners: Owner[] = [];
+  for (const { Num, Shards } of run.configs.values()) {
+    const gid = Shards[shard] ?? 0;
+    if (gid !== owners.at(-1)?.gid) owners.push({ number: Num, gid });
+  }
+  return owners;
+}
+
+/** A group that restarted after it got the shard may have left the shard out of its snapshot. */
+function describeRestarts(
+  store: StoreRun,
+  gid: number | undefined,
+  sinceMs: number,
+  untilMs: number,
+): Evidence[] {
+  const groupBoots = factsOf(store.run, 'boot').filter(({ node }) => groupOf(node) === gid);
+  const boots = groupBoots.filter(({ atMs }) => atMs > sinceMs && atMs < untilMs);
+  const last = boots.at(-1);
+  if (last === undefined) return [];
+  const servers = [...new Set(boots.map(({ node }) => node))];
+  return [noteAt(last, say('rebooted', { servers }))];
+}
+
+/** Up to 2024, groups move the shards themselves. If one is stuck, its last call shows what it's waiting for. */
+function lastCallOfEachGroup(calls: readonly Sent[]): Finding {
+  const fromGroups = calls.filter((call) => groupOf(call.node) !== undefined && reachedLeader(call));
+  const lastCalls = lastOfEach(fromGroups, ({ node }) => String(groupOf(node)));
+  return listCalls(lastCalls.slice(-MOST_GROUPS));
+}
+
+/** Finds the last step of a move that a group accepted from one controller, although another was already past it. */
+function explainLateCall(moves: readonly Sent[]): Finding[] {
+  const fromControllers = moves.filter(({ node }) => groupOf(node) === undefined);
+  const accepted = fromControllers.filter(({ reply }) => hasString(reply?.value, 'OK'));
+  for (const [i, call] of [...accepted.entries()].reverse()) {
+    const newer = accepted.slice(0, i).findLast((earlier) => supersedes(earlier, call));
+    if (newer === undefined || call.received === undefined) continue;
+    const values = { gid: groupOf(call.to) ?? 0, method: call.method, number: configNumberOf(newer) };
+    return [listCalls([call]), { evidence: [noteAt(call.received, say('came late', values))] }];
+  }
+  return [];
+}
+
+/** Reports whether another controller's earlier call to the same group had made this call obsolete. */
+function supersedes(earlier: Sent, call: Sent): boolean {
+  if (earlier.node === call.node || groupOf(earlier.to) !== groupOf(call.to)) return false;
+  if (configNumberOf(earlier) > configNumberOf(call)) return true;
+  // Within one configuration, only a second InstallShard does harm: it overwrites what clerks have written since.
+  return configNumberOf(earlier) === configNumberOf(call) && /Install/.test(call.method);
+}
