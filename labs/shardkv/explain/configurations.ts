@@ -1,6 +1,7 @@
+/* The groups and configurations of a run: who owned a shard when, and how far each group's log has got. */
 import type { NodeId, ShardConfiguration } from '@lockstep/api';
 import { noteAt, StoreRun } from '@lockstep/test-harness/explain';
-import type { Applied, FailedRun, Finding } from '@lockstep/test-harness/explain';
+import type { Applied, FailedRun, Finding, Sent } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { configurationsIn } from '../src/configurations.ts';
 import type { ShardSeen } from '../src/seen.ts';
@@ -13,6 +14,12 @@ export { configurationsIn };
 export interface Logged {
   readonly entry: Applied;
   readonly configuration: ShardConfiguration;
+}
+
+/** Group `id` got a shard in configuration `number`. Group 0 means no group. */
+export interface Assignment {
+  readonly number: number;
+  readonly id: number;
 }
 
 /** Finds a configuration in a message or a command. Its fields are those of the contract. */
@@ -32,12 +39,18 @@ export class ShardRun extends StoreRun {
     super(run, [controllers, otherControllers, ...groups.map(({ servers }) => servers)]);
     this.shardGroups = groups;
     this.controllers = controllers;
-    const sent = this.replies.flatMap(({ node, value }) =>
-      controllers.includes(node) ? configurationsIn(value) : [],
-    );
-    this.configurations = [...new Map(sent.map((one) => [one.number, one])).values()].sort(
-      (a, b) => a.number - b.number,
-    );
+
+    const byNumber = new Map<number, ShardConfiguration>();
+    for (const { node, value } of this.replies) {
+      if (!controllers.includes(node)) continue;
+      for (const configuration of configurationsIn(value)) byNumber.set(configuration.number, configuration);
+    }
+    this.configurations = [...byNumber.values()].sort((a, b) => a.number - b.number);
+  }
+
+  /** Returns the group with this id. */
+  groupNumbered(id: number | undefined): Group | undefined {
+    return this.shardGroups.find((group) => group.id === id);
   }
 
   /** Returns a server's group. The controller's servers have none. */
@@ -45,21 +58,37 @@ export class ShardRun extends StoreRun {
     return this.shardGroups.find(({ servers }) => node !== undefined && servers.includes(node));
   }
 
+  /** True if neither end of a call is a client or one of the controller's servers. */
+  isBetweenGroupServers({ node, to }: Sent): boolean {
+    return this.groupWith(node) !== undefined && this.groupWith(to) !== undefined;
+  }
+
   /** Returns the groups that have owned a shard, in order, each with the configuration that assigned it. */
-  ownersOf(shard: number): { readonly number: number; readonly id: number }[] {
-    return this.configurations
-      .map(({ number, shards }) => ({ number, id: shards[shard] ?? 0 }))
-      .filter(({ id }, i, all) => id !== (all[i - 1]?.id ?? 0));
+  ownersOf(shard: number): Assignment[] {
+    const assignments: Assignment[] = [];
+    let owner = 0;
+    for (const { number, shards } of this.configurations) {
+      const id = shards[shard] ?? 0;
+      if (id !== owner) assignments.push({ number, id });
+      owner = id;
+    }
+    return assignments;
   }
 
   /** Returns the first entry with the highest configuration in a group's log. */
   latestOf(group: Group): Logged | undefined {
-    return this.loggedBy(group).sort((a, b) => b.configuration.number - a.configuration.number)[0];
+    const highestFirst = this.loggedBy(group).sort((a, b) => b.configuration.number - a.configuration.number);
+    return highestFirst[0];
+  }
+
+  /** Returns the entries that a group has applied. Its servers share one log. */
+  logOfGroup(group: Group): readonly Applied[] {
+    return this.logOf(group.servers[0] ?? '');
   }
 
   /** Returns the configurations in a group's log. */
-  loggedBy({ servers: [server = ''] }: Group): Logged[] {
-    return this.logOf(server).flatMap((entry) =>
+  loggedBy(group: Group): Logged[] {
+    return this.logOfGroup(group).flatMap((entry) =>
       configurationsIn(entry.command).map((configuration) => ({ entry, configuration })),
     );
   }
@@ -73,14 +102,20 @@ export function ownerName(id: number | undefined): Sentence {
 /** Reports the first place where a group's log leaves out a configuration, or ends with an older one. */
 export function explainSkip(store: ShardRun): Finding[] {
   for (const group of store.shardGroups) {
-    const numbers = new Set([-1, 0]);
-    for (const { entry, configuration } of store.loggedBy(group)) {
+    const logged = store.loggedBy(group);
+    // Every group starts in configuration 0, so neither 0 nor 1 needs a predecessor in the log.
+    const seen = new Set([-1, 0]);
+    for (const { entry, configuration } of logged) {
       const { number } = configuration;
       const values = { id: group.id, index: entry.index, number, previous: number - 1 };
-      if (!numbers.has(number - 1)) return [{ evidence: [noteAt(entry, say('skipped', values))] }];
-      if (numbers.has(number + 1) && entry === store.loggedBy(group).at(-1)?.entry)
+      if (!seen.has(number - 1)) return [{ evidence: [noteAt(entry, say('skipped', values))] }];
+
+      // A late duplicate is normal. It's only suspicious if the group logged no configuration after it.
+      const isLast = entry === logged.at(-1)?.entry;
+      if (isLast && seen.has(number + 1)) {
         return [{ evidence: [noteAt(entry, say('went back', { ...values, next: number + 1 }))] }];
-      numbers.add(number);
+      }
+      seen.add(number);
     }
   }
   return [];

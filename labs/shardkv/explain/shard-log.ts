@@ -1,3 +1,4 @@
+/* Picks the entries about one shard from a group's log. The commands are the student's, so we go by their contents. */
 import { shardOf } from '@lockstep/api';
 import {
   findPart,
@@ -16,6 +17,9 @@ import { configurationIn, ownerName, type ShardRun } from './configurations.ts';
 /** How many entries of one log a report lists. */
 const LISTED = 3;
 
+/** A read has the word "get" at most this deep in its command. Any deeper, it's probably in a shard's data. */
+const READ_DEPTH = 3;
+
 /** Selects the entries to list. */
 export interface Excerpt {
   readonly key: string;
@@ -28,67 +32,90 @@ export interface Excerpt {
 
 /** True if data contains a key, or has the number of its shard in a field that is named after shards. */
 export function isAboutShard(data: unknown, key: string): boolean {
+  // A configuration mentions every shard.
+  if (configurationIn(data) !== undefined) return false;
+  if (hasString(data, key)) return true;
+
   const shard = shardOf(key);
-  const isShard = (part: unknown, name: string): boolean =>
-    /shard/i.test(name) && (part === shard || (Array.isArray(part) && part.includes(shard)));
-  return (
-    configurationIn(data) === undefined && (hasString(data, key) || findPart(data, isShard) !== undefined)
-  );
+  const namesShard = (part: unknown, name: string): boolean => {
+    if (!/shard/i.test(name)) return false;
+    return Array.isArray(part) ? part.includes(shard) : part === shard;
+  };
+  return findPart(data, namesShard) !== undefined;
 }
 
 /** Returns a group's entries about a key's shard, apart from configurations and single operations. */
-export function entriesAbout(store: ShardRun, { servers: [server = ''] }: Group, key: string): Applied[] {
-  const isRead = (part: unknown): boolean => typeof part === 'string' && part.toLowerCase() === 'get';
+export function entriesAbout(store: ShardRun, group: Group, key: string): Applied[] {
   return store
-    .logOf(server)
-    .filter(
-      (entry) =>
-        !store.operationsAt.has(entry) &&
-        isAboutShard(entry.command, key) &&
-        (findPart(entry.command, isRead)?.path.length ?? Infinity) > 3,
-    );
+    .logOfGroup(group)
+    .filter((entry) => !store.operationsAt.has(entry) && isAboutShard(entry.command, key) && !isRead(entry));
+}
+
+function isRead({ command }: Applied): boolean {
+  const verb = findPart(command, (part) => typeof part === 'string' && part.toLowerCase() === 'get');
+  return verb !== undefined && verb.path.length <= READ_DEPTH;
 }
 
 /** Lists the last entries in a group's log that reassign a key's shard, or that mention it. */
-export function describeShardLog(
-  store: ShardRun,
-  group: Group,
-  { key, untilMs, missed, only = () => true }: Excerpt,
-): Evidence[] {
-  const shard = shardOf(key);
-  const lines = new Map<Applied, Sentence>();
-  let owner = 0;
+export function describeShardLog(store: ShardRun, group: Group, excerpt: Excerpt): Evidence[] {
+  const reassignments = describeReassignments(store, group, shardOf(excerpt.key));
+  const commands = describeCommands(store, group, excerpt, reassignments);
+  return [...reassignments, ...commands]
+    .filter(([entry]) => entry.atMs <= excerpt.untilMs)
+    .sort(([a], [b]) => a.index - b.index)
+    .slice(-LISTED)
+    .map(([entry, what]) => noteAt(entry, say('logged', { id: group.id, index: entry.index, what })));
+}
+
+/** Describes the configurations in a group's log that give it a shard, or take the shard away. */
+function describeReassignments(store: ShardRun, group: Group, shard: number): Map<Applied, Sentence> {
+  const rows = new Map<Applied, Sentence>();
+  const moves = new Set(store.ownersOf(shard).map(({ number }) => number));
+  let previousOwner = 0;
   let highest = 0;
   for (const { entry, configuration } of store.loggedBy(group)) {
     const { number, shards } = configuration;
-    const next = shards[shard] ?? 0;
-    const isAgain =
-      number <= highest && store.ownersOf(shard).some((one) => one.number === number) && next === group.id;
-    if (isAgain || (next !== owner && [next, owner].includes(group.id)))
-      lines.set(entry, say('assigns shard', { number, shard, owner: ownerName(next) }));
-    owner = next;
+    const owner = shards[shard] ?? 0;
+    const isGainOrLoss = owner !== previousOwner && (owner === group.id || previousOwner === group.id);
+    // A group that applies the same gain twice may wait for the shard again, or overwrite it.
+    const isRepeatedGain = number <= highest && moves.has(number) && owner === group.id;
+    if (isGainOrLoss || isRepeatedGain) {
+      rows.set(entry, say('assigns shard', { number, shard, owner: ownerName(owner) }));
+    }
+    previousOwner = owner;
     highest = Math.max(highest, number);
   }
-  const others = new Set(entriesAbout(store, group, key).filter(only));
-  const firsts = new Map<string, number>();
-  let previous = '';
-  for (const entry of store.logOf(group.servers[0] ?? '')) {
-    // A run of equal entries gets one row, unless the write falls into it.
-    if (lines.has(entry) || entry.atMs === missed?.atMs) previous = '';
-    const print = others.has(entry) ? fingerprint(entry.command) : previous;
-    if (print === previous) continue;
-    const index = firsts.get(print);
-    const notes = [
-      ...(index === undefined ? [] : [say('same as', { index })]),
-      ...(missed === undefined || entry.atMs < missed.atMs || !hasString(entry.command, key)
-        ? []
-        : [say(findText(entry.command, missed.value) ? 'with the value' : 'without the value', {})]),
-    ];
-    lines.set(entry, say('command', { command: quoteBriefly(entry.command), notes }));
-    firsts.set((previous = print), index ?? entry.index);
+  return rows;
+}
+
+/** Quotes the other entries about the shard, and points out those that are copies of an earlier one. */
+function describeCommands(
+  store: ShardRun,
+  group: Group,
+  { key, missed, only = () => true }: Excerpt,
+  reassignments: ReadonlyMap<Applied, Sentence>,
+): Map<Applied, Sentence> {
+  const rows = new Map<Applied, Sentence>();
+  const selected = new Set(entriesAbout(store, group, key).filter(only));
+  const firstIndexOf = new Map<string, number>();
+  let previous: string | undefined;
+  for (const entry of store.logOfGroup(group)) {
+    // A run of equal entries gets one row, unless a reassignment or the missed write falls into it.
+    if (reassignments.has(entry) || entry.atMs === missed?.atMs) previous = undefined;
+    if (!selected.has(entry)) continue;
+    const content = fingerprint(entry.command);
+    if (content === previous) continue;
+    previous = content;
+
+    const notes: Sentence[] = [];
+    const firstIndex = firstIndexOf.get(content);
+    if (firstIndex === undefined) firstIndexOf.set(content, entry.index);
+    else notes.push(say('same as', { index: firstIndex }));
+
+    if (missed !== undefined && entry.atMs >= missed.atMs && hasString(entry.command, key)) {
+      notes.push(say(findText(entry.command, missed.value) ? 'with the value' : 'without the value', {}));
+    }
+    rows.set(entry, say('command', { command: quoteBriefly(entry.command), notes }));
   }
-  const all = [...lines].filter(([{ atMs }]) => atMs <= untilMs).sort(([a], [b]) => a.index - b.index);
-  return all
-    .slice(-LISTED)
-    .map(([entry, what]) => noteAt(entry, say('logged', { id: group.id, index: entry.index, what })));
+  return rows;
 }

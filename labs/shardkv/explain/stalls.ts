@@ -1,4 +1,9 @@
-/* Explains an operation that never returned: who owns its shard, and what the groups are waiting for. */
+/*
+ * Explains an operation that never returned: who owns its shard, and what the groups are waiting for.
+ *
+ * For example, a key's shard goes to group 2 in configuration 5. But group 2 is still in configuration 3, where it
+ * waits for a shard that nobody sends.
+ */
 import { shardOf } from '@lockstep/api';
 import {
   describeCall,
@@ -17,80 +22,147 @@ import type { Evidence, Finding, Operation, Sent } from '@lockstep/test-harness/
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
-import { configurationIn, ownerName, type ShardRun } from './configurations.ts';
+import { configurationIn, ownerName, type Assignment, type ShardRun } from './configurations.ts';
 import { describeShardLog, isAboutShard } from './shard-log.ts';
 import { describeLastTransaction } from './transactions.ts';
 
-/** Explains one of the operations that the test was waiting for. */
-export function* explainStall(store: ShardRun): Iterable<Finding> {
-  const groupOf = (id: number | undefined): Group | undefined =>
-    store.shardGroups.find((one) => one.id === id);
-  const ownerOf = (key: string): Group | undefined =>
-    groupOf(store.configurations.at(-1)?.shards[shardOf(key)]);
-  // A test starts the operations that are meant to block first, and those need a group that is down.
-  const pending = pendingOperations(store);
-  const operation =
-    pending.findLast(({ input }) =>
-      keysOf(input).every((key) => leaderAt(store.run, ownerOf(key)?.servers ?? [])),
-    ) ?? pending.at(-1);
-  if (operation === undefined) return;
-  const keys = keysOf(operation.input);
-  const calls = store.calls.filter(
-    ({ node, atMs }) => atMs >= recentMs(store) && store.groupWith(node) !== undefined,
-  );
-  const key = keys.find((one) => calls.some(({ value }) => isAboutShard(value, one))) ?? keys[0] ?? '';
-  const requests = explainPending(store, operation, keys.length === 1 ? (ownerOf(key)?.servers ?? []) : []);
-  const moves = store.ownersOf(shardOf(key)).slice(-3);
-  if (moves.length === 0 || store.callsOf(operation).length === 0) return yield requests;
-  const parts = moves.map(({ number, id }) => say('owner since', { number, owner: ownerName(id) }));
-  const owners = say('owners of a key', { key: quote(key), shard: shardOf(key), parts });
-  const outdated = explainOutdated(store, operation, key);
-  if (outdated !== undefined) return yield* [outdated, requests, { evidence: [owners] }];
-  const groups = [...new Set(moves.slice(-2).flatMap(({ id }) => groupOf(id) ?? []))];
-  const reached = (group: Group): number => store.latestOf(group)?.configuration.number ?? 0;
-  const needed = moves.at(-1)?.number ?? 0;
-  const behind = groups.find((group) => reached(group) > 0 && reached(group) < needed);
-  const transaction = describeLastTransaction(store, key);
-  const untilMs = transaction !== undefined && moves.length === 1 ? operation.called.atMs : store.run.endMs;
-  // If the shard is waiting for an earlier configuration, the slowest groups matter, and not its own entries.
-  const slowest = store.shardGroups.filter((group) => reached(group) < needed);
-  const shown = behind === undefined ? groups : slowest.sort((a, b) => reached(a) - reached(b)).slice(0, 2);
-  const progressOf = (group: Group): Evidence | undefined => {
-    const { entry } = store.latestOf(group) ?? {};
-    return entry && noteAt(entry, say('last configuration', { id: group.id, number: reached(group) }));
-  };
-  const logs = shown.flatMap((group) => [
-    ...(behind ? [progressOf(group)] : describeShardLog(store, group, { key, untilMs }).slice(-2)),
-    ...describeLeader(store, group),
-  ]);
-  // A group may be behind because the other owner lost the shard in a restart.
-  for (const group of groups) if (!shown.includes(group)) logs.push(...describeLeader(store, group));
-  const summary =
-    behind && say('group behind', { key: quote(key), id: behind.id, number: reached(behind), needed });
-  yield { summary: summary ?? requests.summary, evidence: requests.evidence ?? [] };
-  yield { evidence: [!behind && transaction, ...logs, ...describeGroupCalls(store, calls, key), owners] };
+type Rows = NonNullable<Finding['evidence']>;
+
+/** What the groups' state says about a stalled operation. */
+interface GroupState {
+  readonly summary?: Sentence;
+  readonly rows: Rows;
 }
 
-/** Says so if no configuration that reached the client names the shard's current owner. */
-function explainOutdated(store: ShardRun, { called: { node } }: Operation, key: string): Finding | undefined {
-  const asked = store.calls.filter((call) => call.node === node && store.controllers.includes(call.to));
-  const known = asked.map(({ returned }) => configurationIn(returned?.reply.value)).findLast(Boolean);
-  const shard = shardOf(key);
+/** Explains one of the operations that the test was waiting for. */
+export function* explainStall(store: ShardRun): Iterable<Finding> {
+  const operation = stalledOperation(store);
+  if (operation === undefined) return;
+  const keys = keysOf(operation.input);
+  const sinceMs = recentMs(store);
+  const recentCalls = store.calls.filter(
+    ({ node, atMs }) => atMs >= sinceMs && store.groupWith(node) !== undefined,
+  );
+  // Of a transaction's keys, the one that the groups still talk about is most likely the one that is stuck.
+  const isMentioned = (key: string): boolean => recentCalls.some(({ value }) => isAboutShard(value, key));
+  const key = keys.find(isMentioned) ?? keys[0] ?? '';
+
+  const requests = explainPending(store, operation, keys.length === 1 ? serversOf(store, key) : []);
+  const moves = store.ownersOf(shardOf(key)).slice(-3);
+  if (moves.length === 0 || store.callsOf(operation).length === 0) {
+    yield requests;
+    return;
+  }
+  const owners = describeOwners(key, moves);
+  const outdated = explainOutdated(store, operation, key);
+  if (outdated !== undefined) {
+    yield* [outdated, requests, { evidence: [owners] }];
+    return;
+  }
+  const groups = explainGroups(store, operation, key, moves);
+  yield { summary: groups.summary ?? requests.summary, evidence: requests.evidence ?? [] };
+  yield { evidence: [...groups.rows, ...describeGroupCalls(store, recentCalls, key), owners] };
+}
+
+/** Prefers an operation whose groups all have a leader. A test may block others on purpose, by stopping a group. */
+function stalledOperation(store: ShardRun): Operation | undefined {
+  const hasLeader = (key: string): boolean => leaderAt(store.run, serversOf(store, key)) !== undefined;
+  const pending = pendingOperations(store);
+  return pending.findLast(({ input }) => keysOf(input).every(hasLeader)) ?? pending.at(-1);
+}
+
+/** Returns the servers that own a key in the latest configuration. */
+function serversOf(store: ShardRun, key: string): Group['servers'] {
+  const id = store.configurations.at(-1)?.shards[shardOf(key)];
+  return store.groupNumbered(id)?.servers ?? [];
+}
+
+function describeOwners(key: string, moves: readonly Assignment[]): Sentence {
+  const parts = moves.map(({ number, id }) => say('owner since', { number, owner: ownerName(id) }));
+  return say('owners of a key', { key: quote(key), shard: shardOf(key), parts });
+}
+
+/** Says so if the last configuration that reached the client doesn't name the shard's current owner. */
+function explainOutdated(store: ShardRun, operation: Operation, key: string): Finding | undefined {
+  const { node } = operation.called;
+  const queries = store.calls.filter((call) => call.node === node && store.controllers.includes(call.to));
+  const answers = queries.map(({ returned }) => configurationIn(returned?.reply.value));
+  const known = answers.findLast((configuration) => configuration !== undefined);
   const latest = store.configurations.at(-1);
-  if (known === undefined || latest === undefined || known.shards[shard] === latest.shards[shard])
-    return undefined;
-  const summary = say('old configuration', { node, shard, number: known.number, latest: latest.number });
-  return { summary, evidence: asked.slice(-1).map((at) => ({ at, sentence: describeCall(at) })) };
+  if (known === undefined || latest === undefined) return undefined;
+
+  const shard = shardOf(key);
+  if (known.shards[shard] === latest.shards[shard]) return undefined;
+  return {
+    summary: say('old configuration', { node, shard, number: known.number, latest: latest.number }),
+    evidence: queries.slice(-1).map((query) => ({ at: query, sentence: describeCall(query) })),
+  };
+}
+
+/** Looks at the two groups of the shard's last move. Both must have reached that move's configuration. */
+function explainGroups(
+  store: ShardRun,
+  operation: Operation,
+  key: string,
+  moves: readonly Assignment[],
+): GroupState {
+  const owners = [...new Set(moves.slice(-2).flatMap(({ id }) => store.groupNumbered(id) ?? []))];
+  const needed = moves.at(-1)?.number ?? 0;
+  // If we find no configuration in a log, the group may just store them in a form that we can't read.
+  const behind = owners.find((group) => reachedBy(store, group) > 0 && reachedBy(store, group) < needed);
+  if (behind !== undefined) {
+    const values = { key: quote(key), id: behind.id, number: reachedBy(store, behind), needed };
+    return { summary: say('group behind', values), rows: describeSlowestGroups(store, owners, needed) };
+  }
+
+  // If the shard never moved, an earlier transaction may have left the key locked. Later entries are only retries.
+  const transaction = describeLastTransaction(store, key);
+  const mayBeLocked = transaction !== undefined && moves.length === 1;
+  const untilMs = mayBeLocked ? operation.called.atMs : store.run.endMs;
+  const logs = owners.flatMap((group) => [
+    ...describeShardLog(store, group, { key, untilMs }).slice(-2),
+    ...describeLeader(store, group),
+  ]);
+  return { rows: [transaction, ...logs] };
+}
+
+/** Returns the highest configuration in a group's log. */
+function reachedBy(store: ShardRun, group: Group): number {
+  return store.latestOf(group)?.configuration.number ?? 0;
+}
+
+/** Groups wait for each other's shards, so the slowest groups hold up the rest, whichever shards they own. */
+function describeSlowestGroups(store: ShardRun, owners: readonly Group[], needed: number): Rows {
+  const slowest = store.shardGroups
+    .filter((group) => reachedBy(store, group) < needed)
+    .sort((a, b) => reachedBy(store, a) - reachedBy(store, b))
+    .slice(0, 2);
+  // A group may be behind because the other owner lost the shard in a restart.
+  const otherOwners = owners.filter((group) => !slowest.includes(group));
+  return [
+    ...slowest.flatMap((group) => [describeProgress(store, group), ...describeLeader(store, group)]),
+    ...otherOwners.flatMap((group) => describeLeader(store, group)),
+  ];
+}
+
+function describeProgress(store: ShardRun, group: Group): Evidence | undefined {
+  const latest = store.latestOf(group);
+  if (latest === undefined) return undefined;
+  return noteAt(
+    latest.entry,
+    say('last configuration', { id: group.id, number: latest.configuration.number }),
+  );
 }
 
 /** Shows a change of leader, and where the leader's state came from if that wasn't the log. */
-function describeLeader(store: ShardRun, group: Group): (Evidence | undefined | false)[] {
+function describeLeader(store: ShardRun, group: Group): Rows {
   const leader = leaderAt(store.run, group.servers);
   if (leader === undefined) return [];
   const { node, term } = leader;
   const restored = restoresOf(store, { node, atMs: store.run.endMs }).at(-1);
-  // A new leader has to take over its predecessor's work.
-  const isNew = leader.atMs > (store.latestOf(group)?.entry.atMs ?? Infinity);
+  // A leader that was elected after the last configuration has to finish its predecessor's handovers.
+  const latest = store.latestOf(group);
+  const isNew = latest !== undefined && leader.atMs > latest.entry.atMs;
   return [
     isNew && noteAt(leader, say('new leader', { node, id: group.id, term })),
     restored && noteAt(restored, describeRestore(store, restored)),
@@ -98,17 +170,20 @@ function describeLeader(store: ShardRun, group: Group): (Evidence | undefined | 
 }
 
 /** Lists the calls that groups keep making to each other, or to a controller that doesn't answer. */
-function describeGroupCalls(store: ShardRun, calls: readonly Sent[], key: string): (Evidence | Sentence)[] {
-  const toController = calls.filter(({ to }) => store.groupWith(to) === undefined);
-  const isAnswered = toController.some(({ returned }) => returned?.isInTime === true);
-  const open = isAnswered ? calls.filter((call) => store.groupWith(call.to) !== undefined) : calls;
-  const outcomes = outcomesOf(store.run, store.toLeaders(open)).slice(0, 2);
-  if (outcomes.length > 0) return outcomes;
-  const last = store.calls.findLast(
-    ({ node, to, value }) =>
-      node !== to && store.groupWith(node) && store.groupWith(to) && isAboutShard(value, key),
-  );
-  if (last === undefined && store.ownersOf(shardOf(key)).length <= 1) return [];
+function describeGroupCalls(store: ShardRun, recentCalls: readonly Sent[], key: string): Rows {
+  // Groups poll the controller all the time. That is only worth showing if it never answers.
+  const isToGroup = ({ to }: Sent): boolean => store.groupWith(to) !== undefined;
+  const controllerAnswers = recentCalls.some((call) => !isToGroup(call) && call.returned?.isInTime === true);
+  const relevant = controllerAnswers ? recentCalls.filter(isToGroup) : recentCalls;
+  const outcomes = outcomesOf(store.run, store.toLeaders(relevant));
+  if (outcomes.length > 0) return outcomes.slice(0, 2);
+
   const silence = say('no calls between groups', { at: formatMs(recentMs(store)) });
-  return last === undefined ? [silence] : [{ at: last, sentence: describeCall(last) }, silence];
+  const last = store.calls.findLast(
+    (call) => call.node !== call.to && store.isBetweenGroupServers(call) && isAboutShard(call.value, key),
+  );
+  if (last !== undefined) return [{ at: last, sentence: describeCall(last) }, silence];
+  // A shard that never moved needs no calls.
+  const hasMoved = store.ownersOf(shardOf(key)).length > 1;
+  return hasMoved ? [silence] : [];
 }
