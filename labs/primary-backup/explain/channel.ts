@@ -1,4 +1,4 @@
-/* What happened on the channel between a primary and its backup. */
+/* Shows what happened on the logging channel: lost entries, silence and acknowledgements. */
 import type { NodeId } from '@lockstep/api';
 import { describeCall, factsOf, fieldsOf, leadOf, noteAt, quote } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
@@ -21,50 +21,69 @@ export interface Decision extends Lead {
   readonly sinceMs?: number;
 }
 
+/** At `atMs`, a server released an output that its guest had produced at `sinceMs`. */
+export type Release = Pick<Decision, 'node' | 'atMs' | 'sinceMs'>;
+
 /** Shows the first request that could have carried an input to a backup, and a later one that overtook it. */
-export function deliveryOf(run: Run, { node, atMs }: Recorded, to: NodeId): (Evidence | undefined)[] {
+export function describeDelivery(run: Run, input: Recorded, to: NodeId): Evidence[] {
+  const { node, atMs } = input;
   const [first, ...later] = factsOf(run, 'sent').filter(
     (call) => call.node === node && call.to === to && call.atMs >= atMs,
   );
   if (first === undefined) return [{ sentence: say('nothing sent', { node, to }) }];
-  // A lost request explains nothing if its retry arrived.
-  const text = quote(first.value, COMPARED_CHARS);
-  const retry = first.received
-    ? undefined
-    : later.find(
-        ({ received, bytes, value }) =>
-          received && bytes === first.bytes && quote(value, COMPARED_CHARS) === text,
-      );
-  if (retry !== undefined) return [{ at: retry, sentence: describeCall(retry) }];
-  const arrivalOf = ({ received }: Sent): number => received?.atMs ?? Infinity;
-  // The order can't matter to a backup that never got the first request.
-  const next = first.received && later.find((call) => arrivalOf(call) < arrivalOf(first) - JITTER_MS);
+
+  const arrival = first.received;
+  if (arrival === undefined) {
+    // A lost request explains nothing if its retry arrived.
+    return [callRow(deliveredRetry(first, later) ?? first)];
+  }
+  const overtaker = later.find(
+    ({ received }) => received !== undefined && received.atMs < arrival.atMs - JITTER_MS,
+  );
+  if (overtaker?.received === undefined) return [callRow(first)];
   return [
-    { at: first, sentence: describeCall(first) },
-    next?.received && noteAt(next.received, say('overtook', { to, sent: formatMs(next.atMs) })),
-    next && first.received && noteAt(first.received, say('arrived late', { to, sent: formatMs(first.atMs) })),
+    callRow(first),
+    noteAt(overtaker.received, say('overtook', { to, sent: formatMs(overtaker.atMs) })),
+    noteAt(arrival, say('arrived late', { to, sent: formatMs(first.atMs) })),
   ];
+}
+
+function deliveredRetry(lost: Sent, later: readonly Sent[]): Sent | undefined {
+  const text = quote(lost.value, COMPARED_CHARS);
+  const isRetry = ({ bytes, value }: Sent): boolean =>
+    bytes === lost.bytes && quote(value, COMPARED_CHARS) === text;
+  return later.find((call) => call.received !== undefined && isRetry(call));
+}
+
+function callRow(call: Sent): Evidence {
+  return { at: call, sentence: describeCall(call) };
 }
 
 /** Shows a lost request with an entry from `fromCount` up to an input, if no other request delivered that entry. */
 export function lostEntry(run: Run, due: Recorded, to: NodeId, fromCount: number): Evidence[] {
-  const isCount = (one: unknown): boolean =>
-    typeof one === 'number' && one > 0 && one >= fromCount && one <= due.count;
-  // A retry may batch its entries differently, so we compare entries and not requests.
-  const entriesIn = (value: unknown): string[] =>
-    (Array.isArray(value) ? value : fieldsOf(value).map(([, part]) => part)).flatMap((part: unknown) =>
-      fieldsOf(part).some(([, field]) => isCount(field)) ? quote(part) : entriesIn(part),
-    );
   const calls = factsOf(run, 'sent').filter((call) => call.node === due.node && call.to === to);
-  // A very long run has dropped some requests, or replaced their contents with a symbol.
+  // The record of a very long run omits some requests, or replaces their contents with a symbol.
   if (factsOf(run, 'gap').length > 0 || calls.some(({ value }) => typeof value === 'symbol')) return [];
-  const delivered = new Set(calls.flatMap(({ received, value }) => (received ? entriesIn(value) : [])));
-  for (const at of calls) {
-    const entry = entriesIn(at.value).find((one) => !delivered.has(one));
-    if (entry !== undefined)
-      return [{ at, sentence: describeCall(at) }, { sentence: say('never delivered', { to, entry }) }];
+
+  // A retry may batch its entries differently, so we compare entries and not requests.
+  const entriesOf = ({ value }: Sent): string[] => entriesIn(value, fromCount, due.count);
+  const delivered = new Set(calls.filter(({ received }) => received !== undefined).flatMap(entriesOf));
+  for (const call of calls) {
+    const entry = entriesOf(call).find((text) => !delivered.has(text));
+    if (entry !== undefined) return [callRow(call), { sentence: say('never delivered', { to, entry }) }];
   }
   return [];
+}
+
+/** Quotes the log entries in a message of any format. An entry is an object with an instruction count in this range. */
+function entriesIn(message: unknown, fromCount: number, toCount: number): string[] {
+  const isCount = (field: unknown): boolean =>
+    typeof field === 'number' && field > 0 && field >= fromCount && field <= toCount;
+  const parts: unknown[] = Array.isArray(message) ? message : fieldsOf(message).map(([, part]) => part);
+  return parts.flatMap((part) => {
+    const isEntry = fieldsOf(part).some(([, field]) => isCount(field));
+    return isEntry ? [quote(part)] : entriesIn(part, fromCount, toCount);
+  });
 }
 
 /** Says how long a server had gone without a message when it gave up on its peer. */
@@ -72,54 +91,59 @@ export function suspicion(run: Run): Finding[] {
   const lead = leadOf<Decision>(run, 'suspicion');
   if (lead === undefined) return [];
   const { node, atMs } = lead;
-  // A server may also exchange messages with spares and with former primaries.
-  const roles = run.servers.flatMap((server) => (server === node ? [] : (roleOf(run, server, atMs) ?? [])));
-  const members = roles.filter(({ seen }) => seen.role !== 'spare');
-  const peer = members.toSorted((a, b) => b.seen.epoch - a.seen.epoch)[0]?.node ?? '';
-  const last = messagesFrom(run, peer, node, atMs).at(-1);
-  if (last === undefined) return [];
-  const since = factsOf(run, 'sent').filter(
-    (call) => [node, peer].includes(call.node) && call.atMs > last.atMs && call.atMs <= atMs,
+  const peer = peerOf(run, node, atMs);
+  const lastHeard = messagesFrom(run, peer, node, atMs).at(-1);
+  if (lastHeard === undefined) return [];
+
+  const nextCall = factsOf(run, 'sent').find(
+    (call) => [node, peer].includes(call.node) && call.atMs > lastHeard.atMs && call.atMs <= atMs,
   );
   const claim = factsOf(run, 'used').findLast(
     (use) => use.node === node && use.name === 'storage.testAndSet' && use.atMs <= atMs,
   );
   const evidence = [
-    row(last.call, describeCall(last.call)),
-    since[0] === undefined ? say('both silent', { node, peer }) : row(since[0], describeCall(since[0])),
+    callRow(lastHeard.call),
+    nextCall === undefined ? say('both silent', { node, peer }) : callRow(nextCall),
     row(claim, say('claimed', { node })),
   ];
-  return [{ summary: say('gave up', { node, peer, silence: formatMs(atMs - last.atMs) }), evidence }];
+  return [{ summary: say('gave up', { node, peer, silence: formatMs(atMs - lastHeard.atMs) }), evidence }];
 }
 
-/** Shows the last reply that a primary had received when it released an output too early. */
-export function lastAcknowledgement(
-  run: Run,
-  { node, atMs, sinceMs = 0 }: Pick<Decision, 'node' | 'atMs' | 'sinceMs'>,
-): Evidence[] {
+/** Returns the other server of a pair. Messages don't identify it: spares and former primaries send some too. */
+function peerOf(run: Run, node: NodeId, atMs: number): NodeId {
+  const others = run.servers.filter((server) => server !== node);
+  const roles = others.flatMap((server) => roleOf(run, server, atMs) ?? []);
+  const members = roles.filter(({ seen }) => seen.role !== 'spare');
+  const [newest] = members.toSorted((a, b) => b.seen.epoch - a.seen.epoch);
+  return newest?.node ?? '';
+}
+
+/** Shows the last reply that a primary had received when it released an output. */
+export function lastAcknowledgement(run: Run, { node, atMs, sinceMs = 0 }: Release): Evidence[] {
   // A device sees an output a little later than its server releases it.
-  const release = factsOf(run, 'used').findLast(
+  const deviceCall = factsOf(run, 'used').findLast(
     (use) => use.node === node && use.atMs < atMs && use.name !== 'network.receive',
   );
-  const last = release && messagesFrom(run, undefined, node, release.atMs).at(-1);
+  if (deviceCall === undefined) return [];
+  const last = messagesFrom(run, undefined, node, deviceCall.atMs).at(-1);
   if (last?.kind !== 'returned') return [];
+
+  // A request that was sent before the output existed can't have carried the log up to it.
   const { call } = last;
-  const isOld = call.atMs < sinceMs;
-  return [
-    { at: call, sentence: describeCall(call) },
-    noteAt(last, say(isOld ? 'reply too old' : 'last reply', { node, sent: formatMs(call.atMs) })),
-  ];
+  const isTooOld = call.atMs < sinceMs;
+  const sentence = say(isTooOld ? 'reply too old' : 'last reply', { node, sent: formatMs(call.atMs) });
+  return [callRow(call), noteAt(last, sentence)];
 }
 
-/** True if a message went from a server to its peer in this period, and another one came back. */
-export function hasRoundTrip(
-  run: Run,
-  peer: NodeId,
-  { node, atMs, sinceMs = 0 }: Pick<Decision, 'node' | 'atMs' | 'sinceMs'>,
-): boolean {
-  const sentMs = (one: Received | Returned): number => (one.kind === 'received' ? one.call : one.reply).atMs;
-  const first = messagesFrom(run, node, peer, atMs).find((one) => sentMs(one) >= sinceMs);
-  return first !== undefined && messagesFrom(run, peer, node, atMs).some((one) => sentMs(one) >= first.atMs);
+/** True if a message went to the peer while an output was held, and another one came back. */
+export function hasRoundTrip(run: Run, peer: NodeId, { node, atMs, sinceMs = 0 }: Release): boolean {
+  const outbound = messagesFrom(run, node, peer, atMs).find((message) => sentMs(message) >= sinceMs);
+  if (outbound === undefined) return false;
+  return messagesFrom(run, peer, node, atMs).some((message) => sentMs(message) >= outbound.atMs);
+}
+
+function sentMs(message: Received | Returned): number {
+  return message.kind === 'received' ? message.call.atMs : message.reply.atMs;
 }
 
 /** Returns the requests and replies that reached `to` by `untilMs`, from one server or from any. */
@@ -130,7 +154,7 @@ function messagesFrom(
   untilMs: number,
 ): (Received | Returned)[] {
   return facts
-    .filter((one) => one.kind === 'received' || one.kind === 'returned')
+    .filter((fact) => fact.kind === 'received' || fact.kind === 'returned')
     .filter(({ node, atMs }) => node === to && atMs <= untilMs)
     .filter(({ call }) => from === undefined || call.node === from || call.to === from);
 }

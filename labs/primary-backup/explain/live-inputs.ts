@@ -10,26 +10,24 @@ const RUNNING_MS = 1;
 export function stuckPacket(run: Run): Finding[] {
   if (leadOf(run, 'stuck packet') === undefined) return [];
   const [node = ''] = run.servers;
+  // Packets are injected in the order in which the server takes them, so the next one is the one that is stuck.
   const injected = observationsOf(run, 'input').filter(({ seen }) => seen.input.kind === 'packet');
   const taken = observationsOf(run, 'delivered')[injected.length];
-  const ranMs = observationsOf(run, 'ran').at(-1)?.atMs ?? 0;
   if (taken === undefined) return [{ evidence: [say('not taken', { node })] }];
-  const id = ranMs > run.endMs - RUNNING_MS ? 'taken while running' : 'taken while stopped';
-  return [{ evidence: [row({ atMs: taken.atMs }, say(id, { node }))] }];
+
+  const lastRanMs = observationsOf(run, 'ran').at(-1)?.atMs ?? 0;
+  const isRunning = lastRanMs > run.endMs - RUNNING_MS;
+  const sentence = say(isRunning ? 'taken while running' : 'taken while stopped', { node });
+  return [{ evidence: [row({ atMs: taken.atMs }, sentence)] }];
 }
 
 /** Shows the timer that fired early, and the timer that the guest had armed before. */
 export function earlyTimer(run: Run): Finding[] {
   if (leadOf(run, 'early timer') === undefined) return [];
-  const evidence = observationsOf(run, 'timer-armed')
-    .filter(({ node }) => node === run.violation.node)
+  const { node = '' } = run.violation;
+  const timers = observationsOf(run, 'timer-armed').filter((timer) => timer.node === node);
+  const evidence = timers
     .slice(-2)
-    .map((at) => row(at, say('armed', { node: at.node, ms: at.seen.delayUs / 1000 })));
-  return [
-    {
-      summary: say('fired early', { node: run.violation.node ?? '' }),
-      evidence,
-      rule: say('rule/timer', {}),
-    },
-  ];
+    .map((timer) => row(timer, say('armed', { node, ms: timer.seen.delayUs / 1000 })));
+  return [{ summary: say('fired early', { node }), evidence, rule: say('rule/timer', {}) }];
 }

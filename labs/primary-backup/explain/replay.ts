@@ -1,9 +1,20 @@
-/* Goes back from a machine that diverges or lags behind to the input that it lacks. */
-import { leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
+/*
+ * Goes back from a machine that diverges or lags behind to the input that it lacks.
+ *
+ * A backup must inject the inputs of its `model`, the machine that it replays, at the same instruction counts (§2.1).
+ * If the primary injected a packet at instruction 500, a backup that runs to 600 without it has diverged.
+ */
+import {
+  leadOf,
+  observationsOf,
+  type Evidence,
+  type Finding,
+  type Lead,
+} from '@lockstep/test-harness/explain';
 import type { MachineRecord, Recorded } from '../judges/record.ts';
 import { nameOfInput } from '../src/input-names.ts';
-import { deliveryOf, lostEntry } from './channel.ts';
-import { copyOf, machinesOf, row, victoryOf, type Run } from './service.ts';
+import { describeDelivery, lostEntry } from './channel.ts';
+import { describeCopy, describeTakeover, machinesOf, row, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** A machine's latest input differs from the next entry of its log. */
@@ -13,74 +24,107 @@ interface WrongInput extends Lead {
 
 /** Explains a wrong input, a rejected input, or a backup in a different state. */
 export function divergence(run: Run): Finding[] {
+  if (run.violation.kind === 'liveness') return [];
   const [rejected] = observationsOf(run, 'rejected');
-  const { node = rejected?.node, kind } = run.violation;
-  const machine = machinesOf(run).findLast((one) => one.node === node);
-  if (machine === undefined || kind === 'liveness') return [];
+  const node = run.violation.node ?? rejected?.node;
+  const machine = machinesOf(run).findLast((record) => record.node === node);
+  if (machine === undefined) return [];
   if (leadOf<WrongInput>(run, 'wrong input') !== undefined) return wrongInput(run, machine);
-  const due = machine.part === 'follower' ? machine.model?.inputs[machine.inputs.length] : undefined;
+
+  if (machine.part !== 'follower') return [];
+  const due = nextInput(machine);
   if (due === undefined || due.count > machine.count) return [];
-  if (rejected !== undefined)
-    return rejected.seen.input === due.input.kind ? [] : [missed(run, machine, due)];
-  return due.count < machine.count ? [missed(run, machine, due, 'ran past')] : [];
+  if (rejected !== undefined) {
+    // If the machine rejected the very kind of input that was due, the backup didn't skip it.
+    if (rejected.seen.input === due.input.kind) return [];
+    return [missedInput(run, machine, due, 'never got')];
+  }
+  return due.count < machine.count ? [missedInput(run, machine, due, 'ran past')] : [];
 }
 
+/** Returns the first of the primary's inputs that a backup hasn't injected yet. */
+function nextInput({ model, inputs }: MachineRecord): Recorded | undefined {
+  return model?.inputs[inputs.length];
+}
+
+/** Says whether a machine's latest input is a duplicate, skips an input, or came at the wrong instruction. */
 function wrongInput(run: Run, machine: MachineRecord): Finding[] {
   const { node, inputs, model, part } = machine;
-  const made = inputs.at(-1);
-  const [due, ...later] = model?.inputs.slice(inputs.length - 1) ?? [];
-  if (made === undefined) return [];
-  const values = { node, what: nameOfInput(made.input), count: made.count };
-  const isSame = (other: Recorded): boolean => contentOf(other) === contentOf(made);
-  const origin = (matches: (input: Recorded) => boolean): Finding[] => {
-    const again = inputs.slice(0, -1).findLast(matches);
-    if (again === undefined) return [];
-    return [{ summary: say('injected twice', values), evidence: [injection(run, again)] }];
-  };
+  const injected = inputs.at(-1);
+  if (injected === undefined) return [];
+  const earlier = inputs.slice(0, -1);
+  const [due, ...later] = model?.inputs.slice(earlier.length) ?? [];
+
   // Clients retry, so equal contents prove less than the very same instruction. Timer interrupts all look alike.
-  const exact = made.input.kind === 'timer' ? [] : origin(({ key }) => key === made.key);
-  if (exact.length > 0) return exact;
-  const isLater = later.some((one) => (made.input.kind === 'timer' ? one.key === made.key : isSame(one)));
-  if (due !== undefined && !isSame(due) && isLater) return [missed(run, machine, due)];
+  const isTimer = injected.input.kind === 'timer';
+  const isIdentical = (other: Recorded): boolean => other.key === injected.key;
+  const hasSameContent = (other: Recorded): boolean => contentOf(other) === contentOf(injected);
+  const values = { node, what: nameOfInput(injected.input), count: injected.count };
+  const duplicateOf = (original: Recorded): Finding[] => [
+    { summary: say('injected twice', values), evidence: [describeInjection(run, original)] },
+  ];
+
+  const identical = earlier.findLast(isIdentical);
+  if (identical !== undefined && !isTimer) return duplicateOf(identical);
+
+  const comesLater = later.some(isTimer ? isIdentical : hasSameContent);
+  if (due !== undefined && !hasSameContent(due) && comesLater)
+    return [missedInput(run, machine, due, 'never got')];
   if (part !== 'follower') return [];
-  if (due === undefined) return made.input.kind === 'timer' ? [] : origin(isSame);
-  if (isSame(due) && made.count > due.count) return [missed(run, machine, due, 'ran past')];
-  const other = { other: nameOfInput(due.input), primary: due.node, due: due.count };
-  const summary = say(isSame(due) ? 'too early' : 'other input', { ...values, ...other });
-  return [{ summary, evidence: [injection(run, due)] }];
+
+  if (due === undefined) {
+    // The log has ended, so this input can't be a new one with the same content.
+    const similar = earlier.findLast(hasSameContent);
+    return similar !== undefined && !isTimer ? duplicateOf(similar) : [];
+  }
+  const isRightInput = hasSameContent(due);
+  if (isRightInput && injected.count > due.count) return [missedInput(run, machine, due, 'ran past')];
+  const expected = { other: nameOfInput(due.input), primary: due.node, due: due.count };
+  const summary = say(isRightInput ? 'too early' : 'other input', { ...values, ...expected });
+  return [{ summary, evidence: [describeInjection(run, due)] }];
 }
 
 /** Explains a backup that has stopped before the primary's position. */
 export function lag(run: Run, backup: MachineRecord): Finding {
-  const { node, count, inputs, model } = backup;
-  const due = model?.inputs[inputs.length];
-  if (due !== undefined) return missed(run, backup, due, due.count > count ? 'stopped before' : 'never got');
+  const { node, count, inputs } = backup;
+  const due = nextInput(backup);
+  if (due !== undefined)
+    return missedInput(run, backup, due, due.count > count ? 'stopped before' : 'never got');
   const last = inputs.at(-1);
-  return { summary: say('not run further', { node, count }), evidence: [last && injection(run, last)] };
+  return {
+    summary: say('not run further', { node, count }),
+    evidence: [last && describeInjection(run, last)],
+  };
 }
 
-function missed(
+/** Follows an input from the primary toward a machine that hasn't injected it. */
+function missedInput(
   run: Run,
   machine: MachineRecord,
   due: Recorded,
-  id: 'never got' | 'ran past' | 'stopped before' = 'never got',
+  how: 'never got' | 'ran past' | 'stopped before',
 ): Finding {
   const { node, count, copy } = machine;
-  const summary = say(id, { node, count, what: nameOfInput(due.input), primary: due.node, due: due.count });
-  const isDuringCopy = copy !== undefined && due.atMs <= copy.restoredMs;
-  const way = isDuringCopy ? copyOf(run, machine) : deliveryOf(run, due, node);
-  // A wrong input can end the run before a retry is due.
-  const lost = isDuringCopy || run.violation.kind !== 'liveness' ? [] : lostEntry(run, due, node, count);
-  const evidence = [injection(run, due), ...lost, ...way, victoryOf(run, machine)];
-  if (isDuringCopy) return { summary, evidence, rule: say('rule/copy', {}) };
-  return { summary, evidence, rule: id === 'ran past' ? say('rule/whole log', {}) : undefined };
+  const summary = say(how, { node, count, what: nameOfInput(due.input), primary: due.node, due: due.count });
+  const injection = describeInjection(run, due);
+  const takeover = describeTakeover(run, machine);
+
+  // An input during a copy is too late for the snapshot, and too early for a log that starts after the copy.
+  if (copy !== undefined && due.atMs <= copy.restoredMs) {
+    const evidence = [injection, ...describeCopy(run, machine), takeover];
+    return { summary, evidence, rule: say('rule/copy', {}) };
+  }
+  // A wrong input can end the run before a retry is due, so only a stall shows that an entry is lost for good.
+  const lost = run.violation.kind === 'liveness' ? lostEntry(run, due, node, count) : [];
+  const evidence = [injection, ...lost, ...describeDelivery(run, due, node), takeover];
+  return { summary, evidence, rule: how === 'ran past' ? say('rule/whole log', {}) : undefined };
 }
 
-function injection(run: Run, { node, atMs, count, input }: Recorded): ReturnType<typeof row> {
-  const at = observationsOf(run, 'input').find(
-    (one) => one.node === node && one.atMs === atMs && one.seen.count === count,
+function describeInjection(run: Run, { node, atMs, count, input }: Recorded): Evidence | undefined {
+  const injection = observationsOf(run, 'input').find(
+    (fact) => fact.node === node && fact.atMs === atMs && fact.seen.count === count,
   );
-  return row(at, say('injected', { node, what: nameOfInput(input), count }));
+  return row(injection, say('injected', { node, what: nameOfInput(input), count }));
 }
 
 /** A key is the count, a colon and the input. */

@@ -1,27 +1,35 @@
+/* Explains an answer that came too late, for example because the primary sends its log only on a timer. */
 import { factsOf, observationsOf, slowRequest } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding, Timed } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Seen } from '../src/seen.ts';
 import { lastAcknowledgement } from './channel.ts';
-import { row, type Run } from './service.ts';
+import { describeOutput, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** Explains a slow answer by its longest wait, or else by the time for which the primary held it. */
-export const slowAnswer: Explainer<Seen> = (run) =>
-  [...waitsOfAnswer(run)].flatMap((slow) => (slow.summary ? slow : [...heldAnswer(run, slow), slow]));
+export const slowAnswer: Explainer<Seen> = (run) => {
+  const findings: Finding[] = [];
+  for (const slow of waitsOfAnswer(run)) {
+    if (slow.summary === undefined) findings.push(...heldAnswer(run, slow));
+    findings.push(slow);
+  }
+  return findings;
+};
 
-function heldAnswer(run: Run, { events: [start, end] = [] }: Finding): Finding[] {
+/** Says so if the answer was ready early, and the primary held it for at least half of the client's wait. */
+function heldAnswer(run: Run, slow: Finding): Finding[] {
+  const [start, end] = slow.events ?? [];
   const sent = observationsOf(run, 'sent').find(({ atMs }) => atMs === end?.atMs);
   if (start === undefined || sent === undefined) return [];
   const { server: node, number } = sent.seen;
   const made = observationsOf(run, 'output-made').find(
-    (one) => one.node === node && one.seen.number === number,
+    (output) => output.node === node && output.seen.number === number,
   );
-  if (made === undefined || made.atMs > (start.atMs + sent.atMs) / 2) return [];
-  const evidence = [
-    row(made, say('made', { node, number, count: made.seen.count })),
-    ...lastAcknowledgement(run, { node, atMs: sent.atMs }),
-  ];
+  const halfwayMs = (start.atMs + sent.atMs) / 2;
+  if (made === undefined || made.atMs > halfwayMs) return [];
+
+  const evidence = [describeOutput(made), ...lastAcknowledgement(run, { node, atMs: sent.atMs })];
   return [{ summary: say('sent late', { node, number, time: formatMs(sent.atMs - made.atMs) }), evidence }];
 }
 
