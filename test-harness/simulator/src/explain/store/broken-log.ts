@@ -10,52 +10,84 @@ import { quote } from '../values.ts';
 import { fingerprint } from './data.ts';
 import { say } from './words.ts';
 
+/** What one server's log has delivered since it started. */
+interface Log {
+  /** The servers that share this log. A sharded store has several logs. */
+  readonly group: string;
+  lastIndex: number;
+}
+
 /** Finds the first time that a log broke agreement or order, or had two leaders in a term. */
 export function brokenLog({ facts, endMs }: FailedRun<LogStarted | RaftUse | StatusChanged>): Finding[] {
   // A store in another language starts its own log, which we can't see.
   if (!facts.some(({ kind }) => kind === 'applied')) return [];
-  const logs = new Map<NodeId, { readonly group: string; last: number }>();
-  const entries = new Map<string, Applied>();
-  const leaders = new Map<string, Stamp>();
+  const logs = new Map<NodeId, Log>();
+  const firstEntries = new Map<string, Applied>();
+  const firstLeaders = new Map<string, Stamp>();
   for (const fact of facts) {
-    const { node } = fact;
     const seen = fact.kind === 'seen' ? fact.seen : undefined;
-    if (seen?.kind === 'log started') logs.set(node, { group: [node, ...seen.peers].sort().join(), last: 0 });
-    const log = logs.get(node);
-    if (log === undefined || fact.atMs > endMs) continue;
-    // The service has broken the contract first.
-    if (seen?.kind === 'snapshot taken' && seen.index > log.last) return [];
-    if (seen?.kind === 'status' && seen.isLeader) {
-      const { term } = seen;
-      const first = firstIn(leaders, `${log.group} ${term}`, fact);
-      if (first.node === node) continue;
-      const evidence = [first, fact].map((at) => noteAt(at, say('elected', { node: at.node, term })));
-      return breach(fact, say('log/leaders', { node, other: first.node, term }), evidence);
+    if (seen?.kind === 'log started') {
+      const group = [fact.node, ...seen.peers].sort().join();
+      logs.set(fact.node, { group, lastIndex: 0 });
     }
-    if (fact.kind !== 'applied') continue;
-    const [{ index, isSnapshot, command }, { last }] = [fact, log];
-    log.last = index;
-    if (isSnapshot ? index < last : index !== last + 1)
-      return breach(
-        fact,
-        say(isSnapshot ? 'log/rollback' : 'log/order', { node, index, last, next: last + 1 }),
-      );
-    if (isSnapshot || command === OMITTED) continue;
-    const first = firstIn(entries, `${log.group} ${index}`, fact);
-    if (first === fact || fingerprint(first.command) === fingerprint(command)) continue;
-    const evidence = [first, fact].map((at) =>
-      noteAt(at, say('applied', { node: at.node, write: quote(at.command), index })),
-    );
-    return breach(fact, say('log/agreement', { index }), evidence);
+    const log = logs.get(fact.node);
+    if (log === undefined || fact.atMs > endMs) continue;
+    // A service that takes a snapshot of entries it never got has broken the contract first. The log isn't to blame.
+    if (seen?.kind === 'snapshot taken' && seen.index > log.lastIndex) return [];
+
+    let finding: Finding | undefined;
+    if (seen?.kind === 'status' && seen.isLeader) {
+      finding = checkLeader(fact, seen.term, log, firstLeaders);
+    } else if (fact.kind === 'applied') {
+      finding = checkOrder(fact, log) ?? checkAgreement(fact, log, firstEntries);
+      log.lastIndex = fact.index;
+    }
+    if (finding !== undefined) return [finding];
   }
   return [];
 }
 
-function firstIn<T>(firsts: Map<string, T>, key: string, fact: T): T {
+/** A term has at most one leader. */
+function checkLeader(
+  leader: Stamp,
+  term: number,
+  log: Log,
+  firstLeaders: Map<string, Stamp>,
+): Finding | undefined {
+  const first = keepFirst(firstLeaders, `${log.group} ${term}`, leader);
+  if (first.node === leader.node) return undefined;
+  const evidence = [first, leader].map((at) => noteAt(at, say('elected', { node: at.node, term })));
+  return breach(leader, say('log/leaders', { node: leader.node, other: first.node, term }), evidence);
+}
+
+/** Commands arrive one index after the other. A snapshot may skip ahead, but must not go back. */
+function checkOrder(entry: Applied, { lastIndex }: Log): Finding | undefined {
+  const { node, index, isSnapshot } = entry;
+  const isInOrder = isSnapshot ? index >= lastIndex : index === lastIndex + 1;
+  if (isInOrder) return undefined;
+  const values = { node, index, last: lastIndex, next: lastIndex + 1 };
+  return breach(entry, say(isSnapshot ? 'log/rollback' : 'log/order', values));
+}
+
+/** All servers get the same command at an index. */
+function checkAgreement(entry: Applied, log: Log, firstEntries: Map<string, Applied>): Finding | undefined {
+  const { index, isSnapshot, command } = entry;
+  if (isSnapshot || command === OMITTED) return undefined;
+  const first = keepFirst(firstEntries, `${log.group} ${index}`, entry);
+  if (first === entry || fingerprint(first.command) === fingerprint(command)) return undefined;
+  const evidence = [first, entry].map((at) => {
+    const values = { node: at.node, write: quote(at.command), index };
+    return noteAt(at, say('applied', values));
+  });
+  return breach(entry, say('log/agreement', { index }), evidence);
+}
+
+/** Returns the first fact that was offered for a key, which may be this one. */
+function keepFirst<T>(firsts: Map<string, T>, key: string, fact: T): T {
   if (!firsts.has(key)) firsts.set(key, fact);
   return firsts.get(key) ?? fact;
 }
 
-function breach(at: Stamp, summary: Sentence, evidence: Finding['evidence'] = []): Finding[] {
-  return [{ summary, evidence, wrong: { title: BROKEN_LOG, at, blame: false } }];
+function breach(at: Stamp, summary: Sentence, evidence: Finding['evidence'] = []): Finding {
+  return { summary, evidence, wrong: { title: BROKEN_LOG, at, blame: false } };
 }

@@ -16,7 +16,8 @@ export function findPart(
 ): Part | undefined {
   if (test(value, name)) return { path: [], value };
   for (const [step, member] of membersOf(value)) {
-    const found = findPart(member, test, typeof step === 'string' ? step : '');
+    const fieldName = typeof step === 'string' ? step : '';
+    const found = findPart(member, test, fieldName);
     if (found !== undefined) return { ...found, path: [step, ...found.path] };
   }
   return undefined;
@@ -30,41 +31,62 @@ export function leavesOf(value: unknown, path: Part['path'] = []): Part[] {
 
 /** True if a string or a field name in the data equals `text`. */
 export function hasString(data: unknown, text: string): boolean {
-  return findPart(data, (part, name) => part === text || (name === text && text !== '')) !== undefined;
+  // The items of a list have an empty name, which must not match an empty text.
+  const found = findPart(data, (part, name) => part === text || (name !== '' && name === text));
+  return found !== undefined;
 }
 
 /** Finds a string or a field name that contains `text`, or a number that equals it. */
 export function findText(data: unknown, text: string): Part | undefined {
-  return findPart(
-    data,
-    (part, name) =>
-      name.includes(text) || (typeof part === 'string' ? part.includes(text) : part === Number(text)),
-  );
+  return findPart(data, (part, name) => {
+    if (name.includes(text)) return true;
+    return typeof part === 'string' ? part.includes(text) : part === Number(text);
+  });
 }
 
 /** Returns the part at a path. */
 export function partAt(data: unknown, path: Part['path']): unknown {
-  return path.reduce((part, step) => membersOf(part).find(([name]) => name === step)?.[1], data);
+  let part = data;
+  for (const step of path) {
+    const member = membersOf(part).find(([name]) => name === step);
+    part = member?.[1];
+  }
+  return part;
 }
 
 /** Formats a path as in JavaScript. */
 export function showPath(path: Part['path']): string {
-  return path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${cut(step, 30)}`)).join('') || '.';
+  if (path.length === 0) return '.';
+  const steps = path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${cut(step, 30)}`));
+  return steps.join('');
 }
 
 /** Returns equal texts for equal data. It ignores the order of fields, and of lists such as a Map's entries. */
 export function fingerprint(data: unknown): string {
-  if (!isNested(data)) return typeof data === 'string' ? JSON.stringify(data) : String(data);
-  const isList = Array.isArray(data);
-  const items = membersOf(data).map(([name, member]) => (isList ? '' : `${name}:`) + fingerprint(member));
-  return isList ? `[${(data.every(isNested) ? items.sort() : items).join()}]` : `{${items.sort().join()}}`;
+  if (typeof data === 'string') return JSON.stringify(data);
+  if (!isNested(data)) return String(data);
+  if (Array.isArray(data)) {
+    const items = membersOf(data).map(([, item]) => fingerprint(item));
+    if (isUnordered(data)) items.sort();
+    return `[${items.join()}]`;
+  }
+  const fields = membersOf(data).map(([name, member]) => `${name}:${fingerprint(member)}`);
+  return `{${fields.sort().join()}}`;
 }
 
 /** Puts lists such as a Map's entries into one order. */
 export function sorted(data: unknown): unknown {
   if (!isNested(data)) return data;
-  if (!Array.isArray(data))
-    return Object.fromEntries(membersOf(data).map(([name, one]) => [name, sorted(one)]));
-  const items = data.map(sorted);
-  return data.every(isNested) ? items.sort((a, b) => (fingerprint(a) < fingerprint(b) ? -1 : 1)) : items;
+  if (Array.isArray(data)) {
+    const items = data.map(sorted);
+    if (isUnordered(data)) items.sort((a, b) => (fingerprint(a) < fingerprint(b) ? -1 : 1));
+    return items;
+  }
+  const fields = membersOf(data).map(([name, member]) => [name, sorted(member)]);
+  return Object.fromEntries(fields);
+}
+
+/** A list of objects or pairs usually comes from a Map, which correct replicas may fill in different orders. */
+function isUnordered(list: readonly unknown[]): boolean {
+  return list.every(isNested);
 }
