@@ -1,3 +1,11 @@
+/*
+ * Picks the dozen steps of a failure's timeline from the thousands of events in its trace. If a term has two leaders,
+ * the timeline shows both elections, the votes behind them, and the crash after which a server voted again.
+ *
+ * 1. Rules find relevant work items. A work item is one trigger, such as a message, with all that it caused at once.
+ * 2. We keep the work items with the highest weights.
+ * 3. Each of them becomes one line.
+ */
 import { worded } from '@lockstep/sentences';
 import { Phrases, violationText } from '../../trace/phrases.ts';
 import type { TraceEvent, WhyStep } from '../../trace/event.ts';
@@ -9,7 +17,16 @@ import { crashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
 import { lastRound, network } from './rules/silence.ts';
 import { stepAt, stepOf } from './step.ts';
-import { newsOf, storyOf, triggerOf, type Evidence, type Found, type Rule, type Story } from './story.ts';
+import {
+  effectsOf,
+  storyOf,
+  triggerOf,
+  type Clue,
+  type Evidence,
+  type Found,
+  type Rule,
+  type Story,
+} from './story.ts';
 
 /**
  * The rules that find steps, each with a weight. If there are too many steps, those with the lowest weight are
@@ -43,6 +60,12 @@ const STAGES: readonly (readonly (readonly [weight: number, rule: Rule])[])[] = 
 /** The maximum number of steps in a path. */
 export const MAX_STEPS = 15;
 
+/** The violation is always the last step. */
+const MAX_CAUSES = MAX_STEPS - 1;
+
+/** A step with a lower weight is minor. */
+const MAJOR_WEIGHT = 1;
+
 /** A path with fewer steps has room for minor ones. */
 const FEW_STEPS = 6;
 
@@ -65,59 +88,76 @@ export function whyPath(
 ): WhyStep[] {
   const story = storyOf(trace, states, explanation, phrases, hints);
   if (story === undefined) return [];
-  const found = search(story);
-  const best = choose(story, found);
-  const chosen = [...best, ...hiddenRestarts(story, best)].slice(0, MAX_STEPS - 1);
-  const steps = chosen
-    .filter((work, i) => !chosen.slice(0, i).some((other) => areJoinedFaults(work, other)))
-    .map((work) => stepOf(story, work, found.get(work)));
-  return [...steps.sort((a, b) => a.sequence - b.sequence), lastStep(story)];
+  const found = applyRules(story);
+  const best = chooseBest(story, found);
+  const chosen = [...best, ...hiddenRestarts(story, best)].slice(0, MAX_CAUSES);
+
+  const steps: WhyStep[] = [];
+  for (const [i, work] of chosen.entries()) {
+    // One step describes all of a node's simultaneous faults, so a second step would repeat it.
+    const isCovered = chosen.slice(0, i).some((other) => areSimultaneousFaults(work.opener, other.opener));
+    if (!isCovered) steps.push(stepOf(story, work, found.get(work)));
+  }
+  steps.sort((a, b) => a.sequence - b.sequence);
+  return [...steps, lastStep(story)];
 }
 
 /** Describes the violation. For a crash, we leave out the property's name, because the message already says it. */
 function lastStep({ violation, phrases }: Story): WhyStep {
   const { property, text, phrase } = violation;
   if (property !== 'crash') return stepAt(violation, phrases.addViolation(violation));
-  return stepAt(violation, phrases.add(worded(text.slice(violationText(property, '').length), phrase)));
+  const prefix = violationText(property, '');
+  const message = worded(text.slice(prefix.length), phrase);
+  return stepAt(violation, phrases.add(message));
 }
 
-/** One step describes all of a node's simultaneous faults, so a second step would repeat it. */
-function areJoinedFaults({ opener: one }: Work, { opener: other }: Work): boolean {
-  return one.kind === 'fault' && other.kind === 'fault' && one.node === other.node && one.atUs === other.atUs;
+function areSimultaneousFaults(a: TraceEvent, b: TraceEvent): boolean {
+  if (a.kind !== 'fault' || b.kind !== 'fault') return false;
+  return a.node === b.node && a.atUs === b.atUs;
 }
 
-function search(story: Story): Found {
+/** Runs the rules, stage by stage. */
+function applyRules(story: Story): Found {
   const found = new Map<Work, Evidence>();
   for (const stage of STAGES) {
-    const known = new Map([...found].filter(([, { weight }]) => weight >= 1));
-    for (const [full, rule] of stage) {
-      for (const { work, says, worth = 1 } of rule(story, known)) {
-        if (work === undefined) continue;
-        const { weight = 0, said = [] } = found.get(work) ?? {};
-        const all = says === undefined ? said : [...said, says];
-        found.set(work, { weight: Math.max(weight, full * worth), said: all });
-      }
+    // Rules don't follow up minor steps, because those rarely appear in the path.
+    const major = new Map([...found].filter(([, { weight }]) => weight >= MAJOR_WEIGHT));
+    for (const [ruleWeight, rule] of stage) {
+      for (const clue of rule(story, major)) addClue(found, clue, ruleWeight);
     }
   }
   return found;
 }
 
-function choose(story: Story, found: Found): Work[] {
-  const works = [...found].sort(([, one], [, other]) => other.weight - one.weight);
+/** A work item that several rules find gets the highest of their weights, and all of their notes. */
+function addClue(found: Map<Work, Evidence>, { work, note, worth = 1 }: Clue, ruleWeight: number): void {
+  if (work === undefined) return;
+  const known = found.get(work) ?? { weight: 0, notes: [] };
+  const weight = Math.max(known.weight, ruleWeight * worth);
+  const notes = note === undefined ? known.notes : [...known.notes, note];
+  found.set(work, { weight, notes });
+}
+
+/** Returns the work items with the highest weights, but only a few of each kind. */
+function chooseBest(story: Story, found: Found): Work[] {
+  const ranked = [...found].sort(([, a], [, b]) => b.weight - a.weight);
   const chosen: Work[] = [];
-  const alike = new Map<string, number>();
-  for (const [work, { weight }] of works) {
-    if (chosen.length >= (weight < 1 ? FEW_STEPS : MAX_STEPS - 1)) break;
+  const countsByKind = new Map<string, number>();
+  for (const [work, { weight }] of ranked) {
+    const room = weight < MAJOR_WEIGHT ? FEW_STEPS : MAX_CAUSES;
+    if (chosen.length >= room) break;
     const kind = kindOf(story, work);
-    const times = (alike.get(kind) ?? 0) + 1;
-    alike.set(kind, times);
-    if (times <= MAX_ALIKE) chosen.push(work);
+    const count = (countsByKind.get(kind) ?? 0) + 1;
+    countsByKind.set(kind, count);
+    if (count <= MAX_ALIKE) chosen.push(work);
   }
   return chosen;
 }
 
 /** Returns a key that is equal for work items that differ only in their numbers. */
 function kindOf(story: Story, work: Work): string {
-  const news = newsOf(story, work).map((text) => text.replace(/\d+/g, '#'));
-  return news.length === 0 ? triggerOf(work) : [work.node, ...new Set(news)].join();
+  const effects = effectsOf(story, work);
+  if (effects.length === 0) return triggerOf(work);
+  const patterns = new Set(effects.map((text) => text.replace(/\d+/g, '#')));
+  return [work.node, ...patterns].join();
 }

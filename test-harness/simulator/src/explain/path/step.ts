@@ -1,3 +1,4 @@
+/* Words one step of the timeline. For a message, that is the message and what the receiver did because of it. */
 import { worded, type Sentence } from '@lockstep/sentences';
 import { cut, cutPhrase, withEnd } from '../../trace/bounded.ts';
 import { isDeviceCall, type TraceEvent, type WhyStep } from '../../trace/event.ts';
@@ -6,7 +7,7 @@ import { readMessage, sayBriefly, sayShape } from '../../trace/message-event.ts'
 import { listOf } from '../../trace/phrases.ts';
 import { sayRpc, type Rpc } from '../../trace/rpc.ts';
 import { say } from '../../trace/words.ts';
-import { idOf, isJudgedCall, newsOf, type Evidence, type Story } from './story.ts';
+import { idOf, isJudgedCall, effectsOf, type Evidence, type Story } from './story.ts';
 import { insideOf, messageOf, textsOf, type Work } from '../../trace/works.ts';
 
 /** The maximum length of each part of a step, and the maximum number of parts. */
@@ -20,121 +21,160 @@ const KEY_WEIGHT = 9;
 export function stepOf(
   story: Story,
   work: Work,
-  { said: clues = [], weight = 0 }: Partial<Evidence> = {},
+  { notes = [], weight = 0 }: Partial<Evidence> = {},
 ): WhyStep {
   const { phrases, works } = story;
   const { opener } = work;
-  if (opener.kind === 'fault') {
-    const all = works.ofNode(opener.node).filter((one) => one.opener.kind === 'fault');
-    const texts = all.flatMap((one) => (one.opener.atUs === opener.atUs ? one.opener.text : []));
-    return stepAt(opener, phrases.add(joinedFaults(texts.map((text) => phrases.of(text)))));
-  }
-  const texts = pickTexts(story, work, clues);
+  if (opener.kind === 'fault') return stepAt(opener, describeFaults(story, opener));
+
+  const effects = pickTexts(story, work, notes);
   const message = messageOf(work);
   if (message !== undefined) {
-    const parts = texts.map((text) => phrases.of(text));
-    const text = phrases.add(describeDelivery(message, parts, weight >= KEY_WEIGHT));
-    return { ...stepAt(opener, text), from: message.from };
+    const parts = effects.map((text) => phrases.of(text));
+    const delivery = describeDelivery(message, parts, weight >= KEY_WEIGHT);
+    return { ...stepAt(opener, phrases.add(delivery)), from: message.from };
   }
-  if (opener.kind === 'boot' && texts.length === 0) return stepAt(opener, describeBoot(story, work));
-  const parts = texts.length === 0 ? [shorten(story, opener.text, MAX_TEXT)] : texts;
-  // A device's report about a node starts with that node's name.
+  const hasEffects = effects.length > 0;
+  if (opener.kind === 'boot' && !hasEffects) return stepAt(opener, describeBoot(story, work));
+
+  const texts = hasEffects ? effects : [shorten(story, opener.text, MAX_TEXT)];
+  // A device's report about a node starts with that node's name. We show it as a step of that node.
   const { node } = phrases.seenOf(opener.text);
   if (opener.node === undefined && node !== undefined && works.nodes.includes(node)) {
-    const seen = parts.map((text) => phrases.seenOf(text).what);
-    return { ...stepAt(opener, phrases.add(listOf('one by one', seen))), node };
+    const withoutName = texts.map((text) => phrases.seenOf(text).what);
+    return { ...stepAt(opener, phrases.add(listOf('one by one', withoutName))), node };
   }
-  const effects = parts.map((text) => phrases.of(text));
-  const what = listOf('one by one', effects);
+
+  const parts = texts.map((text) => phrases.of(text));
+  const what = listOf('one by one', parts);
   // Name the timer, because the bug may be that it was never reset.
-  const isTimer = opener.kind === 'timer' && texts.length > 0;
-  const described = isTimer ? say('by a timer', { what, timer: phrases.of(opener.text) }) : what;
-  return stepAt(shownCall(story, work, clues) ?? opener, phrases.add(described));
+  const namesTimer = opener.kind === 'timer' && hasEffects;
+  const description = namesTimer ? say('by a timer', { what, timer: phrases.of(opener.text) }) : what;
+  const event = shownDeviceCall(story, work, notes) ?? opener;
+  return stepAt(event, phrases.add(description));
+}
+
+/** Describes all faults that hit a node at the same instant as `fault`. */
+function describeFaults({ works, phrases }: Story, fault: TraceEvent): string {
+  const triggers = works.ofNode(fault.node).map(({ opener }) => opener);
+  const faults = triggers.filter(({ kind, atUs }) => kind === 'fault' && atUs === fault.atUs);
+  return phrases.add(joinedFaults(faults.map(({ text }) => phrases.of(text))));
 }
 
 /** A step that shows a call to a device leads to the line of that call. */
-function shownCall(
+function shownDeviceCall(
   { violation, tokens }: Story,
   { events }: Work,
-  clues: Evidence['said'],
+  notes: Evidence['notes'],
 ): TraceEvent | undefined {
-  return (
-    events.find((event) => isJudgedCall(event, violation)) ??
-    events.find((event) => isDeviceCall(event) && (tokens.areIn(event.text) || clues.includes(event.text)))
-  );
+  const judged = events.find((event) => isJudgedCall(event, violation));
+  if (judged !== undefined) return judged;
+  const isShown = (text: string): boolean => tokens.areIn(text) || notes.includes(text);
+  return events.find((event) => isDeviceCall(event) && isShown(event.text));
 }
 
-/** Picks the texts for a work item: first those with the violation's values, and then the rules' clues. */
-function pickTexts(story: Story, work: Work, said: readonly (string | Sentence)[]): string[] {
+/** Picks the few texts that describe a work item, and shortens them to fit into one step. */
+function pickTexts(story: Story, work: Work, notes: Evidence['notes']): string[] {
+  const { ranked, hasClue } = rankTexts(story, work, notes);
+  let texts: string[];
+  if (!hasClue && ranked.length > MAX_TEXTS + 1) {
+    // A long series, such as a batch of applied entries, is best described by its two ends.
+    const middle = story.phrases.add(say('more effects', { count: ranked.length - 2 }));
+    texts = [...ranked.slice(0, 1), middle, ...ranked.slice(-1)];
+  } else {
+    // A client starts its next operation only after the previous one has returned, so calls come last.
+    const best = ranked.slice(0, MAX_TEXTS);
+    const calls = best.filter((text) => isCall(story, text));
+    const others = best.filter((text) => !isCall(story, text));
+    texts = [...others, ...calls];
+  }
+  const characters = texts.length === 1 ? 2 * MAX_TEXT : MAX_TEXT;
+  return texts.map((text) => shorten(story, text, characters));
+}
+
+/**
+ * Ranks a work item's texts: first those that are about the violation, then the rules' notes, and then its other
+ * effects. `hasClue` is false if it has only other effects.
+ */
+function rankTexts(
+  story: Story,
+  work: Work,
+  notes: Evidence['notes'],
+): { ranked: string[]; hasClue: boolean } {
   const { phrases, tokens, explanation } = story;
   // The report opens with the explanation, so no step repeats it.
-  const news = newsOf(story, work)
+  const effects = effectsOf(story, work)
     .filter((text) => text !== explanation)
-    .map((text) => readable(story, work, text));
-  const all = [...textsOf(work, 'observe'), ...insideOf(work)];
-  const extra = said.filter((one) => !isSaid(one, all)).map((one) => readable(story, work, phrases.add(one)));
-  const named = [
-    ...[...extra, ...news].filter((text) => tokens.areIn(text)),
-    ...news.filter((text) => said.some((one) => isSaid(one, [text]))),
-  ];
+    .map((text) => rewordIfLost(story, work, text));
+  const reported = [...textsOf(work, 'observe'), ...insideOf(work)];
+  const newNotes = notes
+    .filter((note) => !reported.some((text) => covers(text, note)))
+    .map((note) => rewordIfLost(story, work, phrases.add(note)));
+
+  const withTokens = [...newNotes, ...effects].filter((text) => tokens.areIn(text));
+  const notedEffects = effects.filter((text) => notes.some((note) => covers(text, note)));
+  const relevant = [...withTokens, ...notedEffects];
   // A client may start many operations at once. Show only the operations that the violation names.
-  const isCall = (text: string): boolean => idOf(phrases.of(text)) === 'trace/calls';
-  const others = named.some(isCall) ? news.filter((text) => !isCall(text)) : news;
-  const ranked = [...new Set([...named, ...extra, ...others])];
-  // A long series, such as a batch of applied entries, is best described by its two ends.
-  const isSeries = named.length + extra.length === 0 && ranked.length > MAX_TEXTS + 1;
-  const more = (): string => phrases.add(say('more effects', { count: ranked.length - 2 }));
-  const texts = isSeries
-    ? [...ranked.slice(0, 1), more(), ...ranked.slice(-1)]
-    : // A client starts its next operation only after the previous one has returned.
-      ranked.slice(0, MAX_TEXTS).sort((a, b) => Number(isCall(a)) - Number(isCall(b)));
-  return texts.map((text) => shorten(story, text, (texts.length === 1 ? 2 : 1) * MAX_TEXT));
+  const hasRelevantCall = relevant.some((text) => isCall(story, text));
+  const others = hasRelevantCall ? effects.filter((text) => !isCall(story, text)) : effects;
+
+  const clues = [...relevant, ...newNotes];
+  return { ranked: [...new Set([...clues, ...others])], hasClue: clues.length > 0 };
+}
+
+/** Reports whether a text says that a client starts an operation. */
+function isCall({ phrases }: Story, text: string): boolean {
+  return idOf(phrases.of(text)) === 'trace/calls';
+}
+
+/** Reports whether a text mentions the operation that a note is about. */
+function covers(text: string, note: string | Sentence): boolean {
+  if (typeof note === 'string') return false;
+  const operation = note.values['operation'] as string | Sentence | undefined;
+  return operation !== undefined && text.includes(String(operation));
 }
 
 /** Rewords the raw form of a lost message from this work item, and leaves any other text alone. */
-function readable({ phrases, tokens }: Story, { events }: Work, text: string): string {
-  const event = events.find((one) => one.kind === 'lost' && one.text === text);
-  const lost = event === undefined ? undefined : readMessage(event);
+function rewordIfLost({ phrases, tokens }: Story, { events }: Work, text: string): string {
+  const loss = events.find((event) => event.kind === 'lost' && event.text === text);
+  const lost = loss && readMessage(loss);
   if (lost === undefined) return text;
-  const message = sayRpc({ ...lost, body: tokens.shorten(lost.body, MAX_TEXT / 2) });
+  const body = tokens.shorten(lost.body, MAX_TEXT / 2);
+  const message = sayRpc({ ...lost, body });
   return phrases.add(say('sent in vain', { message, to: lost.to }));
 }
 
 /** Describes a boot, with the time of the crash before it. */
-function describeBoot({ works, phrases }: Story, { node, opener }: Work): string {
-  const { sequence, atUs, text } = opener;
-  const crashUs = works.lastOf(node, 'crash', sequence)?.opener.atUs ?? atUs;
-  const values = { boot: phrases.of(text), at: (crashUs / 1000).toFixed(1) };
-  return crashUs < atUs ? phrases.add(say('down since', values)) : text;
+function describeBoot({ works, phrases }: Story, { node, opener: boot }: Work): string {
+  const crash = works.lastOf(node, 'crash', boot.sequence)?.opener;
+  if (crash === undefined || crash.atUs >= boot.atUs) return boot.text;
+  const at = (crash.atUs / 1000).toFixed(1);
+  return phrases.add(say('down since', { boot: phrases.of(boot.text), at }));
 }
 
+/** Shortens a text, and also the phrase behind it, from which translations are made. */
 function shorten({ phrases, tokens }: Story, text: string, characters: number): string {
-  const short = (one: string): string => tokens.shorten(one, characters);
-  const said = phrases.of(text);
-  if (typeof said === 'string' || text.length <= characters) return short(text);
-  const shown = said.values['index'] === undefined ? short(text) : withEnd(short(text), text);
-  return phrases.add(worded(shown, cutPhrase(said, short)));
-}
-
-/** Reports whether another text already covers the same operation. */
-function isSaid(said: string | Sentence, others: readonly string[]): boolean {
-  if (typeof said === 'string' || said.values['operation'] === undefined) return false;
-  const operation = String(said.values['operation'] as string | Sentence);
-  return others.some((other) => other.includes(operation));
+  const fit = (long: string): string => tokens.shorten(long, characters);
+  const phrase = phrases.of(text);
+  if (typeof phrase === 'string' || text.length <= characters) return fit(text);
+  // A text about a log entry ends with its index, which must stay.
+  const hasIndex = phrase.values['index'] !== undefined;
+  const shortText = hasIndex ? withEnd(fit(text), text) : fit(text);
+  return phrases.add(worded(shortText, cutPhrase(phrase, fit)));
 }
 
 /** Makes a step from an event and a description. */
 export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string): WhyStep {
-  return { sequence, atUs, kind, ...(node === undefined ? {} : { node }), text };
+  if (node === undefined) return { sequence, atUs, kind, text };
+  return { sequence, atUs, kind, node, text };
 }
 
 /** Describes a delivered message by its effects. A key step also has the request's fields. */
 function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], isKey: boolean): Sentence {
-  if (effects.length === 0) return sayBriefly(message, (isKey ? 2 : 1) * MAX_TEXT);
-  const { isReply, body } = message;
+  if (effects.length === 0) return sayBriefly(message, isKey ? 2 * MAX_TEXT : MAX_TEXT);
   const what = say('led to', { parts: [sayShape(message), listOf('one by one', effects)] });
   // The body of a reply rarely adds anything to its effects.
-  return isKey && !isReply && body !== '' && String(what).length < MAX_TEXT
-    ? say('with its content', { what, content: cut(body, MAX_TEXT) })
-    : what;
+  if (!isKey || message.isReply || message.body === '') return what;
+  const hasRoom = String(what).length < MAX_TEXT;
+  return hasRoom ? say('with its content', { what, content: cut(message.body, MAX_TEXT) }) : what;
 }

@@ -1,3 +1,4 @@
+/* What the timeline's rules work with: the run up to its violation, and the clues that they find in it. */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { isPhrase } from '../../trace/bounded.ts';
@@ -15,7 +16,7 @@ export interface Clue {
   /** Undefined if the rule found nothing. */
   readonly work: Work | undefined;
   /** Text to add to the work item's own description. */
-  readonly says?: string | Sentence;
+  readonly note?: string | Sentence;
   /** The fraction of the rule's weight that this clue gets. Default: 1. */
   readonly worth?: number;
 }
@@ -23,7 +24,7 @@ export interface Clue {
 /** How relevant a step is to the failure, and the notes that are attached to it. */
 export interface Evidence {
   readonly weight: number;
-  readonly said: readonly (string | Sentence)[];
+  readonly notes: readonly (string | Sentence)[];
 }
 
 /** The work items found so far. */
@@ -47,9 +48,9 @@ export interface Story {
   /** See `TraceHints.replicationScopes`. */
   readonly scopes: readonly string[];
   /** Whether a work item's message only replicates the log under a service. Those rarely show anything new. */
-  readonly isCopy: (work: Work) => boolean;
+  readonly isReplication: (work: Work) => boolean;
   /** The nodes that report changes in their internal state. */
-  readonly open: ReadonlySet<NodeId | undefined>;
+  readonly nodesWithState: ReadonlySet<NodeId | undefined>;
 }
 
 /** Prepares a run up to its violation. Returns `undefined` if there is no violation. */
@@ -63,58 +64,76 @@ export function storyOf(
   const end = trace.findLastIndex(({ kind }) => kind === 'violation');
   const violation = trace[end];
   if (violation === undefined) return undefined;
-  const whole = trace.slice(0, end + 1);
+  const untilViolation = trace.slice(0, end + 1);
   // Anything after the last event that the violation mentions can't have caused it.
-  const events = upToStory(whole) ?? whole;
-  const last = events === whole ? Infinity : (events.at(-2)?.sequence ?? 0);
-  const held = states.filter(([sequence]) => sequence <= last);
-  const works = new Works(events, held);
-  const values = textsIn(violation.phrase ?? []).filter((text) => text !== '');
-  const open = new Set(held.flatMap(([, , node, , , news]) => (news === undefined ? [] : [node])));
-  const { replicationScopes: scopes = [] } = hints;
-  const messages = works.all.flatMap((work) => messageOf(work) ?? []);
-  const hasService = messages.some((message) => !scopes.includes(scopeOf(message)));
-  const isCopy = (work: Work): boolean => {
-    const message = messageOf(work);
-    return hasService && message !== undefined && scopes.includes(scopeOf(message));
-  };
+  const events = upToStory(untilViolation) ?? untilViolation;
+  // A shortened list still ends with the violation, so the cut is at the event before that.
+  const lastSequence = events === untilViolation ? Infinity : (events.at(-2)?.sequence ?? 0);
+  const changes = states.filter(([sequence]) => sequence <= lastSequence);
+
+  const works = new Works(events, changes);
+  const scopes = hints.replicationScopes ?? [];
+  const phrase = violation.phrase ?? [];
   return {
     trace: events,
-    states: held,
+    states: changes,
     phrases: phrases.addEvents(events),
     explanation,
     violation,
-    values,
+    values: textsIn(phrase).filter((text) => text !== ''),
     works,
-    tokens: new Tokens(violation.phrase ?? [], phrases),
+    tokens: new Tokens(phrase, phrases),
     scopes,
-    isCopy,
-    open,
+    isReplication: replicationTest(works, scopes),
+    nodesWithState: nodesThatReport(changes),
   };
 }
 
-/** Returns the texts of a work item's visible effects. */
-export function newsOf({ works, tokens, open, violation, explanation }: Story, work: Work): string[] {
-  const named = textsOf(work, 'observe', 'device', 'log', 'lost').filter((text) => tokens.areIn(text));
-  // If a node reports its internal state, hide its observations unless they contain one of the violation's values.
-  const isEnough = open.has(work.node) || named.length > 0;
-  // Show the last log line before the failure. If the test timed out, show warnings too.
-  const isLast = work === works.of(violation.parent);
-  const isTimeout = violation.node === undefined;
-  const logs = work.events
-    .filter(({ kind, phrase }) => kind === 'log' && (isLast || (isTimeout && phrase?.id === 'trace/warning')))
-    .map(({ text }) => text);
-  const all = [
-    ...logs.slice(-1),
+/** If all messages belong to the log, then the log itself is under test, and none of them is mere replication. */
+function replicationTest(works: Works, scopes: readonly string[]): Story['isReplication'] {
+  const messages = works.all.flatMap((work) => messageOf(work) ?? []);
+  const hasService = messages.some((message) => !scopes.includes(scopeOf(message)));
+  return (work) => {
+    const message = messageOf(work);
+    return hasService && message !== undefined && scopes.includes(scopeOf(message));
+  };
+}
+
+function nodesThatReport(changes: readonly StateChange[]): Set<NodeId> {
+  const nodes = new Set<NodeId>();
+  for (const [, , node, , , news] of changes) {
+    if (news !== undefined) nodes.add(node);
+  }
+  return nodes;
+}
+
+/** Returns the texts of a work item's visible effects, most important first. */
+export function effectsOf(story: Story, work: Work): string[] {
+  const { tokens, nodesWithState, violation, explanation } = story;
+  const judgedCalls = work.events.filter((event) => isJudgedCall(event, violation));
+  const withTokens = textsOf(work, 'observe', 'device', 'log', 'lost').filter((text) => tokens.areIn(text));
+  const effects = [
+    ...relevantLogLines(story, work).slice(-1),
     ...textsOf(work, 'threw', 'timeout'),
     ...insideOf(work),
-    ...work.events.filter((event) => isJudgedCall(event, violation)).map(({ text }) => text),
-    ...(isInput(work) ? [work.opener.text] : []),
-    ...named,
-    ...(isEnough ? [] : textsOf(work, 'observe')),
-    ...textsOf(work, 'note').filter((text) => text === explanation),
+    ...judgedCalls.map(({ text }) => text),
   ];
-  return [...new Set(all)];
+  if (isInput(work)) effects.push(work.opener.text);
+  // If a node reports its internal state, hide its observations unless they contain one of the violation's values.
+  const showsAllObservations = withTokens.length === 0 && !nodesWithState.has(work.node);
+  const observations = showsAllObservations ? textsOf(work, 'observe') : withTokens;
+  const brokenInvariant = textsOf(work, 'note').filter((text) => text === explanation);
+  return [...new Set([...effects, ...observations, ...brokenInvariant])];
+}
+
+/** Returns what the code logged just before the failure. If the test timed out, earlier warnings count too. */
+function relevantLogLines({ works, violation }: Story, work: Work): string[] {
+  const isLastWork = work === works.of(violation.parent);
+  const isTimeout = violation.node === undefined;
+  return work.events
+    .filter(({ kind }) => kind === 'log')
+    .filter(({ phrase }) => isLastWork || (isTimeout && phrase?.id === 'trace/warning'))
+    .map(({ text }) => text);
 }
 
 /** Reports whether an event is the call to a device in which the violation was detected. */
@@ -135,17 +154,14 @@ export function measuredSince({ violation }: Story): number | undefined {
 
 /** Returns a key that is equal for work items with the same kind of trigger. */
 export function triggerOf(work: Work): string {
-  const message = messageOf(work);
   const { kind, phrase } = work.opener;
-  return [
-    work.node,
-    kind === 'device' ? phrase?.id : kind,
-    message?.from,
-    message && shapeKey(message),
-  ].join();
+  const trigger = kind === 'device' ? phrase?.id : kind;
+  const message = messageOf(work);
+  const shape = message && shapeKey(message);
+  return [work.node, trigger, message?.from, shape].join();
 }
 
 /** Returns a sentence's id, or `undefined` for plain text. */
-export function idOf(said: string | Sentence): string | undefined {
-  return typeof said === 'string' ? undefined : said.id;
+export function idOf(text: string | Sentence): string | undefined {
+  return typeof text === 'string' ? undefined : text.id;
 }

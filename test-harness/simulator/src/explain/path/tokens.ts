@@ -1,7 +1,17 @@
+/*
+ * Recognizes the events that are about the same data as a violation. If a get wrongly returns "<a7f><a7f>", every
+ * event that mentions <a7f> is a candidate for the timeline.
+ */
 import type { Value } from '@lockstep/sentences';
 import { cut, withoutSplitCharacters } from '../../trace/bounded.ts';
 import { textsIn } from '../../trace/news.ts';
 import type { Phrases } from '../../trace/phrases.ts';
+
+/** Suites make values traceable: nonces in angle brackets, and packet bytes in hex. */
+const UNIQUE_VALUE = /<[^<>\s]{3,}>|\b[0-9a-f]{16,}/g;
+
+/** A quoted string or a file's path. Unrelated events may contain these too. */
+const ORDINARY_VALUE = /"[^"]{2,}"|[\w.-]+\/[\w./-]*\w/g;
 
 /** The values in a violation that we look for in the rest of the run. */
 export class Tokens {
@@ -15,11 +25,10 @@ export class Tokens {
   constructor(violation: Value, phrases: Phrases) {
     this.#indexes = indexesIn(violation);
     this.#phrases = phrases;
-    const find = (pattern: RegExp): string[] => textsIn(violation).join('\n').match(pattern) ?? [];
-    // Suites make values traceable: nonces in angle brackets, and packet bytes in hex.
-    const unique = find(/<[^<>\s]{3,}>|\b[0-9a-f]{16,}/g);
-    this.areUnique = unique.length > 0;
-    this.all = this.areUnique ? unique : find(/"[^"]{2,}"|[\w.-]+\/[\w./-]*\w/g);
+    const text = textsIn(violation).join('\n');
+    const unique = text.match(UNIQUE_VALUE);
+    this.areUnique = unique !== null;
+    this.all = unique ?? text.match(ORDINARY_VALUE) ?? [];
   }
 
   /** Reports whether a text contains one of the values. */
@@ -37,11 +46,15 @@ export class Tokens {
   /** Shortens a text to `characters`, keeping the first value that it contains. */
   shorten(text: string, characters: number): string {
     if (text.length <= characters) return text;
-    const token = this.all.find((one) => text.includes(one)) ?? '';
-    const end = text.indexOf(token) + token.length;
-    if (end < characters) return cut(text, characters);
+    const firstToken = this.all.find((token) => text.includes(token)) ?? '';
+    const tokenEnd = text.indexOf(firstToken) + firstToken.length;
+    if (tokenEnd < characters) return cut(text, characters);
+
+    // Keep the start of the text, and as much as fits before the token's end. The two ellipses take room too.
     const head = text.slice(0, Math.floor(characters / 3));
-    return withoutSplitCharacters(`${head}…${text.slice(end - (characters - head.length - 2), end)}…`);
+    const room = characters - head.length - 2;
+    const tail = text.slice(tokenEnd - room, tokenEnd);
+    return withoutSplitCharacters(`${head}…${tail}…`);
   }
 }
 
@@ -50,5 +63,6 @@ function indexesIn(value: Value): number[] {
   if (typeof value !== 'object') return [];
   if (!('id' in value)) return value.flatMap(indexesIn);
   const { index } = value.values;
-  return [...(typeof index === 'number' ? [index] : []), ...indexesIn(Object.values(value.values))];
+  const nested = indexesIn(Object.values(value.values));
+  return typeof index === 'number' ? [index, ...nested] : nested;
 }

@@ -1,30 +1,48 @@
+/*
+ * Rules that go back from a violation to its causes. A server became the leader because of a vote, which answered a
+ * request, which an election timer had sent.
+ */
 import { groupBy } from '../../../trace/group-by.ts';
-import { idOf, isJudgedCall, newsOf, triggerOf, type Clue, type Found, type Story } from '../story.ts';
+import { effectsOf, idOf, isJudgedCall, triggerOf, type Clue, type Found, type Story } from '../story.ts';
 import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
 /** The maximum length of a chain of causes. */
 const MAX_CHAIN = 200;
+
+/** The fraction of its weight that a cause keeps if it changed nothing relevant. */
+const MINOR_WORTH = 0.1;
+
+/** A cause that is this many steps further back gets half the weight. */
+const HALF_WEIGHT_DISTANCE = 4;
+
+/** The test's own actions have no cause in the run. */
+const TEST_ACTIONS = new Set(['boot', 'control', 'crash', 'fault']);
 
 /** Traces each work item back through messages, timers and writes. More distant causes get less weight. */
 export function* causes(story: Story, found: Found): Iterable<Clue> {
   for (const moment of found.keys()) {
     const chain = chainTo(story, found, moment);
     // Always show the last message before the failure, even if it had no visible effect.
-    const first = [moment, ...chain].find((work) => messageOf(work) !== undefined);
-    const relevant = chain.filter((work) => messageOf(work) !== undefined || newsOf(story, work).length > 0);
-    for (const [distance, work] of relevant.entries())
-      yield { work, worth: (isMinor(story, work, work === first) ? 0.1 : 1) / (1 + distance / 4) };
+    const lastDelivery = [moment, ...chain].find(isDelivery);
+    const visible = chain.filter((work) => isDelivery(work) || effectsOf(story, work).length > 0);
+    for (const [distance, work] of visible.entries()) {
+      const worth = isMinor(story, work, work === lastDelivery) ? MINOR_WORTH : 1;
+      yield { work, worth: worth / (1 + distance / HALF_WEIGHT_DISTANCE) };
+    }
   }
 }
 
 /** Finds messages that arrived during a write. The node may have acted on them before the write finished. */
 export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
-  for (const write of [...found.keys()].filter(({ opener }) => opener.kind === 'disk-done')) {
-    const begun = works.causeOf(write)?.opener.sequence ?? Infinity;
+  for (const write of found.keys()) {
+    if (write.opener.kind !== 'disk-done') continue;
+    const start = works.causeOf(write)?.opener.sequence ?? Infinity;
+    const end = write.opener.sequence;
     const during = works
       .ofNode(write.node)
-      .filter(({ opener }) => opener.sequence > begun && opener.sequence < write.opener.sequence);
-    for (const [work] of groupBy(during.filter(messageOf), triggerOf).slice(0, 2)) yield { work };
+      .filter(({ opener }) => start < opener.sequence && opener.sequence < end);
+    const kinds = groupBy(during.filter(isDelivery), triggerOf);
+    for (const [first] of kinds.slice(0, 2)) yield { work: first };
   }
 }
 
@@ -32,66 +50,88 @@ export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
 export function* values({ tokens, works }: Story): Iterable<Clue> {
   const known = new Set<string>();
   for (const work of works.all) {
-    const facts = factsOf(work).filter((fact) => tokens.areIn(fact) && !known.has(fact));
-    for (const fact of facts) known.add(fact);
-    if (facts.length > 0) yield { work };
+    const newFacts = factsOf(work).filter((fact) => tokens.areIn(fact) && !known.has(fact));
+    for (const fact of newFacts) known.add(fact);
+    if (newFacts.length > 0) yield { work };
   }
 }
 
 /** Finds the last role change of each server that did more than copy a log. */
-export function roles({ works, scopes, isCopy }: Story, found: Found): Clue[] {
-  const acts = [...found.keys()].filter((work) => !isCopy(work));
-  const actors = new Set(acts.flatMap((work) => [work.node, messageOf(work)?.from]));
-  const hasRole = ({ changes }: Work): boolean =>
-    changes.some(
-      ([, , , name, value, news]) => name.endsWith('/role') && value !== null && news !== undefined,
-    );
-  // Under a service, an election before the first step is routine.
-  const isNews = (work: Work): boolean =>
-    !isCopy(work) || acts.some(({ opener }) => opener.atUs < work.opener.atUs);
+export function* roles({ works, scopes, isReplication }: Story, found: Found): Iterable<Clue> {
+  const actions = [...found.keys()].filter((work) => !isReplication(work));
+  const actors = new Set(actions.flatMap((work) => [work.node, messageOf(work)?.from]));
   // Without a log, the server that took over matters even if it has done nothing since.
-  const last = (scopes.length > 0 ? [...actors] : works.nodes).flatMap(
-    (node) => works.lastOf(node, hasRole) ?? [],
-  );
-  return last.filter(isNews).map((work) => ({ work }));
+  const nodes = scopes.length > 0 ? actors : works.nodes;
+  for (const node of nodes) {
+    const change = works.lastOf(node, changesRole);
+    if (change === undefined) continue;
+    // Under a service, an election before the first step is routine.
+    const isAfterFirstStep = actions.some(({ opener }) => opener.atUs < change.opener.atUs);
+    if (isAfterFirstStep || !isReplication(change)) yield { work: change };
+  }
 }
 
+function changesRole({ changes }: Work): boolean {
+  for (const [, , , name, value, news] of changes) {
+    if (name.endsWith('/role') && value !== null && news !== undefined) return true;
+  }
+  return false;
+}
+
+function isDelivery(work: Work): boolean {
+  return messageOf(work) !== undefined;
+}
+
+/** Returns the cause of a work item, the cause of that cause, and so on. */
 function chainTo(story: Story, found: Found, moment: Work): Work[] {
-  const chain: Work[] = [];
   // A wrong output leads back through the lab's work to the input behind it.
-  const isOutput = moment.events.some((event) => isJudgedCall(event, story.violation));
-  let after = moment;
-  let work: Work | undefined = moment;
-  while (work !== undefined && chain.length < MAX_CHAIN) {
-    // Stop where an operation starts. What the client did before that is unrelated.
-    const said = found.get(work)?.said ?? [];
-    if (said.length > 0 && said.every((one) => idOf(one) === 'trace/calls')) break;
-    const cause: Work | undefined = causeOf(story, work, after, isOutput);
-    if (cause !== undefined) chain.push(cause);
-    [after, work] = [work, cause];
+  const followsLabWork = moment.events.some((event) => isJudgedCall(event, story.violation));
+  const chain: Work[] = [];
+  let work = moment;
+  let effect = moment;
+  // Stop where an operation starts. What the client did before that is unrelated.
+  while (chain.length < MAX_CHAIN && !onlyStartsOperations(found, work)) {
+    const cause = causeOf(story, work, effect, followsLabWork);
+    if (cause === undefined) break;
+    chain.push(cause);
+    effect = work;
+    work = cause;
   }
   return chain;
+}
+
+function onlyStartsOperations(found: Found, work: Work): boolean {
+  const notes = found.get(work)?.notes ?? [];
+  return notes.length > 0 && notes.every((note) => idOf(note) === 'trace/calls');
 }
 
 /**
  * Returns the cause of a work item. If a timer resends data, its cause is the work item in which the node first
  * received that data.
+ *
+ * @param effect the work item that `work` led to. It shows which data was sent.
  */
-function causeOf({ works }: Story, work: Work, after: Work, followsWork: boolean): Work | undefined {
+function causeOf({ works }: Story, work: Work, effect: Work, followsLabWork: boolean): Work | undefined {
   const { kind, sequence, phrase } = work.opener;
-  // The test's own actions have no cause in the run.
-  if (['boot', 'control', 'crash', 'fault'].includes(kind)) return undefined;
-  if (kind !== 'timer' && (followsWork || phrase?.id !== 'trace/worked')) return works.causeOf(work);
-  const facts = new Set(insideOf(work).length > 0 ? [] : factsOf(after));
-  return works.lastOf(work.node, (one) => factsOf(one).some((fact) => facts.has(fact)), sequence);
+  if (TEST_ACTIONS.has(kind)) return undefined;
+  const isLabWork = phrase?.id === 'trace/worked';
+  const isDelay = kind === 'timer' || (isLabWork && !followsLabWork);
+  if (!isDelay) return works.causeOf(work);
+
+  // A timer that changes the node's state, such as an election timeout, starts something new.
+  if (insideOf(work).length > 0) return undefined;
+  const sentData = new Set(factsOf(effect));
+  const hasData = (earlier: Work): boolean => factsOf(earlier).some((fact) => sentData.has(fact));
+  return works.lastOf(work.node, hasData, sequence);
 }
 
 /** Reports whether a work item changed nothing that is relevant to the failure. */
-function isMinor(story: Story, work: Work, isFirst: boolean): boolean {
-  const { tokens, isCopy, phrases } = story;
-  const news = newsOf(story, work);
-  if (tokens.areUnique && !news.some((text) => tokens.areIn(text))) return true;
-  if (news.length === 0) return !isFirst;
+function isMinor(story: Story, work: Work, isLastDelivery: boolean): boolean {
+  const { tokens, isReplication, phrases } = story;
+  const effects = effectsOf(story, work);
+  if (tokens.areUnique && !effects.some((text) => tokens.areIn(text))) return true;
+  if (effects.length === 0) return !isLastDelivery;
   // Don't show followers storing the leader's entries. That is routine in a lab that runs on top of a log.
-  return isCopy(work) && insideOf(work).every((text) => idOf(phrases.of(text)) === 'trace/stores');
+  const storesEntry = (text: string): boolean => idOf(phrases.of(text)) === 'trace/stores';
+  return isReplication(work) && insideOf(work).every(storesEntry);
 }

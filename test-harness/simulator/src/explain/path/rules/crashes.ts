@@ -1,34 +1,51 @@
-import { newsOf, type Clue, type Found, type Story } from '../story.ts';
+/* Rules for crashes and restarts. If a server votes twice in a term, the crash between its votes explains why. */
+import { effectsOf, type Clue, type Found, type Story } from '../story.ts';
 import type { Work } from '../../../trace/works.ts';
 
 /** Finds the crashes and reboots that may have made a node forget what it did. */
 export function* crashes(story: Story, found: Found): Iterable<Clue> {
   const { works } = story;
-  // Sending a message counts as acting, even without a visible change.
-  const all = [...found.keys()].flatMap((work) => [work, works.causeOf(work) ?? work]);
-  const acts = all.filter(
-    (work) => !['boot', 'crash'].includes(work.opener.kind) || newsOf(story, work).length > 0,
-  );
-  for (const crash of works.all.filter(({ opener }) => opener.kind === 'crash')) {
-    const { node, opener } = crash;
-    const own = acts.filter((work) => work.node === node).map((work) => work.opener.sequence);
-    const next = Math.min(...own.filter((sequence) => sequence > opener.sequence));
-    // If a node crashes several times in a row, show only the last crash.
-    const isLast = works.lastOf(node, 'crash', next) === crash;
-    if (!isLast || !own.some((sequence) => sequence < opener.sequence)) continue;
-    // If the node did nothing but send a message, show its crash only if it acts again later.
-    if (next === Infinity && !acts.some((work) => work.node === node && found.has(work))) continue;
-    const boot = works.lastOf(node, 'boot', next);
-    const isUp = boot !== undefined && boot.opener.sequence > opener.sequence;
-    for (const work of isUp ? [crash, boot] : [crash]) yield { work, worth: next === Infinity ? 0.5 : 1 };
+  // Sending a message counts as an action, even without a visible change.
+  const stepsAndCauses = [...found.keys()].flatMap((work) => [work, works.causeOf(work) ?? work]);
+  const actions = stepsAndCauses.filter((work) => !isBootOrCrash(work) || effectsOf(story, work).length > 0);
+  for (const crash of works.all) {
+    if (crash.opener.kind !== 'crash') continue;
+    const nodeActions = actions.filter(({ node }) => node === crash.node);
+    yield* cluesOfCrash(story, found, crash, nodeActions);
   }
+}
+
+/** Returns a crash and the boot after it, if the crash follows one of the node's relevant `actions`. */
+function cluesOfCrash({ works }: Story, found: Found, crash: Work, actions: readonly Work[]): Clue[] {
+  const crashedAt = crash.opener.sequence;
+  const sequences = actions.map(({ opener }) => opener.sequence);
+  const hasActedBefore = sequences.some((sequence) => sequence < crashedAt);
+  if (!hasActedBefore) return [];
+
+  // If a node crashes several times in a row, show only the last crash.
+  const nextAction = Math.min(...sequences.filter((sequence) => sequence > crashedAt));
+  if (works.lastOf(crash.node, 'crash', nextAction) !== crash) return [];
+
+  // If the node did nothing but send a message, show its crash only if it acts again later.
+  const actsAgain = nextAction !== Infinity;
+  const hasStep = actions.some((work) => found.has(work));
+  if (!actsAgain && !hasStep) return [];
+
+  const worth = actsAgain ? 1 : 0.5;
+  const clues = [{ work: crash, worth }];
+  const boot = works.lastOf(crash.node, 'boot', nextAction);
+  if (boot !== undefined && boot.opener.sequence > crashedAt) clues.push({ work: boot, worth });
+  return clues;
 }
 
 /** Finds the failing node's last restart. It matters most if the code threw, because some state may be missing. */
 export function lastRestart({ violation: { node, property }, works }: Story): Clue[] {
-  const boot = node === undefined ? undefined : works.lastOf(node, 'boot');
+  if (node === undefined) return [];
+  const boot = works.lastOf(node, 'boot');
+  if (boot === undefined) return [];
   // A node that has never used its disk had nothing to restore.
-  if (boot === undefined || works.lastOf(node, 'disk-done', boot.opener.sequence) === undefined) return [];
+  const lastWrite = works.lastOf(node, 'disk-done', boot.opener.sequence);
+  if (lastWrite === undefined) return [];
   return [{ work: boot, worth: property === 'crash' ? 1 : 0.4 }];
 }
 
@@ -37,11 +54,18 @@ export function lastRestart({ violation: { node, property }, works }: Story): Cl
  * between two of its steps, or to act while it's down.
  */
 export function hiddenRestarts({ works }: Story, path: readonly Work[]): Work[] {
-  const steps = path.toSorted((a, b) => b.opener.sequence - a.opener.sequence);
-  return steps.flatMap(({ node, opener: { kind, sequence } }, i) => {
-    const before = steps.slice(i + 1).find((work) => work.node === node);
-    const boot = works.lastOf(node, 'boot', sequence);
-    if (before === undefined || boot === undefined || kind === 'boot' || kind === 'crash') return [];
-    return boot.opener.sequence > before.opener.sequence ? [boot] : [];
-  });
+  const latestFirst = path.toSorted((a, b) => b.opener.sequence - a.opener.sequence);
+  const restarts: Work[] = [];
+  for (const [i, step] of latestFirst.entries()) {
+    if (isBootOrCrash(step)) continue;
+    const previous = latestFirst.slice(i + 1).find(({ node }) => node === step.node);
+    const boot = works.lastOf(step.node, 'boot', step.opener.sequence);
+    if (previous === undefined || boot === undefined) continue;
+    if (boot.opener.sequence > previous.opener.sequence) restarts.push(boot);
+  }
+  return restarts;
+}
+
+function isBootOrCrash({ opener }: Work): boolean {
+  return opener.kind === 'boot' || opener.kind === 'crash';
 }

@@ -1,5 +1,6 @@
+/* Rules for things that never happened, such as an election that never ends: the network's faults, and the retries. */
 import { groupBy } from '../../../trace/group-by.ts';
-import { idOf, measuredSince, newsOf, triggerOf, type Clue, type Found, type Story } from '../story.ts';
+import { effectsOf, idOf, measuredSince, triggerOf, type Clue, type Found, type Story } from '../story.ts';
 import { isScalesNote } from '../../../trace/hints.ts';
 import { messageOf, type Work } from '../../../trace/works.ts';
 
@@ -12,27 +13,34 @@ const MAX_WORKS = 5_000;
 /** Finds the last network fault before the first step, and the last one before the final step. */
 export function* network({ works }: Story, found: Found): Iterable<Clue> {
   const sequences = [...found.keys()].map(({ opener }) => opener.sequence);
-  for (const at of [Math.min(...sequences), Math.max(...sequences)])
-    yield { work: works.lastOf(undefined, 'fault', at) };
+  yield { work: works.lastOf(undefined, 'fault', Math.min(...sequences)) };
+  yield { work: works.lastOf(undefined, 'fault', Math.max(...sequences)) };
 }
 
 /** Finds the last round of any activity that repeated while the test waited. */
 export function* lastRound(story: Story, found: Found): Iterable<Clue> {
-  const { violation, works, isCopy } = story;
-  // If an operation returned, the problem is a wrong answer rather than a missing one.
-  const isWrong = [...found.values()].some(({ said }) => said.some((one) => idOf(one) === 'trace/returns'));
-  if (isWrong || (violation.node !== undefined && found.size > 0)) return;
-  // Look only at the current round, which starts at the last note about sizes. Earlier rounds don't explain this
-  // timeout.
-  const round = story.trace.findLast(({ phrase }) => isScalesNote(phrase))?.sequence ?? 0;
-  const isDelivery = (work: Work): boolean => messageOf(work) !== undefined && !isCopy(work);
-  const isNews = (work: Work): boolean => newsOf(story, work).length > 0;
+  // If an operation returned or a node did something wrong, the problem is a wrong answer rather than a missing one.
+  const notes = [...found.values()].flatMap((evidence) => evidence.notes);
+  const hasReturned = notes.some((note) => idOf(note) === 'trace/returns');
+  const hasCulprit = story.violation.node !== undefined && found.size > 0;
+  if (hasReturned || hasCulprit) return;
+
+  const recent = latestWorks(story);
+  const withEffects = recent.filter((work) => effectsOf(story, work).length > 0);
+  const deliveries = recent.filter((work) => messageOf(work) !== undefined && !story.isReplication(work));
+  const kinds = groupBy([...withEffects, ...deliveries], triggerOf);
+  const room = Math.max(0, MAX_SHOWN - found.size);
+  for (const [work] of kinds.slice(0, room)) yield { work };
+}
+
+/** Returns what the nodes did during the wait or the measurement that failed, latest first. */
+function latestWorks(story: Story): Work[] {
+  // A test's current round starts at its last note about sizes. Earlier rounds don't explain this timeout.
+  const roundStart = story.trace.findLast(({ phrase }) => isScalesNote(phrase))?.sequence ?? 0;
   const sinceUs = measuredSince(story) ?? 0;
-  const last = works.all
-    .filter(({ node, opener }) => node !== undefined && opener.atUs >= sinceUs && opener.sequence > round)
+  return story.works.all
+    .filter(({ node }) => node !== undefined)
+    .filter(({ opener }) => opener.atUs >= sinceUs && opener.sequence > roundStart)
     .slice(-MAX_WORKS)
     .toReversed();
-  const all = [isNews, isDelivery].flatMap((matches) => last.filter(matches));
-  const firsts = groupBy(all, triggerOf).map(([work]) => ({ work }));
-  yield* firsts.slice(0, Math.max(0, MAX_SHOWN - found.size));
 }
