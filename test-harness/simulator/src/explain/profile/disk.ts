@@ -1,114 +1,163 @@
-/* Profiles disk writes and disk space. */
-import { sizeOf } from '@lockstep/api';
+/* Profiles disk space. For example, a server takes snapshots, but never deletes the log entries that they cover. */
+import { sizeOf, type NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Amount } from '../../suite/verdict.ts';
-import { formatMs } from '../../text/index.ts';
 import { cut } from '../../trace/bounded.ts';
-import { OMITTED, type Wrote } from '../../trace/record.ts';
+import { OMITTED, type Measured, type Wrote } from '../../trace/record.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { describeBatch, stepOf } from '../follow/step.ts';
 import { FOLLOW } from '../follow/words.ts';
 import { kindsOfKeys, largestFirst, largestPart, MAX_KEY, sumOf } from '../shares.ts';
-import { fingerprint } from '../store/data.ts';
-import { tabulate, totalOf, type Row, type Scope } from './table.ts';
+import { tabulate, totalOf, type Cost, type Row } from './table.ts';
 import { say } from './words.ts';
+
+/** A key that is on a disk at the end of the run. */
+interface StoredKey {
+  readonly node: NodeId;
+  readonly key: string;
+  readonly value: unknown;
+  readonly bytes: number;
+}
+
+/** The keys of one disk, largest first. */
+type Disk = readonly [StoredKey, ...StoredKey[]];
+
+/** A durable write of one key. Its amount is the number of bytes by which the key grew, and may be negative. */
+interface Change extends Cost {
+  readonly write: Wrote;
+  readonly key: string;
+  readonly value: unknown;
+}
+
+/** The keys of one kind, such as `log/#`. */
+interface KeyRow extends Row {
+  readonly costs: readonly Change[];
+  readonly largest: StoredKey;
+  /** The last write of the largest key. */
+  readonly lastWrite: Wrote | undefined;
+}
 
 /** A test may count a value's bytes without its key, so its figure can differ from ours by this fraction. */
 const TOLERANCE = 0.15;
 
-/** Profiles these writes. A write is a repeat if it changes nothing. */
-export function profileWrites(run: FailedRun<unknown>, scope: Scope, writes: readonly Wrote[]): Finding {
-  const stored = new Map<string, unknown>();
-  const idle = new Set(
-    factsOf(run, 'wrote').filter(({ node, entries, lostMs }) => {
-      const isSame = ([key, value]: Wrote['entries'][number]): boolean =>
-        value !== OMITTED && fingerprint(stored.get(`${node} ${key}`)) === fingerprint(value);
-      const isIdle = entries.every(isSame);
-      if (lostMs === undefined) for (const [key, value] of entries) stored.set(`${node} ${key}`, value);
-      return isIdle;
-    }),
-  );
-  const kindOf = kindsOfKeys(writes.flatMap(({ entries }) => entries.map(([key]) => key)));
-  const keysOf = ({ entries }: Wrote): string =>
-    [...new Set(entries.map(([key]) => kindOf(key)))].sort().join(' + ');
-  const rows = largestFirst(writes, (write) => [keysOf(write), write.lines?.[0]?.id].join()).map((same) => {
-    const costs = same.map(({ atMs, event }) => ({ atMs, event, amount: 1 }));
-    const repeats = same.filter((write) => idle.has(write)).length;
-    return { what: keysOf(same[0]), line: same[0].lines?.[0], count: same.length, costs, repeats, same };
-  });
-  const row = rows.find(({ repeats }) => 4 * repeats >= writes.length) ?? rows[0];
-  const [own] = largestFirst(row?.same ?? [], ({ node }) => node);
-  if (row === undefined || own === undefined) return {};
-  const write = own[own.length >> 1] ?? own[0];
-  const time = formatMs((own.at(-1)?.atMs ?? 0) - own[0].atMs);
-  const what =
-    2 * row.repeats >= row.count
-      ? say('unchanged', { keys: row.what, count: row.count, repeats: row.repeats })
-      : say('writes', { keys: row.what, count: own.length, node: write.node, time });
-  return { evidence: [tabulate(run, scope, rows, what), stepOf(run, write, describeBatch(write))] };
-}
+/** How many disks' sizes we list. */
+const MAX_DISKS = 6;
 
 /** Profiles the fullest of the disks that the test has just measured. */
 export function profileSpace(run: FailedRun<unknown>): Finding[] {
   const { unit, measured = 0, limit } = leadOf<Amount>(run, 'amount') ?? {};
   if (unit !== 'disk') return [];
   const readings = factsOf(run, 'measured').filter(({ what }) => what === 'disk');
-  const read = readings.filter(({ atMs }) => atMs === run.endMs);
-  const stored = [...run.disks]
-    .filter(([node]) => read.length === 0 || read.some((one) => one.node === node))
-    .flatMap(([node, disk]) =>
-      [...disk].map(([key, value]) => ({ node, key, value, bytes: bytesOf(key, value) })),
-    )
-    .sort((a, b) => b.bytes - a.bytes);
-  const weigh = ({ bytes }: { readonly bytes: number }): number => bytes;
-  const disks = largestFirst(stored, ({ node }) => node, weigh);
+  const disks = measuredDisks(run, readings);
   const [fullest] = disks;
   if (fullest === undefined) return [];
-  const [{ node }] = fullest;
-  const kindOf = kindsOfKeys(fullest.map(({ key }) => key));
-  const sizes = new Map<string, number>();
-  const changes = factsOf(run, 'wrote')
-    .filter((write) => write.node === node && write.durableMs !== undefined)
-    .flatMap((write) =>
-      write.entries.map(([key, value]) => {
-        const bytes = value === OMITTED ? write.bytes / write.entries.length : bytesOf(key, value);
-        const amount = bytes - (sizes.get(key) ?? 0);
-        sizes.set(key, bytes);
-        return { atMs: write.durableMs ?? 0, amount, write, key, value, kind: kindOf(key) };
-      }),
-    );
-  const rows = largestFirst(fullest, ({ key }) => kindOf(key), weigh).map((same) => {
-    const what = kindOf(same[0].key);
-    const costs = changes.filter(({ kind }) => kind === what);
-    const last = costs.findLast(({ key }) => key === same[0].key)?.write;
-    return { what, line: last?.lines?.[0], count: same.length, costs, same, last };
-  });
-  const isMeasured = (bytes: number): boolean => Math.abs(bytes - measured) <= TOLERANCE * bytes;
-  const whole = isMeasured(sumOf(fullest, weigh)) ? rows[0] : rows.find((one) => isMeasured(totalOf(one)));
+
+  const rows = rowsOf(run, fullest);
+  const measuredRow = findMeasuredRow(rows, fullest, measured);
   // If the figure is no size that we see, it may be the growth since an earlier reading. A large key is then innocent.
-  const sinceMs = readings.findLast(({ atMs }) => whole === undefined && atMs < run.endMs)?.atMs ?? -1;
-  const growthOf = ({ costs }: Row): number =>
-    sumOf(costs, ({ atMs, amount }) => (atMs > sinceMs ? amount : 0));
-  const row = whole ?? rows.toSorted((a, b) => growthOf(b) - growthOf(a))[0];
+  const isGrowth = measuredRow === undefined;
+  const earlierReading = isGrowth ? readings.findLast(({ atMs }) => atMs < run.endMs) : undefined;
+  const sinceMs = earlierReading?.atMs ?? -1;
+  const row = measuredRow ?? fastestGrowing(rows, sinceMs);
   if (row === undefined) return [];
-  const [{ key, value, bytes }] = row.same;
-  const before = row.costs.findLast((one) => one.key === key && one.atMs <= sinceMs)?.value;
-  const first = before === OMITTED ? 0 : bytesOf(key, before);
-  const hasGrown = first > 0 && first < bytes;
-  const deleted = row.costs.filter((one) => one.value === undefined).length;
-  const part = largestPart(value, hasGrown ? before : undefined);
-  const values = { node, key: cut(key, MAX_KEY), count: row.count, deleted, first, bytes, part };
-  const what = say(row.count > 1 ? 'many keys' : hasGrown ? 'key grew' : 'one key', values);
-  const nodes = disks.map((own) => FOLLOW.say('of a node', { node: own[0].node, amount: sumOf(own, weigh) }));
+
+  const scope = { unit, fromMs: 0, limit: isGrowth ? undefined : limit };
   const evidence = [
-    tabulate(run, { unit, fromMs: 0, limit: whole && limit }, rows, what),
-    row.last && stepOf(run, row.last, describeBatch(row.last)),
-    disks.length > 1 && say('by node', { nodes: nodes.slice(0, 6) }),
+    tabulate(run, scope, rows, describeRow(row, sinceMs)),
+    row.lastWrite && stepOf(run, row.lastWrite, describeBatch(row.lastWrite)),
+    disks.length > 1 && describeSizes(disks),
   ];
   // The measurement took an instant, so the timeline doesn't need the latest calls.
   return [{ evidence, events: [{ atMs: run.endMs }, { atMs: run.endMs }] }];
 }
 
+/** Returns the disks that the test read at the end, or all disks if it read none. The fullest comes first. */
+function measuredDisks(run: FailedRun<unknown>, readings: readonly Measured[]): Disk[] {
+  const lastReadings = readings.filter(({ atMs }) => atMs === run.endMs);
+  const measuredNodes = new Set(lastReadings.map(({ node }) => node));
+  const keys: StoredKey[] = [];
+  for (const [node, disk] of run.disks) {
+    if (measuredNodes.size > 0 && !measuredNodes.has(node)) continue;
+    for (const [key, value] of disk) keys.push({ node, key, value, bytes: bytesOf(key, value) });
+  }
+  keys.sort((a, b) => b.bytes - a.bytes);
+  return largestFirst(keys, ({ node }) => node, storedBytes);
+}
+
+/** Groups a disk's keys by kind, largest group first. */
+function rowsOf(run: FailedRun<unknown>, disk: Disk): KeyRow[] {
+  const kindOf = kindsOfKeys(disk.map(({ key }) => key));
+  const changes = changesOn(run, disk[0].node).map((change) => ({ ...change, kind: kindOf(change.key) }));
+  const groups = largestFirst(disk, ({ key }) => kindOf(key), storedBytes);
+  return groups.map((keys) => {
+    const [largest] = keys;
+    const what = kindOf(largest.key);
+    const costs = changes.filter(({ kind }) => kind === what);
+    const lastWrite = costs.findLast(({ key }) => key === largest.key)?.write;
+    return { what, line: lastWrite?.lines?.[0], count: keys.length, costs, largest, lastWrite };
+  });
+}
+
+/** Returns how each durable write changed the size of a node's keys. */
+function changesOn(run: FailedRun<unknown>, node: NodeId): Change[] {
+  const sizes = new Map<string, number>();
+  const changes: Change[] = [];
+  for (const write of factsOf(run, 'wrote')) {
+    if (write.node !== node || write.durableMs === undefined) continue;
+    for (const [key, value] of write.entries) {
+      // If the record lacks a value, we assume that it had an equal share of its batch.
+      const bytes = value === OMITTED ? write.bytes / write.entries.length : bytesOf(key, value);
+      const growth = bytes - (sizes.get(key) ?? 0);
+      sizes.set(key, bytes);
+      changes.push({ atMs: write.durableMs, amount: growth, write, key, value });
+    }
+  }
+  return changes;
+}
+
+/** Returns the row whose size is the test's figure. If the figure is the whole disk's size, returns the largest row. */
+function findMeasuredRow(rows: readonly KeyRow[], disk: Disk, measured: number): KeyRow | undefined {
+  const isMeasured = (bytes: number): boolean => Math.abs(bytes - measured) <= TOLERANCE * bytes;
+  if (isMeasured(sumOf(disk, storedBytes))) return rows[0];
+  return rows.find((row) => isMeasured(totalOf(row)));
+}
+
+function fastestGrowing(rows: readonly KeyRow[], sinceMs: number): KeyRow | undefined {
+  const growthOf = ({ costs }: Row): number => {
+    const recent = costs.filter(({ atMs }) => atMs > sinceMs);
+    return sumOf(recent, ({ amount }) => amount);
+  };
+  return rows.toSorted((a, b) => growthOf(b) - growthOf(a))[0];
+}
+
+/** Says that a row has many keys, or how large its only key is and how it has grown since `sinceMs`. */
+function describeRow({ largest, costs, count }: KeyRow, sinceMs: number): Sentence {
+  const { node, key, value, bytes } = largest;
+  const oldValue = costs.findLast((change) => change.key === key && change.atMs <= sinceMs)?.value;
+  const oldBytes = oldValue === OMITTED ? 0 : bytesOf(key, oldValue);
+  const hasGrown = oldBytes > 0 && oldBytes < bytes;
+  const part = largestPart(value, hasGrown ? oldValue : undefined);
+  const deleted = costs.filter((change) => change.value === undefined).length;
+
+  const values = { node, key: cut(key, MAX_KEY), count, deleted, first: oldBytes, bytes, part };
+  if (count > 1) return say('many keys', values);
+  return say(hasGrown ? 'key grew' : 'one key', values);
+}
+
+function describeSizes(disks: readonly Disk[]): Sentence {
+  const nodes = disks.slice(0, MAX_DISKS).map((disk) => {
+    const amount = sumOf(disk, storedBytes);
+    return FOLLOW.say('of a node', { node: disk[0].node, amount });
+  });
+  return say('by node', { nodes });
+}
+
+function storedBytes({ bytes }: StoredKey): number {
+  return bytes;
+}
+
+/** The value `undefined` deletes a key. */
 function bytesOf(key: string, value: unknown): number {
   return value === undefined ? 0 : sizeOf(key) + sizeOf(value);
 }
