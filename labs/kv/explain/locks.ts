@@ -1,5 +1,17 @@
+/*
+ * Explains a lock that is built on the store. For example, a client's putIf takes effect but throws `OutcomeUnknown`.
+ * The client assumes that it failed, and then waits forever for a lock that it holds itself.
+ */
 import { hasString, keysOf, nameOf, noteAt, observationsOf, quote } from '@lockstep/test-harness/explain';
-import type { FailedRun, Finding, Observed, Operation, StoreRun } from '@lockstep/test-harness/explain';
+import type {
+  Evidence,
+  FailedRun,
+  Finding,
+  Observed,
+  Operation,
+  Stamp,
+  StoreRun,
+} from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { KvSeen, Locked } from '../src/seen.ts';
 import { say } from './words.ts';
@@ -7,44 +19,64 @@ import { say } from './words.ts';
 /** Enough steps for an acquire, a wrong release and another acquire. */
 const LISTED = 7;
 
+/** One event in the history of a lock. */
+interface Step {
+  readonly at: Stamp;
+  readonly sentence: Sentence;
+}
+
 /** Lists the last steps of a lock that has two holders, or that no client can get. */
 export function explainLock({ operations }: StoreRun, { facts, violation }: FailedRun<KvSeen>): Finding[] {
-  const changes = facts.filter((one): one is Observed<Locked> => one.kind === 'seen' && 'lock' in one.seen);
-  const poll =
-    violation.kind === 'liveness'
-      ? operations.findLast(({ input, output }) => input.op === 'get' && output !== undefined)
-      : undefined;
-  const lock = poll === undefined ? changes.at(-1)?.seen.lock : keysOf(poll.input)[0];
-  const own = operations.filter(({ input }) =>
-    keysOf(input).some((key) => key === lock || key.startsWith(`${lock}/`)),
+  // A test may use several locks. Take the lock that a waiting client last read, or else the last one that changed.
+  const allChanges = facts.filter(
+    (fact): fact is Observed<Locked> => fact.kind === 'seen' && 'lock' in fact.seen,
   );
-  const doubts = observationsOf({ facts }, 'doubted').filter(({ seen }) => seen.key === lock);
-  if (changes.length + doubts.length === 0) return [];
-  const holders = changes.filter(({ seen }) => seen.lock === lock);
-  // Most rejections are those of clients that go on waiting.
-  const matters = ({ input, output, returned }: Operation): boolean =>
-    output !== false ||
-    holders.some(({ node, atMs }) => node === returned?.node && atMs === returned.atMs) ||
-    ('value' in input && hasString(poll?.output, input.value));
-  const writes = own.filter((one) => one.input.op !== 'get' && one.returned !== undefined && matters(one));
-  const nodes = new Set(
-    [...holders.slice(-3), ...writes.slice(-2).map(({ called }) => called)].map(({ node }) => node),
+  const poll = violation.kind === 'liveness' ? operations.findLast(isAnsweredGet) : undefined;
+  const lock = poll === undefined ? allChanges.at(-1)?.seen.lock : keysOf(poll.input)[0];
+  const unknownOutcomes = observationsOf({ facts }, 'doubted').filter(({ seen }) => seen.key === lock);
+  if (allChanges.length === 0 && unknownOutcomes.length === 0) return [];
+
+  const changes = allChanges.filter(({ seen }) => seen.lock === lock);
+  const writes = operations.filter(
+    (operation) => writesTo(lock, operation) && matters(operation, changes, poll),
   );
-  const events = [...holders, ...doubts.filter(({ node }) => nodes.has(node))];
-  const steps = [
-    ...writes.flatMap((write) =>
-      write.returned ? { at: write.returned, sentence: describeWrite(write) } : [],
-    ),
-    ...events.map((at) => ({ at, sentence: say(at.seen.kind, { node: at.node }) })),
-  ];
-  const rows = steps
-    .sort((a, b) => a.at.event - b.at.event)
-    .slice(-LISTED)
-    .map(({ at, sentence }) => noteAt(at, sentence));
-  const state =
-    poll?.returned &&
-    noteAt(poll.returned, say('last poll', { operation: nameOf(poll), read: quote(poll.output) }));
-  return rows.length === 0 ? [] : [{ evidence: [...rows, state] }];
+  // Any waiting client may get an unknown outcome. Show only those of the last few clients that held or wrote the lock.
+  const lastHolders = changes.slice(-3).map(({ node }) => node);
+  const lastWriters = writes.slice(-2).map(({ called }) => called.node);
+  const involved = new Set([...lastHolders, ...lastWriters]);
+  const events = [...changes, ...unknownOutcomes.filter(({ node }) => involved.has(node))];
+
+  const steps: Step[] = [];
+  for (const write of writes) {
+    if (write.returned !== undefined) steps.push({ at: write.returned, sentence: describeWrite(write) });
+  }
+  for (const at of events) steps.push({ at, sentence: say(at.seen.kind, { node: at.node }) });
+  if (steps.length === 0) return [];
+  steps.sort((a, b) => a.at.event - b.at.event);
+  const rows = steps.slice(-LISTED).map(({ at, sentence }) => noteAt(at, sentence));
+  return [{ evidence: [...rows, poll && describePoll(poll)] }];
+}
+
+function isAnsweredGet({ input, output }: Operation): boolean {
+  return input.op === 'get' && output !== undefined;
+}
+
+/** True for a finished write of a lock's key, or of a key below it. */
+function writesTo(lock: string | undefined, { input, returned }: Operation): boolean {
+  if (input.op === 'get' || returned === undefined) return false;
+  return keysOf(input).some((key) => key === lock || key.startsWith(`${lock}/`));
+}
+
+/**
+ * Most rejected writes are those of clients that go on waiting. A rejection matters only if its client then acquired
+ * or released the lock, or if the store holds the rejected value.
+ */
+function matters(write: Operation, changes: readonly Stamp[], poll: Operation | undefined): boolean {
+  const { input, output, returned } = write;
+  if (output !== false) return true;
+  const changedLock = changes.some(({ node, atMs }) => node === returned?.node && atMs === returned.atMs);
+  const isStored = 'value' in input && hasString(poll?.output, input.value);
+  return changedLock || isStored;
 }
 
 function describeWrite(write: Operation): Sentence {
@@ -52,4 +84,9 @@ function describeWrite(write: Operation): Sentence {
   const operation = nameOf(write);
   if (typeof output === 'number') return say('made', { operation, version: output });
   return say(output === false ? 'was rejected' : 'had no outcome', { operation });
+}
+
+function describePoll(poll: Operation): Evidence | undefined {
+  const sentence = say('last poll', { operation: nameOf(poll), read: quote(poll.output) });
+  return poll.returned && noteAt(poll.returned, sentence);
 }

@@ -1,49 +1,70 @@
 /* Explains a single server's first bugs, which would otherwise look like lost or concurrent writes. */
 import type { KvEntry } from '@lockstep/api';
 import { fingerprint, keysOf, nameOf, noteAt, quote } from '@lockstep/test-harness/explain';
-import type { Anomaly, Finding, Operation, StoreRun } from '@lockstep/test-harness/explain';
+import type { Anomaly, Evidence, Finding, Operation, StoreRun } from '@lockstep/test-harness/explain';
 import { say } from './words.ts';
 
 /** Names the first wrong result, if one clerk ran one operation at a time, without any faults. */
-export function explainInOrder({ operations, calls, replies, run }: StoreRun): Finding[] {
-  const isInOrder = operations
-    .slice(1)
-    .every(
-      ({ called, clerk }, i) =>
-        clerk === operations[i]?.clerk && (operations[i]?.returned?.atMs ?? Infinity) <= called.atMs,
-    );
-  const isFaultless =
-    calls.length === replies.length &&
-    calls.every(({ returned }) => returned?.isInTime === true) &&
-    run.facts.every(({ kind }) => kind !== 'crash');
-  if (!isInOrder || !isFaultless) return [];
-  const entries = new Map<string, KvEntry>();
-  for (const [i, one] of operations.entries()) {
-    const { input, output, returned } = one;
+export function explainInOrder(store: StoreRun): Finding[] {
+  const { operations } = store;
+  // Only then does each operation have a single correct result, which a plain map can compute.
+  if (!areSequential(operations) || !isFaultless(store)) return [];
+  const model = new Map<string, KvEntry>();
+  for (const [i, operation] of operations.entries()) {
+    const { output, returned } = operation;
+    // After an operation with an unknown outcome, we no longer know the correct state.
     if (output === undefined || returned === undefined) break;
-    const expected = perform(entries, one);
+    const expected = applyTo(model, operation);
     if (fingerprint(expected) === fingerprint(output)) continue;
-    const writes = operations
-      .slice(0, i)
-      .filter((other) => typeof other.output === 'number' && keysOf(other.input)[0] === keysOf(input)[0]);
-    const evidence = writes.slice(-2).map((write) => {
-      const made = say('made', { operation: nameOf(write), version: Number(write.output) });
-      return write.returned && noteAt(write.returned, made);
-    });
-    const values = { operation: nameOf(one), actual: show(output), expected: show(expected) };
+
+    const values = { operation: nameOf(operation), actual: show(output), expected: show(expected) };
+    const evidence = describeLastWrites(operations.slice(0, i), keysOf(operation.input)[0]);
     return [{ summary: say('wrong result', values), evidence }];
   }
   return [];
 }
 
-function perform(entries: Map<string, KvEntry>, { input }: Operation): Operation['output'] {
+/** True if one clerk called all operations, each after the previous one had returned. */
+function areSequential(operations: readonly Operation[]): boolean {
+  return operations.every(({ clerk, called }, i) => {
+    const previous = operations[i - 1];
+    if (previous === undefined) return true;
+    const returnedMs = previous.returned?.atMs ?? Infinity;
+    return clerk === previous.clerk && returnedMs <= called.atMs;
+  });
+}
+
+/** True if each request got one reply in time, and no node crashed. */
+function isFaultless({ calls, replies, run }: StoreRun): boolean {
+  if (calls.length !== replies.length) return false;
+  const areInTime = calls.every(({ returned }) => returned?.isInTime === true);
+  return areInTime && run.facts.every(({ kind }) => kind !== 'crash');
+}
+
+/** Applies an operation to a correct store, and returns its result. */
+function applyTo(model: Map<string, KvEntry>, { input }: Operation): Operation['output'] {
   if (input.op === 'transact') return undefined;
-  const old = entries.get(input.key) ?? { value: '', version: 0 };
+  const old = model.get(input.key) ?? { value: '', version: 0 };
   if (input.op === 'get') return old;
   if (input.op === 'put-if' && input.version !== old.version) return false;
+  const value = input.op === 'append' ? old.value + input.value : input.value;
   const version = old.version + 1;
-  entries.set(input.key, { value: (input.op === 'append' ? old.value : '') + input.value, version });
+  model.set(input.key, { value, version });
   return version;
+}
+
+/** Lists the last two successful writes of a key. */
+function describeLastWrites(
+  operations: readonly Operation[],
+  key: string | undefined,
+): (Evidence | undefined)[] {
+  const writes = operations.filter(
+    ({ input, output }) => typeof output === 'number' && keysOf(input)[0] === key,
+  );
+  return writes.slice(-2).map((write) => {
+    const made = say('made', { operation: nameOf(write), version: Number(write.output) });
+    return write.returned && noteAt(write.returned, made);
+  });
 }
 
 /** The history records a rejection as `false`, but the clerk returns `undefined`. */
@@ -54,20 +75,29 @@ function show(output: Operation['output']): string {
 /** If two writes returned the same version, finds the one whose retry didn't get the original reply. */
 export function explainChangedReply(store: StoreRun, { operation, missed }: Anomaly): Finding[] {
   if (missed === undefined || missed.output !== operation.output) return [];
-  return [operation, missed].flatMap((write) => {
+  const findings: Finding[] = [];
+  for (const write of [operation, missed]) {
     const first = store.replies.find(({ received }) => received === write.copies[0]);
     const last = store.answerAt(write.returned);
-    if (first === undefined || last === undefined) return [];
+    if (first === undefined || last === undefined) continue;
     // A retry may be in another batch, and then its reply has to differ.
     const isSameRequest = fingerprint(first.call.value) === fingerprint(last.call.value);
-    if (!isSameRequest || fingerprint(first.value) === fingerprint(last.value)) return [];
+    const isSameReply = fingerprint(first.value) === fingerprint(last.value);
+    if (!isSameRequest || isSameReply) continue;
     const values = { operation: nameOf(write), first: quote(first.value), last: quote(last.value) };
-    return { summary: say('changed reply', values) };
-  });
+    findings.push({ summary: say('changed reply', values) });
+  }
+  return findings;
 }
 
 /** Recognizes a clerk that sends concurrent operations one after another. */
 export function explainQueue({ calls, operations }: StoreRun): Finding[] {
-  const isQueued = calls.slice(1).every(({ atMs }, i) => (calls[i]?.returned?.atMs ?? Infinity) <= atMs);
-  return isQueued && calls.length >= operations.length ? [{ summary: say('queued', {}) }] : [];
+  // With fewer calls than operations, the clerk sends batches, and one batch at a time is fine.
+  if (calls.length < operations.length) return [];
+  const isQueued = calls.every(({ atMs }, i) => {
+    const previous = calls[i - 1];
+    if (previous === undefined) return true;
+    return previous.returned !== undefined && previous.returned.atMs <= atMs;
+  });
+  return isQueued ? [{ summary: say('queued', {}) }] : [];
 }
