@@ -1,8 +1,10 @@
+/* Says what became of calls, as in `c1 sent get {key: "a"} to n2, but nothing arrived (the link was cut)`. */
+import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { MAX_PREVIEW } from '../trace/preview.ts';
-import type { Line, Received, Returned, Sent } from '../trace/record.ts';
+import type { Line, Received, Replied, Returned, Sent } from '../trace/record.ts';
 import { listNodes, type Facts } from './facts.ts';
 import { say } from './follow/words.ts';
 import { outagesOf, type Outage } from './outages.ts';
@@ -15,6 +17,10 @@ export const IN_FLIGHT_MS = 500;
 
 /** A message that took longer than this counts as delayed. */
 const DELAYED_MS = 100;
+
+/** A row names this many senders, and this many receivers. */
+const MAX_SENDERS = 3;
+const MAX_RECEIVERS = 5;
 
 /** What became of a call's messages. */
 type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missing' | 'request late';
@@ -36,7 +42,9 @@ export function requestOf(call: Sent): string {
 
 /** Names a line and its callers, in parentheses. */
 export function placeOf(lines: readonly Line[]): Sentence | '' {
-  return lines.length === 0 ? '' : EXPLAIN.say('place', { frame: lines.map(({ name }) => name).join(' ← ') });
+  if (lines.length === 0) return '';
+  const names = lines.map(({ name }) => name);
+  return EXPLAIN.say('place', { frame: names.join(' ← ') });
 }
 
 /** Returns what became of a call's messages. */
@@ -49,30 +57,43 @@ export function fateOf({ received, reply, returned, deadlineMs }: Sent): Fate {
 
 /** Returns the outage that stopped a call's request or reply, if there was one. */
 export function outageOf(run: Facts, call: Sent): Outage | undefined {
-  const { reply, received } = call;
   if (fateOf(call) === 'answered') return undefined;
-  const [from, to] = reply === undefined ? [call.node, call.to] : [call.to, call.node];
-  const { atMs } = reply ?? received ?? call;
-  const isHandling = received !== undefined && reply === undefined;
+  const { node, to, reply, received } = call;
+  if (reply !== undefined) return outageOnLink(run, to, node, reply.atMs);
+  if (received === undefined) return outageOnLink(run, node, to, call.atMs);
+  // The request has arrived, so links no longer matter. But its server may have stopped before it could reply.
+  return outagesOf(run).find((outage) => {
+    const stopsServer = outage.kind !== 'cut' && outage.node === to;
+    return stopsServer && outage.toMs > received.atMs && outage.fromMs <= call.deadlineMs;
+  });
+}
+
+/** Returns the outage that stopped a message which was sent at `atMs`. */
+function outageOnLink(run: Facts, sender: NodeId, receiver: NodeId, atMs: number): Outage | undefined {
   return outagesOf(run).find(({ kind, node, peer, fromMs, toMs }) => {
-    if (toMs <= atMs || fromMs > (isHandling ? call.deadlineMs : atMs)) return false;
-    return kind === 'cut' ? !isHandling && node === from && peer === to : node === to;
+    if (atMs < fromMs || atMs >= toMs) return false;
+    if (kind === 'cut') return node === sender && peer === receiver;
+    return node === receiver;
   });
 }
 
 /** Says how a call ended, with the line that replied. Given the run, it also names the fault in the call's way. */
 export function outcomeOf(call: Sent, run?: Facts): Sentence {
+  const { reply } = call;
   const outage = run && outageOf(run, call);
-  const [line] = call.reply?.lines ?? [];
-  const { error, value } = call.reply ?? {};
-  return say(error === undefined ? fateOf(call) : 'failed', {
-    reply:
-      error !== undefined && typeof value === 'string'
-        ? JSON.stringify(cut(value, MAX_PREVIEW))
-        : quoteBriefly(value),
+  const line = reply?.lines?.[0];
+  return say(reply?.error === undefined ? fateOf(call) : 'failed', {
+    reply: quoteReply(reply),
     place: line === undefined ? '' : say('from a line', { line: line.name }),
     fault: outage === undefined ? '' : EXPLAIN.say(`fault/${outage.kind}`, { node: outage.node }),
   });
+}
+
+function quoteReply(reply: Replied | undefined): string {
+  // `quoteBriefly` would cut the middle out of an error's message.
+  if (reply?.error !== undefined && typeof reply.value === 'string')
+    return JSON.stringify(cut(reply.value, MAX_PREVIEW));
+  return quoteBriefly(reply?.value);
 }
 
 /** Describes a call and how it ended, as a sentence. */
@@ -82,7 +103,8 @@ export function describeCall(call: Sent): Sentence {
 
 /** Says how long ago a message's request was sent, if it was delayed. */
 export function ageOf({ call, atMs }: Received | Returned): Sentence | '' {
-  return atMs - call.atMs > DELAYED_MS ? say('age', { age: formatMs(atMs - call.atMs) }) : '';
+  const ageMs = atMs - call.atMs;
+  return ageMs > DELAYED_MS ? say('age', { age: formatMs(ageMs) }) : '';
 }
 
 /** Describes the message that a node was handling when it did something, and how old the message was. */
@@ -91,8 +113,8 @@ export function describeMessage(message: Received | Returned): Sentence {
   const values = { node, request: requestOf(call), age: ageOf(message) };
   if (message.kind === 'returned')
     return say('handling a reply', { ...values, from: call.to, reply: quoteBriefly(message.reply.value) });
-  const id = call.received === message ? 'handling a request' : 'handling a duplicate';
-  return say(id, { ...values, from: call.node });
+  const isFirstDelivery = call.received === message;
+  return say(isFirstDelivery ? 'handling a request' : 'handling a duplicate', { ...values, from: call.node });
 }
 
 /** Returns the calls since `fromMs`, without the latest ones that may simply be in flight at `toMs`. */
@@ -116,7 +138,8 @@ export function kindsOfCalls(calls: readonly Sent[]): [Sent, ...Sent[]][] {
 
 /** Describes one of the groups of {@link kindsOfCalls}, and quotes its last request and reply. */
 export function describeCalls(calls: readonly [Sent, ...Sent[]]): Sentence {
-  const { value } = calls.slice(1).at(-1) ?? {};
+  // The sentence for a single call already quotes its request.
+  const value = calls.length > 1 ? calls.at(-1)?.value : undefined;
   const notes = value === undefined ? [] : [say('last request', { request: quoteBriefly(value) })];
   return describeKind(undefined, calls, notes);
 }
@@ -131,32 +154,39 @@ export function describeKind(
   const outcome = outcomeOf(last, run);
   if (calls.length === 1)
     return say('call', { from: last.node, to: last.to, request: requestOf(last), outcome, notes });
-  const to = listNodes(calls.map((call) => call.to));
-  const quoted = quoteBriefly(last.reply?.value);
-  const areMixed =
-    fateOf(last) === 'answered' && calls.some(({ reply }) => quoteBriefly(reply?.value) !== quoted);
+
+  const firstCall = say('first call', { at: formatMs(calls[0].atMs) });
+  const mixedReplies = haveMixedReplies(calls, last) ? [say('mixed replies', {})] : [];
   return say('calls', {
     from: sendersOf(calls),
-    to: to.length > 5 ? [...to.slice(0, 4), '…'] : to,
+    to: receiversOf(calls),
     count: countOf(calls),
     method: methodOf(last),
     place: placeOf(last.lines?.slice(0, 1) ?? []),
     outcome,
-    notes: [
-      say('first call', { at: formatMs(calls[0].atMs) }),
-      areMixed ? say('mixed replies', {}) : [],
-      notes,
-    ].flat(),
+    notes: [firstCall, ...mixedReplies, ...notes],
   });
+}
+
+/** A row quotes only the last reply. Without a warning, the reader would take all replies to be the same. */
+function haveMixedReplies(calls: readonly Sent[], last: Sent): boolean {
+  if (fateOf(last) !== 'answered') return false;
+  const quoted = quoteBriefly(last.reply?.value);
+  return calls.some(({ reply }) => quoteBriefly(reply?.value) !== quoted);
+}
+
+function receiversOf(calls: readonly Sent[]): string[] {
+  const receivers = listNodes(calls.map(({ to }) => to));
+  if (receivers.length <= MAX_RECEIVERS) return receivers;
+  return [...receivers.slice(0, MAX_RECEIVERS - 1), '…'];
 }
 
 /** Names the nodes behind most of these facts, each with its share if there are several. */
 export function sendersOf(facts: readonly { readonly node: string }[]): (string | Sentence)[] {
-  const groups = largestFirst(facts, ({ node }) => node);
-  const named = groups
-    .slice(0, 3)
-    .map((same) =>
-      groups.length > 1 ? say('of a node', { node: same[0].node, amount: countOf(same) }) : same[0].node,
-    );
-  return groups.length > 3 ? [...named, '…'] : named;
+  const bySender = largestFirst(facts, ({ node }) => node);
+  if (bySender.length === 1) return bySender.map(([{ node }]) => node);
+  const named = bySender
+    .slice(0, MAX_SENDERS)
+    .map((sent) => say('of a node', { node: sent[0].node, amount: countOf(sent) }));
+  return bySender.length > MAX_SENDERS ? [...named, '…'] : named;
 }

@@ -1,3 +1,7 @@
+/*
+ * Follows the copies of one value across messages and disks. If an acknowledged write is gone, this finds the write
+ * that overwrote its last copy.
+ */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
@@ -30,32 +34,39 @@ export function movesOf(run: Facts, text: string): Move[] {
     if (lostMs !== undefined) continue;
     const keys = keysByNode.get(node) ?? new Set<string>();
     keysByNode.set(node, keys);
-    const [before] = keys;
+    const [keyBefore] = keys;
     for (const [key, value] of entries) {
+      // An omitted value may or may not have the text, so any answer could be wrong.
       if (value === OMITTED) return [];
       if (value !== undefined && contains([key, value], text)) keys.add(key);
       else keys.delete(key);
     }
-    const [after] = keys;
-    if ((before === undefined) !== (after === undefined))
-      moves.push({ node, atMs, event, write, isDrop: after === undefined, key: after ?? before ?? '' });
+    const [keyAfter] = keys;
+    if (keyBefore === undefined && keyAfter !== undefined)
+      moves.push({ node, atMs, event, write, isDrop: false, key: keyAfter });
+    if (keyBefore !== undefined && keyAfter === undefined)
+      moves.push({ node, atMs, event, write, isDrop: true, key: keyBefore });
   }
   return moves;
 }
 
 /** Returns the nodes that have the value after the moves up to `atMs`. */
 export function holdersAt(moves: readonly Move[], atMs = Infinity): NodeId[] {
-  const latest = new Map(moves.filter((move) => move.atMs <= atMs).map(({ node, isDrop }) => [node, isDrop]));
-  return listNodes([...latest].flatMap(([node, isDrop]) => (isDrop ? [] : [node])));
+  const holders = new Set<NodeId>();
+  for (const { node, isDrop } of moves.filter((move) => move.atMs <= atMs)) {
+    if (isDrop) holders.delete(node);
+    else holders.add(node);
+  }
+  return listNodes([...holders]);
 }
 
 /** Returns the requests and replies that brought a value to a node's code, in order. */
 export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Received | Returned)[] {
   // A storm repeats a few large messages, which share their copies.
-  const known = new Map<unknown, boolean>();
+  const hasText = new Map<unknown, boolean>();
   const carries = ({ value }: { readonly value: unknown }): boolean => {
-    if (!known.has(value)) known.set(value, contains(value, text));
-    return known.get(value) === true;
+    if (!hasText.has(value)) hasText.set(value, contains(value, text));
+    return hasText.get(value) === true;
   };
   return facts.filter((fact): fact is Received | Returned => {
     if (fact.node !== node) return false;
@@ -68,7 +79,8 @@ export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Rec
 export function describeKeyChange({ node, write, key, isDrop }: Move, value: string | Sentence): Sentence {
   const [, content] = write.entries.find(([name]) => name === key) ?? [];
   const values = { node, value, key: cut(key, MAX_KEY), content: quoteBriefly(content) };
-  return FOLLOW.say(isDrop ? (content === undefined ? 'deleted' : 'overwrote') : 'stored', values);
+  if (!isDrop) return FOLLOW.say('stored', values);
+  return FOLLOW.say(content === undefined ? 'deleted' : 'overwrote', values);
 }
 
 /** Describes a move, with the request that the node was working on. */

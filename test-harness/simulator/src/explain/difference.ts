@@ -1,3 +1,4 @@
+/* Says how a wrong value differs from the right one. Two long values that look alike may differ by one lost append. */
 import type { Sentence } from '@lockstep/sentences';
 import { visibleText } from '../text/index.ts';
 import { isNested, membersOf, quote } from './values.ts';
@@ -10,44 +11,71 @@ const PIECE = /<[^<>\s]+>|[\p{L}\p{N}]+|./gsu;
 const MAX_TOKENS = 3;
 const MAX_CHARACTERS = 40;
 
+/** How many words or characters before a difference say where it is. */
+const CONTEXT_PIECES = 4;
+
 /**
  * Describes the first difference between two values that aren't equal. The result completes a sentence about
  * `actual`, as in `lacks #7 after #5`.
  */
 export function differenceOf(actual: unknown, expected: unknown, path = ''): Sentence {
   if (typeof actual === 'string' && typeof expected === 'string') return ofTexts(actual, expected, path);
-  const place = path === '' ? '' : say('difference/in', { path });
-  if (!isNested(actual) || !isNested(expected) || Array.isArray(actual) !== Array.isArray(expected))
+  if (!haveSameShape(actual, expected)) {
+    const place = path === '' ? '' : say('difference/in', { path });
     return describe(quoted(actual), quoted(expected), place);
-  const [own, due] = [new Map(membersOf(actual)), new Map(membersOf(expected))];
-  const name = [...due.keys(), ...own.keys()].find((one) => !isEqual(own.get(one), due.get(one))) ?? '';
+  }
+  const actualMembers = new Map(membersOf(actual));
+  const expectedMembers = new Map(membersOf(expected));
+  const names = [...expectedMembers.keys(), ...actualMembers.keys()];
+  const differs = (name: string | number): boolean =>
+    !isEqual(actualMembers.get(name), expectedMembers.get(name));
+  const name = names.find(differs) ?? '';
   const step = typeof name === 'number' ? `[${name}]` : `.${name}`;
-  return differenceOf(own.get(name), due.get(name), path + step);
+  return differenceOf(actualMembers.get(name), expectedMembers.get(name), path + step);
+}
+
+/** True for two arrays, and for two objects. */
+function haveSameShape(a: unknown, b: unknown): boolean {
+  return isNested(a) && isNested(b) && Array.isArray(a) === Array.isArray(b);
 }
 
 function isEqual(a: unknown, b: unknown): boolean {
   if (a instanceof Uint8Array && b instanceof Uint8Array) return a.join() === b.join();
-  if (!isNested(a) || !isNested(b) || Array.isArray(a) !== Array.isArray(b)) return Object.is(a, b);
-  const [own, other] = [new Map(membersOf(a)), new Map(membersOf(b))];
-  return [...own.keys(), ...other.keys()].every((name) => isEqual(own.get(name), other.get(name)));
+  if (!haveSameShape(a, b)) return Object.is(a, b);
+  const membersOfA = new Map(membersOf(a));
+  const membersOfB = new Map(membersOf(b));
+  const names = [...membersOfA.keys(), ...membersOfB.keys()];
+  return names.every((name) => isEqual(membersOfA.get(name), membersOfB.get(name)));
 }
 
+/** Drops what two texts share at the start and at the end, and describes the rest. */
 function ofTexts(actual: string, expected: string, path: string): Sentence {
-  const [own, due] = [actual.match(PIECE) ?? [], expected.match(PIECE) ?? []];
-  const most = Math.min(own.length, due.length);
-  let start = 0;
-  while (start < most && own[start] === due[start]) start++;
-  let end = 0;
-  while (start + end < most && own.at(-1 - end) === due.at(-1 - end)) end++;
-  const middleOf = (pieces: readonly string[]): string | undefined =>
-    show(pieces.slice(start, pieces.length - end));
-  const before = show(own.slice(isToken(own[start - 1] ?? '') ? start - 1 : Math.max(0, start - 4), start));
-  const where = before === undefined ? say('difference/first', {}) : say('difference/after', { before });
-  return describe(
-    middleOf(own),
-    middleOf(due),
-    path === '' ? where : [where, say('difference/in', { path })],
-  );
+  const actualPieces = actual.match(PIECE) ?? [];
+  const expectedPieces = expected.match(PIECE) ?? [];
+  const prefixLength = commonPrefixLength(actualPieces, expectedPieces);
+  const actualRest = actualPieces.slice(prefixLength);
+  const expectedRest = expectedPieces.slice(prefixLength);
+  const suffixLength = commonPrefixLength(actualRest.toReversed(), expectedRest.toReversed());
+  const middleOf = (rest: readonly string[]): string | undefined =>
+    show(rest.slice(0, rest.length - suffixLength));
+
+  const position = describePosition(actualPieces.slice(0, prefixLength));
+  const place = path === '' ? position : [position, say('difference/in', { path })];
+  return describe(middleOf(actualRest), middleOf(expectedRest), place);
+}
+
+function commonPrefixLength(a: readonly string[], b: readonly string[]): number {
+  let length = 0;
+  while (length < a.length && a[length] === b[length]) length++;
+  return length;
+}
+
+/** Says where a difference is, by the pieces that come before it. */
+function describePosition(prefix: readonly string[]): Sentence {
+  // A token is unique, so it needs no more context.
+  const count = isToken(prefix.at(-1) ?? '') ? 1 : CONTEXT_PIECES;
+  const before = show(prefix.slice(-count));
+  return before === undefined ? say('difference/first', {}) : say('difference/after', { before });
 }
 
 function describe(
@@ -55,8 +83,10 @@ function describe(
   expected: string | undefined,
   place: Sentence | Sentence[] | '',
 ): Sentence {
-  const id = actual === undefined ? 'lacks' : expected === undefined ? 'extra' : 'other';
-  return say(`difference/${id}`, { actual: actual ?? '', expected: expected ?? '', place });
+  const values = { actual: actual ?? '', expected: expected ?? '', place };
+  if (actual === undefined) return say('difference/lacks', values);
+  if (expected === undefined) return say('difference/extra', values);
+  return say('difference/other', values);
 }
 
 function quoted(value: unknown): string | undefined {
@@ -69,12 +99,19 @@ function isToken(piece: string): boolean {
 
 function show(pieces: readonly string[]): string | undefined {
   if (pieces.length === 0) return undefined;
-  if (pieces.every(isToken))
-    return pieces.slice(0, MAX_TOKENS).join(' ') + (pieces.length > MAX_TOKENS ? '…' : '');
+  if (pieces.every(isToken)) return joinFirst(pieces, MAX_TOKENS, ' ');
   const characters = Array.from(pieces.join(''));
-  const text = characters.slice(0, MAX_CHARACTERS).join('') + (characters.length > MAX_CHARACTERS ? '…' : '');
-  // The difference may be a character that looks like nothing, or like a plain space.
-  return JSON.stringify(text).replace(/[^ -~]/gu, (one) =>
-    visibleText(one) === one && !/\s/.test(one) ? one : `\\u{${one.codePointAt(0)?.toString(16)}}`,
-  );
+  const text = JSON.stringify(joinFirst(characters, MAX_CHARACTERS, ''));
+  return text.replace(/[^ -~]/gu, escapeIfInvisible);
+}
+
+function joinFirst(items: readonly string[], count: number, separator: string): string {
+  const text = items.slice(0, count).join(separator);
+  return items.length > count ? `${text}…` : text;
+}
+
+/** The difference may be a character that looks like nothing, or like a plain space. */
+function escapeIfInvisible(character: string): string {
+  const isVisible = visibleText(character) === character && !/\s/.test(character);
+  return isVisible ? character : `\\u{${character.codePointAt(0)?.toString(16)}}`;
 }

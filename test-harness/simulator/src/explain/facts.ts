@@ -1,3 +1,4 @@
+/* The queries on a run's record that most explainers need, such as "who was the leader at that time?". */
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun } from '../suite/explainer.ts';
 import type { Lead, Violation } from '../suite/verdict.ts';
@@ -24,14 +25,14 @@ export function perRun<T>(query: (run: Facts) => T): (run: Facts) => T {
   };
 }
 
-const byKind = perRun(({ facts }) => groupBy(facts, ({ kind }) => kind));
+const factsByKind = perRun(({ facts }) => groupBy(facts, ({ kind }) => kind));
 
 /** Returns the facts of one kind, in order. */
 export function factsOf<Seen, Kind extends Fact['kind']>(
   run: Facts<Seen>,
   kind: Kind,
 ): readonly (Fact<Seen> & { readonly kind: Kind })[] {
-  const facts = byKind(run).find(([first]) => first.kind === kind) ?? [];
+  const facts = factsByKind(run).find(([first]) => first.kind === kind) ?? [];
   return facts as (Fact<Seen> & { readonly kind: Kind })[];
 }
 
@@ -55,17 +56,15 @@ export function leadOf<L extends Lead>(
 /** Returns the message that reached a node at this instant. */
 export function messageAt(run: Facts, node: NodeId, atMs: number): Received | Returned | undefined {
   const isThen = (fact: Stamp): boolean => fact.atMs === atMs && fact.node === node;
-  return (
-    factsOf(run, 'received').findLast(isThen) ??
-    factsOf(run, 'returned').findLast((fact) => fact.isInTime && isThen(fact))
-  );
+  const request = factsOf(run, 'received').findLast(isThen);
+  if (request !== undefined) return request;
+  return factsOf(run, 'returned').findLast((reply) => reply.isInTime && isThen(reply));
 }
 
 /** Returns a node's last restart after `fromMs` and up to `toMs`. */
 export function restartOf(run: Facts, node: NodeId, fromMs = 0, toMs = Infinity): Stamp | undefined {
-  const restarts = factsOf(run, 'boot')
-    .filter((boot) => boot.node === node)
-    .slice(1);
+  const boots = factsOf(run, 'boot').filter((boot) => boot.node === node);
+  const restarts = boots.slice(1);
   return restarts.findLast(({ atMs }) => atMs > fromMs && atMs <= toMs);
 }
 
@@ -76,37 +75,39 @@ export function restartAfter(run: Facts, { node, event }: Stamp): Stamp | undefi
 
 /** Returns a value of a violation's sentence, such as its `key` or `index`. */
 export function namedIn(violation: Pick<Violation, 'phrase'> | undefined, name: string): unknown {
-  return findPart(violation?.phrase?.values, (_, own) => own === name)?.value;
+  return findPart(violation?.phrase?.values, (_, field) => field === name)?.value;
 }
 
 /** Returns each server's changes of term or role, from its `status` observations. A crash ends a leadership. */
 export const rolesOf: (run: Facts) => ReadonlyMap<NodeId, readonly Role[]> = perRun(({ facts }) => {
-  const roles = new Map<NodeId, Role[]>();
+  const rolesByNode = new Map<NodeId, Role[]>();
   for (const fact of facts) {
     if (fact.kind !== 'seen' && fact.kind !== 'crash') continue;
     const { node, atMs, event } = fact;
-    const own = roles.get(node) ?? [];
-    const last = own.at(-1);
-    const { term, isLeader } =
-      fact.kind === 'seen' ? (fact.seen as Partial<Role>) : { ...last, isLeader: false };
+    const roles = rolesByNode.get(node) ?? [];
+    const previous = roles.at(-1);
+    const afterCrash = { term: previous?.term, isLeader: false };
+    const { term, isLeader } = fact.kind === 'seen' ? (fact.seen as Partial<Role>) : afterCrash;
+    // Other kinds of observations lack these fields.
     if (term === undefined || isLeader === undefined) continue;
-    if (last?.term !== term || last.isLeader !== isLeader) own.push({ node, atMs, event, term, isLeader });
-    roles.set(node, own);
+    if (previous?.term === term && previous.isLeader === isLeader) continue;
+    roles.push({ node, atMs, event, term, isLeader });
+    rolesByNode.set(node, roles);
   }
-  return roles;
+  return rolesByNode;
 });
 
 /** Returns a server's role after its events at `atMs`. */
 export function roleAt(run: Facts, node: NodeId, atMs = Infinity): Role | undefined {
-  return rolesOf(run)
-    .get(node)
-    ?.findLast((role) => role.atMs <= atMs);
+  const roles = rolesOf(run).get(node) ?? [];
+  return roles.findLast((role) => role.atMs <= atMs);
 }
 
 /** Returns the election of the server that leads the highest term at `atMs`. */
 export function leaderAt(run: Facts, nodes: readonly NodeId[], atMs = Infinity): Role | undefined {
   const roles = nodes.flatMap((node) => roleAt(run, node, atMs) ?? []);
-  return roles.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
+  const leaders = roles.filter(({ isLeader }) => isLeader);
+  return leaders.sort((a, b) => b.term - a.term)[0];
 }
 
 /** Removes duplicates and sorts the nodes for a sentence, so that c2 comes before c10. */

@@ -1,4 +1,7 @@
-/* What a leader could know about its own leadership when it served a read. */
+/*
+ * What a leader could know about its own leadership when it served a read. A leader that is cut off doesn't notice
+ * that another one has been elected, so it returns stale data unless it first checks with a majority (Raft §8).
+ */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
@@ -16,20 +19,20 @@ export function successorOf(
   { node, atMs }: Moment,
   sinceMs = atMs,
 ): Role | undefined {
-  const { term = Infinity } = roleAt(run, node, sinceMs) ?? {};
-  return group
-    .flatMap((one) => rolesOf(run).get(one) ?? [])
-    .sort((a, b) => a.atMs - b.atMs)
-    .find((role) => role.isLeader && role.term > term && role.atMs <= atMs);
+  const term = roleAt(run, node, sinceMs)?.term ?? Infinity;
+  const roles = group.flatMap((server) => rolesOf(run).get(server) ?? []);
+  roles.sort((a, b) => a.atMs - b.atMs);
+  return roles.find((role) => role.isLeader && role.term > term && role.atMs <= atMs);
 }
 
 /** Says so if a server has a {@link successorOf successor}. */
 export function describeDeposed(run: Facts, group: readonly NodeId[], at: Moment): Sentence[] {
+  const successor = successorOf(run, group, at);
+  if (successor === undefined) return [];
   const { node, atMs } = at;
-  const { term = 0 } = roleAt(run, node, atMs) ?? {};
-  const won = successorOf(run, group, at);
-  if (won === undefined) return [];
-  return [say('deposed', { node, term, other: won.node, later: won.term, at: formatMs(won.atMs) })];
+  const term = roleAt(run, node, atMs)?.term ?? 0;
+  const election = { other: successor.node, later: successor.term, at: formatMs(successor.atMs) };
+  return [say('deposed', { node, term, ...election })];
 }
 
 /** Returns the reply that completed a server's latest majority. It proves leadership only as of its request. */
@@ -38,8 +41,13 @@ export function lastConfirmation(
   group: readonly NodeId[],
   { node, atMs }: Moment,
 ): Returned | undefined {
-  const replies = factsOf(run, 'returned')
-    .filter((one) => one.node === node && one.isInTime && one.atMs <= atMs && group.includes(one.call.to))
-    .sort((a, b) => b.call.atMs - a.call.atMs);
-  return groupBy(replies, ({ call }) => call.to)[Math.floor(group.length / 2) - 1]?.[0];
+  const replies = factsOf(run, 'returned').filter((reply) => {
+    const hasArrived = reply.node === node && reply.isInTime && reply.atMs <= atMs;
+    return hasArrived && group.includes(reply.call.to);
+  });
+  replies.sort((a, b) => b.call.atMs - a.call.atMs);
+  const latestOfEachPeer = groupBy(replies, ({ call }) => call.to).map(([latest]) => latest);
+  // The leader itself is part of its majority.
+  const peersNeeded = Math.floor(group.length / 2);
+  return latestOfEachPeer[peersNeeded - 1];
 }

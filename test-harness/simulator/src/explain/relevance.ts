@@ -1,3 +1,4 @@
+/* Decides whether a mistake on some node can have caused a failure. An exception on n3 doesn't explain n1's vote. */
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun, Finding } from '../suite/explainer.ts';
 import type { Occurrence, Stall } from '../suite/verdict.ts';
@@ -10,18 +11,25 @@ import { leadOf } from './facts.ts';
  * If they reached nothing, we can't rule out any node.
  */
 export function isOnChain(run: FailedRun, findings: readonly Finding[], node: NodeId | undefined): boolean {
-  const reached = findings.flatMap(({ wrong, evidence = [], events = [] }) =>
-    [wrong?.at, ...events, ...evidence.map((one) => (one && 'at' in one ? one.at : undefined))].flatMap(
-      nodesOf,
-    ),
-  );
-  const { violation } = run;
-  const { waiting = [] } = leadOf<Stall>(run, 'stall') ?? {};
-  const named = [violation.node, ...waiting, ...(violation.events ?? []).flatMap(nodesOf)];
-  return node === undefined || reached.length === 0 || [...named, ...reached].includes(node);
+  const reached = findings.flatMap(nodesReachedBy);
+  if (node === undefined || reached.length === 0) return true;
+  return reached.includes(node) || nodesNamedBy(run).includes(node);
+}
+
+function nodesReachedBy({ wrong, evidence = [], events = [] }: Finding): NodeId[] {
+  const stepsOfRows = evidence.map((row) => (row && 'at' in row ? row.at : undefined));
+  return [wrong?.at, ...events, ...stepsOfRows].flatMap(nodesOf);
+}
+
+function nodesNamedBy(run: FailedRun): (NodeId | undefined)[] {
+  const { node, events = [] } = run.violation;
+  const waiting = leadOf<Stall>(run, 'stall')?.waiting ?? [];
+  return [node, ...waiting, ...events.flatMap(nodesOf)];
 }
 
 /** A message involves both of its ends. */
-function nodesOf(at: (Occurrence & { readonly to?: NodeId; readonly call?: Sent }) | undefined): NodeId[] {
-  return [at?.node, at?.to, at?.call?.node, at?.call?.to].flatMap((node) => (node ? [node] : []));
+function nodesOf(step: (Occurrence & { readonly to?: NodeId; readonly call?: Sent }) | undefined): NodeId[] {
+  if (step === undefined) return [];
+  const { node, to, call } = step;
+  return [node, to, call?.node, call?.to].filter((end): end is NodeId => Boolean(end));
 }

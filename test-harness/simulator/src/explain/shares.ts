@@ -1,3 +1,4 @@
+/* Finds what makes up most of a total: the heaviest group of items, or the field that fills a message. */
 import { sizeOf } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
@@ -27,12 +28,13 @@ export function largestFirst<T>(
 export function kindsOfKeys(keys: readonly string[]): (key: string) => string {
   const kindOf = (key: string): string => cut(key.replace(/\d+/g, '#'), MAX_KEY);
   const folderOf = (kind: string): string => `${kind.slice(0, kind.lastIndexOf('/') + 1)}*`;
-  const crowded = new Set(
-    groupBy([...new Set(keys.map(kindOf))], folderOf)
-      .filter(({ length }) => length > MAX_KINDS)
-      .flat(),
-  );
-  return (key) => (crowded.has(kindOf(key)) ? folderOf(kindOf(key)) : kindOf(key));
+  const kinds = new Set(keys.map(kindOf));
+  const crowdedFolders = groupBy([...kinds], folderOf).filter((folder) => folder.length > MAX_KINDS);
+  const crowdedKinds = new Set(crowdedFolders.flat());
+  return (key) => {
+    const kind = kindOf(key);
+    return crowdedKinds.has(kind) ? folderOf(kind) : kind;
+  };
 }
 
 /** Adds up the weights of some items. */
@@ -43,12 +45,19 @@ export function sumOf<T>(items: readonly T[], weigh: (item: T) => number): numbe
 /** Descends into a value as long as one member accounts for more than half of its size, or of its growth. */
 export function largestPart(value: unknown, before?: unknown, path = ''): Sentence | '' {
   const members = membersOf(value);
-  const earlier = new Map(membersOf(before));
-  const growth = (now: unknown, then: unknown): number =>
-    sizeOf(now) - (then === undefined ? 0 : sizeOf(then));
-  const whole = value === OMITTED ? 0 : growth(value, before);
-  const [name, member] = members.find(([key, one]) => 2 * growth(one, earlier.get(key)) > whole) ?? [];
-  if (name !== undefined) return largestPart(member, earlier.get(name), path + showPath([name]));
-  if (path === '') return Array.isArray(value) ? say('list', { count: value.length }) : '';
-  return say(members.length > 0 ? 'items' : 'field', { path, count: members.length });
+  const membersBefore = new Map(membersOf(before));
+  const totalGrowth = value === OMITTED ? 0 : growthOf(value, before);
+  for (const [name, member] of members) {
+    const memberBefore = membersBefore.get(name);
+    if (growthOf(member, memberBefore) > totalGrowth / 2)
+      return largestPart(member, memberBefore, path + showPath([name]));
+  }
+  if (path !== '') return say(members.length > 0 ? 'items' : 'field', { path, count: members.length });
+  return Array.isArray(value) ? say('list', { count: value.length }) : '';
+}
+
+/** Returns by how many bytes a value has grown. A new value has grown by its whole size. */
+function growthOf(value: unknown, before: unknown): number {
+  const sizeBefore = before === undefined ? 0 : sizeOf(before);
+  return sizeOf(value) - sizeBefore;
 }

@@ -1,4 +1,5 @@
-import type { FailedRun, Finding } from '../suite/explainer.ts';
+/* Finds errors that the code hid from itself. A `catch` around an RPC also catches a `TypeError` on its reply. */
+import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
 import { groupBy } from '../trace/group-by.ts';
 import type { Caught } from '../trace/record.ts';
 import { LineIndex } from '../trace/source-lines.ts';
@@ -8,6 +9,12 @@ import { say } from './words.ts';
 /** How many places with a caught error a report names. */
 const MAX_PLACES = 2;
 
+/** The file and the line of the first frame in a stack trace. */
+const FIRST_FRAME = /([^\s():]{1,200}):(\d+)/;
+
+/** Code that creates one of the language's errors, as in `throw new RangeError(…)`. */
+const CREATES_ERROR = /\b(?:Type|Range|Reference)Error\(/;
+
 /**
  * Reports the programming errors that the code caught, once for each place. The record doesn't show whether the work
  * that an error cut short mattered, so none opens a report.
@@ -16,26 +23,32 @@ export function swallowedErrors(run: FailedRun<unknown>): Finding[] {
   const { violation, caught = [], endMs } = run;
   if (caught.length === 0) return [];
   const index = new LineIndex(run.lines);
-  const originOf = ({ stack, line }: Caught): number => {
-    const [, file, number] = /([^\s():]{1,200}):(\d+)/.exec(stack()) ?? [];
-    return file === undefined ? line : index.idOf({ file, line: Number(number) });
-  };
   // An error that was thrown again has a report of its own.
   const reported = factsOf(run, 'threw').map(({ error }) => error);
   if (violation.kind === 'crash') reported.push(String(violation.message));
-  const swallowed = caught.filter(
-    (one) =>
-      one.atMs <= endMs &&
-      !reported.some((text) => text.includes(one.error)) &&
-      // The code may throw such an error on purpose.
-      !/\b(?:Type|Range|Reference)Error\(/.test(index.textOf(originOf(one))),
-  );
-  const places = groupBy(swallowed, (one) => String(originOf(one)));
-  return places.slice(-MAX_PLACES).map(([at]): Finding => {
-    const line = { id: originOf(at), name: index.nameOf(originOf(at)) };
-    const place = line.id === at.line ? '' : say('place', { frame: line.name });
-    const sentence = say('caught', { node: at.node, error: at.error, place, catcher: index.nameOf(at.line) });
-    // Without a node, the row doesn't draw the timeline to this step.
-    return { evidence: [{ at: { atMs: at.atMs }, sentence, line }] };
+
+  const swallowed = caught.filter((exception) => {
+    if (exception.atMs > endMs) return false;
+    if (reported.some((text) => text.includes(exception.error))) return false;
+    const isOnPurpose = CREATES_ERROR.test(index.textOf(throwingLine(exception, index)));
+    return !isOnPurpose;
   });
+  const byLine = groupBy(swallowed, (exception) => throwingLine(exception, index));
+  return byLine.slice(-MAX_PLACES).map(([first]) => ({ evidence: [describeCaught(first, index)] }));
+}
+
+/** Returns the student's line that threw an error. If the stack has none, the line that caught it stands in. */
+function throwingLine({ stack, line }: Caught, index: LineIndex): number {
+  const [, file, lineNumber] = FIRST_FRAME.exec(stack()) ?? [];
+  return file === undefined ? line : index.idOf({ file, line: Number(lineNumber) });
+}
+
+function describeCaught(exception: Caught, index: LineIndex): Evidence {
+  const { node, atMs, error, line: catchingLine } = exception;
+  const id = throwingLine(exception, index);
+  const line = { id, name: index.nameOf(id) };
+  const place = id === catchingLine ? '' : say('place', { frame: line.name });
+  const sentence = say('caught', { node, error, place, catcher: index.nameOf(catchingLine) });
+  // Without a node, the row doesn't draw the timeline to this step.
+  return { at: { atMs }, sentence, line };
 }

@@ -1,9 +1,13 @@
-/* Goes back from an exception or a panic to the last changes of the state that the failing line reads. */
+/*
+ * Goes back from an exception or a panic to the last changes of the state that the failing line reads. If
+ * `this.log[i].term` throws, the report shows the line that last shortened the log, and the message being handled.
+ */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import type { Stamp, Threw } from '../../trace/record.ts';
+import type { CodeNote } from '../../trace/change-log.ts';
+import type { Stamp, Threw, Wait } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
 import { describeMessage, fateOf, methodOf } from '../calls.ts';
 import { factsOf, messageAt, restartOf } from '../facts.ts';
@@ -14,113 +18,160 @@ import { describeNote } from './notes.ts';
 import { noteAt, stepOf } from './step.ts';
 import { FOLLOW } from './words.ts';
 
-/** A handler may throw on purpose to reject a request, but not one of the language's own errors. */
-const MISTAKE = /^(Type|Range|Reference|Syntax)Error\b/;
+/** The errors that the language itself throws. */
+const LANGUAGE_ERROR = /^(Type|Range|Reference|Syntax)Error\b/;
 
-const TITLES = {
-  handler: { title: 'exception in a handler' },
-  call: { title: 'invalid call' },
-  uncaught: { title: 'uncaught exception' },
-};
+/** The file and the line of a frame in a stack trace. */
+const FRAME = /([^\s():]{1,200}):(\d+)/g;
+
+/** The innermost frame is often a helper that got a bad argument, so we look at its caller too. */
+const MAX_FRAMES = 2;
 
 /** How many changes of fields a report lists. */
 const MAX_CHANGES = 4;
 
+/** The names of a Go server's fields begin with this in a run's states. */
+const FIELDS = 'fields/';
+
+const TITLES = {
+  handler: 'exception in a handler',
+  call: 'invalid call',
+  uncaught: 'uncaught exception',
+};
+
 type Moment = Pick<Stamp, 'node' | 'atMs'>;
+
+/** The time from a node's last boot to its failure. Whatever it had in memory before that boot is gone. */
+interface Uptime {
+  readonly node: NodeId;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
 
 /** Reports the first unintended exception, or else the exception that ended the run, and what led to it. */
 export function firstException(run: FailedRun<unknown>): Finding[] {
-  const isMistake = ({ where, error }: Threw): boolean => where !== 'handler' || MISTAKE.test(error);
-  const first = factsOf(run, 'threw').find(isMistake);
-  if (first === undefined) {
-    const { violation, endMs: atMs } = run;
-    // A clerk's invalid result names no node, but it follows the last reply.
-    const { kind, node = factsOf(run, 'returned').at(-1)?.node ?? '' } = violation;
-    if (kind !== 'crash') return [];
-    const stack = 'stack' in violation && typeof violation.stack === 'string' ? violation.stack : '';
-    const rejection = stack === '' ? describeRejection(run, node) : undefined;
-    return rejection === undefined ? leadUpTo(run, { node, atMs }, stack) : [{ evidence: [rejection] }];
-  }
-  const { node, where, method, error, reason } = first;
-  const stack = first.stack();
-  // The innermost frame is often a helper that got a bad argument.
-  const frame = stack
-    .split('\n', 2)
-    .map((line) => line.trim())
-    .join(', ');
+  const exception = factsOf(run, 'threw').find(isUnintended);
+  if (exception === undefined) return explainCrash(run);
+  const stack = exception.stack();
+  const summary = describeException(exception, stack);
+  const wrong = { title: TITLES[exception.where], at: exception };
+  return [{ summary, wrong }, leadUpTo(run, exception, stack)];
+}
+
+/** A handler may throw on purpose to reject a request, but not one of the language's own errors. */
+function isUnintended({ where, error }: Threw): boolean {
+  return where !== 'handler' || LANGUAGE_ERROR.test(error);
+}
+
+function describeException({ node, where, method, error, reason }: Threw, stack: string): Sentence {
+  const frames = stack.split('\n', MAX_FRAMES).map((line) => line.trim());
+  const frame = frames.join(', ');
   const place = frame === '' ? '' : say('place', { frame });
-  const summary = reason
-    ? say('threw/explained', { reason, place })
-    : say(`threw/${where}`, { node, method, error, place });
-  return [{ summary, wrong: { ...TITLES[where], at: first } }, ...leadUpTo(run, first, stack)];
+  if (reason) return say('threw/explained', { reason, place });
+  return say(`threw/${where}`, { node, method, error, place });
 }
 
-function leadUpTo(run: FailedRun<unknown>, at: Moment, stack: string): Finding[] {
-  const index = new LineIndex(run.lines);
-  const frames = [...stack.matchAll(/([^\s():]{1,200}):(\d+)/g)].map(([, file = '', line]) =>
-    index.idOf({ file, line: Number(line) }),
-  );
-  const names = [...new Set(frames.slice(0, 2).flatMap((line) => fieldsReadAt(index, line)))];
-  const changes = names.flatMap((name) => lastChange(run, at, name, index) ?? []);
-  return [{ evidence: [...changes.slice(0, MAX_CHANGES), describeTrigger(run, at)] }];
-}
-
-/** Shows a field's last change. For a list or a number, that is the last time it got smaller. */
-function lastChange(
-  run: FailedRun<unknown>,
-  { node, atMs }: Moment,
-  field: string,
-  index: LineIndex,
-): Evidence | Sentence | undefined {
-  const bootMs = restartOf(run, node, 0, atMs)?.atMs ?? 0;
-  const isSinceBoot = (where: NodeId, ms: number): boolean => where === node && ms >= bootMs && ms <= atMs;
-  const own = (run.notes ?? []).filter(
-    (one) =>
-      isSinceBoot(one.node, one.atMs) && one.name?.includes(field) === true && fieldOf(one.name) === field,
-  );
-  const note = own.findLast(({ before, after }) => Number(after) < Number(before)) ?? own.at(-1);
-  if (note !== undefined) {
-    const { name = '', before, after } = note;
-    const lines = note.stack.slice(0, 1).map((id) => ({ id, name: index.nameOf(id) }));
-    const during = messageAt(run, node, note.atMs);
-    if (before === undefined || after === undefined) return noteAt(note, describeNote(note, index));
-    const { sentence } = stepOf(
-      run,
-      { ...note, event: 0, lines, during },
-      FOLLOW.say('changed to', { node, name, before, after }),
-    );
-    return { at: during ?? note, sentence };
+/** The violation already names the exception that ended the run, so this adds only evidence. */
+function explainCrash(run: FailedRun<unknown>): Finding[] {
+  const { violation, endMs } = run;
+  if (violation.kind !== 'crash') return [];
+  // A clerk's invalid result names no node, but it follows the last reply.
+  const lastReply = factsOf(run, 'returned').at(-1);
+  const { node = lastReply?.node ?? '' } = violation;
+  const stack = 'stack' in violation && typeof violation.stack === 'string' ? violation.stack : '';
+  if (stack === '') {
+    const rejection = describeRejection(run, node);
+    if (rejection !== undefined) return [{ evidence: [rejection] }];
   }
-  const [first, second] = (run.states ?? []).filter(
-    ([, atUs, where, state, value]) =>
-      isSinceBoot(where, atUs / 1000) &&
-      value !== null &&
-      state.startsWith('fields/') &&
-      fieldOf(state) === field,
-  );
-  if (first?.[4] !== 'nil' || second !== undefined) return undefined;
-  return FOLLOW.say('still nil', { node, name: first[3].slice('fields/'.length) });
+  return [leadUpTo(run, { node, atMs: endMs }, stack)];
+}
+
+/** Shows the last changes of the fields that the failing lines read, and what the node was working on. */
+function leadUpTo(run: FailedRun<unknown>, failure: Moment, stack: string): Finding {
+  const index = new LineIndex(run.lines);
+  const { node, atMs } = failure;
+  const bootMs = restartOf(run, node, 0, atMs)?.atMs ?? 0;
+  const uptime = { node, fromMs: bootMs, toMs: atMs };
+
+  const changes: (Evidence | Sentence)[] = [];
+  for (const field of fieldsReadBy(stack, index)) {
+    const change = lastChange(run, uptime, field);
+    const row = change ? describeChange(run, change, index) : describeStillNil(run, uptime, field);
+    if (row !== undefined) changes.push(row);
+  }
+  return { evidence: [...changes.slice(0, MAX_CHANGES), describeTrigger(run, failure)] };
+}
+
+function fieldsReadBy(stack: string, index: LineIndex): Set<string> {
+  const frames = [...stack.matchAll(FRAME)].slice(0, MAX_FRAMES);
+  const lines = frames.map(([, file = '', line]) => index.idOf({ file, line: Number(line) }));
+  return new Set(lines.flatMap((line) => fieldsReadAt(index, line)));
+}
+
+function isDuring({ node, fromMs, toMs }: Uptime, moment: Moment): boolean {
+  return moment.node === node && moment.atMs >= fromMs && moment.atMs <= toMs;
+}
+
+/** Finds a field's last change. For a list or a number, that is the last time it got smaller. */
+function lastChange({ notes = [] }: FailedRun<unknown>, uptime: Uptime, field: string): CodeNote | undefined {
+  // `includes` is cheap, and spares most notes the parsing of their names.
+  const isOfField = ({ name }: CodeNote): boolean =>
+    name?.includes(field) === true && fieldOf(name) === field;
+  const changes = notes.filter((note) => isDuring(uptime, note) && isOfField(note));
+  const lastDecrease = changes.findLast(({ before, after }) => Number(after) < Number(before));
+  return lastDecrease ?? changes.at(-1);
+}
+
+function describeChange(run: FailedRun<unknown>, change: CodeNote, index: LineIndex): Evidence {
+  const { node, atMs, stack, name = '', before, after } = change;
+  if (before === undefined || after === undefined) return noteAt(change, describeNote(change, index));
+  const lines = stack.slice(0, 1).map((id) => ({ id, name: index.nameOf(id) }));
+  const during = messageAt(run, node, atMs);
+  const what = FOLLOW.say('changed to', { node, name, before, after });
+  const { sentence } = stepOf(run, { ...change, event: 0, lines, during }, what);
+  return { at: during ?? change, sentence };
+}
+
+/** A Go map or channel that the code forgot to make has no change to show. Its only recorded state is `nil`. */
+function describeStillNil(run: FailedRun<unknown>, uptime: Uptime, field: string): Sentence | undefined {
+  const { states = [] } = run;
+  const [first, second] = states.filter(([, atUs, node, name, value]) => {
+    if (value === null || !isDuring(uptime, { node, atMs: atUs / 1000 })) return false;
+    return name.startsWith(FIELDS) && fieldOf(name) === field;
+  });
+  if (first === undefined || second !== undefined) return undefined;
+  const [, , node, name, value] = first;
+  if (value !== 'nil') return undefined;
+  return FOLLOW.say('still nil', { node, name: name.slice(FIELDS.length) });
 }
 
 /** The Host's errors have none of the student's frames, so this finds the call that has just failed. */
 function describeRejection({ endMs, waits = [] }: FailedRun<unknown>, node: NodeId): Evidence | undefined {
-  const wait = waits.findLast((one) => one.node === node && one.ended?.atMs === endMs);
-  const { call, error, lines: [line] = [] } = wait ?? {};
-  const hasFailed =
-    call === undefined ? error !== undefined : fateOf(call) !== 'answered' || call.reply?.error !== undefined;
-  if (wait === undefined || line === undefined || !hasFailed) return undefined;
-  const name = call === undefined ? (wait.name ?? '') : methodOf(call);
-  const sentence = say('just failed', { node, name, at: formatMs((call ?? wait).atMs), place: '' });
+  const lastWait = waits.findLast((wait) => wait.node === node && wait.ended?.atMs === endMs);
+  if (lastWait === undefined || !hasFailed(lastWait)) return undefined;
+  const [line] = lastWait.lines;
+  if (line === undefined) return undefined;
+  const { call } = lastWait;
+  const name = call === undefined ? (lastWait.name ?? '') : methodOf(call);
+  const begunMs = (call ?? lastWait).atMs;
+  const sentence = say('just failed', { node, name, at: formatMs(begunMs), place: '' });
   return { at: { node, atMs: endMs }, line, sentence };
 }
 
-/** A service's command says more than the Raft message that happened to commit it. */
+function hasFailed({ call, error }: Wait): boolean {
+  if (call === undefined) return error !== undefined;
+  return fateOf(call) !== 'answered' || call.reply?.error !== undefined;
+}
+
+/** Says what a node was working on when it failed. */
 function describeTrigger(run: FailedRun<unknown>, { node, atMs }: Moment): Evidence | undefined {
-  const entry = factsOf(run, 'applied').findLast((one) => one.node === node && one.atMs === atMs);
+  // A service's command says more than the Raft message that happened to commit it.
+  const entry = factsOf(run, 'applied').findLast((fact) => fact.node === node && fact.atMs === atMs);
   if (entry !== undefined && isNested(entry.command)) {
     const { index, command } = entry;
     return noteAt(entry, say('just applied', { node, index, command: quoteBriefly(command) }));
   }
   const message = messageAt(run, node, atMs);
-  return message && { at: message, sentence: describeMessage(message) };
+  if (message === undefined) return undefined;
+  return { at: message, sentence: describeMessage(message) };
 }

@@ -1,4 +1,8 @@
-/* Goes back from something that never finished to the last message that handed it to someone. */
+/*
+ * Goes back from something that never finished to the last message that handed it to someone. For example, a job never
+ * ends because the reply that assigned its last task was lost.
+ */
+import type { NodeId } from '@lockstep/api';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
@@ -11,6 +15,12 @@ import { say } from './words.ts';
 /** How many calls, or kinds of calls, a report lists. */
 const MAX_LISTED = 3;
 
+/** Two replies count as equal if they agree in this many characters. */
+const COMPARED_CHARACTERS = 400;
+
+/** A kind of reply is routine if it still occurs after this fraction of the run. */
+const ROUTINE_AFTER = 0.75;
+
 /** Shows the last request or reply whose content passes a test, and what became of it and of its receiver. */
 export function lastHandover(run: Facts, isAbout: (value: unknown) => boolean): Finding[] {
   const message = run.facts.findLast(
@@ -19,41 +29,56 @@ export function lastHandover(run: Facts, isAbout: (value: unknown) => boolean): 
   );
   if (message === undefined) return [];
   const call = message.kind === 'sent' ? message : message.call;
-  const arrival = message.kind === 'sent' ? call.received : call.returned;
-  const crash = factsOf(run, 'crash').find(
-    ({ node, atMs }) => node === arrival?.node && atMs >= arrival.atMs,
-  );
-  const crashed = crash && { at: crash, sentence: say('crashed', { node: crash.node }) };
-  return [{ evidence: [{ at: message, sentence: describeKind(run, [call]) }, crashed] }];
+  const handover = { at: message, sentence: describeKind(run, [call]) };
+  return [{ evidence: [handover, crashOfReceiver(run, message)] }];
+}
+
+/** A node that crashes after it got the work takes that work with it. */
+function crashOfReceiver(run: Facts, message: Sent | Replied): Evidence | undefined {
+  const arrival = message.kind === 'sent' ? message.received : message.call.returned;
+  if (arrival === undefined) return undefined;
+  const crash = factsOf(run, 'crash').find(({ node, atMs }) => node === arrival.node && atMs >= arrival.atMs);
+  if (crash === undefined) return undefined;
+  return { at: crash, sentence: say('crashed', { node: crash.node }) };
 }
 
 /** Shows the last lost replies whose content was never delivered later. It skips kinds that keep recurring. */
 export function lostReplies(run: FailedRun<unknown>): Finding[] {
   const replies = factsOf(run, 'replied');
-  const kindOf = ({ call, value }: Replied): string => `${methodOf(call)} ${shapeOf(value)}`;
-  const routine = new Set(replies.filter(({ atMs }) => atMs > 0.75 * run.endMs).map(kindOf));
-  const delivered = new Set<string>();
-  const lost = replies.toReversed().filter((reply) => {
-    if (routine.has(kindOf(reply))) return false;
-    const content = quote(reply.value, 400);
-    const isNew = !delivered.has(content);
-    delivered.add(content);
+  const recentReplies = replies.filter(({ atMs }) => atMs > ROUTINE_AFTER * run.endMs);
+  const routineKinds = new Set(recentReplies.map(kindOfReply));
+
+  const sentLater = new Set<string>();
+  const lost: Replied[] = [];
+  for (const reply of replies.toReversed()) {
+    if (routineKinds.has(kindOfReply(reply))) continue;
+    const content = quote(reply.value, COMPARED_CHARACTERS);
+    if (sentLater.has(content)) continue;
+    sentLater.add(content);
     // A reply without any number can't name a task.
-    return isNew && fateOf(reply.call) !== 'answered' && /\d/.test(content);
-  });
-  const evidence = lost.slice(0, MAX_LISTED).map((at) => ({ at, sentence: describeKind(run, [at.call]) }));
-  return evidence.length === 0 ? [] : [{ evidence }];
+    const mayNameTask = /\d/.test(content);
+    if (mayNameTask && fateOf(reply.call) !== 'answered') lost.push(reply);
+  }
+
+  if (lost.length === 0) return [];
+  const describe = (reply: Replied): Evidence => ({ at: reply, sentence: describeKind(run, [reply.call]) });
+  return [{ evidence: lost.slice(0, MAX_LISTED).map(describe) }];
+}
+
+function kindOfReply({ call, value }: Replied): string {
+  return `${methodOf(call)} ${shapeOf(value)}`;
 }
 
 /** Lists the most frequent kinds among some calls, without rare kinds and calls that may be in flight. */
 export function outcomesOf(run: FailedRun<unknown>, calls: readonly Sent[]): Evidence[] {
-  const settled = calls.filter(
-    ({ atMs, returned }) => returned !== undefined || atMs < run.endMs - IN_FLIGHT_MS,
-  );
-  return kindsOfCalls(settled)
-    .filter(({ length }) => 10 * length >= settled.length)
+  const isSettled = ({ atMs, returned }: Sent): boolean =>
+    returned !== undefined || atMs < run.endMs - IN_FLIGHT_MS;
+  const settled = calls.filter(isSettled);
+  // A kind that makes up less than a tenth of the calls is probably the network's doing.
+  const frequentKinds = kindsOfCalls(settled).filter((kind) => 10 * kind.length >= settled.length);
+  return frequentKinds
     .slice(0, MAX_LISTED)
-    .map((same) => ({ at: same.at(-1), sentence: describeKind(run, same) }));
+    .map((kind) => ({ at: kind.at(-1), sentence: describeKind(run, kind) }));
 }
 
 /** Shows the replies that the waiting nodes kept getting during a wait that timed out, or their last call. */
@@ -61,20 +86,26 @@ export function stalledCalls(run: FailedRun<unknown>): Finding[] {
   const stall = leadOf<Stall>(run, 'stall');
   if (stall === undefined) return [];
   const { sinceMs, waiting = [] } = stall;
-  const own = factsOf(run, 'sent').filter(({ node }) => waiting.length === 0 || waiting.includes(node));
+  const calls = factsOf(run, 'sent').filter(({ node }) => waiting.length === 0 || waiting.includes(node));
+  const lastCall = calls.at(-1);
+  if (lastCall === undefined) return [];
+
   const halfwayMs = (sinceMs + run.endMs) / 2;
-  const last = own.at(-1);
-  if (last === undefined) return [];
-  if (last.atMs < halfwayMs) {
-    const values = { nodes: listNodes(waiting), at: formatMs(last.atMs) };
-    const silence = say(waiting.length === 0 ? 'all silent' : 'silent', values);
-    // The list of waits has the calls that are still open.
-    const isOver = last.returned !== undefined || last.deadlineMs <= run.endMs;
-    return [{ evidence: [isOver && { at: last, sentence: describeKind(run, [last]) }, silence] }];
-  }
+  if (lastCall.atMs < halfwayMs) return [describeSilence(run, waiting, lastCall)];
+
   // A kind of call that stopped early doesn't show why the wait went on.
-  const kinds = kindsOfCalls(own.filter(({ atMs, returned }) => atMs >= halfwayMs && returned !== undefined));
-  return kinds
+  const lateCalls = calls.filter(({ atMs, returned }) => atMs >= halfwayMs && returned !== undefined);
+  return kindsOfCalls(lateCalls)
     .slice(0, MAX_LISTED)
-    .map((same) => ({ evidence: [{ at: same.at(-1), sentence: describeCalls(same) }] }));
+    .map((kind) => ({ evidence: [{ at: kind.at(-1), sentence: describeCalls(kind) }] }));
+}
+
+/** Says that the waiting nodes stopped sending, and how their last call ended. */
+function describeSilence(run: FailedRun<unknown>, waiting: readonly NodeId[], lastCall: Sent): Finding {
+  const values = { nodes: listNodes(waiting), at: formatMs(lastCall.atMs) };
+  const silence = say(waiting.length === 0 ? 'all silent' : 'silent', values);
+  // A call that is still open is already in the list of waits.
+  const hasEnded = lastCall.returned !== undefined || lastCall.deadlineMs <= run.endMs;
+  const outcome = hasEnded && { at: lastCall, sentence: describeKind(run, [lastCall]) };
+  return { evidence: [outcome, silence] };
 }

@@ -1,15 +1,22 @@
-/* Goes back from a wrong value, file or disk key to whatever wrote it. */
+/*
+ * Goes back from a wrong value, file or disk key to whatever wrote it. For example, if an acknowledged value is gone,
+ * the report shows the request that brought it to n2, the write that stored it, and the write that dropped it.
+ */
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Fact, Origin, Used } from '../../trace/record.ts';
+import type { Fact, Origin } from '../../trace/record.ts';
 import { methodOf } from '../calls.ts';
-import { describeHolders, describeKeyChange, movesOf } from '../copies.ts';
-import { factsOf, leadOf, type Facts } from '../facts.ts';
-import { contains, fieldsOf, quoteBriefly } from '../values.ts';
-import { asSentence, describeBatch, describeUse, noteAt, requestBehind, stepOf } from './step.ts';
+import { describeHolders, movesOf } from '../copies.ts';
+import { leadOf, type Facts } from '../facts.ts';
+import { quoteBriefly } from '../values.ts';
+import { arrivals, diskSteps, fileSteps, RANK, type Step } from './history-steps.ts';
+import { asSentence, noteAt, requestBehind, stepOf } from './step.ts';
 import { say } from './words.ts';
+
+/** Two writers are enough to show that their attempts overlapped. */
+const MAX_ASSIGNMENTS = 2;
 
 /** Selects the steps of a history. */
 export interface HistoryOptions {
@@ -21,26 +28,8 @@ export interface HistoryOptions {
   readonly most?: number;
 }
 
-/** A lab whose files aren't a device reports each operation on one as an observation with these fields. */
-interface FileUse {
-  readonly path: string;
-  /** The file's new name. */
-  readonly to?: string | undefined;
-  readonly isRead?: boolean;
-  /** What the node did, without a subject: `creates mr-0-1`. */
-  readonly text: Sentence;
-}
-
-/** If a history is too long, the steps with the lowest rank stay. */
-const RANK = { damage: 0, change: 1, read: 2, message: 3 };
-
-interface Step {
-  readonly fact: Fact<unknown> & Origin;
-  readonly what: Sentence;
-  readonly rank: number;
-  /** Steps of one node, line and request share a row if this is equal. */
-  readonly kind: string;
-}
+/** The steps that share a row, in order. */
+type Row = readonly [Step, ...Step[]];
 
 /**
  * Lists what wrote, moved, dropped and read something, with the line and the request behind each step.
@@ -49,90 +38,58 @@ interface Step {
  */
 export function historyOf(run: Facts, text: string, options: HistoryOptions = {}): Finding[] {
   const { name = text, untilMs = Infinity, only = () => true, most = 6 } = options;
-  const ofFile = fileSteps(run, text);
-  const isFile = ofFile.length > 0;
-  const steps = (isFile ? ofFile.reverse() : [...diskSteps(run, text, name), ...arrivals(run, text, name)])
-    .filter(({ fact }) => fact.atMs <= untilMs && only(fact))
-    .sort((a, b) => a.fact.atMs - b.fact.atMs || a.fact.event - b.fact.event);
-  const keyOf = ({ fact, kind }: Step): string =>
-    [kind, fact.node, fact.lines?.[0]?.id, requestBehind(run, fact)?.event].join();
-  // The first step says where the thing came from, and the latest ones what happened to it.
-  const [first, ...later] = groupBy(steps, keyOf);
-  if (first === undefined) return [];
-  const chosen = [first, ...later.reverse().sort(([a], [b]) => a.rank - b.rank)].slice(0, most);
-  const factsIn = (same: readonly Step[]): Step['fact'][] => same.map(({ fact }) => fact);
-  const rows = chosen.map((same) => stepOf(run, same[0].fact, same[0].what, factsIn(same)));
-  const writes = chosen.filter(([{ rank }]) => isFile && rank <= RANK.change).flatMap(factsIn);
-  return [{ evidence: [...assignmentsOf(run, writes), ...rows] }];
+  const stepsOfFile = fileSteps(run, text);
+  const isFile = stepsOfFile.length > 0;
+  const allSteps = isFile ? stepsOfFile : [...diskSteps(run, text, name), ...arrivals(run, text, name)];
+  const steps = allSteps.filter(({ fact }) => fact.atMs <= untilMs && only(fact)).sort(byTime);
+  if (steps.length === 0) return [];
+
+  const rows = mostTelling(groupIntoRows(run, steps)).slice(0, most);
+  const assignments = isFile ? assignmentsOf(run, writesIn(rows)) : [];
+  return [{ evidence: [...assignments, ...rows.map((row) => describeRow(run, row))] }];
+}
+
+function byTime({ fact: a }: Step, { fact: b }: Step): number {
+  return a.atMs - b.atMs || a.event - b.event;
+}
+
+/** A loop that appends to a file a hundred times gets one row. */
+function groupIntoRows(run: Facts, steps: readonly Step[]): Row[] {
+  return groupBy(steps, ({ fact, kind }) => {
+    const line = fact.lines?.[0];
+    const request = requestBehind(run, fact);
+    return [kind, fact.node, line?.id, request?.event].join();
+  });
+}
+
+/** The first row says where the thing came from. The others follow by rank, and within a rank the latest is first. */
+function mostTelling(rows: readonly Row[]): Row[] {
+  const latestFirst = rows.slice(1).reverse();
+  latestFirst.sort(([a], [b]) => a.rank - b.rank);
+  return [...rows.slice(0, 1), ...latestFirst];
+}
+
+function describeRow(run: Facts, row: Row): Evidence {
+  const [{ fact, what }] = row;
+  return stepOf(run, fact, what, factsIn(row));
+}
+
+function writesIn(rows: readonly Row[]): Origin[] {
+  return rows.filter(([{ rank }]) => rank <= RANK.change).flatMap(factsIn);
+}
+
+function factsIn(row: Row): Step['fact'][] {
+  return row.map(({ fact }) => fact);
 }
 
 /** Quotes the replies that set the writers to work, since those name the task and the attempt. */
 function assignmentsOf(run: Facts, writes: readonly Origin[]): Evidence[] {
-  const replies = [...new Set(writes.map((write) => requestBehind(run, write)))].filter(
-    (message) => message?.kind === 'returned',
-  );
-  return replies.slice(0, 2).map((at) => {
-    const values = { node: at.node, from: at.call.to, method: methodOf(at.call) };
-    return noteAt(at, asSentence(say('got reply', { ...values, value: quoteBriefly(at.reply.value) })));
-  });
-}
-
-function pathsIn({ args }: Used): string[] {
-  return fieldsOf(args).flatMap(([, value]) => (typeof value === 'string' ? value : []));
-}
-
-/** A call that changes two paths is a rename, so the file's history goes on under the other name. */
-function fileSteps({ facts }: Facts, path: string): Step[] {
-  const names = new Set([path]);
-  return facts.toReversed().flatMap((fact): Step[] => {
-    const noted: Partial<FileUse> = (fact.kind === 'seen' && fact.seen) || {};
-    const seen = noted.text === undefined ? {} : noted;
-    const paths = fact.kind === 'used' ? pathsIn(fact) : [seen.path ?? [], seen.to ?? []].flat();
-    if (!paths.some((one) => names.has(one))) return [];
-    const isRefused = fact.kind === 'used' && fact.error !== undefined;
-    const isWrite = fact.kind === 'used' ? fact.result === undefined && !isRefused : seen.isRead !== true;
-    if (isWrite) for (const other of paths) names.add(other);
-    const what =
-      fact.kind === 'used' ? describeUse(fact) : say('noted', { node: fact.node, what: seen.text ?? '' });
-    const kind = fact.kind === 'used' ? [fact.name, paths, fact.error].join() : String(what);
-    return [{ fact, what, rank: isWrite ? RANK.change : isRefused ? RANK.damage : RANK.read, kind }];
-  });
-}
-
-function diskSteps(run: Facts, text: string, name: string | Sentence): Step[] {
-  const whole = factsOf(run, 'wrote').filter(({ entries, lostMs }) =>
-    lostMs === undefined ? entries.some(([key]) => key === text) : contains(entries, text),
-  );
-  const moves = movesOf(run, text).filter(({ write }) => !whole.includes(write));
-  const firstDrop = moves.find(({ isDrop }) => isDrop);
-  return [
-    ...whole.map((fact) => {
-      const rank = fact.lostMs === undefined ? RANK.change : RANK.damage;
-      return { fact, what: describeBatch(fact), rank, kind: String(fact.event) };
-    }),
-    ...moves.map((move) => {
-      const rank = move === firstDrop ? RANK.damage : move.isDrop ? RANK.change : RANK.read;
-      return { fact: move.write, what: describeKeyChange(move, name), rank, kind: String(move.event) };
-    }),
-  ];
-}
-
-/** Returns the log entries that have a value, and the message that first brought it to each node. */
-function arrivals({ facts }: Facts, text: string, value: string | Sentence): Step[] {
-  const known = new Set<unknown>();
-  return facts.flatMap((fact): Step[] => {
-    if (fact.kind === 'applied' && !known.has(fact.index) && contains(fact.command, text)) {
-      known.add(fact.index);
-      const what = say('applied', { node: fact.node, value, index: fact.index });
-      return [{ fact, what, rank: RANK.change, kind: String(fact.index) }];
-    }
-    if (known.has(fact.node) || (fact.kind !== 'received' && fact.kind !== 'returned')) return [];
-    const message = fact.kind === 'received' ? fact.call : fact.reply;
-    if ((fact.kind === 'returned' && !fact.isInTime) || !contains(message.value, text)) return [];
-    known.add(fact.node);
-    const values = { node: fact.node, value, from: message.node, method: methodOf(fact.call) };
-    const what = say(fact.kind === 'received' ? 'got request' : 'got reply', values);
-    return [{ fact, what, rank: RANK.message, kind: fact.kind }];
+  const messages = new Set(writes.map((write) => requestBehind(run, write)));
+  const assignments = [...messages].filter((message) => message?.kind === 'returned');
+  return assignments.slice(0, MAX_ASSIGNMENTS).map((assignment) => {
+    const { node, call, reply } = assignment;
+    const values = { node, from: call.to, method: methodOf(call), value: quoteBriefly(reply.value) };
+    return noteAt(assignment, asSentence(say('got reply', values)));
   });
 }
 
@@ -141,7 +98,9 @@ export function lostValue(run: FailedRun<unknown>): Finding[] {
   const lead = leadOf<LostValue>(run, 'lost');
   if (lead === undefined) return [];
   const { text, name = text } = lead;
-  const moves = movesOf(run, text);
   const history = historyOf(run, text, { name, most: 4 });
-  return moves.length === 0 ? history : [...history, { evidence: [describeHolders(moves, name)] }];
+  const moves = movesOf(run, text);
+  // Without any move, the code may use an encoding that hides the value from us. So we can't say who has it.
+  if (moves.length === 0) return history;
+  return [...history, { evidence: [describeHolders(moves, name)] }];
 }

@@ -1,3 +1,4 @@
+/* Puts a note into words, as in `n2: currentTerm 1 → 2 (raft.ts:88 ← raft.ts:140)`. */
 import type { Sentence } from '@lockstep/sentences';
 import type { RunResult } from '../../suite/run.ts';
 import { cut, cutPhrase } from '../../trace/bounded.ts';
@@ -8,6 +9,13 @@ import { say } from './words.ts';
 
 /** With a value or a condition of this length, a row fits on one line. */
 const MAX_QUOTED = 56;
+
+/** The token that makes a test's value unique. A report prints a short name for it, such as `#7`. */
+const WHOLE_TOKEN = /<[0-9a-f]{16}>/g;
+const END_OF_TOKEN = /[0-9a-f]{8}>/;
+
+/** Matches what precedes the `if` on a line, and the brace and the comment that follow its condition. */
+const AROUND_CONDITION = /^.*?(?=\bif\b)|(?: \{)?(?: \/\/ .*)?$/g;
 
 /** A note for a report. See `ReportRow.order`. */
 export type PickedNote = CodeNote & { readonly order?: number };
@@ -25,36 +33,58 @@ export function citing(result: RunResult, notes: readonly PickedNote[], index: L
 /** Says what a line did. */
 export function describeNote(note: PickedNote, index: LineIndex): Sentence {
   const { node, kind, stack, order = 0 } = note;
-  const place = placeOf(stack.map((id) => ({ id, name: index.nameOf(id) })));
+  const lines = stack.map((id) => ({ id, name: index.nameOf(id) }));
   const what = kind === 'changed' ? describeChange(note) : conditionAt(index, stack[0] ?? 0);
-  const values = { node, what, place, order };
+  const values = { node, what, place: placeOf(lines), order };
   return say(`code/${kind}`, values);
 }
 
 function describeChange({ name = '', before, after }: CodeNote): string | Sentence {
-  if (after === undefined && before !== undefined && !name.endsWith(']')) return `${name} = undefined`;
-  if (after === undefined) return say(before === undefined ? 'code/written' : 'code/removed', { name });
-  if (name.endsWith('<-')) return `${name} ${shortened(after)}`;
-  if (before !== undefined && (before + after).replaceAll(/<[0-9a-f]{16}>/g, '#99').length <= MAX_QUOTED)
+  if (after === undefined) {
+    if (before === undefined) return say('code/written', { name });
+    const isElement = name.endsWith(']');
+    return isElement ? say('code/removed', { name }) : `${name} = undefined`;
+  }
+  const isChannelSend = name.endsWith('<-');
+  if (isChannelSend) return `${name} ${shortened(after)}`;
+  if (before !== undefined && printedLength(before + after) <= MAX_QUOTED)
     return `${name} ${before} → ${after}`;
-  // Long values often begin alike, so the row starts at a test's new token, or at the first part that differs.
-  const parts = after.split(', ');
-  const token = parts.findIndex((part) => /[0-9a-f]{8}>/.test(part) && !before?.includes(part));
-  const first =
-    token >= 0 ? token : parts.findIndex((_, i) => !before?.startsWith(parts.slice(0, i + 1).join(', ')));
-  const isHidden = first > 0 && shortened(after) !== after;
-  return `${name} = ${shortened(isHidden ? `… ${parts.slice(first).join(', ')}` : after)}`;
+  return `${name} = ${newPartOf(after, before)}`;
 }
 
-/** A formatter may put a long condition below its `if (`. */
+function printedLength(text: string): number {
+  return text.replaceAll(WHOLE_TOKEN, '#99').length;
+}
+
+/** Long values often begin alike. If we always cut off the end, a row would show only what hasn't changed. */
+function newPartOf(after: string, before: string | undefined): string {
+  if (shortened(after) === after) return after;
+  const parts = after.split(', ');
+  const start = firstNewPart(parts, before);
+  if (start <= 0) return shortened(after);
+  return shortened(`… ${parts.slice(start).join(', ')}`);
+}
+
+/** Returns the position of a test's new token, or else of the first part that differs, or else -1. */
+function firstNewPart(parts: readonly string[], before: string | undefined): number {
+  const newToken = parts.findIndex((part) => END_OF_TOKEN.test(part) && !before?.includes(part));
+  if (newToken >= 0) return newToken;
+  return parts.findIndex((_, i) => {
+    const prefix = parts.slice(0, i + 1).join(', ');
+    return !before?.startsWith(prefix);
+  });
+}
+
 function conditionAt(index: LineIndex, line: number): string {
-  const first = index.textOf(line).trim();
-  const text = first.endsWith('(') ? first + index.textOf(line + 1).trim() : first;
-  return shortened(text.replaceAll(/^.*?(?=\bif\b)|(?: \{)?(?: \/\/ .*)?$/g, ''));
+  let code = index.textOf(line).trim();
+  // A formatter may put a long condition below its `if (`.
+  if (code.endsWith('(')) code += index.textOf(line + 1).trim();
+  return shortened(code.replaceAll(AROUND_CONDITION, ''));
 }
 
 /** Cuts between words, so that a token stays whole and gets its short name. */
 function shortened(text: string): string {
-  const end = text.lastIndexOf(' ', MAX_QUOTED);
-  return text.length > MAX_QUOTED && end > MAX_QUOTED / 2 ? `${text.slice(0, end)} …` : cut(text, MAX_QUOTED);
+  const lastSpace = text.lastIndexOf(' ', MAX_QUOTED);
+  if (text.length > MAX_QUOTED && lastSpace > MAX_QUOTED / 2) return `${text.slice(0, lastSpace)} …`;
+  return cut(text, MAX_QUOTED);
 }

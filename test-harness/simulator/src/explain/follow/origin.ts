@@ -1,4 +1,7 @@
-/* Finds where a value that a sentence names began: the change, or the save, that first wrote it. */
+/*
+ * Finds where a value that a sentence names began: the change, or the save, that wrote it. If "n2 voted for n3 after
+ * voting for n1", the origin is the change `votedFor null → "n1"` on n2.
+ */
 import type { Phrase } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
@@ -15,6 +18,9 @@ const TOKEN = /\b[0-9a-f]{8}/g;
 const TERM = /term|epoch|ballot|promise/i;
 const VOTE = /vote/i;
 const SNAPSHOT = /snap|included/i;
+
+/** The name of an element of an array, such as `log[3]`. */
+const ARRAY_ELEMENT = /\[\d+\]$/;
 
 /** A save tends to go through two helpers. */
 const SAVE_LINES = 3;
@@ -46,7 +52,9 @@ export function originOfState(past: Past, sentence: Phrase): CodeNote | undefine
 
 /** Returns the origin of the log entry, or of the stored value, that a sentence calls wrong. */
 export function originOfData(past: Past, sentence: Phrase): CodeNote | undefined {
-  return originOfEntry(past, sentence) ?? originOfToken(past, sentence) ?? originOfKey(past, sentence);
+  const entry = originOfEntry(past, sentence);
+  if (entry !== undefined) return entry;
+  return originOfToken(past, sentence) ?? originOfKey(past, sentence);
 }
 
 /** Returns the tokens in a text. */
@@ -61,21 +69,23 @@ function isAbout(sentence: Phrase, word: string): boolean {
 
 /** Finds the first save that left a disk without the snapshot that it had. */
 function erasureOfSnapshot({ saves }: Past): CodeNote | undefined {
-  const keysByNode = new Map<string, Set<string>>();
+  const snapshotKeysByNode = new Map<string, Set<string>>();
   for (const save of saves) {
-    const keys = keysByNode.get(save.node) ?? new Set<string>();
-    keysByNode.set(save.node, keys);
-    const [old] = keys;
+    const snapshotKeys = snapshotKeysByNode.get(save.node) ?? new Set<string>();
+    snapshotKeysByNode.set(save.node, snapshotKeys);
+    const [keyBefore] = snapshotKeys;
     for (const [key, value] of save.entries) {
-      if (value === undefined) keys.delete(key);
+      if (value === undefined) snapshotKeys.delete(key);
       // A number is the snapshot's index or term, which may outlast its data.
-      else if (SNAPSHOT.test(key) && typeof value !== 'number') keys.add(key);
+      else if (SNAPSHOT.test(key) && typeof value !== 'number') snapshotKeys.add(key);
     }
-    if (old !== undefined && keys.size === 0) return { ...noteOf(save, old), before: '…' };
+    const isErased = keyBefore !== undefined && snapshotKeys.size === 0;
+    if (isErased) return { ...noteOf(save, keyBefore), before: '…' };
   }
   return undefined;
 }
 
+/** Finds the change that first set a snapshot's index to the index in the sentence. */
 function originOfSnapshot({ changes }: Past, phrase: Phrase): CodeNote | undefined {
   const index = namedIn({ phrase }, 'index');
   return changes.find((change) => sets(change, SNAPSHOT, [index]));
@@ -99,40 +109,53 @@ function originOfTerm(past: Past, phrase: Phrase): CodeNote | undefined {
 /** Finds the first write of a command into a log, on any node. It prefers a write at the index in the sentence. */
 function originOfEntry({ changes }: Past, { values: { command, index } }: Phrase): CodeNote | undefined {
   if (typeof command !== 'string') return undefined;
-  const entries = changes.filter(({ name = '', after = '' }) => /\[\d+\]$/.test(name) && TERM.test(after));
-  // A sentence quotes the command `"x#TOKEN"` as `"x"`. An entry that the code made up has no token.
+  const entries = changes.filter(isWriteOfEntry);
+  // A sentence quotes the command `"x#TOKEN"` as `"x"`.
   const label = command.replace(/["#][^"#]*$/, '#');
   const proposed = entries.filter(({ after = '' }) => after.includes(label));
+  if (proposed.length > 0) return writeAtIndex(proposed, Number(index)) ?? proposed[0];
+  // No test proposed this command, so the code made it up. Such an entry has no token.
   const madeUp = entries.filter(({ after }) => tokensIn(after).length === 0);
-  const writes = proposed.length > 0 ? proposed : madeUp;
+  return writeAtIndex(madeUp, Number(index));
+}
+
+/** A log entry is an element of an array that has a term. */
+function isWriteOfEntry({ name = '', after = '' }: CodeNote): boolean {
+  return ARRAY_ELEMENT.test(name) && TERM.test(after);
+}
+
+function writeAtIndex(writes: readonly CodeNote[], index: number): CodeNote | undefined {
   const writeAt = (position: number): CodeNote | undefined =>
     writes.find(({ name = '' }) => name.endsWith(`[${position}]`));
-  // An array may start at index 0, at index 1, or after a snapshot.
-  return writeAt(Number(index)) ?? writeAt(Number(index) - 1) ?? proposed[0];
+  // An array may start with a dummy entry at index 0, or with index 1.
+  return writeAt(index) ?? writeAt(index - 1);
 }
 
 /** Finds the first write of a test's value on a server. If the sentence names several, it takes the newest. */
 function originOfToken(past: Past, sentence: Phrase): CodeNote | undefined {
   const tokens = leavesOf(sentence.values).flatMap(({ value }) => tokensIn(String(value)));
-  const origins = [...new Set(tokens)].flatMap((token) => {
-    const writes = past.changes.filter(
-      ({ node, after }) => past.servers.includes(node) && after?.includes(token),
-    );
-    // A value that has a token twice began with the second copy.
-    const repeat = writes.find(({ after = '' }) => after.indexOf(token) < after.lastIndexOf(token));
-    if (repeat !== undefined) return repeat;
-    // Queues and sessions hold a value too, but they only pass it on.
-    const writeOfKey = writes.find((write) => isOfKey(write, sentence));
-    const firstWrite = writeOfKey ?? writes[0];
-    return firstWrite ?? firstSave(past, token) ?? [];
-  });
+  const origins = [...new Set(tokens)].flatMap((token) => firstWrite(past, sentence, token) ?? []);
   return origins.sort((a, b) => a.atMs - b.atMs).at(-1);
+}
+
+function firstWrite(past: Past, sentence: Phrase, token: string): CodeNote | undefined {
+  const writes = past.changes.filter(
+    ({ node, after }) => past.servers.includes(node) && after?.includes(token),
+  );
+  if (writes.length === 0) return firstSave(past, token);
+  // A value that has a token twice began with the second copy.
+  const duplication = writes.find(({ after = '' }) => after.indexOf(token) < after.lastIndexOf(token));
+  if (duplication !== undefined) return duplication;
+  // Queues and sessions hold a value too, but they only pass it on.
+  return writes.find((write) => isOfKey(write, sentence)) ?? writes[0];
 }
 
 function firstSave({ saves }: Past, token: string): CodeNote | undefined {
   for (const save of saves) {
-    const [key, value] = save.entries.find((entry) => contains(entry, token)) ?? [];
-    if (key !== undefined) return { ...noteOf(save, key), after: quoteBriefly(value) };
+    const entry = save.entries.find((keyAndValue) => contains(keyAndValue, token));
+    if (entry === undefined) continue;
+    const [key, value] = entry;
+    return { ...noteOf(save, key), after: quoteBriefly(value) };
   }
   return undefined;
 }
@@ -149,16 +172,21 @@ function changesOnNode({ changes }: Past, phrase: Phrase): CodeNote[] {
 
 /** True for `currentTerm 1 → 2`, if the field's name matches and 2 is among the values. */
 function sets({ name = '', after }: CodeNote, field: RegExp, values: readonly unknown[]): boolean {
-  const texts = values.filter((value) => typeof value === 'string' || typeof value === 'number').map(String);
-  return field.test(fieldOf(name)) && after !== undefined && texts.includes(after);
+  if (after === undefined || !field.test(fieldOf(name))) return false;
+  const printable = values.filter((value) => typeof value === 'string' || typeof value === 'number');
+  return printable.map(String).includes(after);
 }
 
-/** Code may put a prefix before its keys, and a sentence may quote them. */
+/** True if a change is of the key that the sentence names, as `data["cart"]` is of `cart`. */
 function isOfKey({ name = '' }: CodeNote, phrase: Phrase): boolean {
   const key = namedIn({ phrase }, 'key');
-  return typeof key === 'string' && name.split(/["/:][^\w"]*/).includes(key.replaceAll('"', ''), 1);
+  if (typeof key !== 'string') return false;
+  // Code may put a prefix before its keys, as in `data["kv/cart"]`, and a sentence may quote them.
+  const partsOfKey = name.split(/["/:][^\w"]*/).slice(1);
+  return partsOfKey.includes(key.replaceAll('"', ''));
 }
 
+/** Presents a save as a change of the field `disk`. */
 function noteOf({ node, atMs, lines = [] }: Wrote, key: string): CodeNote {
   const stack = lines.slice(0, SAVE_LINES).map(({ id }) => id);
   return { kind: 'changed', node, atMs, stack, name: `disk[${JSON.stringify(key)}]` };

@@ -1,6 +1,10 @@
+/*
+ * Shows the crash and the restart behind a safety violation. For example, a server acknowledges a value before its
+ * write is durable. A crash discards that write, and after the restart the server reads its disk without the value.
+ */
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
-import type { Stamp, Wrote } from '../../trace/record.ts';
+import type { Read, Stamp, Wrote } from '../../trace/record.ts';
 import { deliveriesOf, describeWrite } from '../copies.ts';
 import { factsOf, leadOf, namedIn, restartAfter, restartOf } from '../facts.ts';
 import { hasString } from '../store/data.ts';
@@ -15,85 +19,130 @@ const MAX_READS = 3;
  * after it got that value, or else its last restart.
  */
 export function relevantRestart(run: FailedRun<unknown>, findings: readonly Finding[]): Finding[] {
-  const { node = '', kind } = run.violation;
-  if (kind !== 'safety') return [];
+  if (run.violation.kind !== 'safety') return [];
   const text = leadOf<LostValue>(run, 'lost')?.text;
-  const write = lostWrite(run, text, findings);
-  const since = write ?? (text === undefined ? undefined : deliveriesOf(run, text, node).at(-1));
-  const boot = (since && restartAfter(run, since)) ?? restartOf(run, node);
-  const later = write && overtakerOf(run, write);
-  const evidence = [
-    write && noteAt(write, describeWrite(write)),
-    later && noteAt(later, say('later write kept', { node: later.node, key: quote(later.entries[0]?.[0]) })),
-  ];
-  return [{ evidence }, ...(boot === undefined ? [] : describeBoot(run, boot, findings))];
+  const isCauseKnown = findings.some(({ summary }) => summary !== undefined);
+  const write = lostWrite(run, text, isCauseKnown);
+  const loss = { evidence: describeLoss(run, write) };
+
+  const boot = restartToShow(run, write, text);
+  if (boot === undefined) return [loss];
+  const restart = !isShown(boot, findings) && { at: boot, sentence: say('restarted', { node: boot.node }) };
+  const evidence = [restart, describeDiskReads(run, boot, isCauseKnown), ...describeDeviceReads(run, boot)];
+  return [loss, { evidence }];
 }
 
-/** Finds a write that a crash discarded. A value that the node has stored all the same isn't lost. */
+function restartToShow(
+  run: FailedRun<unknown>,
+  write: Wrote | undefined,
+  text: string | undefined,
+): Stamp | undefined {
+  const { node = '' } = run.violation;
+  let lastHadValue: Stamp | undefined = write;
+  if (write === undefined && text !== undefined) lastHadValue = deliveriesOf(run, text, node).at(-1);
+  const nextRestart = lastHadValue && restartAfter(run, lastHadValue);
+  return nextRestart ?? restartOf(run, node);
+}
+
+/** Finds the write, of those that a crash discarded, that most likely matters. It prefers the failing node's. */
 function lostWrite(
   run: FailedRun<unknown>,
   text: string | undefined,
-  findings: readonly Finding[],
+  isCauseKnown: boolean,
 ): Wrote | undefined {
-  const key = namedIn(run.violation, 'key');
-  const isOfKey = ({ scope, entries }: Wrote): boolean =>
-    typeof key === 'string' &&
-    run.replicationScopes?.includes(scope) !== true &&
-    entries.some(([name, value]) => name.split(/[/:.]/).includes(key) || hasString(value, key));
-  const writes = factsOf(run, 'wrote');
-  const ofValue = text === undefined ? [] : writes.filter(({ entries }) => contains(entries, text));
-  const holders = new Set(ofValue.flatMap(({ node, lostMs }) => (lostMs === undefined ? node : [])));
-  const lost = ofValue.filter(({ node }) => !holders.has(node));
-  const ofKey = writes.filter((write) => write.lostMs !== undefined && isOfKey(write));
+  const latestOf = (writes: readonly Wrote[]): Wrote | undefined =>
+    writes.findLast(({ node }) => node === run.violation.node) ?? writes.at(-1);
+
+  const ofValue = text === undefined ? [] : lostWritesOfValue(run, text);
+  if (ofValue.length > 0) return latestOf(ofValue);
+
   // A disk that kept a later write is in a state that the code never had.
-  const torn = ofKey.filter((write) => overtakerOf(run, write) !== undefined);
+  const ofKey = lostWritesOfKey(run);
+  const overtaken = ofKey.filter((write) => laterWriteKept(run, write) !== undefined);
+  if (overtaken.length > 0) return latestOf(overtaken);
+
   // Any other write of the key is only a guess, which would distract from a known cause.
-  const mayGuess = text === undefined && findings.every(({ summary }) => summary === undefined);
-  const likely = [lost, torn, mayGuess ? ofKey : []].find((some) => some.length > 0) ?? [];
-  return likely.findLast(({ node }) => node === run.violation.node) ?? likely.at(-1);
+  if (text !== undefined || isCauseKnown) return undefined;
+  return latestOf(ofKey);
+}
+
+/** A value that the node has stored all the same, in another write, isn't lost. */
+function lostWritesOfValue(run: FailedRun<unknown>, text: string): Wrote[] {
+  const writes = factsOf(run, 'wrote').filter(({ entries }) => contains(entries, text));
+  const kept = writes.filter(({ lostMs }) => lostMs === undefined);
+  const holders = new Set(kept.map(({ node }) => node));
+  return writes.filter(({ node }) => !holders.has(node));
+}
+
+/** Returns the discarded writes that mention the violation's key. */
+function lostWritesOfKey(run: FailedRun<unknown>): Wrote[] {
+  const key = namedIn(run.violation, 'key');
+  if (typeof key !== 'string') return [];
+  const { replicationScopes = [] } = run;
+  return factsOf(run, 'wrote').filter(({ scope, entries, lostMs }) => {
+    // A replicated log recovers a lost write from the other servers.
+    if (lostMs === undefined || replicationScopes.includes(scope)) return false;
+    return entries.some(([name, value]) => name.split(/[/:.]/).includes(key) || hasString(value, key));
+  });
 }
 
 /** Returns a later write that survived the crash which discarded this one. */
-function overtakerOf(run: FailedRun<unknown>, write: Wrote): Wrote | undefined {
+function laterWriteKept(run: FailedRun<unknown>, lost: Wrote): Wrote | undefined {
   const writes = factsOf(run, 'wrote');
-  const end = restartAfter(run, write)?.event ?? Infinity;
-  return writes
-    .slice(writes.indexOf(write))
-    .find(
-      ({ node, event, lostMs, entries }) =>
-        node === write.node && event < end && lostMs === undefined && entries.length > 0,
-    );
+  const restartEvent = restartAfter(run, lost)?.event ?? Infinity;
+  return writes.slice(writes.indexOf(lost)).find(({ node, event, lostMs, entries }) => {
+    const isBeforeCrash = node === lost.node && event < restartEvent;
+    return isBeforeCrash && lostMs === undefined && entries.length > 0;
+  });
 }
 
-/** Shows a restart, and what the node read before it sent anything. */
-function describeBoot(run: FailedRun<unknown>, boot: Stamp, findings: readonly Finding[]): Finding[] {
-  const { node } = boot;
-  const endMs = restartAfter(run, boot)?.atMs ?? Infinity;
-  const isSince = (one: Stamp): boolean => one.node === node && one.atMs >= boot.atMs && one.atMs < endMs;
-  const readyMs = [factsOf(run, 'sent'), factsOf(run, 'replied')].map(
-    (all) => all.find(isSince)?.atMs ?? Infinity,
-  );
-  const isEarly = (one: Stamp): boolean => isSince(one) && one.atMs <= Math.min(...readyMs);
-  const reads = factsOf(run, 'read').filter(isSince);
-  const keys = reads.map(({ key, isPrefix }) => quote(isPrefix ? `${key}*` : key));
-  const uses = factsOf(run, 'used').filter((use) => isEarly(use) && use.result !== undefined);
-  const isShown = findings.some(({ evidence }) =>
-    evidence?.some((one) => one && 'at' in one && one.at === boot),
-  );
-  const evidence: (Evidence | false)[] = [
-    !isShown && { at: boot, sentence: say('restarted', { node }) },
-    keys.length > 0 && {
-      at: boot,
-      line: findings.some(({ summary }) => summary !== undefined) ? undefined : reads[0]?.lines?.[0],
-      sentence: say('read', {
-        node,
-        keys: keys.length > MAX_READS ? [...keys.slice(0, MAX_READS), '…'] : keys,
-      }),
-    },
-    ...uses.slice(-MAX_READS).map((use) => ({
-      at: use,
-      sentence: say('read a device', { what: describeUse(use), result: quoteBriefly(use.result) }),
-    })),
-  ];
-  return [{ evidence }];
+function describeLoss(run: FailedRun<unknown>, lost: Wrote | undefined): Evidence[] {
+  if (lost === undefined) return [];
+  const rows = [noteAt(lost, describeWrite(lost))];
+  const kept = laterWriteKept(run, lost);
+  if (kept !== undefined) {
+    const key = quote(kept.entries[0]?.[0]);
+    rows.push(noteAt(kept, say('later write kept', { node: kept.node, key })));
+  }
+  return rows;
+}
+
+function isShown(boot: Stamp, findings: readonly Finding[]): boolean {
+  const rows = findings.flatMap(({ evidence = [] }) => evidence);
+  return rows.some((row) => row && 'at' in row && row.at === boot);
+}
+
+/** Keeps the facts of the node that booted, from that boot to its next. */
+function sinceBoot<T extends Stamp>(run: FailedRun<unknown>, boot: Stamp, facts: readonly T[]): T[] {
+  const nextBootMs = restartAfter(run, boot)?.atMs ?? Infinity;
+  return facts.filter(({ node, atMs }) => node === boot.node && atMs >= boot.atMs && atMs < nextBootMs);
+}
+
+/** Lists the keys that a node read after a restart. The reader may notice the one that it forgot. */
+function describeDiskReads(run: FailedRun<unknown>, boot: Stamp, isCauseKnown: boolean): Evidence | false {
+  const reads = sinceBoot(run, boot, factsOf(run, 'read'));
+  const [firstRead] = reads;
+  if (firstRead === undefined) return false;
+  const keys = reads.slice(0, MAX_READS).map(quoteKey);
+  if (reads.length > MAX_READS) keys.push('…');
+  // Beside a known cause, a quoted line would send the reader to innocent code.
+  const line = isCauseKnown ? undefined : firstRead.lines?.[0];
+  return { at: boot, line, sentence: say('read', { node: boot.node, keys }) };
+}
+
+function quoteKey({ key, isPrefix }: Read): string {
+  return quote(isPrefix ? `${key}*` : key);
+}
+
+/** Shows what a node read from its devices while it recovered, which ends with its first message. */
+function describeDeviceReads(run: FailedRun<unknown>, boot: Stamp): Evidence[] {
+  const [firstRequest] = sinceBoot(run, boot, factsOf(run, 'sent'));
+  const [firstReply] = sinceBoot(run, boot, factsOf(run, 'replied'));
+  const recoveredMs = Math.min(firstRequest?.atMs ?? Infinity, firstReply?.atMs ?? Infinity);
+  const calls = sinceBoot(run, boot, factsOf(run, 'used'));
+  const reads = calls.filter(({ atMs, result }) => atMs <= recoveredMs && result !== undefined);
+  return reads.slice(-MAX_READS).map((read) => {
+    const sentence = say('read a device', { what: describeUse(read), result: quoteBriefly(read.result) });
+    return { at: read, sentence };
+  });
 }

@@ -1,9 +1,12 @@
-/* One step runs many lines, and most of them are bookkeeping. This finds the few that say what the step did. */
+/*
+ * One step runs many lines, and most of them are bookkeeping. This finds the few that say what the step did. If a
+ * follower drops a committed entry, that is `log.length 7 → 5`, and not the reset of its election timer.
+ */
 import type { Phrase } from '@lockstep/sentences';
 import type { Evidence } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
 import { groupBy } from '../../trace/group-by.ts';
-import type { Fact } from '../../trace/record.ts';
+import type { Fact, Replied } from '../../trace/record.ts';
 import { leavesOf } from '../store/data.ts';
 import { tokensIn } from './origin.ts';
 
@@ -20,21 +23,26 @@ export type Moment = NonNullable<Evidence['at']> | Fact;
 export class StepNotes {
   readonly #notes: readonly CodeNote[];
   /** The values in the report's first sentences, as a note would print them. */
-  readonly #named: readonly string[];
+  readonly #namedValues: readonly string[];
   /** For each line and its caller, the number of steps in which they did the same. */
-  readonly #counts = new Map<string, number>();
+  readonly #stepCounts = new Map<string, number>();
 
   constructor(notes: readonly CodeNote[], sentences: readonly Phrase[]) {
     this.#notes = notes;
-    this.#named = leavesOf(sentences.map(({ values }) => values)).map(({ value }) => JSON.stringify(value));
-    for (const same of groupBy(notes, pathOf))
-      this.#counts.set(pathOf(same[0]), new Set(same.map(({ atMs }) => atMs)).size);
+    const leaves = leavesOf(sentences.map(({ values }) => values));
+    this.#namedValues = leaves.map(({ value }) => JSON.stringify(value));
+    for (const repeats of groupBy(notes, pathOf)) {
+      const times = new Set(repeats.map(({ atMs }) => atMs));
+      this.#stepCounts.set(pathOf(repeats[0]), times.size);
+    }
   }
 
   /** Returns a step's first change of a named value, or else a rare exit or loss. Many steps have neither. */
   notable(step: Moment): CodeNote | undefined {
-    const isNotable = (note: CodeNote): boolean => this.#isRare(note) && (isExit(note) || isLoss(note));
-    return this.#during(step).find((note) => this.#isNamed(note)) ?? this.#rarestFirst(step).find(isNotable);
+    const named = this.#during(step).find((note) => this.#isNamed(note));
+    if (named !== undefined) return named;
+    const rareNotes = this.#rarestFirst(step).filter((note) => this.#isRare(note));
+    return rareNotes.find((note) => isExit(note) || isLoss(note));
   }
 
   /**
@@ -43,12 +51,15 @@ export class StepNotes {
    */
   explaining(step: Moment, origin?: CodeNote): CodeNote[] {
     const notes = this.#rarestFirst(step);
-    const first = this.#during(step).find(isChange);
+    const rareCondition = notes.find((note) => !isChange(note) && this.#isRare(note));
+    const firstChange = this.#during(step).find(isChange);
+    if (firstChange === undefined) {
+      const reason = rareCondition ?? notes.find(isExit);
+      return reason === undefined ? [] : [reason];
+    }
     const overwrite = origin && this.overwriting(step, origin);
-    const telling = overwrite ?? this.#namedChange(notes, first) ?? notes.find(isChange);
-    const condition = notes.find((note) => !isChange(note) && this.#isRare(note));
-    const exit = first === undefined ? notes.find(isExit) : undefined;
-    return [telling, first, condition ?? exit].filter((note) => note !== undefined);
+    const telling = overwrite ?? this.#mostTellingChange(notes, firstChange);
+    return [telling, firstChange, rareCondition].filter((note) => note !== undefined);
   }
 
   /** Returns the exit at which a step ended, unless steps often end there. */
@@ -58,11 +69,11 @@ export class StepNotes {
 
   /** Returns the condition that decided a handler's reply. In a stall, it does that again and again. */
   conditionOfReply(step: Moment): CodeNote | undefined {
-    if (!('kind' in step) || step.kind !== 'replied') return undefined;
-    const { lines = [] } = step;
-    const isAboveReturn = ({ stack: [line = 0] }: CodeNote): boolean =>
-      lines.some(({ id }) => id >= line && id <= line + SHORT_BRANCH);
-    return this.#during(step).findLast((note) => !isChange(note) && isAboveReturn(note));
+    if (!isReply(step)) return undefined;
+    const { lines: returnLines = [] } = step;
+    const isJustAboveReturn = ({ stack: [line = 0] }: CodeNote): boolean =>
+      returnLines.some(({ id }) => id >= line && id <= line + SHORT_BRANCH);
+    return this.#during(step).findLast((note) => !isChange(note) && isJustAboveReturn(note));
   }
 
   /** Returns the change with which a step overwrote what an earlier change had written. */
@@ -70,47 +81,55 @@ export class StepNotes {
     return this.#during(step).findLast(({ node, name }) => node === earlier.node && name === earlier.name);
   }
 
-  /** A handler may work in one step and reply in another. */
+  /** Returns a step's notes in order. */
   #during(step: Moment): CodeNote[] {
-    const begunMs = 'kind' in step && step.kind === 'replied' ? step.received.atMs : step.atMs;
+    // A handler may work in one step and reply in another.
+    const begunMs = isReply(step) ? step.received.atMs : step.atMs;
     return this.#notes.filter(
       ({ node, atMs }) => node === step.node && (atMs === step.atMs || atMs === begunMs),
     );
   }
 
-  /** Returns a change of a named value. The step's first change is shown anyway, so any other is preferred. */
-  #namedChange(notes: readonly CodeNote[], first: CodeNote | undefined): CodeNote | undefined {
-    const named = notes.filter((note) => this.#isNamed(note));
-    return named.find((note) => note !== first) ?? named[0];
+  /** Returns a change of a named value, or else the rarest change. */
+  #mostTellingChange(rarestFirst: readonly CodeNote[], firstChange: CodeNote): CodeNote | undefined {
+    const named = rarestFirst.filter((note) => this.#isNamed(note));
+    if (named.length === 0) return rarestFirst.find(isChange);
+    // The step's first change is shown anyway, so any other says more.
+    return named.find((note) => note !== firstChange) ?? firstChange;
   }
 
   /** True for a change to or from a value that the report names. */
   #isNamed({ before, after }: CodeNote): boolean {
-    const tokens = tokensIn(after);
     // Counters pass through all small numbers, so only a text counts as an old value.
-    const old = before?.startsWith('"') ? before : undefined;
-    const sharesToken = (value: string): boolean => tokens.some((token) => value.includes(token));
-    return this.#named.some((value) => value === old || value === after || sharesToken(value));
+    const oldText = before?.startsWith('"') ? before : undefined;
+    const newTokens = tokensIn(after);
+    return this.#namedValues.some((value) => {
+      if (value === after || value === oldText) return true;
+      return newTokens.some((token) => value.includes(token));
+    });
   }
 
-  /** Of equally rare notes the later comes first, because it's closer to the step's outcome. */
+  /** Returns a step's notes. Of equally rare ones the later comes first, because it's closer to the step's outcome. */
   #rarestFirst(step: Moment): CodeNote[] {
     const notes = this.#during(step);
-    // If the step went on to change something, only a helper had returned.
+    // If the step went on to change something after an exit, only a helper had returned.
     const lastChange = notes.findLastIndex(isChange);
-    return notes
-      .filter((note, i) => !isExit(note) || i > lastChange)
-      .reverse()
-      .sort((a, b) => this.#countOf(a) - this.#countOf(b));
+    const relevant = notes.filter((note, i) => !isExit(note) || i > lastChange);
+    return relevant.reverse().sort((a, b) => this.#stepCountOf(a) - this.#stepCountOf(b));
   }
 
-  #countOf(note: CodeNote): number {
-    return this.#counts.get(pathOf(note)) ?? 0;
+  #stepCountOf(note: CodeNote): number {
+    return this.#stepCounts.get(pathOf(note)) ?? 0;
   }
 
   #isRare(note: CodeNote): boolean {
-    return this.#countOf(note) <= FEW_STEPS;
+    return this.#stepCountOf(note) <= FEW_STEPS;
   }
+}
+
+/** True if a step is the sending of a reply. */
+export function isReply(step: Moment): step is Replied {
+  return 'kind' in step && step.kind === 'replied';
 }
 
 function isChange({ kind }: CodeNote): boolean {
@@ -124,9 +143,11 @@ function isExit({ kind }: CodeNote): boolean {
 /** True if a change removes a value, or shortens a list. */
 function isLoss({ name = '', before, after }: CodeNote): boolean {
   if (after === undefined) return before !== undefined;
-  return /^len\(|\.length$/.test(name) && Number(after) < Number(before);
+  const isLength = name.startsWith('len(') || name.endsWith('.length');
+  return isLength && Number(after) < Number(before);
 }
 
+/** Returns a key that is equal if the same line did the same for the same caller. */
 function pathOf({ kind, stack }: CodeNote): string {
   return `${kind} ${stack.join()}`;
 }

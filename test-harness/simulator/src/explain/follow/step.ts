@@ -1,10 +1,12 @@
-/* One step of a value's way: what a node did, at which line, and for which request. */
+/*
+ * Describes one step on a value's way: what a node did, for which request, and at which line. For example:
+ * `n2 wrote "log" = [3 items], for n1's appendEntries request (raft.ts:88 ← raft.ts:140)`.
+ */
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import { cut } from '../../trace/bounded.ts';
-import { groupBy } from '../../trace/group-by.ts';
-import type { Origin, Received, Returned, Stamp, Used, Wrote } from '../../trace/record.ts';
+import type { Origin, Received, Returned, Sent, Stamp, Used, Wrote } from '../../trace/record.ts';
 import { ageOf, methodOf, placeOf } from '../calls.ts';
 import { factsOf, perRun, type Facts } from '../facts.ts';
 import { MAX_KEY } from '../shares.ts';
@@ -18,20 +20,35 @@ const MAX_LINES = 3;
 /** A row quotes several keys and values only if they fit into this many characters. */
 const MAX_BATCH = 120;
 
+/** A row names only the first and the last key of a batch that has more than these. */
+const MAX_KEYS = 3;
+
 /** The methods that a node called more than once, each as `node method`. */
 const repeatedCalls = perRun((run) => {
-  const keys = factsOf(run, 'sent').map(({ node, method }) => `${node} ${method}`);
-  return new Set(groupBy(keys, (key) => key).flatMap(([, second]) => second ?? []));
+  const called = new Set<string>();
+  const repeated = new Set<string>();
+  for (const call of factsOf(run, 'sent')) {
+    const key = callerAndMethod(call);
+    if (called.has(key)) repeated.add(key);
+    else called.add(key);
+  }
+  return repeated;
 });
+
+function callerAndMethod({ node, method }: Sent): string {
+  return `${node} ${method}`;
+}
 
 /**
  * Returns the request or the assignment that a fact belongs to. That is the message that started its outermost
  * function, unless it only started a main loop, as the reply to a registration does.
  */
 export function requestBehind(run: Facts, { within = [], during }: Origin): Received | Returned | undefined {
-  const isTask = ({ kind, call }: Received | Returned): boolean =>
-    kind === 'received' || repeatedCalls(run).has(`${call.node} ${call.method}`);
-  return within.find(isTask) ?? within[0] ?? during;
+  if (within.length === 0) return during;
+  // A node registers once, but asks for work again and again.
+  const startsTask = ({ kind, call }: Received | Returned): boolean =>
+    kind === 'received' || repeatedCalls(run).has(callerAndMethod(call));
+  return within.find(startsTask) ?? within[0];
 }
 
 /**
@@ -73,22 +90,28 @@ function describeRequest(message: Received | Returned | undefined, nowMs: number
 
 /** Describes a call of a device, as a clause. */
 export function describeUse({ node, name, args, error }: Used): Sentence {
-  const shown = fieldsOf(args).map(([, value]) =>
-    value instanceof Uint8Array ? say('bytes', { count: value.length }) : quote(value),
-  );
+  const shown = fieldsOf(args).map(([, value]) => describeArgument(value));
   const outcome = error === undefined ? '' : say('refused', { error });
   return say('used', { node, name, args: shown, outcome });
 }
 
+function describeArgument(value: unknown): Sentence | string {
+  return value instanceof Uint8Array ? say('bytes', { count: value.length }) : quote(value);
+}
+
 /** Describes a write by its keys, as a clause. */
 export function describeBatch({ node, entries, lostMs }: Wrote): Sentence {
-  const [first = '', ...others] = entries.map(([key]) => cut(key, MAX_KEY));
-  const quoted = entries.slice(0, 3).map(([key, value]) => `"${cut(key, MAX_KEY)}" = ${quoteBriefly(value)}`);
-  const what =
-    entries.length > 3 || (entries.length > 1 && quoted.join().length > MAX_BATCH)
-      ? EXPLAIN.say('many keys', { count: entries.length, first, last: others.at(-1) ?? '' })
-      : quoted;
-  return lostMs === undefined
-    ? say('wrote', { node, what })
-    : say('write lost', { node, what, lost: formatMs(lostMs) });
+  const what = describeEntries(entries);
+  if (lostMs === undefined) return say('wrote', { node, what });
+  return say('write lost', { node, what, lost: formatMs(lostMs) });
+}
+
+/** Quotes the keys and values if they fit into a row, and otherwise counts them. */
+function describeEntries(entries: Wrote['entries']): Sentence | string[] {
+  if (entries.length <= MAX_KEYS) {
+    const quoted = entries.map(([key, value]) => `"${cut(key, MAX_KEY)}" = ${quoteBriefly(value)}`);
+    if (entries.length <= 1 || quoted.join().length <= MAX_BATCH) return quoted;
+  }
+  const keys = entries.map(([key]) => cut(key, MAX_KEY));
+  return EXPLAIN.say('many keys', { count: keys.length, first: keys[0] ?? '', last: keys.at(-1) ?? '' });
 }

@@ -9,7 +9,7 @@ import type { CodeNote } from '../../trace/change-log.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { PickedNote } from './notes.ts';
 import { originOfData, originOfState, pastOf, type Past } from './origin.ts';
-import { StepNotes, type Moment } from './step-notes.ts';
+import { isReply, StepNotes, type Moment } from './step-notes.ts';
 
 const MAX_NOTES = 4;
 
@@ -30,18 +30,30 @@ interface Story {
 /** Returns the lines that have a reason to be in a report, starting with the most direct. */
 export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[] {
   // What came after the first mistake is a symptom.
-  const untilMs = (story.wrong ?? story.decision)?.atMs ?? failedMs(run, story);
-  const notes = lasting((run.notes ?? []).filter(({ atMs }) => atMs <= untilMs));
-  const sentences = [story.summary, story.wrong ? undefined : run.violation.phrase].filter(isDefined);
+  const untilMs = mistakeOf(story)?.atMs ?? failedMs(run, story);
+  const earlierNotes = (run.notes ?? []).filter(({ atMs }) => atMs <= untilMs);
+  const notes = withoutTransients(earlierNotes);
+  const sentences = openingSentences(run, story);
 
   const origin = originIn(run, story, pastOf(run, notes, untilMs), sentences);
   const ofSteps = notesOfSteps(run, story, new StepNotes(notes, sentences), origin);
 
   const picked = [origin, ...ofSteps.filter((note) => !isCopyOf(origin, note))].filter(isDefined);
-  const oncePerLine = groupBy(picked, ({ stack }) => stack[0]);
-  return oncePerLine.slice(0, MAX_NOTES).map(([note]) => ({ ...note, order: orderOf(note, notes) }));
+  const oncePerLine = groupBy(picked, ({ stack }) => stack[0]).map(([first]) => first);
+  return oncePerLine.slice(0, MAX_NOTES).map((note) => ({ ...note, order: orderOf(note, notes) }));
 }
 
+function mistakeOf({ wrong, decision }: Story): Moment | undefined {
+  return wrong ?? decision;
+}
+
+/** Once a wrong step is known, the values in the violation's sentence are only symptoms. */
+function openingSentences({ violation }: FailedRun<unknown>, { summary, wrong }: Story): Phrase[] {
+  const sentences = wrong === undefined ? [summary, violation.phrase] : [summary];
+  return sentences.filter(isDefined);
+}
+
+/** Returns the origin of the value that the first sentence names, or else that of the next sentence. */
 function originIn(
   { violation }: FailedRun<unknown>,
   { wrong }: Story,
@@ -51,8 +63,10 @@ function originIn(
   // In a stall or a missed limit, the data that a sentence names is late or costly, but not wrong.
   const isDataWrong = violation.kind === 'safety' || Boolean(wrong?.node);
   for (const sentence of sentences) {
-    const origin = originOfState(past, sentence) ?? (isDataWrong ? originOfData(past, sentence) : undefined);
-    if (origin !== undefined) return origin;
+    const ofState = originOfState(past, sentence);
+    if (ofState !== undefined) return ofState;
+    const ofData = isDataWrong ? originOfData(past, sentence) : undefined;
+    if (ofData !== undefined) return ofData;
   }
   return undefined;
 }
@@ -64,23 +78,29 @@ function notesOfSteps(
   steps: StepNotes,
   origin: CodeNote | undefined,
 ): (CodeNote | undefined)[] {
-  const named = stepsOfEvidence(story);
-  const besides = (main?: Moment): (CodeNote | undefined)[] =>
-    named.filter((step) => !isSameStep(step, main)).map((step) => steps.notable(step));
+  const namedSteps = stepsOfEvidence(story);
+  const notableBesides = (main?: Moment): (CodeNote | undefined)[] => {
+    const otherSteps = namedSteps.filter((step) => !isSameStep(step, main));
+    return otherSteps.map((step) => steps.notable(step));
+  };
 
-  const mistake = story.wrong ?? story.decision;
-  if (mistake?.node) return [...steps.explaining(mistake, origin), ...besides(mistake)];
+  const mistake = mistakeOf(story);
+  if (mistake?.node) return [...steps.explaining(mistake, origin), ...notableBesides(mistake)];
   // A stall is about what didn't happen, so its changes say nothing.
-  if (kind === 'liveness') return named.map((step) => steps.conditionOfReply(step));
+  if (kind === 'liveness') return namedSteps.map((step) => steps.conditionOfReply(step));
   // No single step misses a limit, or makes a history wrong.
-  if (kind === 'budget' || node === undefined) return besides();
+  if (kind === 'budget' || node === undefined) return notableBesides();
 
   const failing = { node, atMs: endMs };
-  if (origin === undefined) return [...steps.explaining(failing), ...besides(failing)];
+  if (origin === undefined) return [...steps.explaining(failing), ...notableBesides(failing)];
   // The value began elsewhere, so the failing step only passed it on, unless it overwrote it or failed to restore it.
-  const hasRestarted = named.some((step) => 'kind' in step && step.kind === 'boot' && step.node === node);
+  const hasRestarted = namedSteps.some((step) => isBoot(step) && step.node === node);
   const exit = hasRestarted ? steps.rareExit(failing) : undefined;
-  return [steps.overwriting(failing, origin), exit, ...besides(failing)];
+  return [steps.overwriting(failing, origin), exit, ...notableBesides(failing)];
+}
+
+function isBoot(step: Moment): boolean {
+  return 'kind' in step && step.kind === 'boot';
 }
 
 /** The step that made a value often goes on to queue it for the disk. That line has nothing to add. */
@@ -89,46 +109,56 @@ function isCopyOf(origin: CodeNote | undefined, note: CodeNote | undefined): boo
   return note.after === origin.after && isSameStep(note, origin);
 }
 
-function isSameStep(one: Moment, other: Moment | undefined): boolean {
-  return one.node === other?.node && one.atMs === other?.atMs;
+function isSameStep(a: Moment, b: Moment | undefined): boolean {
+  return a.node === b?.node && a.atMs === b?.atMs;
 }
 
-/** A row about a call also names the step that answered it. */
-function stepsOfEvidence({ evidence }: Story): Moment[] {
-  return evidence.flatMap(({ at }: { readonly at?: Moment | undefined }): Moment[] => {
-    if (at === undefined) return [];
-    if (!('kind' in at) || !ACTS.includes(at.kind)) return [at];
-    return at.kind === 'sent' && at.reply !== undefined ? [at.reply] : [];
-  });
+function momentsOf({ evidence }: Story): Moment[] {
+  return evidence.map(({ at }) => at).filter(isDefined);
+}
+
+/** Returns the steps that the rows of evidence name. */
+function stepsOfEvidence(story: Story): Moment[] {
+  const steps: Moment[] = [];
+  for (const moment of momentsOf(story)) {
+    if (!('kind' in moment) || !ACTS.includes(moment.kind)) steps.push(moment);
+    // A row about a call also names the step that answered it.
+    else if (moment.kind === 'sent' && moment.reply !== undefined) steps.push(moment.reply);
+  }
+  return steps;
 }
 
 /** A history is judged some time after its wrong reply, and later writes can't have caused that reply. */
-function failedMs({ violation, endMs }: FailedRun<unknown>, { evidence }: Story): number {
-  const moments = evidence.flatMap(({ at }): Moment | [] => at ?? []);
-  const hasReply = moments.some((at) => 'kind' in at && at.kind === 'replied');
+function failedMs({ violation, endMs }: FailedRun<unknown>, story: Story): number {
   const isHistory = violation.kind === 'safety' && violation.node === undefined;
-  if (!isHistory || !hasReply) return endMs;
+  const moments = momentsOf(story);
+  if (!isHistory || !moments.some(isReply)) return endMs;
   return Math.max(...moments.map(({ atMs }) => atMs));
 }
 
-/** A save isn't among the notes. It comes after the changes of its step. */
+/** Returns a note's position among all notes. */
 function orderOf(note: CodeNote, notes: readonly CodeNote[]): number {
-  return notes.includes(note)
-    ? notes.indexOf(note)
-    : notes.findLastIndex(({ atMs }) => atMs <= note.atMs) + 0.5;
+  const position = notes.indexOf(note);
+  if (position >= 0) return position;
+  // A save isn't among the notes. It comes after the changes of its step.
+  const lastBefore = notes.findLastIndex(({ atMs }) => atMs <= note.atMs);
+  return lastBefore + 0.5;
 }
 
 /** Drops the flags that one step set and cleared again, and a loop's last note, which has no value. */
-function lasting(notes: readonly CodeNote[]): CodeNote[] {
-  const latest = new Map<string | undefined, CodeNote>();
+function withoutTransients(notes: readonly CodeNote[]): CodeNote[] {
+  const latestByName = new Map<string | undefined, CodeNote>();
   const dropped = new Set<CodeNote>();
-  for (const note of notes.filter(({ kind }) => kind === 'changed')) {
-    const { node, atMs, name, before, after } = note;
-    const last = latest.get(name);
-    const isAgain = last?.atMs === atMs && last.node === node;
-    if (isAgain && before === undefined && after === undefined) dropped.add(note);
-    if (isAgain && last.after === 'true' && after === 'false') dropped.add(last).add(note);
-    latest.set(name, note);
+  for (const note of notes) {
+    if (note.kind !== 'changed') continue;
+    const previous = latestByName.get(note.name);
+    latestByName.set(note.name, note);
+    if (previous === undefined || !isSameStep(note, previous)) continue;
+
+    const hasNoValue = note.before === undefined && note.after === undefined;
+    const clearsFlag = previous.after === 'true' && note.after === 'false';
+    if (hasNoValue || clearsFlag) dropped.add(note);
+    if (clearsFlag) dropped.add(previous);
   }
   return notes.filter((note) => !dropped.has(note));
 }

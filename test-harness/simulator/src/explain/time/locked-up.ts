@@ -1,4 +1,9 @@
-import type { FailedRun, Finding } from '../../suite/explainer.ts';
+/*
+ * Finds a node that is stuck. For example, a Go handler returns without unlocking its mutex, and the server never
+ * answers again. The test only sees that no leader is elected.
+ */
+import type { NodeId } from '@lockstep/api';
+import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Wait } from '../../trace/record.ts';
 import { factsOf } from '../facts.ts';
 import { outagesOf } from '../outages.ts';
@@ -7,49 +12,72 @@ import { say } from '../words.ts';
 /** Correct code holds a lock, or waits while it boots, for far less than this, in ms. */
 const STUCK_MS = 1_000;
 
+/** How many of a booting node's `await`s a report lists. */
+const MAX_AWAITS = 3;
+
 /** Finds the first server that has answered nothing since one of its goroutines began to wait for a lock. */
 export function lockedUp(run: FailedRun<unknown>): Finding[] {
-  const { violation, endMs, waits = [] } = run;
-  const repliedMs = new Map(factsOf(run, 'replied').map(({ node, received }) => [node, received.atMs]));
-  const isStuck = ({ on, ended, node, atMs }: Wait): boolean =>
-    on === 'lock' &&
-    ended === undefined &&
-    endMs - atMs >= STUCK_MS &&
-    (repliedMs.get(node) ?? 0) <= atMs &&
+  const { violation, waits = [] } = run;
+  const lastAnsweredMs = new Map<NodeId, number>();
+  for (const { node, received } of factsOf(run, 'replied')) lastAnsweredMs.set(node, received.atMs);
+
+  for (const wait of waits) {
+    const { on, ended, node, atMs } = wait;
+    if (on !== 'lock' || ended !== undefined || !isStuck(run, wait)) continue;
+    const hasAnsweredSince = (lastAnsweredMs.get(node) ?? 0) > atMs;
+    if (hasAnsweredSince) continue;
     // A stuck server can't make another one break a safety rule.
-    (violation.kind === 'liveness' || violation.node === node) &&
-    !wasPaused(run, node, atMs);
-  for (const at of waits.filter(isStuck)) {
-    const { node, atMs } = at;
-    const { length: count } = factsOf(run, 'received').filter(
-      (one) => one.node === node && one.atMs >= atMs && one.call.reply === undefined,
-    );
-    if (count === 0) continue;
-    const title = violation.property === 'no deadlock' ? violation.property : 'stuck on a lock';
-    const stall = { kind: 'stall', sinceMs: atMs, waiting: [node] } as const;
-    const evidence = [say('unanswered', { node, count })];
-    // A nil channel is a proven cause, so it opens the report.
-    const wrong = waits.some((one) => one.node === node && one.isNil === true) ? undefined : { title, at };
-    return [{ summary: say('stuck', { node }), evidence, wrong, stall }];
+    if (violation.kind !== 'liveness' && violation.node !== node) continue;
+    const count = countUnanswered(run, node, atMs);
+    if (count > 0) return [describeLockUp(run, wait, count)];
   }
   return [];
 }
 
-/** Finds a node whose factory doesn't return. The factory's own `await` is among the oldest that nothing awaits. */
-export function stuckInBoot(run: FailedRun<unknown>): Finding[] {
-  const { violation, endMs, booting = [], waits = [] } = run;
-  const roots = waits
-    .filter(({ kind, node, lines }) => kind === 'await' && lines.length === 1 && booting.includes(node))
-    .filter(({ node, atMs }) => endMs - atMs >= STUCK_MS && !wasPaused(run, node, atMs))
-    .sort((a, b) => a.atMs - b.atMs);
-  const node = roots[0]?.node;
-  if (node === undefined || violation.kind !== 'liveness') return [];
-  const evidence = roots
-    .filter((one) => one.node === node)
-    .map(({ atMs, lines: [line] }) => ({ at: { atMs }, line, sentence: say('waiting/await', { node }) }));
-  return [{ summary: say('stuck in boot', { node }), evidence: evidence.slice(0, 3) }];
+function countUnanswered(run: FailedRun<unknown>, server: NodeId, sinceMs: number): number {
+  const requests = factsOf(run, 'received').filter(({ node, atMs }) => node === server && atMs >= sinceMs);
+  return requests.filter(({ call }) => call.reply === undefined).length;
 }
 
-function wasPaused(run: FailedRun<unknown>, node: string, sinceMs: number): boolean {
-  return outagesOf(run).some((one) => one.kind === 'paused' && one.node === node && one.toMs > sinceMs);
+function describeLockUp({ violation, waits = [] }: FailedRun<unknown>, lock: Wait, count: number): Finding {
+  const { node, atMs } = lock;
+  const title = violation.property === 'no deadlock' ? violation.property : 'stuck on a lock';
+  // A nil channel is a proven cause, so it opens the report instead.
+  const hasNilChannel = waits.some((wait) => wait.node === node && wait.isNil === true);
+  return {
+    summary: say('stuck', { node }),
+    evidence: [say('unanswered', { node, count })],
+    wrong: hasNilChannel ? undefined : { title, at: lock },
+    stall: { kind: 'stall', sinceMs: atMs, waiting: [node] },
+  };
+}
+
+/** Finds a node whose factory doesn't return. The factory's own `await` is among the oldest that nothing awaits. */
+export function stuckInBoot(run: FailedRun<unknown>): Finding[] {
+  const { violation, booting = [], waits = [] } = run;
+  if (violation.kind !== 'liveness') return [];
+  const awaits = waits.filter((wait) => isOutermostAwait(wait) && booting.includes(wait.node));
+  const stuck = awaits.filter((wait) => isStuck(run, wait)).sort((a, b) => a.atMs - b.atMs);
+  const [oldest] = stuck;
+  if (oldest === undefined) return [];
+  const { node } = oldest;
+  const shown = stuck.filter((wait) => wait.node === node).slice(0, MAX_AWAITS);
+  return [{ summary: say('stuck in boot', { node }), evidence: shown.map(describeAwait) }];
+}
+
+function isOutermostAwait({ kind, lines }: Wait): boolean {
+  return kind === 'await' && lines.length === 1;
+}
+
+function describeAwait({ node, atMs, lines }: Wait): Evidence {
+  return { at: { atMs }, line: lines[0], sentence: say('waiting/await', { node }) };
+}
+
+/** True if an open wait has lasted too long. On a node that the test paused, correct code waits that long too. */
+function isStuck(run: FailedRun<unknown>, wait: Wait): boolean {
+  if (run.endMs - wait.atMs < STUCK_MS) return false;
+  const wasPaused = outagesOf(run).some(
+    ({ kind, node, toMs }) => kind === 'paused' && node === wait.node && toMs > wait.atMs,
+  );
+  return !wasPaused;
 }

@@ -1,0 +1,143 @@
+/*
+ * Orders the waits of a stall by how likely they are to be its cause. In a deadlock, the goroutines that wait for the
+ * lock come first, with the one that may hold it. The idle loop that waits for work comes last.
+ */
+import type { FailedRun } from '../../suite/explainer.ts';
+import type { Stall } from '../../suite/verdict.ts';
+import { groupBy } from '../../trace/group-by.ts';
+import { isOnlyTimed, type Wait } from '../../trace/record.ts';
+import { outageOf } from '../calls.ts';
+import { factsOf, leadOf } from '../facts.ts';
+import { awaitedNodes, isSuspended, lengthOf, type Share } from './describe.ts';
+
+const MAX_ROWS = 4;
+
+/** A deadlock needs room for both the locks and their holders. */
+const MAX_ROWS_OF_DEADLOCK = 6;
+
+/** The first waits for a lock may form a cycle. Later ones only queue up behind them. */
+const MAX_LOCKS = 3;
+
+/** Waits with a lower rank come first. A node is "awaited" if the test was waiting for it. */
+const RANK = {
+  /** A wait for a lock or a nil channel, or that of a lock's likely holder. */
+  deadlock: 0,
+  /** Code that may hold a lock. */
+  possibleHolder: 1,
+  /** A timer, call or write on an awaited node. */
+  awaitedDelay: 2,
+  /** The same on another node. */
+  otherDelay: 3,
+  /** An awaited node's calls that a fault has stopped. */
+  unreachable: 4,
+  /** Blocked code that someone is waiting for. */
+  suspect: 5,
+  /** Blocked code that may just be waiting for work. */
+  idle: 6,
+  /** Another node's calls that a fault has stopped. */
+  routine: 7,
+};
+
+/** Correct code has these waits too, so they would only distract from a known mistake. */
+const INNOCENT_RANKS = [RANK.unreachable, RANK.idle, RANK.routine];
+
+interface Ranked extends Share {
+  readonly rank: number;
+}
+
+/** Picks the shares for a report, starting with the likeliest cause. */
+export function mostTelling(
+  run: FailedRun<unknown>,
+  shares: readonly Share[],
+  isExplained: boolean,
+): Share[] {
+  const locks = longestLockWaits(run, shares);
+  const ranked = shares.map((share) => ({ ...share, rank: rankOf(run, share, locks) }));
+  const hasSuspect = ranked.some(({ rank }) => rank === RANK.suspect);
+  const isDistraction = (share: Ranked): boolean => {
+    if (isExplained) return INNOCENT_RANKS.includes(share.rank);
+    return share.rank === RANK.idle && (hasSuspect || isOnMostServers(run, share));
+  };
+
+  const sorted = ranked.filter((share) => !isDistraction(share)).sort(likeliestFirst);
+  const varied = sorted.filter((share, i) => fitsAfter(sorted.slice(0, i), share));
+  return varied.filter(({ rank }, i) => i < (rank <= RANK.possibleHolder ? MAX_ROWS_OF_DEADLOCK : MAX_ROWS));
+}
+
+/** Returns each node's longest wait for a lock. */
+function longestLockWaits(run: FailedRun<unknown>, shares: readonly Share[]): Wait[] {
+  const locks = shares.flatMap(({ waits }) => waits).filter(({ on }) => on === 'lock');
+  locks.sort((a, b) => lengthOf(run, b) - lengthOf(run, a));
+  return groupBy(locks, ({ node }) => node).map(([longest]) => longest);
+}
+
+function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): number {
+  const { waits } = share;
+  const [first] = waits;
+  const { call, on } = first;
+  if (on === 'lock' || first.isNil === true) return RANK.deadlock;
+
+  // An idle loop waits to receive. It doesn't wait to send, or for a WaitGroup.
+  const isMidWork = on === 'send' || on === 'group';
+  if (mayHoldLock(share, locks)) {
+    // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
+    return isMidWork || first.ended !== undefined ? RANK.deadlock : RANK.possibleHolder;
+  }
+
+  const nodes = awaitedNodes(run);
+  const isAwaited = waits.some(({ node }) => nodes.includes(node));
+  const isStoppedByFault = call !== undefined && outageOf(run, call) !== undefined;
+  if (isStoppedByFault) return isAwaited ? RANK.unreachable : RANK.routine;
+  if (isOnlyTimed(first) || !isSuspended(first)) return isAwaited ? RANK.awaitedDelay : RANK.otherDelay;
+  return isAwaited || isMidWork || isInHandler(run, share) ? RANK.suspect : RANK.idle;
+}
+
+/** Go doesn't record who holds a lock. But the holder's own wait covers a wait for that lock, and ends with it. */
+function mayHoldLock({ waits }: Share, locks: readonly Wait[]): boolean {
+  const covers = (wait: Wait, lock: Wait): boolean =>
+    wait.node === lock.node && wait.atMs <= lock.atMs && wait.ended?.atMs === lock.ended?.atMs;
+  // Waiting on a condition variable releases its lock.
+  const candidates = waits.filter(({ on }) => on !== 'condition');
+  return locks.some((lock) => candidates.some((wait) => covers(wait, lock)));
+}
+
+/** True if a caller is waiting for one of these waits. */
+function isInHandler(run: FailedRun<unknown>, { waits }: Share): boolean {
+  const unanswered = factsOf(run, 'received').filter(({ call }) => call.reply === undefined);
+  return waits.some(({ node, atMs, isHandler }) => {
+    if (isHandler !== undefined) return isHandler;
+    // Only Go tells us. Elsewhere, a handler's wait begins when its request arrives.
+    return unanswered.some((request) => request.node === node && request.atMs === atMs);
+  });
+}
+
+/** If most servers of a group that still answers have the same wait, it's their idle loop. */
+function isOnMostServers(run: FailedRun<unknown>, { waits }: Share): boolean {
+  const groups = leadOf<Stall>(run, 'stall')?.groups ?? [];
+  const nodes = new Set(waits.map(({ node }) => node));
+  return groups.some((group) => {
+    const waiting = group.filter((node) => nodes.has(node));
+    return waiting.length > group.length / 2;
+  });
+}
+
+function likeliestFirst(a: Ranked, b: Ranked): number {
+  if (a.rank !== b.rank) return a.rank - b.rank;
+  if (a.ms !== b.ms) return b.ms - a.ms;
+  const [waitOfA] = a.waits;
+  const [waitOfB] = b.waits;
+  if (waitOfA.atMs !== waitOfB.atMs) return waitOfA.atMs - waitOfB.atMs;
+  // A goroutine deep in its calls may be waiting for a lock that it holds itself.
+  return waitOfB.lines.length - waitOfA.lines.length;
+}
+
+/** Locks and idle loops must leave room for the call that they may be waiting for. */
+function fitsAfter(earlier: readonly Share[], { waits: [wait] }: Share): boolean {
+  const alike = earlier.filter(({ waits: [other] }) => other.kind === wait.kind && other.on === wait.on);
+  return alike.length < maxRowsLike(wait);
+}
+
+function maxRowsLike(wait: Wait): number {
+  if (wait.on === 'lock') return MAX_LOCKS;
+  return isSuspended(wait) ? MAX_ROWS / 2 : MAX_ROWS;
+}
