@@ -14,7 +14,8 @@ const USUAL = {
 /** Pauses s0 at `HERE` from 10 to 13 ms, and returns the first row of the report. */
 function rowFor(options: Partial<typeof USUAL>): string | undefined {
   const { code, changeMs, violation, blocksAgain } = { ...USUAL, ...options };
-  const text = `package raft\nfunc (r *Raft) term() { r.mu.Lock() }\nfunc (r *Raft) work() {\n${code}\n}\n`;
+  const helpers = 'func (r *Raft) term() { r.mu.Lock() }; func (r *Raft) saved() { r.disk.ReadRaftState() }';
+  const text = `package raft\n${helpers}\nfunc (r *Raft) work() {\n${code}\n}\n`;
   const stack = [{ file: 'raft.go', line: text.split('\n').indexOf('HERE') + 1 }];
   const pause: GoBlocked = { on: 'sleep', isPause: true, goroutine: 1, stack };
   const next: GoBlocked[] = blocksAgain ? [{ on: 'receive', isCalled: true, goroutine: 1, stack }] : [];
@@ -38,6 +39,8 @@ function rowFor(options: Partial<typeof USUAL>): string | undefined {
 it.each<[string, Partial<typeof USUAL>]>([
   ['follows an Unlock', {}],
   ['follows a function that locks', { code: 'r.term()\nHERE' }],
+  ['follows a read of the Persister', { code: 'data := r.disk.ReadSnapshot()\nHERE' }],
+  ['follows a function that uses the Persister', { code: 'r.saved()\nHERE' }],
   ['left a call blocked in a stall', { violation: { kind: 'liveness' }, blocksAgain: true }],
 ])('a report names a pause that %s', (_, options) => {
   expect(rowFor(options)).toMatch(/on s0 for 3 ms before the Lock at raft\.go:5\b.* log\.$/);
@@ -48,6 +51,7 @@ it.each<[string, Partial<typeof USUAL>]>([
   ['begins an iteration', { code: 'r.term()\nfor {\nHERE\nr.mu.Unlock()\n}' }],
   ['ends an iteration', { code: 'for {\nr.mu.Unlock()\nHERE\n}' }],
   ['follows an RPC', { code: 'r.mu.Unlock()\npeer.Call()\nHERE' }],
+  ['follows the Persister only by way of a sleep', { code: 'r.disk.RaftStateSize()\ntime.Sleep(1)\nHERE' }],
   ['began after the only change', { changeMs: 10 }],
   ['ended before the only change', { changeMs: 13 }],
   ['is on another server', { violation: { kind: 'safety', events: [{ node: 's1', atMs: 13 }] } }],

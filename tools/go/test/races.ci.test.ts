@@ -78,6 +78,12 @@ describe('the check for data races', () => {
     expect(message).toMatch(/reads it while holding s.rw \(RLock\)$/);
   });
 
+  it('follows the stack through any helpers to the outermost caller', async () => {
+    const [message] = await racesIn('racy: a read deep in helpers');
+    const outermost = CASES.slice(0, CASES.indexOf('cases[os.Getenv("CASE")]')).split('\n').length;
+    expect(message).toMatch(`, …, :${outermost}) reads it without a lock`);
+  });
+
   it("finds a GetState without the lock, because the tester's goroutines have no order", async () => {
     const edit: Edit = ['r.mu.Lock()\n\tdefer r.mu.Unlock()\n\treturn r.currentTerm', 'return r.currentTerm'];
     const [row] = await checked('raft', ['A/initial-election'], edit);

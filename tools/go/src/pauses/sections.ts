@@ -4,11 +4,25 @@ import { closing, declarationsOf, tokensOf, type Token } from '../source/tokens.
 /** After one of these calls, other goroutines have had their turn in `go test` too. */
 const SLOW = new Set(['Call', 'Sleep']);
 
+/** MIT's Persister has a lock of its own, so what these methods return can be outdated by the next `Lock`. */
+const PERSISTER = [
+  'ReadRaftState',
+  'ReadSnapshot',
+  'RaftStateSize',
+  'SnapshotSize',
+  'Save',
+  'SaveRaftState',
+  'SaveStateAndSnapshot',
+];
+
+/** The methods that take a lock. */
+const LOCKING = new Set(['Lock', 'RLock', ...PERSISTER]);
+
 /** Tells a `Lock` in the middle of some work from one at its start, where a pause is only a delay. */
 export class Sections {
   readonly #files = new Map<string, { readonly text: string; readonly tokens: readonly Token[] }>();
   /** The names of the functions that take a lock, and of those that take long. */
-  readonly #locking = new Set(['Lock', 'RLock', 'Unlock', 'RUnlock']);
+  readonly #locking = new Set([...LOCKING, 'Unlock', 'RUnlock']);
   readonly #slow = new Set(SLOW);
 
   constructor(files: readonly { readonly path: string; readonly text: string }[]) {
@@ -19,13 +33,13 @@ export class Sections {
         const words = declaration.map((token) => token.text);
         const name = words[words[1] === '(' ? closing(declaration, 1) + 1 : 1];
         if (words[0] !== 'func' || name === undefined) continue;
-        if (words.includes('Lock') || words.includes('RLock')) this.#locking.add(name);
+        if (words.some((word) => LOCKING.has(word))) this.#locking.add(name);
         if (words.includes('Call') && !words.includes('go')) this.#slow.add(name);
       }
     }
   }
 
-  /** Reports whether the code used a lock on its way to this one, within the same iteration of any loop. */
+  /** Reports whether the code used a lock or the Persister on its way to this lock, in the same loop iteration. */
   locksAgain(stack: readonly SourcePlace[]): boolean {
     for (const [depth, { file, line }] of stack.entries()) {
       const { text = '', tokens = [] } = this.#files.get(file) ?? {};

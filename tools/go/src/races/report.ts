@@ -30,7 +30,9 @@ export interface ShownAccess {
 
 /** The best name comes from the solution's own write. */
 const NAMED_FIRST = ['writes', 'reads', 'decodes', 'stores'];
-const MOST_CALLERS = 2;
+
+/** How many callers of an access a report shows. */
+const MOST_CALLERS = 3;
 
 /** Describes two accesses that nothing orders. The one with fewer locks comes first, as the likelier mistake. */
 export function describeRace(node: NodeId, earlier: ShownAccess, later: ShownAccess): Violation {
@@ -44,11 +46,20 @@ export function describeRace(node: NodeId, earlier: ShownAccess, later: ShownAcc
 
 function describeAccess({ kind, name, stack, locks }: ShownAccess): Sentence {
   const [line = '?', ...callers] = stack.map(({ file, line: number }) => `${file}:${number}`);
-  const shown = callers.slice(0, MOST_CALLERS).map((caller) => withoutFileOf(line, caller));
+  const shown = abridged(callers.map((caller) => withoutFileOf(line, caller)));
   const place = shown.length === 0 ? line : say('called from', { line, callers: shown.join(', ') });
   const names = locks.map((lock) => `${lock.name ?? 'sync.Mutex'}${lock.isShared ? ' (RLock)' : ''}`);
   const held = names.length === 0 ? say('no lock', {}) : say('holding', { locks: names });
   return say(`access/${kind}`, { place, held, type: name.replace(/^\*/, '') });
+}
+
+/**
+ * Keeps the nearest callers and the outermost one. A helper such as `lastIndex` is rarely at fault, because code that
+ * holds the lock calls it too. The lock is usually missing where the work begins, as in `Start` or an RPC handler.
+ */
+function abridged(callers: readonly string[]): readonly string[] {
+  if (callers.length <= MOST_CALLERS) return callers;
+  return [...callers.slice(0, MOST_CALLERS - 1), '…', ...callers.slice(-1)];
 }
 
 function withoutFileOf(place: string, other: string): string {

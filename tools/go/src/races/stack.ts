@@ -3,8 +3,6 @@ import type { Frame } from '../run/goroutines.ts';
 import { ownPlace, symbolsOf } from '../run/symbols.ts';
 
 const MOST_FRAMES = 20;
-/** A helper such as `lastIndex` is rarely at fault, so a report needs its callers too. */
-const MOST_PLACES = 3;
 
 const ownPlaces = new WeakMap<Frame, readonly SourcePlace[]>();
 
@@ -12,7 +10,7 @@ const ownPlaces = new WeakMap<Frame, readonly SourcePlace[]>();
 export function stackAt(program: string, memory: Buffer, stackPointer: number): readonly SourcePlace[] {
   const frameAt = symbolsOf(program).unwind as (address: number) => Frame;
   let stack: readonly SourcePlace[] = [];
-  for (let depth = 0, at = stackPointer; depth < MOST_FRAMES && stack.length < MOST_PLACES; depth++) {
+  for (let depth = 0, at = stackPointer; depth < MOST_FRAMES; depth++) {
     const frame = frameAt(memory.readUIntLE(at - 8, 6) || 1);
     if (frame.Size === 0) break;
     let own = ownPlaces.get(frame);
