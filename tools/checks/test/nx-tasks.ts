@@ -2,6 +2,8 @@
 import type { ProjectGraph } from '@nx/devkit';
 import { braceExpand, Minimatch } from 'minimatch';
 import { execFileSync } from 'node:child_process';
+import { closeSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import nxPackage from 'nx/package.json' with { type: 'json' };
 import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
@@ -11,8 +13,19 @@ export function askNx(...args: readonly string[]): unknown {
   const program = join(REPO_ROOT, 'node_modules/nx', nxPackage.bin.nx);
   // The Nx that runs this test may ask for colours or a verbose log, and either would spoil the JSON.
   const env = { ...process.env, FORCE_COLOR: undefined, NO_COLOR: '1', NX_VERBOSE_LOGGING: 'false' };
-  const options = { cwd: REPO_ROOT, env, encoding: 'utf8', maxBuffer: Infinity } as const;
-  return JSON.parse(execFileSync(process.execPath, [program, ...args], options));
+  // Nx exits without waiting for a full pipe, which would cut a long answer short.
+  const file = join(mkdtempSync(join(tmpdir(), 'lockstep-nx-')), 'answer.json');
+  const output = openSync(file, 'w');
+  try {
+    execFileSync(process.execPath, [program, ...args], {
+      cwd: REPO_ROOT,
+      env,
+      stdio: ['ignore', output, 'pipe'],
+    });
+  } finally {
+    closeSync(output);
+  }
+  return JSON.parse(readFileSync(file, 'utf8'));
 }
 
 /** Returns the files that Nx hashes for a task, such as `raft:test`. This takes a second. */
