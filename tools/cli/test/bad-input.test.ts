@@ -37,7 +37,7 @@ describe('a usage error is one sentence that suggests similar names', () => {
     ],
     [['replay', 'simulation.html'], 'run its test with LOCKSTEP_SEED'],
     [['replay', 'package.json'], 'package.json is not a failure file.'],
-    [['replay', 'package.json', '--node', 'n1'], 'so it needs --inspect-brk'],
+    [['replay', 'package.json', '--node', 'n1', '--shrink'], 'looks for a different run'],
     [['tset'], "unknown command 'tset'"],
   ])('lockstep %j', async (args, sentence) => {
     const cwd = makeFolder({

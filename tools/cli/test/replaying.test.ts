@@ -82,7 +82,7 @@ describe('a window of a replay', () => {
     [['--from', '2s', '--to', '1s'], '--from must not be later than --to.'],
     [['--to', '1s', '--shrink'], '--shrink, which looks for a different run.'],
     [['--to', '1s', '--inspect-brk'], 'Use --from to choose where the debugger stops'],
-    [['--from', '1s', '--node', 'n1'], '--node chooses where the debugger stops, so it needs --inspect-brk.'],
+    [['--from', '1s', '--node', 'n9'], 'This run has no node n9. Its nodes are n1, n2, n3.'],
   ])('is refused in one sentence with %j', async (args, sentence) => {
     const { status, out, err } = await replayFile(args);
     expect(err.trimEnd().split('\n')).toHaveLength(1);

@@ -4,6 +4,7 @@ package main
 import (
 	disk "course/disk"
 	kv "course/kv"
+	"lockstep/bridge"
 	"lockstep/labrpc"
 	"lockstep/service"
 )
@@ -14,7 +15,7 @@ func init() {
 	service.Store(func(boot service.Boot, maxRaftState int) []any {
 		return kv.LockstepStart(boot.Ends, boot.Me, disk.LockstepDisk(boot.State, boot.Snapshot), maxRaftState)
 	}, func(ends []*labrpc.ClientEnd) service.Clerk {
-		clerk := kv.MakeClerk(service.Shuffled(ends))
+		clerk := bridge.Followed(kv.MakeClerk(service.Shuffled(ends)))
 		return func(op service.Operation) service.Result {
 			switch op.Method {
 			case "Get":

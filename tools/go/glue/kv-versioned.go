@@ -3,6 +3,7 @@ package main
 
 import (
 	kv "course/kv"
+	"lockstep/bridge"
 	"lockstep/labrpc"
 	"lockstep/service"
 	tester "lockstep/tester1"
@@ -16,7 +17,7 @@ func init() {
 		persister := tester.LockstepDisk(boot.State, boot.Snapshot)
 		return service.Services(kv.StartKVServer(boot.Ends, tester.GRP0, boot.Me, persister, maxRaftState))
 	}, func(ends []*labrpc.ClientEnd) service.Clerk {
-		clerk := kv.MakeClerk(tester.LockstepClient(ends))
+		clerk := bridge.Followed(kv.MakeClerk(tester.LockstepClient(ends)))
 		return service.Versioned(clerk.Get, clerk.Put)
 	})
 }

@@ -3,6 +3,7 @@ package main
 
 import (
 	kv "course/kv"
+	"lockstep/bridge"
 	"lockstep/labrpc"
 	"lockstep/service"
 	"lockstep/single"
@@ -12,7 +13,7 @@ func main() {}
 
 func init() {
 	single.Serve(func() []any { return []any{kv.StartKVServer()} }, func(end *labrpc.ClientEnd) service.Clerk {
-		clerk := kv.MakeClerk(end)
+		clerk := bridge.Followed(kv.MakeClerk(end))
 		return func(op service.Operation) service.Result {
 			switch op.Method {
 			case "Get":

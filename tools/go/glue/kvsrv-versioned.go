@@ -5,6 +5,7 @@ import (
 	kv "course/kv"
 	lock "course/lock"
 	rpc "course/rpc"
+	"lockstep/bridge"
 	"lockstep/labrpc"
 	"lockstep/service"
 	"lockstep/single"
@@ -18,7 +19,7 @@ func init() {
 		return service.Services(kv.StartKVServer(&tester.TesterClnt{}, labrpc.Ends(1), tester.GRP0, 0, tester.LockstepDisk(nil, nil)))
 	}, func(end *labrpc.ClientEnd) service.Clerk {
 		client, servers := tester.LockstepClient([]*labrpc.ClientEnd{end})
-		clerk := kv.MakeClerk(client, servers[0])
+		clerk := bridge.Followed(kv.MakeClerk(client, servers[0]))
 		return service.Versioned(clerk.Get, clerk.Put)
 	})
 	single.ServeLocks(func(clerk *single.LockClerk[rpc.Tversion, rpc.Err], name string) single.Lock {

@@ -3,6 +3,7 @@ package main
 import (
 	disk "course/disk"
 	kv "course/kv"
+	"lockstep/bridge"
 	"lockstep/service"
 	"lockstep/shards"
 )
@@ -14,7 +15,7 @@ func init() {
 		return []any{server, kv.LockstepRaft(server)}
 	})
 	shards.Clerk(func(first shards.Request, links *shards.Links) service.Clerk {
-		clerk := kv.MakeClerk(links.Ends(first.Controllers), links.End)
+		clerk := bridge.Followed(kv.MakeClerk(links.Ends(first.Controllers), links.End))
 		return func(op service.Operation) service.Result {
 			switch op.Method {
 			case "Get":

@@ -4,6 +4,7 @@ package main
 import (
 	controller "course/controller"
 	disk "course/disk"
+	"lockstep/bridge"
 	"lockstep/shards"
 )
 
@@ -15,7 +16,7 @@ func init() {
 		return []any{server, server.Raft()}
 	})
 	shards.Client("controller", func(first shards.Request, links *shards.Links) func(shards.Request) *shards.Config {
-		clerk := controller.MakeClerk(links.Ends(first.Controllers))
+		clerk := bridge.Followed(controller.MakeClerk(links.Ends(first.Controllers)))
 		return func(request shards.Request) *shards.Config {
 			switch request.Method {
 			case "Join":

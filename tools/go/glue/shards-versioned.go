@@ -7,6 +7,7 @@ import (
 	group "course/group"
 	kv "course/kv"
 	kvsrv "course/kvsrv"
+	"lockstep/bridge"
 	"lockstep/labrpc"
 	"lockstep/service"
 	"lockstep/shards"
@@ -36,7 +37,7 @@ func init() {
 
 func makeClerk(_ shards.Request, links *shards.Links) service.Clerk {
 	own := controller.MakeShardCtrler(tester.LockstepNamedClient(links.End))
-	clerk := kv.MakeClerk(tester.LockstepNamedClient(links.End), own)
+	clerk := bridge.Followed(kv.MakeClerk(tester.LockstepNamedClient(links.End), own))
 	operate := service.Versioned(clerk.Get, clerk.Put)
 	return func(op service.Operation) service.Result {
 		if op.Method == "GetClerk" {

@@ -80,7 +80,7 @@ function isRepeatable(node: AnyNode): boolean {
  * @param held the variable that will hold the change's key.
  */
 export function probeOf(
-  { how, target, key }: Change,
+  { how, isInPlace, target, key }: Change,
   js: string,
   held: string,
 ): { name: string; probe: string } {
@@ -99,8 +99,15 @@ export function probeOf(
   const name = pathOf(target).replace(/^\./, '') || 'this';
   const base = target.type === 'MemberExpression' && target.property === key ? target.object : target;
   const read = base === target ? textOf(base) : `${textOf(base)}[${held}]`;
-  const values = [read, ...keys, ...(how === 'entry' ? [held] : [])];
+  const isPart = how === 'value' && !isInPlace && target.type === 'MemberExpression';
+  const detail = how === 'entry' ? held : isPart ? textOf(target.object) : 'void 0';
+  const values = [read, ...keys, detail, startsAtThis(target) ? 'this' : 'void 0'];
   return { name, probe: isRepeatable(base) ? `()=>[${values.join()}]` : 'void 0' };
+}
+
+function startsAtThis(node: AnyNode): boolean {
+  if (node.type === 'MemberExpression') return startsAtThis(node.object);
+  return node.type === 'CallExpression' ? startsAtThis(node.callee) : node.type === 'ThisExpression';
 }
 
 /**

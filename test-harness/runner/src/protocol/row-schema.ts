@@ -2,6 +2,7 @@ import * as z from 'zod';
 import {
   contradictsSchema,
   filmSchema,
+  historySchema,
   linesSchema,
   phraseSchema,
   quickPhraseSchema,
@@ -125,6 +126,7 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
   states: longListOf(stateSchema).exactOptional(),
   phrases: phrasesSchema.exactOptional(),
   lines: z.lazy(() => z.compile(linesSchema)).exactOptional(),
+  fieldHistory: historySchema.exactOptional(),
   // A bug in a painter must not cost the user the run.
   film: filmSchema.catch({ width: 0, height: 0, frames: [], isSampled: false }).exactOptional(),
   hints: z
@@ -161,6 +163,7 @@ const childMessageSchema = z.discriminatedUnion('kind', [
     stack: text,
     trace: traceSchema.exactOptional(),
     phrases: phrasesSchema.exactOptional(),
+    fieldHistory: historySchema.exactOptional(),
   }),
   z.strictObject({ kind: z.literal('defect'), run, message: text }),
   z.strictObject({ kind: z.literal('suspect'), run, cpuMs: count, eventCpuMs: count }),

@@ -93,6 +93,7 @@ export type ChildMessage =
       /** With `record`, the events before the hang. */
       readonly trace?: readonly TraceEvent[];
       readonly phrases?: readonly PhraseOfText[];
+      readonly fieldHistory?: RunResult['fieldHistory'];
     }
   /** The harness or the suite threw an error. */
   | { readonly kind: 'defect'; readonly run: number; readonly message: string }

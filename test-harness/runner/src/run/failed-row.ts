@@ -15,12 +15,13 @@ export interface RunFailure extends Pick<Violation, 'kind' | 'property' | 'messa
   /** The events before the failure, if known. */
   readonly trace?: readonly TraceEvent[];
   readonly phrases?: Row['phrases'];
+  readonly fieldHistory?: Row['fieldHistory'];
 }
 
 /** Builds the row for a run that killed its child. Little is known about it besides the verdict. */
 export function failedRow(
   run: { readonly test: string; readonly seed: string; readonly plan?: unknown },
-  { trace, phrases = [], ...death }: RunFailure,
+  { trace, phrases = [], fieldHistory, ...death }: RunFailure,
   isRecorded = true,
 ): Row {
   return {
@@ -35,6 +36,7 @@ export function failedRow(
     bounds: [],
     plan: run.plan,
     wallMs: 0,
+    ...(fieldHistory && { fieldHistory }),
     ...(trace === undefined && phrases.length > 0 ? { phrases } : {}),
     ...(trace === undefined || !isRecorded ? {} : { trace: [...trace, lastEvent(trace, death)], phrases }),
   };

@@ -182,13 +182,14 @@ class JobDriver {
     this.#onRow(row);
   }
 
-  #hang({ run, of, node, atMs, stack, trace, phrases }: NonNullable<Attempt['hang']>): void {
+  #hang({ run, of, node, atMs, stack, trace, phrases, fieldHistory }: NonNullable<Attempt['hang']>): void {
     this.#lose(run, {
       ...overrunViolation(of, budgetOf(this.#job), node),
       atMs,
       ...(stack === '' ? {} : { stack }),
       ...(trace === undefined ? {} : { trace }),
       ...(phrases === undefined ? {} : { phrases }),
+      ...(fieldHistory === undefined ? {} : { fieldHistory }),
     });
   }
 

@@ -32,4 +32,5 @@ export { labelOf, unbegunIn, type Told } from '../suite/verdict.ts';
 export { SHARED_DEVICE_SITES } from '../world/chooser.ts';
 export { filmSchema } from './film-schema.ts';
 export { textsOfFilm } from '../picture/film.ts';
+export { historySchema } from './history-schema.ts';
 export { linesSchema } from './lines-schema.ts';

@@ -10,6 +10,7 @@ import type { CallStack } from '../trace/call-stack.ts';
 import type { SourceLines } from '../trace/source-lines.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { TraceHints } from '../trace/hints.ts';
+import type { History, HistoryQuery } from '../trace/history.ts';
 import type { PhraseOfText } from '../trace/phrases.ts';
 import type { StateChange } from '../trace/states.ts';
 
@@ -53,6 +54,8 @@ export interface RunOptions {
   readonly samplesFloods?: boolean;
   /** A range of virtual time that `thinUntil` doesn't apply to. */
   readonly fullRange?: { readonly fromMs: number; readonly toMs: number };
+  /** With `record`, collects these changes without thinning them. */
+  readonly historyQuery?: HistoryQuery;
   /** Called during a long run with the act that it repeats most. It must not affect the run. */
   readonly onRepeat?: (what: Sentence, about: Repeat) => void;
   /** Fails a run that would pass with this violation. Its explanation then shows what correct code is accused of. */
@@ -110,6 +113,8 @@ export interface RunPosition {
   readonly trace?: readonly TraceEvent[];
   /** The trace's texts as data. Without `record`, this has only the last note of `noteScales`. */
   readonly phrases?: readonly PhraseOfText[];
+  /** With `historyQuery`, the changes so far. */
+  readonly fieldHistory?: History;
 }
 
 /** The result of one run. It is the same on every machine. */
@@ -140,6 +145,8 @@ export interface RunResult {
   readonly hints?: TraceHints;
   /** With `record`, if the code reports its lines. */
   readonly lines?: SourceLines;
+  /** With `historyQuery`. If that names a field, the result has no other recording but `phrases`. */
+  readonly fieldHistory?: History;
   /** With `record` and `inspect`: the lab's pictures. */
   readonly film?: Film;
   /** With `isPlayed`. */

@@ -242,6 +242,13 @@ class WatchedFrame extends Frame {
   /** An expression has evaluated its last operand, and is about to make these changes. */
   watch<T>(operand: T, ...changes: readonly (readonly [site: number, probe: Probe | undefined])[]): T {
     this.#watcher.settle();
+    const { fields } = this.#watcher;
+    if (fields?.isListening === true) {
+      for (const [site, probe] of changes) {
+        const { line = 0, change } = this.#stack.table.statements[site] ?? {};
+        if (change !== undefined) fields.watch(this, line, change, probe);
+      }
+    }
     if (this.#watcher.ignores(changes[0]?.[0] ?? 0)) return operand;
     for (const [site, probe] of changes) {
       const { line = 0, change } = this.#stack.table.statements[site] ?? {};

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from './bounded.ts';
+import type { HistoryRecorder } from './history.ts';
 import type { LineChange, SourcePlace } from './source-lines.ts';
 
 /** Lets code in another language report what it does in the current step. Stacks start with the innermost line. */
@@ -12,6 +13,15 @@ export interface CodeReporter {
   took?(stack: readonly SourcePlace[]): void;
   /** Call this inside a request's handler. Pass its `return` to the result, before the reply is sent. */
   handler(): (stack: readonly SourcePlace[]) => void;
+  /** Present if the run records a history. It needs every change, also those that `changed` doesn't get. */
+  readonly history?: CodeHistory | undefined;
+}
+
+/** Lets code in another language add to a history. */
+export interface CodeHistory {
+  readonly recorder: Pick<HistoryRecorder, 'field' | 'isListening' | 'has' | 'add'>;
+  /** Converts places to the ids that an entry's stack has. */
+  idsOf(stack: readonly SourcePlace[]): number[];
 }
 
 /** Something that one line did. A node's steps have different times, so the node and the time identify the step. */

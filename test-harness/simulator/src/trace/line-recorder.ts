@@ -2,6 +2,8 @@ import type { NodeId } from '@lockstep/api';
 import { MAX_DEPTH, watcherOf, type CallStack, type Frame, type Handling } from './call-stack.ts';
 import { ChangeLog, changesIn, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
+import { FieldWatcher } from './field-watcher.ts';
+import type { HistoryRecorder } from './history.ts';
 import type { Line, Origin, Received, Returned, Wait } from './record.ts';
 import {
   LineIndex,
@@ -56,7 +58,11 @@ export interface HandledRequest extends Handling {
 /** Records which of the student's lines are behind each event. It only watches, so the run doesn't change. */
 export class LineRecorder {
   readonly changes = new ChangeLog();
+  /** See `BootContext.code`. */
+  readonly code: CodeReporter;
   readonly #stack: CallStack;
+  /** A field's history needs neither the lines of steps nor the notes for a report. */
+  readonly #isOfField: boolean;
   readonly #watcher: Watcher;
   /** Most steps repeat an earlier one, so equal steps are stored once. */
   readonly #known = new Map<string, Step>();
@@ -76,10 +82,17 @@ export class LineRecorder {
   #hasEvents = false;
   #given: readonly number[] | undefined = undefined;
 
-  constructor(stack: CallStack) {
+  constructor(stack: CallStack, history?: HistoryRecorder) {
     this.#stack = stack;
     this.#watcher = watcherOf(stack);
     this.#watcher.skimmed = stack.table.statements.map(() => 0);
+    this.#isOfField = history?.field !== undefined;
+    const sites = history && stack.table.statements.flatMap(({ change }) => change ?? []);
+    this.#watcher.fields = history && new FieldWatcher(history, this.#watcher, sites ?? []);
+    this.code = {
+      ...this.#reporter,
+      history: history && { recorder: history, idsOf: (places) => this.#idsOf(places) },
+    };
   }
 
   /** A node's step begins. In an omitted step, we follow only calls and rare changes. */
@@ -89,6 +102,7 @@ export class LineRecorder {
     this.#stack.nowMs = nowMs;
     this.#node = node;
     this.#stack.top = this.#stack.message = undefined;
+    if (this.#isOfField) return this.#watcher.begin(undefined, true);
     this.changes.begin(node, nowMs);
     this.#watcher.begin(this.changes, isOmitted);
     if (isOmitted) return;
@@ -157,6 +171,11 @@ export class LineRecorder {
   /** The current step handles this message. */
   handles(message: Received | Returned): void {
     this.#stack.message = message;
+  }
+
+  /** False for code in another language, which reports its lines through {@link code}. */
+  get hasStatements(): boolean {
+    return this.#stack.table.statements.length > 0;
   }
 
   /** Where the running code is. */
@@ -236,8 +255,7 @@ export class LineRecorder {
     }
   };
 
-  /** See `BootContext.code`. */
-  readonly code: CodeReporter = {
+  readonly #reporter: CodeReporter = {
     changed: (places, name, before, after) => {
       if (before === undefined || before !== after)
         this.changes.add({ kind: 'changed', stack: this.#ran(places), name, before, after });

@@ -4,6 +4,7 @@ import { cut, cutPhrase } from './bounded.ts';
 import { ContentTexts } from './content-texts.ts';
 import type { TraceEvent } from './event.ts';
 import type { CallStack } from './call-stack.ts';
+import type { HistoryRecorder } from './history.ts';
 import { LineRecorder } from './line-recorder.ts';
 import { Phrases } from './phrases.ts';
 import type { Thinning } from './thinning.ts';
@@ -28,26 +29,31 @@ export class Recorder {
   readonly lines: LineRecorder | undefined;
   /** Present if the recording is thin. */
   readonly thinning: Thinning | undefined;
+  /** Present if the run was asked for a history. */
+  readonly history: HistoryRecorder | undefined;
   /** True during a step that a thin trace leaves out. */
   isOmitting = false;
   readonly #wordings = new Map<Sentence, Wording>();
   #events: TraceEvent[] = [];
   #sequence = 0;
 
-  constructor(calls?: CallStack, thinning?: Thinning) {
-    this.lines = calls && new LineRecorder(calls);
+  constructor(calls?: CallStack, thinning?: Thinning, history?: HistoryRecorder) {
+    this.lines = calls && new LineRecorder(calls, history);
+    this.history = history;
     this.thinning = thinning;
   }
 
   /** A node's step begins. */
   begin(node: NodeId, nowMs: number, isOmitted: boolean): void {
     this.isOmitting = isOmitted;
+    this.history?.begin(node, nowMs);
     this.lines?.begin(node, nowMs, isOmitted);
   }
 
   end(): void {
     this.isOmitting = false;
     this.lines?.end();
+    this.history?.end();
   }
 
   /** Numbers an event without keeping it, so that the other events have the same numbers as in a full recording. */
@@ -83,6 +89,8 @@ export class Recorder {
     if (contradicts !== undefined) made.contradicts = contradicts;
     this.#events.push(made as TraceEvent);
     this.lines?.event(sequence, kind, node);
+    if ((kind === 'boot' || kind === 'crash') && node !== undefined)
+      this.history?.lifeChanged(kind, node, atUs);
     if (this.#events.length > CAPACITY + SLACK) {
       this.#events = this.#events.slice(-CAPACITY);
       this.lines?.dropBefore(this.#events[0]?.sequence ?? 0);

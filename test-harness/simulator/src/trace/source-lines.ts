@@ -1,5 +1,6 @@
 import type { Phrase } from '@lockstep/sentences';
 import type { TraceEvent } from './event.ts';
+import { visibleText } from './visible-text.ts';
 
 /** One of the student's files, as it was during the run. */
 export interface SourceFile {
@@ -102,6 +103,15 @@ export function linesOfEvents(
 export function lineBeside(index: LineIndex, sequence: number): number | undefined {
   const isBorrowed = index.actionOf(sequence) === undefined && index.mainActionOf(sequence)?.kind === 'send';
   return isBorrowed ? undefined : index.lineOf(sequence);
+}
+
+/** Names a line and its caller, as in `raft.ts:36 ← :120`. The caller's file is left out if it's the same. */
+export function placeOfStack(index: LineIndex, [line, caller]: readonly number[]): string | undefined {
+  if (line === undefined) return undefined;
+  if (caller === undefined || caller === line) return visibleText(index.nameOf(line));
+  const from = index.placeOf(caller);
+  const file = from.file === index.placeOf(line).file ? '' : from.file;
+  return visibleText(`${index.nameOf(line)} ← ${file}:${from.line}`);
 }
 
 /** Looks up the code behind events. A failure file may contain anything, so unknown indexes find nothing. */

@@ -90,12 +90,13 @@ export class StateRecorder {
   /** Sets a value in a node's state. `undefined` removes it. */
   set(node: NodeId, name: string, value: unknown, news?: string | Sentence): void {
     const shortName = cut(name, MAX_VALUE);
-    if (value === undefined) return this.#setText(node, shortName, undefined, news);
-    const said = isSaid(value) ? value : detailOf(value);
-    const text = cut(String(said), MAX_DETAIL);
+    const said = value === undefined || isSaid(value) ? value : detailOf(value);
+    const text = said === undefined ? undefined : cut(String(said), MAX_DETAIL);
     // Labs show many values again after each event. Storing their phrases each time would be slow.
-    if (this.#now.get(node)?.get(shortName) === text) return;
-    this.#setText(node, shortName, this.#recorder.phrases.add(said, text), news);
+    const before = this.#now.get(node)?.get(shortName);
+    if (before === text) return;
+    this.#recorder.history?.stateChanged(node, this.#nowUs(), shortName, before, text);
+    this.#setText(node, shortName, said === undefined ? said : this.#recorder.phrases.add(said, text), news);
   }
 
   /** The node starts to handle a message with this content. */

@@ -18,6 +18,7 @@ export type RowKind =
   | 'boot'
   | 'crash'
   | 'state'
+  | 'change'
   | 'log'
   | 'threw'
   | 'fault'
@@ -75,6 +76,21 @@ export function timelineRows(
   const all = [...news, ...silent.map(({ event }) => event)].sort((a, b) => a.sequence - b.sequence);
   const more = new Map(silent.map((one) => [one.event, one]));
   return layOut({ events, news: all, more, phrases }, limit + silent.length).rows;
+}
+
+/** Lays out a row for each of these events, and folds none. */
+export function unfoldedRows(
+  events: readonly TraceEvent[],
+  news: readonly TraceEvent[],
+  phrases: Phrases,
+): Row[] {
+  phrases.addEvents(news);
+  const selection = { events, news, more: new Map(), phrases };
+  const strip = scopeStripper(news);
+  return joinWorldRows(
+    news.flatMap((event) => rowsOf(event, selection, strip)),
+    phrases,
+  );
 }
 
 /** The input for a layout. */

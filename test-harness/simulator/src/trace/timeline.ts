@@ -4,8 +4,8 @@ import type { TraceEvent, TraceKind, WhyStep } from './event.ts';
 import { nodesOf } from './news.ts';
 import { packetOf, type Packet } from './packets.ts';
 import { Phrases } from './phrases.ts';
-import { lineBeside, LineIndex } from './source-lines.ts';
-import { sayRow, timelineRows, type Row, type RowKind } from './timeline-rows.ts';
+import { lineBeside, LineIndex, placeOfStack } from './source-lines.ts';
+import { sayRow, timelineRows, unfoldedRows, type Row, type RowKind } from './timeline-rows.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
 
 /** The style of a piece of text. It determines the color. */
@@ -69,6 +69,7 @@ const UNICODE: Glyphs = {
     boot: '▲',
     crash: '╳',
     state: '●',
+    change: '◦',
     log: '»',
     threw: '»',
     fault: '!',
@@ -96,6 +97,7 @@ const ASCII: Glyphs = {
     boot: '^',
     crash: 'X',
     state: '*',
+    change: '+',
     log: '"',
     threw: '"',
     fault: '!',
@@ -114,6 +116,7 @@ const STYLES: Readonly<Record<RowKind, TimelineStyle>> = {
   boot: 'state',
   crash: 'fault',
   state: 'state',
+  change: 'message',
   log: 'log',
   threw: 'bad',
   fault: 'fault',
@@ -148,6 +151,50 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
   const canvas = new Canvas(nodes, rows, { ...options, phrases });
   canvas.beginWith(rows);
   return [canvas.header(), ...rows.flatMap((row) => canvas.row(row))];
+}
+
+/** A change of a node's state, in words. */
+export interface ChangeRow {
+  readonly atUs: number;
+  readonly node: NodeId;
+  readonly text: string;
+  /** The line that made it, and its caller. */
+  readonly place: string | undefined;
+}
+
+/**
+ * Draws each of the events in `news`, with the line that sent each message and the changes that each step made.
+ *
+ * @param events also has the sends of those messages.
+ */
+export function renderSteps(
+  events: readonly TraceEvent[],
+  news: readonly TraceEvent[],
+  options: Omit<TimelineOptions, 'rows' | 'toEnd'> & {
+    readonly lines: LineIndex;
+    readonly changes: readonly ChangeRow[];
+  },
+): string[] {
+  const { phrases = new Phrases(), lines, changes } = options;
+  const sends = new Map(events.filter(({ kind }) => kind === 'send').map((send) => [send.message, send]));
+  const messages = new Map(news.map(({ sequence, message }) => [sequence, message]));
+  const senderOf = ({ sequence, from }: Row): string | undefined => {
+    const send = from === undefined ? undefined : sends.get(messages.get(sequence));
+    const stack = send && lines.actionOf(send.sequence)?.stack;
+    return stack && placeOfStack(lines, stack);
+  };
+  const rows: (Row & { readonly place: string | undefined })[] = [
+    ...unfoldedRows(events, news, phrases).map((row) => ({ ...row, place: senderOf(row) })),
+    ...changes.map((change) => ({ ...change, kind: 'change' as const, sequence: 0 })),
+  ];
+  // A step takes no time. Its changes follow the event that began it, and come before a violation.
+  const rankOf = ({ kind }: Row): number => (kind === 'change' ? 1 : kind === 'violation' ? 2 : 0);
+  rows.sort((a, b) => a.atUs - b.atUs || rankOf(a) - rankOf(b));
+  const all = options.nodes ?? nodesOf(events);
+  const nodes = all.length > MAX_IDLE_COLUMNS ? all.filter((node) => isIn(rows, node)) : all;
+  const canvas = new Canvas(nodes, rows, { ...options, phrases });
+  canvas.beginWith(rows);
+  return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, row.place, row.kind === 'change'))];
 }
 
 /** Draws the steps that led to a failure as a timeline. */

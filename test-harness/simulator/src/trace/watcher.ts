@@ -1,6 +1,7 @@
 /* Reads the state of instrumented code just before and after each change. */
 import type { Frame } from './call-stack.ts';
 import type { ChangeLog, CodeNote } from './change-log.ts';
+import type { FieldWatcher } from './field-watcher.ts';
 import { changedParts, partsOf } from './in-place.ts';
 import { textOf } from './value-text.ts';
 
@@ -14,7 +15,10 @@ export interface ChangeSite {
   readonly isInPlace?: true;
 }
 
-/** Returns the target of a change, followed by the keys in its name, and by the key of an entry. */
+/**
+ * Returns the target of a change, followed by the keys in its name. Two values come last: the key of an entry or
+ * the object whose part is assigned, and `this` if the target's path starts there.
+ */
 export type Probe = () => readonly unknown[];
 
 interface Reading {
@@ -35,7 +39,7 @@ const COMMON = 100;
 const MAX_LINES = 2;
 
 /** The text of a timer, a promise or a callback. Its change would tell the reader nothing. */
-const OPAQUE = /^(?:…|\{(?:\w+: …(?:, )?)+\})$/;
+export const OPAQUE = /^(?:…|\{(?:\w+: …(?:, )?)+\})$/;
 
 /** Writes the notes of instrumented code. */
 export class Watcher {
@@ -47,11 +51,13 @@ export class Watcher {
   isSkimming = false;
   /** How often each function or change has run in such steps, by its statement. */
   skimmed: number[] = [];
+  /** Present if the run records a history. */
+  fields: FieldWatcher | undefined = undefined;
   #isOmitted = false;
   readonly #counts = new Map<number | ChangeSite, number>();
   readonly #pending: (() => void)[] = [];
 
-  begin(log: ChangeLog, isOmitted = false): void {
+  begin(log: ChangeLog | undefined, isOmitted = false): void {
     this.isSkimming = this.#isOmitted = isOmitted;
     this.log = log;
     if (this.#counts.size > 0) this.#counts.clear();
@@ -59,7 +65,7 @@ export class Watcher {
 
   /** True if a call needs no frame. Most calls only compute, and frames cost more than they do. */
   skips(start: number): boolean {
-    return this.isSkimming && this.#isCommon(start);
+    return this.isSkimming && this.#isCommon(start) && this.fields?.isListening !== true;
   }
 
   /** Code that polls does its real work in steps that the trace leaves out. So their rare changes still count. */
@@ -101,7 +107,7 @@ export class Watcher {
   }
 
   #watchParts(site: ChangeSite, probe: Probe, note: Note): void {
-    const old = this.#quietly(() => {
+    const old = this.quietly(() => {
       const [target, ...keys] = probe();
       return { target, name: nameWith(site, keys), parts: partsOf(target) };
     });
@@ -112,7 +118,12 @@ export class Watcher {
         noteDifference(readingOf(name, before), readingOf(name, after), note);
       }
     };
-    this.#pending.push(() => this.#quietly(compare));
+    this.#pending.push(() => this.quietly(compare));
+  }
+
+  /** Calls `finish` once the change that the code has announced has happened. */
+  afterChange(finish: () => void): void {
+    this.#pending.push(finish);
   }
 
   /** The code has moved on, so the changes that it announced have happened. */
@@ -127,7 +138,7 @@ export class Watcher {
   }
 
   #read(site: ChangeSite, probe: Probe, old?: Reading): Reading | undefined {
-    return this.#quietly(() => {
+    return this.quietly(() => {
       const [target, ...keys] = probe();
       const name = nameWith(site, keys);
       const [suffix, value] = partOf(site.how, target, keys[0], old?.value) ?? [];
@@ -136,7 +147,7 @@ export class Watcher {
   }
 
   /** Looks at the code's state without running any of the code. */
-  #quietly<T>(read: () => T): T | undefined {
+  quietly<T>(read: () => T): T | undefined {
     this.isReading = true;
     try {
       return read();
@@ -150,7 +161,7 @@ export class Watcher {
 }
 
 /** Fills in the keys of a site's name, and removes them from the list. */
-function nameWith(site: ChangeSite, keys: unknown[]): string {
+export function nameWith(site: ChangeSite, keys: unknown[]): string {
   return site.name.replaceAll('…', () => textOf(keys.shift(), 1));
 }
 
@@ -167,7 +178,8 @@ function noteDifference(old: Reading, now: Reading, note: Note): void {
   else if (isAbridged && !Object.is(now.value, old.value)) note(now.name, undefined, now.text);
 }
 
-function stackAt(frame: Frame, line: number): number[] {
+/** Returns a line of the running function, and the line that called that function. */
+export function stackAt(frame: Frame, line: number): number[] {
   return frame.lines(MAX_LINES).with(0, line);
 }
 

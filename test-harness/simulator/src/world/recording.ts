@@ -40,6 +40,7 @@ export function positionOf(world: World | undefined): RunPosition {
     ...(world?.recorder === undefined
       ? {}
       : { trace: world.recorder.events, phrases: world.recorder.phrases.entries() }),
+    ...(world?.recorder?.history && { fieldHistory: world.recorder.history.recorded }),
   };
 }
 
@@ -116,8 +117,13 @@ function explorationOf(world: World, drawn: readonly Choice[]): Exploration {
 function recordingOf(
   { recorder, states }: World,
   lab: Lab,
-): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints' | 'lines'> {
+): Pick<RunResult, 'trace' | 'states' | 'phrases' | 'hints' | 'lines' | 'fieldHistory'> {
   if (recorder === undefined || states === undefined) return {};
+  const history = recorder.history?.recorded;
+  if (history !== undefined && recorder.history?.field !== undefined) {
+    const values = history.entries.flatMap(({ before = '', after = '' }) => [before, after]);
+    return { fieldHistory: history, phrases: recorder.phrases.entries(values) };
+  }
   const trace = recorder.events;
   const {
     vocabulary: _,
@@ -128,6 +134,7 @@ function recordingOf(
   const lines = recorder.lines && { lines: recorder.lines.recorded };
   return {
     ...lines,
+    ...(history && { fieldHistory: history }),
     trace,
     states: [...states.changesSince(trace)],
     phrases: recorder.phrases.entries(),

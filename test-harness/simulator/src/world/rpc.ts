@@ -211,7 +211,9 @@ class Request extends Message {
     if (this.fact === undefined && recorder.isOmitting) return;
     // A lower layer's handler may call the student's code, but that code doesn't make the reply.
     const [layer = ''] = this.call.scope.split('/');
-    if (!incarnation.lab.layers.includes(layer)) this.handled = recorder.lines.handlerStarts();
+    // In another language, the layers are the student's too, and a history names the lines of their replies.
+    const isOwnLayer = recorder.history !== undefined && !recorder.lines.hasStatements;
+    if (isOwnLayer || !incarnation.lab.layers.includes(layer)) this.handled = recorder.lines.handlerStarts();
   }
 }
 

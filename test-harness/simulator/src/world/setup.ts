@@ -1,10 +1,12 @@
 import type { NodeId } from '@lockstep/api';
+import { withShortNames } from '../failure/short-names.ts';
 import { promptDisk } from '../faults/disk.ts';
 import { labrpc } from '../faults/labrpc.ts';
 import { firstStepsOf } from '../suite/define.ts';
 import type { RunOptions } from '../suite/run.ts';
 import type { Lab, NodeSpec, Test } from '../suite/types.ts';
 import { TraceHash } from '../trace/hash.ts';
+import { HistoryRecorder } from '../trace/history.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { Thinning } from '../trace/thinning.ts';
 import { ActionLog } from './action-log.ts';
@@ -56,11 +58,17 @@ export function buildWorld(
 ): World {
   const { record, inspect, behaviors, implementation, thinUntil, onRepeat } = options;
   const thinning = thinUntil === undefined ? undefined : new Thinning(options);
+  const history =
+    options.historyQuery &&
+    new HistoryRecorder(options.historyQuery, implementation.calls?.table.files, (key) =>
+      withShortNames(key, options.seed),
+    );
+  const needsFacts = record === true && inspect === true && isExplained && history?.field === undefined;
   const world = new World({
     chooser,
     engine,
-    recorder: record === true ? new Recorder(implementation.calls, thinning) : undefined,
-    keepsFacts: behaviors !== undefined || (record === true && inspect === true && isExplained),
+    recorder: record === true ? new Recorder(implementation.calls, thinning, history) : undefined,
+    keepsFacts: behaviors !== undefined || needsFacts,
     limits: limitsOf(test, options),
     vocabulary: options.lab.traceHints?.vocabulary,
     onNodeEvent: options.onNodeEvent,

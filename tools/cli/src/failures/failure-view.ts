@@ -1,4 +1,3 @@
-import type { RunResult } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
   describeFailure,
@@ -22,7 +21,16 @@ import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
 import { renderTable, type Column } from '../terminal/table.ts';
 import { quotedLine, showCodeFrame } from './code-frame.ts';
-import { showListing, showWhy, showWindow, withNames, type Window } from './listing.ts';
+import {
+  eventsOf,
+  showListing,
+  showWhy,
+  showWindow,
+  windowCodeOf,
+  withNames,
+  type RecordedRun,
+  type Window,
+} from './listing.ts';
 import { showPrints } from './prints.ts';
 import { showStateTable } from './state-table.ts';
 
@@ -44,7 +52,9 @@ export interface FailureViewOptions {
   /** Prints this range of virtual time instead of the end. */
   readonly window?: Window;
   /** The full recording, if it has more events than the file. */
-  readonly recorded?: Pick<RunResult, 'trace' | 'phrases'>;
+  readonly recorded?: RecordedRun;
+  /** Lists only this node's events. */
+  readonly node?: string | undefined;
   /** The command to suggest. Default: `replay`. A run that hangs gets the debugger's instead. */
   readonly next?: 'replay' | 'shrink';
 }
@@ -154,7 +164,7 @@ function showRows(
 function showTimeline(
   io: Io,
   failure: Failure,
-  { rows, recorded, window }: FailureViewOptions,
+  { rows, recorded, window, node }: FailureViewOptions,
   lines: LineIndex,
 ): void {
   const events = recorded?.trace ?? failure.trace?.events ?? [];
@@ -167,9 +177,16 @@ function showTimeline(
   const nodes = failure.trace?.nodes ?? nodesOf(events);
   const { why = [] } = failure;
   const phrases = new Phrases([...(recorded?.phrases ?? []), ...(failure.phrases ?? [])]);
-  if (window !== undefined) showWindow(io, events, window, { nodes, phrases });
+  if (window !== undefined)
+    showWindow(io, events, window, { nodes, phrases, node, code: recorded && windowCodeOf(recorded) });
   else if (rows === undefined && why.length > 1) showWhy(io, failure, { nodes, phrases, lines });
-  else showListing(io, events, { nodes, phrases, rows: rows ?? ROWS, toEnd: rows !== undefined });
+  else
+    showListing(io, eventsOf(node, events), {
+      nodes,
+      phrases,
+      rows: rows ?? ROWS,
+      toEnd: rows !== undefined,
+    });
 }
 
 function showWhatNext(

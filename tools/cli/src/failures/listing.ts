@@ -1,22 +1,32 @@
+import type { RunResult } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
   displayWidth,
   headline,
+  hundredths,
+  LineIndex,
+  Phrases,
+  placeOfStack,
+  readMessage,
+  renderSteps,
   renderTimeline,
   renderWhy,
   selectNews,
   timelineLegend,
   withShortNames,
   worded,
-  type Phrases,
-  type LineIndex,
+  type History,
+  type HistoryEntry,
+  type SourceLines,
   type TimelineOptions,
   type TimelineStyle,
   type TraceEvent,
   type Failure,
 } from '@lockstep/test-harness/trace';
+import { UsageError } from '../terminal/exit.ts';
 import { rowColumns, said, type Io } from '../terminal/io.ts';
 import { WINDOW_ROWS } from '../terminal/options.ts';
+import { describeEntry, type Wording } from './change-text.ts';
 
 /** An interval of virtual time in ms, including both ends. */
 export interface Window {
@@ -96,25 +106,49 @@ function legendLines(legend: string, columns: number): string[] {
   return lines;
 }
 
+/** What the student's code did in a window. */
+export interface WindowCode extends Wording {
+  readonly lines: SourceLines;
+  readonly history: History;
+}
+
+/** Returns what a window can show of the code, if the run has lines. */
+export function windowCodeOf({
+  lines,
+  fieldHistory: history,
+  seed,
+  phrases,
+}: RecordedRun): WindowCode | undefined {
+  return lines && history && { lines, history, seed, phrases: new Phrases(phrases) };
+}
+
+/** The recording of a run. */
+export type RecordedRun = Pick<RunResult, 'trace' | 'phrases' | 'lines' | 'fieldHistory' | 'seed'>;
+
 /** Prints the events in a window of time. If they are too many, it stops early and says how to go on. */
 export function showWindow(
   io: Io,
   trace: readonly TraceEvent[],
   asked: Window,
-  options: Pick<ListingOptions, 'nodes' | 'phrases'>,
+  options: Pick<ListingOptions, 'nodes' | 'phrases'> & {
+    readonly node?: string | undefined;
+    readonly code?: WindowCode | undefined;
+  },
 ): void {
-  const news = selectNews(eventsIn(trace, asked), Infinity, true).filter(({ kind }) => kind !== 'send');
-  const lastUs = news.length > WINDOW_ROWS ? news[WINDOW_ROWS - 1]?.atUs : undefined;
+  const { node, code } = options;
+  const entries = code?.history.entries ?? [];
+  const own = eventsOf(node, eventsIn(trace, asked));
+  const rows = [...newsIn(own, entries).filter(({ kind }) => kind !== 'send'), ...entries];
+  const times = rows.map(({ atUs }) => atUs).sort((a, b) => a - b);
+  const lastUs = times.length > WINDOW_ROWS ? times[WINDOW_ROWS - 1] : undefined;
   const window = lastUs === undefined ? asked : { ...asked, toMs: hundredths(lastUs / 1000) / 100 };
-  const events = eventsIn(trace, window);
+  const events = eventsIn(own, window);
   showMissingStart(io, trace, window);
-  const stretch = said(
-    io,
-    Number.isFinite(window.toMs)
-      ? (`From ${milliseconds(window.fromMs)} to ${milliseconds(window.toMs)}` as const)
-      : (`From ${milliseconds(window.fromMs)} to the end` as const),
-  );
-  const lines = linesOf(io, events, { ...options, rows: Infinity, toEnd: true });
+  const stretch = describeWindow(io, window);
+  const lines =
+    code === undefined
+      ? linesOf(io, events, { ...options, rows: Infinity, toEnd: true })
+      : linesWithCode(io, events, window, { ...options, code });
   // The first line is the header.
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
@@ -128,9 +162,66 @@ export function showWindow(
   io.out(`  ${said(io, `${stretch}${isDown}: `).trimEnd()}`);
   showLines(io, lines);
   io.out(`  ${said(io, "Timers, disk operations and repeated messages aren't listed.")}`);
+  if (code !== undefined)
+    io.out(`  ${said(io, 'A message has the line that sent it, and a change the line that made it.')}`);
   if (lastUs === undefined) return;
   const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
   io.out(io.colors.bold(`  ${said(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`));
+}
+
+/** Draws a window in which each message has its sender's line, and each step its changes. */
+function linesWithCode(
+  io: Io,
+  events: readonly TraceEvent[],
+  { toMs }: Window,
+  { code, ...options }: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly code: WindowCode },
+): string[] {
+  const lines = new LineIndex(code.lines);
+  const entries = code.history.entries.filter(({ atUs }) => hundredths(atUs / 1000) <= hundredths(toMs));
+  const changes = entries.map((entry) => ({
+    atUs: entry.atUs,
+    node: entry.node,
+    text: describeEntry(io, entry, code),
+    place: placeOfStack(lines, entry.stack),
+  }));
+  return renderSteps(events, newsIn(events, entries), { ...options, ...styleFor(io), lines, changes });
+}
+
+/** Picks the events to list. Even a repeated message is news if its step changed something. */
+function newsIn(events: readonly TraceEvent[], changes: readonly HistoryEntry[]): TraceEvent[] {
+  const news = new Set(selectNews(events, Infinity, true));
+  const steps = new Set(changes.map(({ node, atUs }) => `${node} ${atUs}`));
+  const causes = events.filter(({ kind, node, atUs }) => kind === 'deliver' && steps.has(`${node} ${atUs}`));
+  const messages = new Set(causes.map(({ message }) => message));
+  for (const cause of causes) news.add(cause);
+  return events.filter((event) => news.has(event) || (event.kind === 'send' && messages.has(event.message)));
+}
+
+/** Keeps a node's events, the messages that it sends or receives, and the events of the test. */
+export function eventsOf(node: string | undefined, trace: readonly TraceEvent[]): readonly TraceEvent[] {
+  if (node === undefined) return trace;
+  return trace.filter((event) => {
+    const { from, to } = readMessage(event) ?? {};
+    return event.kind === 'violation' || [event.node ?? node, from, to].includes(node);
+  });
+}
+
+/** Rejects a `--node` that isn't one of the run's nodes. A run without a recording has none. */
+export function checkNode(node: string | undefined, nodes: readonly string[]): void {
+  if (node === undefined || nodes.length === 0 || nodes.includes(node)) return;
+  throw new UsageError(
+    `This run has no node ${node}. Its nodes are ${nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(', ')}.`,
+  );
+}
+
+/** Names a window, as in "From 350 ms to the end". */
+export function describeWindow(io: Io, { fromMs, toMs }: Window): string {
+  return said(
+    io,
+    Number.isFinite(toMs)
+      ? (`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}` as const)
+      : (`From ${milliseconds(fromMs)} to the end` as const),
+  );
 }
 
 /** The recording of a very long run lacks its first events. This says so if the window has some of them. */
@@ -162,11 +253,6 @@ export function eventsIn(trace: readonly TraceEvent[], { fromMs, toMs }: Window)
   const hasArrived = ({ kind, message }: TraceEvent): boolean =>
     kind === 'send' && message !== undefined && messages.has(message);
   return trace.filter((event) => isWithin(event) || hasArrived(event));
-}
-
-/** Rounds like the timeline's first column. */
-function hundredths(ms: number): number {
-  return Math.round(Number(ms.toFixed(2)) * 100);
 }
 
 /** Lists the nodes that are down when the window starts, since its events may not show that. */

@@ -17,8 +17,18 @@ export interface RunAgainOptions {
   /** Gets the result of the plain run, if one comes before the recording. */
   readonly onVerdict?: (row: Row) => void;
   /** If set, a long run is recorded thinly, except for the part that will be listed. */
-  readonly listing?: { readonly window?: Window | undefined; readonly last?: number | undefined } | undefined;
+  readonly listing?: ListedPart | undefined;
 }
+
+/** The part of a run that will be listed. */
+interface ListedPart {
+  readonly window?: Window | undefined;
+  readonly last?: number | undefined;
+  readonly node?: string | undefined;
+}
+
+/** A list of a range stops long before this many changes. */
+const WINDOW_CHANGES = 5000;
 
 /** A timeline folds repeated events, so a row may stand for many. */
 const EVENTS_PER_ROW = 10;
@@ -93,14 +103,21 @@ function thinningOf(
   { listing }: RunAgainOptions,
 ): Partial<AskedRun> {
   if (run === undefined || listing === undefined) return {};
-  const { window, last = 0 } = listing;
-  const fullRange = window && { ...window, toMs: Math.min(window.toMs, Number.MAX_VALUE) };
-  return { ...thinningFor(run.events, run.verdict, EVENTS_PER_ROW * last), ...(fullRange && { fullRange }) };
+  const { window, last = 0, node } = listing;
+  const thinning = thinningFor(run.events, run.verdict, EVENTS_PER_ROW * last);
+  if (window === undefined) return thinning;
+  const fullRange = { ...window, toMs: Math.min(window.toMs, Number.MAX_SAFE_INTEGER) };
+  const historyQuery = { ...fullRange, ...(node !== undefined && { node }), limit: WINDOW_CHANGES };
+  return { ...thinning, fullRange, historyQuery };
 }
 
-type Settings = Pick<Job, 'areFinite' | 'debug' | 'inspect' | 'record' | 'recordLines' | 'tellLoops'>;
+type Settings = Pick<
+  Job,
+  'areFinite' | 'debug' | 'inspect' | 'limits' | 'record' | 'recordLines' | 'tellLoops'
+>;
 
-async function runOnce(
+/** Executes one run, with recording on unless the settings say otherwise. Returns `undefined` if interrupted. */
+export async function runOnce(
   asked: AskedRun,
   loaded: Loaded,
   { signal }: RunAgainOptions,

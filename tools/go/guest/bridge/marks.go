@@ -10,5 +10,16 @@ var Marks [256]uint64
 //go:wasmimport lockstep passed
 func passed(site, goroutine uint32) uint32
 
+//go:wasmimport lockstep clerk
+func clerk(address, typ uint32)
+
+// Followed lets a recorded run follow the fields of a clerk, and returns that clerk. It isn't an output, because an output
+// would change the run.
+func Followed[Clerk any](made Clerk) Clerk {
+	address, typ := Addresses(made)
+	clerk(uint32(address), uint32(typ))
+	return made
+}
+
 // The linker keeps only the imports that are called.
 func init() { passed(0, 0) }

@@ -14,8 +14,11 @@ type marker struct {
 	pass
 	name      string
 	positions *token.FileSet
-	// The file, line, kind and channel of each mark that has a number, separated by spaces.
+	// The file, line and kind of each mark that has a number, separated by spaces. A send adds its channel, and a write adds
+	// the lines of its function.
 	sites []string
+	// The first and last line of the function that is being marked, as in 12-30.
+	lines string
 }
 
 const marks = "lockstepMarks"
@@ -44,8 +47,12 @@ func (m *marker) mark(name, source string) string {
 
 // add inserts a mark that stands for the line of a node.
 func (m *marker) add(at token.Pos, kind string, node ast.Node) {
-	m.sites = append(m.sites, fmt.Sprint(m.name, " ", m.positions.PositionFor(node.Pos(), false).Line, " ", kind))
+	m.sites = append(m.sites, fmt.Sprint(m.name, " ", m.lineAt(node.Pos()), " ", kind))
 	m.store(at, len(m.sites))
+}
+
+func (m *marker) lineAt(at token.Pos) int {
+	return m.positions.PositionFor(at, false).Line
 }
 
 func (m *marker) store(at token.Pos, number int) {
@@ -53,6 +60,7 @@ func (m *marker) store(at token.Pos, number int) {
 }
 
 func (m *marker) markFunction(signature *ast.FuncType, body *ast.BlockStmt, mayBeHandler bool) {
+	m.lines = fmt.Sprint(m.lineAt(signature.Pos()), "-", m.lineAt(body.End()))
 	// If a function only computes a value or prints, an early return leaves nothing undone.
 	acts := mayBeHandler || contains(body, isAction) && !contains(signature, is[*ast.Ellipsis])
 	var optional []*ast.IfStmt
@@ -143,7 +151,7 @@ func (m *marker) after(node ast.Node, at token.Pos) {
 	if send, ok := node.(*ast.SendStmt); ok {
 		m.add(at, "send "+nameOf(send.Chan), send)
 	} else if contains(node, mayWrite) {
-		m.add(at, "write", node)
+		m.add(at, "write "+m.lines, node)
 	}
 }
 

@@ -40,9 +40,12 @@ export async function instrument(workspace: Workspace, go: Toolchain): Promise<I
   const withCopies = (suffix: string): Workspace =>
     new Map([...workspace, ...own.map(({ path, copy }) => [path, copies.get(copy + suffix) ?? ''] as const)]);
   const sites = (copies.get('sites')?.match(/.+/g) ?? []).map((site): Site => {
-    const [copy, line, kind, channel = ''] = site.split(' ');
+    const [copy, line, kind, detail = ''] = site.split(' ');
     const file = own[Number(copy)]?.path.slice('solution/'.length) ?? '';
-    return { kind: kind as Site['kind'], channel, stack: [{ file, line: Number(line) }] };
+    const stack = [{ file, line: Number(line) }];
+    if (kind !== 'write') return { kind: kind as Site['kind'], channel: detail, stack };
+    const [first = 0, last = 0] = detail.split('-').map(Number);
+    return { kind, channel: '', stack, within: [first, last] };
   });
   return { hooked: withCopies(''), marked: withCopies('.marked'), sites };
 }

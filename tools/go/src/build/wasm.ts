@@ -3,11 +3,20 @@ import { SITES, type Site } from '../run/program.ts';
 import { Unbuildable } from '../source/workspace.ts';
 
 const SECTION = { custom: 0, imports: 2, memory: 5, code: 10 };
-const OPCODE = { call: 0x10, globalGet: 0x23, i32Const: 0x41, i64Const: 0x42, wrap: 0xa7, extend: 0xad };
+const OPCODE = {
+  nop: 0x01,
+  call: 0x10,
+  globalGet: 0x23,
+  i32Const: 0x41,
+  i64Const: 0x42,
+  wrap: 0xa7,
+  extend: 0xad,
+};
 const PAGES_PER_MIB = 16;
 /** The LEB128 of `Mark` in guest/bridge after the three bytes with a site's number, and then an `i64.store`. */
 const MARK_END = Buffer.from('b79bfdf08bda0037', 'hex');
-/** The global in which Go keeps the address of the running goroutine. */
+/** The globals in which Go keeps the stack pointer, and the address of the running goroutine. */
+const STACK_POINTER = 0;
 const GOROUTINE = 2;
 
 /** Gives a module's memory a maximum. Go then reports "out of memory" by itself, with a stack trace. */
@@ -22,18 +31,52 @@ export function withMemoryLimit(module: Buffer, mib: number): Buffer {
   return Buffer.concat([module.subarray(0, at), section, module.subarray(end)]);
 }
 
-/** Adds the list of sites, and replaces each mark's constant with `passed(site, goroutine)`, which is as long. */
+/**
+ * Adds the list of sites, and replaces each mark's constant with `passed(site, goroutine)`, which is as long. Each
+ * compiled copy of a write gets a site of its own; see `Site.compiled`.
+ */
 export function withMarkCalls(module: Buffer, sites: readonly Site[]): Buffer {
-  const list = Buffer.from(String.fromCharCode(SITES.length) + SITES + JSON.stringify(sites));
-  const result = Buffer.concat([module, Buffer.from([SECTION.custom, ...writeNumber(list.length)]), list]);
-  const passed = importsOf(module).indexOf('passed');
-  const [, from, end] = findSection(module, SECTION.code);
-  for (let at = module.indexOf(MARK_END, from); at >= 0 && at < end; at = module.indexOf(MARK_END, at + 1)) {
-    if (module[at - 4] !== OPCODE.i64Const) continue;
-    result[at - 4] = OPCODE.i32Const;
-    result.set([0, OPCODE.globalGet, GOROUTINE, OPCODE.wrap, OPCODE.call, passed, OPCODE.extend], at);
+  const result = Buffer.from(module);
+  const all = [...sites];
+  const call = [OPCODE.call, importsOf(module).indexOf('passed'), OPCODE.extend];
+  for (const [index, marks] of marksByFunction(module).entries()) {
+    for (const mark of marks) {
+      const { at, number } = mark;
+      const site = sites[number - 1];
+      result[at - 4] = OPCODE.i32Const;
+      if (site?.kind !== 'write') {
+        result.set([0, OPCODE.globalGet, GOROUTINE, OPCODE.wrap, ...call], at);
+        continue;
+      }
+      const copies = marks.filter((other) => other.number === number);
+      const own = all.push({
+        ...site,
+        compiled: { index, copy: copies.indexOf(mark), copies: copies.length },
+      });
+      const digits = [0, 7, 14].map((shift) => ((own >> shift) & 127) | 128);
+      result.set([...digits, 0, OPCODE.globalGet, STACK_POINTER, OPCODE.nop, ...call], at - 3);
+    }
   }
-  return result;
+  const list = Buffer.from(String.fromCharCode(SITES.length) + SITES + JSON.stringify(all));
+  return Buffer.concat([result, Buffer.from([SECTION.custom, ...writeNumber(list.length)]), list]);
+}
+
+/** Lists the marks in each function. `at` is the position after the three bytes with the site's number. */
+function marksByFunction(module: Buffer): { readonly at: number; readonly number: number }[][] {
+  const [, from, end] = findSection(module, SECTION.code);
+  const functions: ReturnType<typeof marksByFunction> = [];
+  let at = module.indexOf(MARK_END, from);
+  for (let [, next] = readNumber(module, from); next < end;) {
+    const [size, body] = readNumber(module, next);
+    const marks = [];
+    for (next = body + size; at >= 0 && at < next; at = module.indexOf(MARK_END, at + 1)) {
+      if (module[at - 4] !== OPCODE.i64Const) continue;
+      const [number] = readNumber(Buffer.from([...module.subarray(at - 3, at), 0]), 0);
+      marks.push({ at, number });
+    }
+    functions.push(marks);
+  }
+  return functions;
 }
 
 /** Go imports only functions. Each has a module's name, its own name, a kind and a type. */

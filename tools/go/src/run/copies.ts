@@ -13,29 +13,54 @@ export interface Copy {
   readonly length: number | undefined;
   /** By what follows the variable's name, such as `[3]` or `.Term`. */
   readonly parts: ReadonlyMap<string, Copy> | undefined;
+  /** True if a slice or a map in it is too large to copy whole. */
+  readonly isPartial: boolean;
 }
 
-const MOST_DEPTH = 3;
+/** How much of a variable a copy holds. */
+export interface Detail {
+  /** The most elements or entries of one slice or map. */
+  readonly parts: number;
+  readonly depth: number;
+  readonly hasWholeStrings: boolean;
+}
+
+const FOR_REPORTS: Detail = { parts: 100, depth: 3, hasWholeStrings: false };
 /** A struct with a longer text is compared field by field. */
 const MOST_CHARACTERS = 40;
 
 /** Copies a variable, and reuses the parts of an older copy that are still right. */
-export function copyOf(outer: Values, view: DataView, { at, layout }: Variable, old?: Copy, depth = 0): Copy {
+export function copyOf(
+  outer: Values,
+  view: DataView,
+  { at, layout }: Variable,
+  old?: Copy,
+  detail = FOR_REPORTS,
+  depth = 0,
+): Copy {
   if (old?.at === at && old.reads.areUnchanged(view)) return old;
   // An interface inside a field is usually a command in a log, and watching what it points to is slow.
   const values = outer.fresh({ watchesInterfaces: depth === 0 });
-  const { variables, length } = depth < MOST_DEPTH ? values.partsOf(at, layout) : {};
+  const { variables, length } = depth < detail.depth ? values.partsOf(at, layout, detail.parts) : {};
   const parts =
     variables &&
     new Map(
-      variables.map((one) => [one.name, copyOf(values, view, one, old?.parts?.get(one.name), depth + 1)]),
+      variables.map((one) => [
+        one.name,
+        copyOf(values, view, one, old?.parts?.get(one.name), detail, depth + 1),
+      ]),
     );
-  for (const { reads } of parts?.values() ?? []) values.reads.include(reads);
+  let isPartial = (length ?? 0) > detail.parts || (layout.Kind === 'map' && parts === undefined);
+  for (const part of parts?.values() ?? []) {
+    values.reads.include(part.reads);
+    isPartial ||= part.isPartial;
+  }
   // The parts already watch everything that the text shows.
   const formatter = parts === undefined ? values : values.fresh();
   // Formatting a whole log after each append would be slow.
-  const text = depth === 0 && length !== undefined ? `[… (${length})]` : formatter.ending(at, layout);
-  return { at, reads: values.reads, text, length, parts };
+  const format = detail.hasWholeStrings ? 'whole' : 'ending';
+  const text = depth === 0 && length !== undefined ? `[… (${length})]` : formatter[format](at, layout);
+  return { at, reads: values.reads, text, length, parts, isPartial };
 }
 
 /** Reports the elements, entries and fields in which two copies of a variable differ. */

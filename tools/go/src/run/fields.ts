@@ -42,7 +42,7 @@ export class Fields {
   }
 
   /** Sets the struct to show, and the services on top of it. Go never moves them. */
-  watch({ address, type, services }: OutputOf<'booted'>): void {
+  watch({ address, type, services }: Pick<OutputOf<'booted'>, 'address' | 'type' | 'services'>): void {
     this.#services = services;
     this.#struct = [address, type];
     this.#pointers = undefined;
@@ -80,6 +80,12 @@ export class Fields {
     } catch {
       // As in `show`. An error here would end the program.
     }
+  }
+
+  /** Returns the fields. The result is the same array until a pointer that leads to them changes. */
+  variables({ bytes, words }: Memory): readonly Variable[] {
+    this.#followPointers(bytes, words);
+    return this.#fields;
   }
 
   #followPointers(memory: Buffer, view: DataView): void {

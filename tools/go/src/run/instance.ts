@@ -65,7 +65,10 @@ export class Instance {
     this.#recording = recording;
     this.#owner = owner;
     this.#fields = recording.show && new Fields(program, recording.show);
-    this.marks = recording.code && this.#fields && new Marks(recording.code, this.#fields);
+    this.marks =
+      recording.code &&
+      (this.#fields ?? recording.code.history) &&
+      new Marks(program, recording.code, this.#fields);
     this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
     this.#polls = recording.onRepeat && new Polls(program, host.id, recording.onRepeat);
     this.races = watchRaces(program, host.id, () => this.isStopped || this.#sendLast(INPUT.kill()));
@@ -75,6 +78,7 @@ export class Instance {
       passed:
         this.marks &&
         ((mark, goroutine) => this.isStopped || this.marks?.passed(this.machine, mark, goroutine)),
+      clerkMade: (address, type) => this.marks?.history?.clerkMade(this.machine, address, type),
       output: (output) => this.#output(output),
       random: () => (seed = (Math.imul(seed, 747796405) + 2891336453) | 0),
     });
@@ -155,7 +159,7 @@ export class Instance {
     if (machine.isInside || this.isStopped) return;
     const worldNs = this.#worldNs;
     machine.nowNs = Math.max(machine.nowNs, worldNs);
-    this.marks?.beginStep();
+    this.marks?.beginStep(machine);
     this.#guarded(() => {
       try {
         machine.step();
@@ -163,6 +167,7 @@ export class Instance {
       } finally {
         // The fields matter most after a panic.
         this.#showFields();
+        this.marks?.history?.compare(machine);
       }
     });
     if (this.isStopped) return;
@@ -222,7 +227,10 @@ export class Instance {
       throw new Exit(`fatal error: out of memory, with ${output.goroutines} goroutines that haven't ended`);
     if (this.isStopped) return this.#onDetachedOutput?.(output);
     if (output.kind !== 'status') this.#isIdle = false;
-    if (output.kind === 'booted') this.#fields?.watch(output);
+    if (output.kind === 'booted') {
+      this.#fields?.watch(output);
+      this.marks?.history?.booted(this.machine, output);
+    }
     this.#owner.output(output);
   }
 }

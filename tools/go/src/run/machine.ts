@@ -49,6 +49,8 @@ export interface Owner {
   wantsLook?(): boolean;
   /** A goroutine has passed a mark; see guest/bridge/marks.go. */
   readonly passed?: ((mark: number, goroutine: number) => void) | undefined;
+  /** `MakeClerk` has returned a pointer to a struct of this type. */
+  readonly clerkMade?: ((address: number, type: number) => void) | undefined;
   /** Returns 32 random bits. */
   random(): number;
   /** How often the newest ready goroutine runs next. The default is 100, as in native Go. */
@@ -254,6 +256,7 @@ export class Machine {
         this.#owner.passed?.(mark, goroutine);
         return 0;
       },
+      clerk: (address: number, type: number) => this.#owner.clerkMade?.(address, type),
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
       callsOvertake: () => Number(this.#owner.callsOvertake === true),
       wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),

@@ -13,6 +13,13 @@ export interface Site {
   readonly kind: 'write' | 'send' | 'leave' | 'skip' | 'take' | 'return';
   readonly channel: string;
   readonly stack: readonly SourcePlace[];
+  /** For a write: the first and last line of its function. */
+  readonly within?: readonly [first: number, last: number];
+  /**
+   * For a write: the compiled function that holds the mark, and which of its inlined copies there this is. Such a mark
+   * passes the stack pointer in place of the goroutine.
+   */
+  readonly compiled?: { readonly index: number; readonly copy: number; readonly copies: number };
 }
 
 /** The custom section of a module that lists its sites, as JSON. */

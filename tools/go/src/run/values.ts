@@ -3,7 +3,6 @@ import type { Layout, LayoutOf } from './symbols.ts';
 
 const WORD = 8;
 const MOST_ITEMS = 16;
-const MOST_PARTS = 100;
 const SLOTS_IN_GROUP = 8;
 const MOST_CHARACTERS = 60;
 const MOST_DEPTH = 4;
@@ -88,17 +87,25 @@ export class Values {
     return JSON.stringify(`…${this.#memory.toString('utf8', from, from + size)}`);
   }
 
+  /** Like {@link text}, but doesn't shorten a string. */
+  whole(at: number, layout: Layout): string {
+    if (layout.Kind !== 'string') return this.text(at, layout);
+    const from = this.word(at);
+    return JSON.stringify(this.#memory.toString('utf8', from, from + this.word(at + WORD)));
+  }
+
   /** Lists a value's fields, entries or last elements, with names such as `.Term` and `[3]`. */
-  partsOf(at: number, layout: Layout): { variables?: Variable[] | undefined; length?: number } {
+  partsOf(at: number, layout: Layout, most: number): { variables?: Variable[] | undefined; length?: number } {
     const { Kind, Element, Fields, Name } = layout;
     const part = (name: string, place: number, type: number): Variable => ({
       name,
       at: place,
       layout: this.#layoutOf(type),
     });
-    if (Kind === 'ptr' && this.word(at) !== 0) return this.partsOf(this.word(at), this.#layoutOf(Element));
+    if (Kind === 'ptr' && this.word(at) !== 0)
+      return this.partsOf(this.word(at), this.#layoutOf(Element), most);
     if (Kind === 'map') {
-      const entries = this.#entries(this.word(at), layout, MOST_PARTS, (key, type) =>
+      const entries = this.#entries(this.word(at), layout, most, (key, type) =>
         this.text(key, this.#layoutOf(type)),
       );
       return { variables: entries?.map(([key, ...value]) => part(`[${key}]`, ...value)) };
@@ -110,7 +117,7 @@ export class Values {
     if ((Kind !== 'slice' && Kind !== 'array') || this.#layoutOf(Element).Kind === 'uint8') return {};
     const [first, length] = Kind === 'slice' ? [this.word(at), this.word(at + WORD)] : [at, layout.Length];
     const variables: Variable[] = [];
-    for (let i = Math.max(0, length - MOST_PARTS); i < length; i++)
+    for (let i = Math.max(0, length - most); i < length; i++)
       variables.push(part(`[${i}]`, first + i * this.#layoutOf(Element).Size, Element));
     return { variables, length };
   }

@@ -38,6 +38,12 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     .option('--graded <id>', "with a test id: check that this is the run from your teacher's answer")
     .option('--suite <file>', 'with a test id: the file that defines the test', collect)
     .addOption(new Option('--recorded', 'run the version of the code that failed').conflicts(OTHER_CODE))
+    .addOption(
+      new Option(
+        '--field <name>',
+        "list a field's changes, each with its old and new value and its line",
+      ).conflicts(['logs', 'raw', 'shrink', 'inspectBrk']),
+    )
     .option(
       '--last <rows>',
       'show this many rows from the end of the run (default: only the events that led to the failure)',
@@ -63,7 +69,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
       parseMinutesOrNone,
     )
     .option('--inspect-brk', 'wait for a debugger, and disable all wall-time limits')
-    .option('--node <id>', 'with --inspect-brk: stop on this node')
+    .option('--node <id>', 'list only this node; with --inspect-brk, stop on it')
     .option(
       '--from <time>',
       `list up to ${WINDOW_ROWS} events from this virtual time, e.g. 1.25s; with --inspect-brk, stop there`,

@@ -1,22 +1,31 @@
 import { runId } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
-import { headline, makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
-import { readFailure, whatChanged } from '../../code/failure-source.ts';
+import {
+  headline,
+  makeFailure,
+  nodesOf,
+  visibleText,
+  type Failure,
+  type HistoryQuery,
+} from '@lockstep/test-harness/trace';
+import { lookFor, readFailure, whatChanged } from '../../code/failure-source.ts';
 import { findFailure } from '../../code/output-folder.ts';
 import { hasKeptCode } from '../../code/recorded-code.ts';
 import { showWhose } from '../../code/whose.ts';
 import { showEvents, showLogs } from '../../failures/events.ts';
 import { replayCommand, showFailure } from '../../failures/failure-view.ts';
 import { compareWithGraded } from '../../failures/graded-run.ts';
+import { checkNode } from '../../failures/listing.ts';
 import { runAgain, runDebugged, runRecorded, type DebuggerStop } from '../../failures/run-again.ts';
 import { showPass } from '../../failures/show-pass.ts';
-import { isTestId, runOfFile, runOfTest, type WantedRun } from '../../failures/wanted-run.ts';
+import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
 import { writeFailures } from '../../failures/write-failures.ts';
-import { EXIT } from '../../terminal/exit.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { whileRecording } from '../../testing/early-verdict.ts';
+import { listField, listStoredField } from './field.ts';
 import { checkReplayed, rememberReplayed } from './replayed.ts';
 import { requestOf, type Listing, type ReplayOptions, type ReplayRequest } from './request.ts';
 import { failureOfShared, readSharedRun } from './shared-run.ts';
@@ -36,10 +45,12 @@ export async function replay(io: Io, typed: string, options: ReplayOptions): Pro
 }
 
 async function replayAny(io: Io, source: string, request: ReplayRequest): Promise<number> {
-  const { choice, listing, stop } = request;
+  const { choice, listing, stop, history } = request;
   if (isTestId(source, choice)) {
     const wanted = await runOfTest(io, source, choice);
-    const status = await replayTest(io, wanted, request);
+    const status = await (history === undefined
+      ? replayTest(io, wanted, request)
+      : fieldOfTest(io, wanted, history, choice.graded));
     showWhose(io, wanted);
     return status;
   }
@@ -47,6 +58,7 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
   const file = shared === undefined ? source : await failureOfShared(io, shared, choice.impl);
   if (typeof file === 'number') return file;
   const failure = readFailure(file);
+  if (history !== undefined) return fieldOfFile(io, failure, file, choice, history);
   const wanted = await runOfFile(io, failure, file, choice);
   if (request.shrinks)
     return interruptible((signal) => shrinkAndShow(io, failure, wanted.loaded, file, signal));
@@ -54,6 +66,7 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
     runAgain(failure, wanted.loaded, { signal, listing, onVerdict }),
   );
   if (row === undefined) return EXIT.interrupted;
+  checkNode(listing.node, nodesOf(row.trace ?? []));
   const again = makeFailure(row, wanted.context);
   if (again !== undefined) show(io, again, row, file, request);
   else showRows(io, row, listing);
@@ -73,17 +86,13 @@ async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Pr
     runRecorded(loaded, asked, signal, { listing: request.listing, onVerdict }),
   );
   if (row === undefined) return EXIT.interrupted;
+  checkNode(request.listing.node, nodesOf(row.trace ?? []));
   const failure = makeFailure(row, context);
   const { graded } = request.choice;
   const isOther = graded !== undefined && !compareWithGraded(io, graded, { ...row, ...context }, loaded);
   if (failure === undefined && isOther) {
     showRows(io, row, request.listing);
-    io.out(
-      io.colors.yellow(
-        `? ${said(io, 'This other run passes, which says nothing about the graded failure.')}`,
-      ),
-    );
-    return EXIT.unknown;
+    return showOtherPass(io);
   }
   if (failure === undefined) {
     showRows(io, row, { ...request.listing, last: request.listing.last ?? LAST_ROWS });
@@ -95,6 +104,68 @@ async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Pr
   if (request.shrinks) return interruptible((signal) => shrinkAndShow(io, failure, loaded, file, signal));
   show(io, failure, row, file, request);
   return EXIT.failed;
+}
+
+async function fieldOfTest(io: Io, wanted: WantedRun, query: HistoryQuery, graded?: string): Promise<number> {
+  const { loaded, context } = wanted;
+  const row = await listField(io, wanted, query);
+  if (row === undefined) return EXIT.interrupted;
+  const isOther = graded !== undefined && !compareWithGraded(io, graded, { ...row, ...context }, loaded);
+  if (row.verdict.status === 'fail') return showHeadline(io, row, row.verdict);
+  return isOther ? showOtherPass(io) : showPass(io, loaded.lab, row, 'passes.');
+}
+
+async function fieldOfFile(
+  io: Io,
+  failure: Failure,
+  file: string,
+  choice: RunChoice,
+  query: HistoryQuery,
+): Promise<number> {
+  const wanted = await runOfFile(io, failure, file, choice).catch((error: unknown) => {
+    if (!(error instanceof UsageError) || !isCodeGone(failure, file, choice)) throw error;
+    if (hasKeptCode(failure, file)) return runOfFile(io, failure, file, { ...choice, recorded: true });
+    if (failure.lines?.changes === undefined) throw error;
+    return undefined;
+  });
+  if (wanted === undefined) {
+    listStoredField(io, failure, query);
+    return showHeadline(io, { test: failure.test.id, seed: failure.seed }, failure.verdict);
+  }
+  const isSameCode = wanted.loaded.bundle.hash === failure.implementation.hash;
+  const row = await listField(io, wanted, query, isSameCode ? failure : undefined);
+  if (row === undefined) return EXIT.interrupted;
+  const status =
+    row.verdict.status === 'fail'
+      ? showHeadline(io, row, row.verdict)
+      : showPass(io, wanted.loaded.lab, row, 'passes now.');
+  compare(io, failure, wanted, row);
+  showWhose(io, wanted);
+  return status;
+}
+
+function isCodeGone({ source }: Failure, file: string, { impl, reference }: RunChoice): boolean {
+  if (source.kind !== 'folder' || impl !== undefined || reference === true) return false;
+  return lookFor(source.path ?? '.', file) === undefined;
+}
+
+/** Names a failure in one line, and returns the exit status. */
+function showHeadline(
+  io: Io,
+  { test, seed }: Pick<Row, 'test' | 'seed'>,
+  verdict: Parameters<typeof headline>[0],
+): number {
+  io.out(
+    io.colors.red(`✗ ${said(io, `${test}, seed ${visibleText(seed)}: `)}${said(io, headline(verdict))}`),
+  );
+  return EXIT.failed;
+}
+
+function showOtherPass(io: Io): number {
+  io.out(
+    io.colors.yellow(`? ${said(io, 'This other run passes, which says nothing about the graded failure.')}`),
+  );
+  return EXIT.unknown;
 }
 
 /** Executes the run with `record`, unless the user asked for a debugger. */
@@ -114,28 +185,24 @@ function execute(
   return interruptible((signal) => runDebugged(loaded, asked, stop, signal));
 }
 
-function showRows(io: Io, row: Row, { isOfLogs, window, last, printRaw }: Listing): void {
-  const part = window ?? last;
-  if (isOfLogs) showLogs(io, row, window, printRaw);
-  else if (part !== undefined) showEvents(io, row, part);
+function showRows(io: Io, row: Row, { isOfLogs, window, last, node, printRaw }: Listing): void {
+  const part = window ?? last ?? (node === undefined ? undefined : LAST_ROWS);
+  if (isOfLogs) showLogs(io, row, window, printRaw, node);
+  else if (part !== undefined) showEvents(io, row, part, node);
 }
 
 function show(io: Io, failure: Failure, row: Row, file: string, { choice, listing }: ReplayRequest): void {
-  const { isOfLogs, window, last, printRaw } = listing;
+  const { isOfLogs, window, last, node, printRaw } = listing;
   if (isOfLogs) {
-    showLogs(io, row, window, printRaw);
-    io.out(
-      io.colors.red(
-        `✗ ${said(io, `${row.test}, seed ${visibleText(row.seed)}: `)}${said(io, headline(failure.verdict))}`,
-      ),
-    );
+    showLogs(io, row, window, printRaw, node);
+    showHeadline(io, row, failure.verdict);
     return;
   }
   const code = { ...(choice.impl !== undefined && { impl: choice.impl }), layers: choice.with };
   const listed = window === undefined ? {} : { window };
-  const rows = last ?? ((failure.why?.length ?? 0) > 1 ? undefined : LAST_ROWS);
+  const rows = last ?? ((failure.why?.length ?? 0) > 1 && node === undefined ? undefined : LAST_ROWS);
   const end = rows === undefined ? {} : { rows };
-  showFailure(io, failure, { file, next: 'shrink', ...end, ...listed, recorded: row, ...code });
+  showFailure(io, failure, { file, next: 'shrink', ...end, ...listed, recorded: row, node, ...code });
 }
 
 /** Says whether the run is the one in the file. */

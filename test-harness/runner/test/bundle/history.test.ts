@@ -1,0 +1,107 @@
+import { CallStack, FieldName, type HistoryQuery, type Statement } from '@lockstep/simulator/trace';
+import fc from 'fast-check';
+import { compileFunction } from 'node:vm';
+import { describe, expect, test } from 'vitest';
+import { HistoryRecorder } from '../../../simulator/src/trace/history.ts';
+import { Recorder } from '../../../simulator/src/trace/recorder.ts';
+import { instrumentLines } from '../../src/bundle/line-calls.ts';
+
+/** The body of a step is on line 7, and `setTerm` on line 5. */
+function programOf(body: string): string {
+  return `(() => { let count = 0;
+    class Log { #items = []; append(item) { this.#items.push(item); } }
+    const server = new (class { term = 0; election = { votes: 1 }; log = [7]; entries = new Map();
+      find() { return this.election; }
+      setTerm(term) { this.term = term; }
+      step() {
+        ${body}
+      } })();
+    return () => server.step(); })()`;
+}
+
+/** Runs steps that a thin trace leaves out, one in each ms. */
+function historyOf(body: string, query: Partial<HistoryQuery>, steps = 1) {
+  const statements: Statement[] = [];
+  const { js, enterName } = instrumentLines(programOf(body), ({ line }) => line, statements);
+  const stack = new CallStack({ files: [], statements });
+  const history = new HistoryRecorder({ limit: 5000, ...query }, []);
+  const recorder = new Recorder(stack, undefined, history);
+  const step = compileFunction(`return ${js}`, [enterName])(stack.enter) as () => void;
+  for (let ms = 0; ms < steps; ms++) {
+    recorder.begin('n1', ms, true);
+    step();
+    recorder.end();
+  }
+  return history.recorded;
+}
+
+describe("a field's history", () => {
+  test.each<[field: string, code: string, ...changes: string[]]>([
+    ['COUNT', 'count++; this.term++;', 'count 0 1'],
+    ['rf.term', 'this.term = 2; this.term = 2;', 'term 0 2'],
+    ['election.votes', 'this.election.votes++; this.other = { votes: 0 };', 'election.votes 1 2'],
+    ['votes', 'this.election = { ...this.election, votes: 5 };', 'election.votes 1 5'],
+    ['term', 'Object.assign(this, { term: 3, log: [] });', 'term 0 3'],
+    ['log', 'this.log.push(8, 9); this.log.shift();', 'log[1] - 8', 'log[2] - 9', 'log.length 3 2'],
+    ['log[1]', 'this.log.push(8, 9); this.log = [7];', 'log[1] - 8', 'log[1] 8 -'],
+    ['len(log)', 'this.log.push(8);', 'log.length 1 2'],
+    ['log', 'this.log = [7, 8, 9, 10]; this.log = [...this.log];', 'log[1] - 8', 'log[2] - 9', 'log[3] - 10'],
+    [
+      'entries[k]',
+      'this.entries.set("k", 1); this.entries.set("j", 2); this.entries.clear();',
+      'entries["k"] - 1',
+      'entries["k"] 1 -',
+    ],
+    [
+      'entries',
+      'this.entries.set("k", { n: 1 }); const one = this.entries.get("k"); one.n++; this.entries.delete("k"); one.n++;',
+      'entries["k"] - {n: 1}',
+      'entries["k"].n 1 2',
+      'entries["k"] {n: 2} -',
+    ],
+    ['own', 'this.own = new Log(); this.own.append(4);', 'own - Log {…}', 'own.items[0] - 4'],
+    ['votes', 'this.find().votes = 3;', 'unreadable'],
+  ])('of %s after `%s` has exactly its changes', (field, code, ...changes) => {
+    const texts = historyOf(code, { field }).entries.map(({ kind, name, before = '-', after = '-' }) =>
+      kind === 'change' ? `${name} ${before} ${after}` : kind,
+    );
+    expect(texts).toEqual(changes);
+  });
+
+  test('misses no change of a flood, and knows the caller of each', () => {
+    const { entries } = historyOf('this.setTerm(this.term + 1);', { field: 'term' }, 500);
+    expect(entries.map(({ after }) => Number(after))).toEqual(Array.from({ length: 500 }, (_, i) => i + 1));
+    expect(new Set(entries.map(({ stack }) => stack.join()))).toEqual(new Set(['5,7']));
+  });
+
+  test('keeps the end of a range, and counts the rest', () => {
+    const { entries, total } = historyOf('count++;', { field: 'count', fromMs: 10, toMs: 99, limit: 3 }, 200);
+    expect([total, ...entries.map(({ atUs }) => atUs)]).toEqual([90, 97_000, 98_000, 99_000]);
+  });
+
+  test('says where a loop has made too many changes to list', () => {
+    const { entries } = historyOf('while (count < 5000) count++;', { field: 'count' });
+    expect(entries.slice(999).map(({ kind }) => kind)).toEqual(['change', 'repeated']);
+  });
+
+  test('tells an unknown field from one that keeps its value', () => {
+    expect(historyOf('this.term = 0;', { field: 'term' })).toMatchObject({ isKnown: true, total: 0 });
+    expect(historyOf('this.log[0] = 1;', { field: 'lg' })).toMatchObject({ isKnown: false, fields: ['log'] });
+  });
+});
+
+test('a name covers itself and its parts, whatever its keys contain, and no other key', () => {
+  const field = fc
+    .stringMatching(/^[a-z][A-Za-z]{2,6}$/)
+    .filter((name) => !['size', 'length'].includes(name));
+  fc.assert(
+    fc.property(field, fc.string(), (own, key) => {
+      const name = `${own}[${JSON.stringify(key)}]`;
+      expect(FieldName.parse(name).covers(`state.${name}.version`)).toBe(true);
+      expect(FieldName.parse(`this.${own.toUpperCase()}`).covers(name)).toBe(true);
+      expect(FieldName.parse(name).covers(`${own}[${JSON.stringify(`${key}x`)}]`)).toBe(false);
+      expect(FieldName.parse(own).covers(`${own}Count`)).toBe(false);
+    }),
+    { seed: 1 },
+  );
+});

@@ -1,0 +1,210 @@
+/* Feeds a history with the changes of instrumented code. Unlike the notes for a report, it skips no step. */
+import { Aliases } from './aliases.ts';
+import type { Frame } from './call-stack.ts';
+import { isContainer, isPlain, keysOf, partAt, shallowCopy, sizeOf, suffixOf } from './containers.ts';
+import type { FieldName } from './field-name.ts';
+import type { HistoryRecorder } from './history.ts';
+import { textOf } from './value-text.ts';
+import { nameWith, OPAQUE, stackAt, type ChangeSite, type Probe, type Watcher } from './watcher.ts';
+
+/** How many levels of two values we compare. */
+const MAX_DEPTH = 4;
+
+/** How deep inside another value we look for the field, as in `state = {...state, votedFor}`. */
+const HOLDER_DEPTH = 2;
+
+/** Watches one field, or all of them. */
+export class FieldWatcher {
+  readonly #history: HistoryRecorder;
+  readonly #watcher: Watcher;
+  readonly #field: FieldName | undefined;
+  readonly #head: string;
+  readonly #aliases = new Aliases();
+  /** For each site that has run: whether its name concerns the field. */
+  readonly #concerns = new Map<ChangeSite, boolean>();
+  /** The line whose change is being compared, and its caller. */
+  #stack: readonly number[] = [];
+
+  constructor(history: HistoryRecorder, watcher: Watcher, sites: readonly ChangeSite[]) {
+    this.#history = history;
+    this.#watcher = watcher;
+    this.#field = history.field?.among(sites.map(({ name }) => name));
+    this.#head = this.#field?.head ?? '';
+  }
+
+  get isListening(): boolean {
+    return this.#history.isListening;
+  }
+
+  /** A change is about to happen. */
+  watch(frame: Frame, line: number, site: ChangeSite, probe: Probe | undefined): void {
+    if (this.#history.isFull(line)) return;
+    const values = probe && this.#watcher.quietly(probe);
+    if (probe === undefined || values === undefined) return this.#noteUnreadable(frame, line, site);
+    const [target] = values;
+    // The code's own classes report their changes themselves.
+    if (site.how !== 'value' && sizeOf(target) === undefined) return;
+    const alias = this.#watcher.quietly(() => this.#aliasOf(site, values));
+    const isConcerned = this.#isConcerned(site) || alias !== undefined;
+    // Most changes are counters and queues, which can't hold the field.
+    if (!isConcerned && (typeof target === 'number' || site.how === 'push' || site.how === 'size')) return;
+
+    const stack = stackAt(frame, line);
+    const name = (): string => alias ?? nameWith(site, values.slice(1));
+    const finish = this.#watcher.quietly(() =>
+      isAssignment(site)
+        ? this.#assignment(name, target, probe, isConcerned)
+        : this.#mutation(name, site, values, isConcerned),
+    );
+    this.#watcher.afterChange(() => {
+      this.#stack = stack;
+      if (finish !== undefined) this.#watcher.quietly(finish);
+    });
+  }
+
+  /** Returns the full name of a site's target, if that is inside one of the field's objects. */
+  #aliasOf(site: ChangeSite, values: readonly unknown[]): string | undefined {
+    const holder = isAssignment(site) ? values.at(-2) : values[0];
+    const outer = this.#aliases.nameOf(holder);
+    if (outer !== undefined) {
+      if (!isAssignment(site)) return outer;
+      if (site.name.endsWith(']')) return outer + suffixOf(holder, values.at(-3));
+      return `${outer}.${site.name.slice(site.name.lastIndexOf('.') + 1)}`;
+    }
+    // We can't look into an instance's private fields, but its methods reach them through `this`.
+    const instance = this.#aliases.nameOf(values.at(-1));
+    return instance === undefined ? undefined : `${instance}.${nameWith(site, values.slice(1))}`;
+  }
+
+  #isConcerned(site: ChangeSite): boolean {
+    let isConcerned = this.#concerns.get(site);
+    if (isConcerned === undefined) {
+      this.#concerns.set(site, (isConcerned = this.#field?.concerns(site.name) ?? true));
+      const name = site.name.replace(/(?:\[…\]|\.length)+$/, '');
+      if (name !== 'this') this.#history.has(name, this.#field?.covers(`${site.name}[…]`) ?? true);
+    }
+    return isConcerned;
+  }
+
+  /** The target is behind a call or a getter. A method such as `add` may then belong to any class. */
+  #noteUnreadable(frame: Frame, line: number, site: ChangeSite): void {
+    if (site.how !== 'value' && this.#field === undefined) return;
+    if (this.#isConcerned(site) && this.#covers(site.how === 'value' ? site.name : `${site.name}[…]`))
+      this.#history.add({ kind: 'unreadable', name: site.name, stack: stackAt(frame, line) });
+  }
+
+  /** Returns what to do once a variable or a field has its new value. */
+  #assignment(nameOf: () => string, before: unknown, probe: Probe, isConcerned: boolean): () => void {
+    return () => {
+      const [after] = probe();
+      if (!isConcerned && !this.#holdsField(before) && !this.#holdsField(after)) return;
+      const name = nameOf();
+      this.#compare(name, before, after, MAX_DEPTH);
+      if (this.#field === undefined) return;
+      this.#aliases.remove(name, before);
+      this.#aliases.add(name, after);
+    };
+  }
+
+  /** Returns what to do once a call has changed a container. */
+  #mutation(
+    nameOf: () => string,
+    { how }: ChangeSite,
+    values: readonly unknown[],
+    isConcerned: boolean,
+  ): () => void {
+    const [target, key] = [values[0], values.at(-2)];
+    const oldSize = sizeOf(target) ?? 0;
+    // A copy of the whole container is needed only if the call can change any of its parts.
+    const before = how === 'entry' ? partAt(target, key) : how === 'push' ? undefined : shallowCopy(target);
+    return () => {
+      const after = how === 'entry' ? partAt(target, key) : target;
+      if (!isContainer(target)) return;
+      if (!isConcerned && !this.#holdsField(before) && !this.#holdsField(after)) return;
+      const name = nameOf();
+      const size = sizeOf(target) ?? 0;
+      let keys: unknown[];
+      if (how === 'entry') keys = [key];
+      else if (how === 'push') keys = Array.from({ length: size - oldSize }, (_, i) => oldSize + i);
+      else keys = [...new Set([...keysOf(before), ...keysOf(target)])];
+
+      // If an array's length differs after a `shift` or a `splice`, its other elements have only moved.
+      const isResized = how === 'size' && size !== oldSize && this.#covers(name);
+      if (isResized || !this.#covers(name)) this.#compareSizes(name, target, oldSize, size);
+      for (const one of isResized ? [] : keys) {
+        const old = how === 'entry' ? before : partAt(before, one);
+        this.#compare(partName(name, target, one), old, partAt(target, one), MAX_DEPTH);
+      }
+
+      if (this.#field === undefined || name === 'this') return;
+      if (this.#aliases.nameOf(target) === undefined) this.#aliases.add(name, target);
+      if (how !== 'size') this.#aliases.addParts(target, keys);
+    };
+  }
+
+  /** Adds the parts of the field in which two values differ. */
+  #compare(name: string, before: unknown, after: unknown, depth: number): void {
+    if (Object.is(before, after)) return;
+    if (this.#covers(name)) {
+      const [old, now] = [shown(before), shown(after)];
+      const isAbridged = /…|items?]/.test(`${old} ${now}`);
+      if (!isAbridged && old === now) return;
+      if (!isAbridged || depth === 0 || !areComparable(before, after)) return this.#add(name, old, now);
+    } else {
+      this.#compareSizes(name, after ?? before, sizeOf(before), sizeOf(after));
+    }
+    if (depth === 0) return;
+    for (const key of new Set([...keysOf(before), ...keysOf(after)])) {
+      const [old, now] = [partAt(before, key), partAt(after, key)];
+      if (old !== now)
+        this.#compare(partName(name, now === undefined ? before : after, key), old, now, depth - 1);
+    }
+  }
+
+  #compareSizes(
+    name: string,
+    container: unknown,
+    before: number | undefined,
+    after: number | undefined,
+  ): void {
+    const sizeName = name + (Array.isArray(container) ? '.length' : '.size');
+    if (before !== after && this.#covers(sizeName)) this.#add(sizeName, shown(before), shown(after));
+  }
+
+  #add(name: string, before: string | undefined, after: string | undefined): void {
+    // A new timer or promise is news only to someone who has asked for it.
+    if (this.#field === undefined && OPAQUE.test(after ?? before ?? '')) return;
+    this.#history.add({ kind: 'change', name, before, after, stack: this.#stack });
+  }
+
+  #covers(name: string): boolean {
+    return this.#field?.covers(name) ?? true;
+  }
+
+  #holdsField(value: unknown, depth = HOLDER_DEPTH): boolean {
+    if (!isContainer(value) || sizeOf(value) !== undefined) return false;
+    return Object.keys(value).some(
+      (key) =>
+        (key.length === this.#head.length && key.toLowerCase() === this.#head) ||
+        (depth > 1 && this.#holdsField(partAt(value, key), depth - 1)),
+    );
+  }
+}
+
+function isAssignment({ how, isInPlace }: ChangeSite): boolean {
+  return how === 'value' && isInPlace !== true;
+}
+
+function partName(name: string, container: unknown, key: unknown): string {
+  return (name + suffixOf(container, key)).replace(/^this\./, '');
+}
+
+/** True if the differing parts say more than the two values. An array that shrinks may have moved all elements. */
+function areComparable(before: unknown, after: unknown): boolean {
+  if (Array.isArray(before) && Array.isArray(after)) return before.length <= after.length;
+  return (before instanceof Map && after instanceof Map) || (isPlain(before) && isPlain(after));
+}
+
+function shown(value: unknown): string | undefined {
+  return value === undefined ? undefined : textOf(value, 3);
+}

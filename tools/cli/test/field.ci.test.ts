@@ -1,0 +1,86 @@
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { lockstep, makeFolder, ROOT, type Outcome } from './run-cli.ts';
+
+const EXAMPLE = join(ROOT, 'examples/submissions/raft/async-loops');
+const TEST = 'raft/A/initial-election';
+const FILE = '.lockstep/failures/raft-A-initial-election-1.json';
+
+/** A server that wins an election goes on to the next term. */
+const SLIP = [
+  '    this.#onLeader?.(term);',
+  '    this.#onLeader?.(term);\n    this.#state.enterTerm(term + 1);',
+] as const;
+
+let failed = '';
+
+beforeAll(async () => {
+  failed = makeFolder();
+  cpSync(EXAMPLE, join(failed, 'impl'), { recursive: true });
+  const path = join(failed, 'impl/raft.ts');
+  writeFileSync(path, readFileSync(path, 'utf8').replace(...SLIP));
+  await lockstep(['replay', TEST, '--impl', 'impl'], { cwd: failed });
+});
+
+function replay(words: string, cwd = failed): Promise<Outcome> {
+  return lockstep(['replay', ...words.split(' ')], { cwd, env: { COLUMNS: '80' } });
+}
+
+describe('replay --field', () => {
+  test('lists each change with its values, line, caller and function, within 80 columns', async () => {
+    const { status, out } = await replay(`${FILE} --field this.TERM`);
+    expect(out).toMatch(/\d\.\d\d {2}n\d {2}term 1 → 2 +state\.ts:\d+ ← raft\.ts:\d+\n/);
+    expect(out).toMatch(/#becomeLeader \(raft\.ts\)\n.*enterTerm\(term \+ 1\)/);
+    expect(out).toContain('the same as when it was recorded');
+    expect(out.split('\n').filter((line) => line.length > 80)).toEqual([]);
+    expect(status).toBe(1);
+  });
+
+  test('marks the crashes of one node in a passing run, and says how to see what it leaves out', async () => {
+    const { status, out } = await replay(
+      'raft/C/persist-1 --impl impl --field votedFor --node n3 --last 2',
+      fixed(),
+    );
+    expect(out).toMatch(/n3 {2}crashes\n.*n3 {2}restarts\n/);
+    expect(out).not.toMatch(/ n[12] /);
+    expect(out).toMatch(/the last 2 of (\d+) changes\.\n.* --to [\d.]+ms or --last \1\./);
+    expect(status).toBe(0);
+  });
+
+  test("lists the lab's states for code without lines", async () => {
+    expect((await replay(`${TEST} --reference --field term`)).out).toMatch(/no\s+lines[^]*raft\/term 0 → 1/);
+  });
+
+  test.each([
+    ['--field trem', /no field trem\. It recorded these: .*\bterm, /],
+    ['--field term --node s1', /no node s1\. Its nodes are n1, n2, n3\./],
+  ])('with %s, names the choices', async (words, message) => {
+    expect(await replay(`${FILE} ${words}`)).toMatchObject({
+      status: 2,
+      err: expect.stringMatching(message),
+    });
+  });
+
+  test("uses the saved code if the folder is gone, and else the file's own changes with a warning", async () => {
+    const cwd = makeFolder();
+    cpSync(join(failed, '.lockstep'), join(cwd, '.lockstep'), { recursive: true });
+    expect((await replay(`${FILE} --field term`, cwd)).out).toContain('term 1 → 2');
+    rmSync(join(cwd, '.lockstep/failures/code'), { recursive: true });
+    expect((await replay(`${FILE} --field term`, cwd)).out).toMatch(/this list has gaps[^]*term \? → \d/);
+  });
+});
+
+test("a range shows each message's sender and each step's changes", async () => {
+  const { out } = await replay(`${FILE} --to 2s --node n1`);
+  const range = out.slice(out.indexOf('From 0 ms')).replace(/[\s│]+/g, ' ');
+  expect(range).toMatch(/requestVote \{[^}]*\} raft\.ts:\d+/);
+  expect(range).toMatch(/n1 term 0 → 1 state\.ts:\d+ ← raft\.ts:\d+/);
+  expect(range).not.toMatch(/n2 term|n2→n3/);
+});
+
+function fixed(): string {
+  const cwd = makeFolder();
+  cpSync(EXAMPLE, join(cwd, 'impl'), { recursive: true });
+  return cwd;
+}
