@@ -14,13 +14,14 @@ const SLIP = [
 ] as const;
 
 let failed = '';
+let report = '';
 
 beforeAll(async () => {
   failed = makeFolder();
   cpSync(EXAMPLE, join(failed, 'impl'), { recursive: true });
   const path = join(failed, 'impl/raft.ts');
   writeFileSync(path, readFileSync(path, 'utf8').replace(...SLIP));
-  await lockstep(['replay', TEST, '--impl', 'impl'], { cwd: failed });
+  ({ out: report } = await lockstep(['replay', TEST, '--impl', 'impl'], { cwd: failed }));
 });
 
 function replay(words: string, cwd = failed): Promise<Outcome> {
@@ -69,6 +70,12 @@ describe('replay --field', () => {
     rmSync(join(cwd, '.lockstep/failures/code'), { recursive: true });
     expect((await replay(`${FILE} --field term`, cwd)).out).toMatch(/this list has gaps[^]*term \? → \d/);
   });
+});
+
+test('a report that shows a change offers the command that lists it', async () => {
+  const [, name = '', node = ''] = /History .* --field (\S+) --node (\S+)\n/.exec(report) ?? [];
+  expect(report).toContain(`${node}: ${name} `);
+  expect((await replay(`${FILE} --field ${name} --node ${node}`)).out).toContain(`${node}  ${name} `);
 });
 
 test("a range shows each message's sender and each step's changes", async () => {

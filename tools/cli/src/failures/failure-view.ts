@@ -32,6 +32,7 @@ import {
   type Window,
 } from './listing.ts';
 import { showPrints } from './prints.ts';
+import { shownChange } from './shown-change.ts';
 import { showStateTable } from './state-table.ts';
 
 /** Options for printing a failure. */
@@ -55,6 +56,8 @@ export interface FailureViewOptions {
   readonly recorded?: RecordedRun;
   /** Lists only this node's events. */
   readonly node?: string | undefined;
+  /** True if the report is about the code as it was when it failed. */
+  readonly isRecorded?: boolean;
   /** The command to suggest. Default: `replay`. A run that hangs gets the debugger's instead. */
   readonly next?: 'replay' | 'shrink';
 }
@@ -192,7 +195,7 @@ function showTimeline(
 function showWhatNext(
   io: Io,
   failure: Failure,
-  { file, page, impl, layers, next }: FailureViewOptions,
+  { file, page, impl, layers, next, isRecorded }: FailureViewOptions,
 ): void {
   // A path or a command stays on one line, so that it can be copied.
   const offer = (label: string, text: string): void =>
@@ -200,6 +203,11 @@ function showWhatNext(
   if (page !== undefined) offer('Page', page);
   if (file === undefined) return;
   const again = replayCommand(io, file, impl, layers);
+  const change = shownChange(failure);
+  if (change !== undefined) {
+    const words = `--field ${shellWord(change.field)} --node ${shellWord(change.node)}`;
+    offer('History', `${again}${isRecorded === true ? ' --recorded' : ''} ${visibleText(words)}`);
+  }
   if (failure.verdict.kind === 'hang' && failure.dialect === undefined)
     offer('Debug it', debugCommand(again, failure));
   else if (next === 'shrink' && isShrinkable(failure)) offer('Shrink it', `${again} --shrink`);

@@ -35,7 +35,8 @@ export function describeNote(note: PickedNote, index: LineIndex): Sentence {
   const { node, kind, stack, order = 0 } = note;
   const lines = stack.map((id) => ({ id, name: index.nameOf(id) }));
   const what = kind === 'changed' ? describeChange(note) : conditionAt(index, stack[0] ?? 0);
-  const values = { node, what, place: placeOf(lines), order };
+  // No text uses `name`. It lets the terminal offer that field's history.
+  const values = { node, what, place: placeOf(lines), order, ...(note.name && { name: note.name }) };
   return say(`code/${kind}`, values);
 }
 

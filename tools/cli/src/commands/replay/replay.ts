@@ -198,7 +198,11 @@ function show(io: Io, failure: Failure, row: Row, file: string, { choice, listin
     showHeadline(io, row, failure.verdict);
     return;
   }
-  const code = { ...(choice.impl !== undefined && { impl: choice.impl }), layers: choice.with };
+  const code = {
+    ...(choice.impl !== undefined && { impl: choice.impl }),
+    layers: choice.with,
+    isRecorded: choice.recorded === true,
+  };
   const listed = window === undefined ? {} : { window };
   const rows = last ?? ((failure.why?.length ?? 0) > 1 && node === undefined ? undefined : LAST_ROWS);
   const end = rows === undefined ? {} : { rows };
