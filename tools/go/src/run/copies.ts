@@ -22,10 +22,11 @@ export interface Detail {
   /** The most elements or entries of one slice or map. */
   readonly parts: number;
   readonly depth: number;
-  readonly hasWholeStrings: boolean;
+  /** Keeps long strings whole, and watches what the value in any interface points to. */
+  readonly isExact: boolean;
 }
 
-const FOR_REPORTS: Detail = { parts: 100, depth: 3, hasWholeStrings: false };
+const FOR_REPORTS: Detail = { parts: 100, depth: 3, isExact: false };
 /** A struct with a longer text is compared field by field. */
 const MOST_CHARACTERS = 40;
 
@@ -40,7 +41,7 @@ export function copyOf(
 ): Copy {
   if (old?.at === at && old.reads.areUnchanged(view)) return old;
   // An interface inside a field is usually a command in a log, and watching what it points to is slow.
-  const values = outer.fresh({ watchesInterfaces: depth === 0 });
+  const values = outer.fresh({ watchesInterfaces: depth === 0 || detail.isExact });
   const { variables, length } = depth < detail.depth ? values.partsOf(at, layout, detail.parts) : {};
   const parts =
     variables &&
@@ -58,7 +59,7 @@ export function copyOf(
   // The parts already watch everything that the text shows.
   const formatter = parts === undefined ? values : values.fresh();
   // Formatting a whole log after each append would be slow.
-  const format = detail.hasWholeStrings ? 'whole' : 'ending';
+  const format = detail.isExact ? 'whole' : 'ending';
   const text = depth === 0 && length !== undefined ? `[… (${length})]` : formatter[format](at, layout);
   return { at, reads: values.reads, text, length, parts, isPartial };
 }

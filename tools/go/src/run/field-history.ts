@@ -7,7 +7,7 @@ import { symbolsOf } from './symbols.ts';
 import { Values, type Variable } from './values.ts';
 
 /** A history compares far more than a report needs. It says so if even this isn't enough. */
-const DETAIL: Detail = { parts: 2000, depth: 6, hasWholeStrings: true };
+const DETAIL: Detail = { parts: 2000, depth: 6, isExact: true };
 
 /** A test may make thousands of clerks on one machine. We follow the latest ones. */
 const MOST_CLERKS = 64;
