@@ -209,9 +209,8 @@ export function eventsOf(node: string | undefined, trace: readonly TraceEvent[])
 /** Rejects a `--node` that isn't one of the run's nodes. A run without a recording has none. */
 export function checkNode(node: string | undefined, nodes: readonly string[]): void {
   if (node === undefined || nodes.length === 0 || nodes.includes(node)) return;
-  throw new UsageError(
-    `This run has no node ${node}. Its nodes are ${nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(', ')}.`,
-  );
+  const sorted = nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  throw new UsageError(`This run has no node ${node}. Its nodes are ${sorted.join(', ')}.`);
 }
 
 /** Names a window, as in "From 350 ms to the end". */

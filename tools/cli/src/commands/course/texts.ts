@@ -136,7 +136,7 @@ This is a student's graded coursework. The student learns by writing and debuggi
 - When a test fails, start from Lockstep's report. Run the test as [the README](README.md) shows, or repeat
   the failure with \`npx lockstep replay FILE\`.
 - To see who changed a field, run \`npx lockstep replay FILE --field term --node n1\`. A row such as
-  \`566.63  n1  term 1 → 2  state.ts:102 ← raft.ts:308\` has the time in ms, the change, its line and that line's caller.
+  \`566.63  n1  term 1 → 2  state.ts:102 ← raft.ts:308\` has the time in ms, the change, its line and the caller.
   Without \`--field\`, \`--from 560ms --to 570ms\` lists that range's messages and changes, with their lines.
 - Ask what the student expected. Then lead them to the event in the report that differs, and to the rule in the paper.
 - Give one hint at a time, and let the student make the fix.
