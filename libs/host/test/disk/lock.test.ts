@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -85,7 +85,7 @@ describe('a directory lock', () => {
   });
 
   it('of a process in another container holds until that process exits', async ({ skip }) => {
-    skip(process.platform !== 'linux', 'Only Linux has the program flock');
+    skip(spawnSync('flock', ['--version']).status !== 0, "This needs Linux's flock");
     // The pid in such a lock file is meaningless here: it belongs to another process, or to none.
     leaveLock(7, { pid: 2 ** 30, startedAt: '', token: 't' });
     const other = spawn('flock', [directory, 'cat'], { stdio: ['pipe', 'pipe', 'inherit'] });
