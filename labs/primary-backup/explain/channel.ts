@@ -59,7 +59,10 @@ function callRow(call: Sent): Evidence {
   return { at: call, sentence: describeCall(call) };
 }
 
-/** Shows a lost request with an entry from `fromCount` up to an input, if no other request delivered that entry. */
+/**
+ * Shows a lost request, if it had a log entry that no other request delivered to the backup `to`. Only the entries
+ * between the instruction count `fromCount` and that of the input `due` matter.
+ */
 export function lostEntry(run: Run, due: Recorded, to: NodeId, fromCount: number): Evidence[] {
   const calls = factsOf(run, 'sent').filter((call) => call.node === due.node && call.to === to);
   // The record of a very long run omits some requests, or replaces their contents with a symbol.

@@ -146,13 +146,17 @@ function contestedIndex(run: LogRun, { command, value }: Entry, { leader, startM
 /** Shows the write that stored the entry, the write that dropped it, and what caused the second. */
 function describeDrop(run: LogRun, { value, moves }: Entry, drop: Move): Finding {
   const { node, atMs } = drop;
+  // The request or reply that the server was handling when it dropped the entry.
   const { during } = drop.write;
-  const { write: stored } = moves.findLast((move) => move.node === node && !move.isDrop) ?? drop;
+  const lastStore = moves.findLast((move) => move.node === node && !move.isDrop);
+  const stored = lastStore?.write ?? drop.write;
   const term = roleAt(run, node, stored.atMs)?.term ?? 0;
   const evidence: (Evidence | undefined)[] = [{ at: stored, sentence: say('stored', { node, value, term }) }];
-  // A server that drops an entry on a reply is recovering as a new leader, and the earlier phases show why.
-  if (during?.kind === 'returned') {
+  // In Paxos and Zab, a new leader rebuilds its log from the others' replies, and can drop an entry that way.
+  const isOnReply = during?.kind === 'returned';
+  if (isOnReply) {
     const phases = groupBy(campaignOf(run, node, atMs), methodOf);
+    // The last phase has the reply itself, which gets its own row below.
     for (const phase of phases.slice(-MAX_PHASES, -1)) evidence.push(...describeRound(phase, atMs));
   }
   evidence.push(during && describeHandling(run, node, during.atMs));

@@ -24,13 +24,16 @@ export function largestFirst<T>(
   return groups.sort((a, b) => b.amount - a.amount).map(({ group }) => group);
 }
 
-/** Returns a function that gives similar disk keys one name: `log/#` for numbered keys, or `cart/*` for a folder. */
+/**
+ * Returns a function that gives similar disk keys one name. Numbered keys become `log/#`. If a folder still has many
+ * kinds of keys, they all become `cart/*`.
+ */
 export function kindsOfKeys(keys: readonly string[]): (key: string) => string {
   const kindOf = (key: string): string => cut(key.replace(/\d+/g, '#'), MAX_KEY);
   const folderOf = (kind: string): string => `${kind.slice(0, kind.lastIndexOf('/') + 1)}*`;
   const kinds = new Set(keys.map(kindOf));
-  const crowdedFolders = groupBy([...kinds], folderOf).filter((folder) => folder.length > MAX_KINDS);
-  const crowdedKinds = new Set(crowdedFolders.flat());
+  const kindsByFolder = groupBy([...kinds], folderOf);
+  const crowdedKinds = new Set(kindsByFolder.filter((siblings) => siblings.length > MAX_KINDS).flat());
   return (key) => {
     const kind = kindOf(key);
     return crowdedKinds.has(kind) ? folderOf(kind) : kind;

@@ -5,9 +5,10 @@ import type { Work } from '../../../trace/works.ts';
 /** Finds the crashes and reboots that may have made a node forget what it did. */
 export function* crashes(story: Story, found: Found): Iterable<Clue> {
   const { works } = story;
-  // Sending a message counts as an action, even without a visible change.
+  // An action is a step that another rule has found, or its cause, such as the sending of the message that it handled.
   const stepsAndCauses = [...found.keys()].flatMap((work) => [work, works.causeOf(work) ?? work]);
-  const actions = stepsAndCauses.filter((work) => !isBootOrCrash(work) || effectsOf(story, work).length > 0);
+  const isBareRestart = (work: Work): boolean => isBootOrCrash(work) && effectsOf(story, work).length === 0;
+  const actions = stepsAndCauses.filter((work) => !isBareRestart(work));
   for (const crash of works.all) {
     if (crash.opener.kind !== 'crash') continue;
     const nodeActions = actions.filter(({ node }) => node === crash.node);
@@ -26,11 +27,12 @@ function cluesOfCrash({ works }: Story, found: Found, crash: Work, actions: read
   const nextAction = Math.min(...sequences.filter((sequence) => sequence > crashedAt));
   if (works.lastOf(crash.node, 'crash', nextAction) !== crash) return [];
 
-  // If the node did nothing but send a message, show its crash only if it acts again later.
-  const actsAgain = nextAction !== Infinity;
-  const hasStep = actions.some((work) => found.has(work));
-  if (!actsAgain && !hasStep) return [];
+  // If the node only caused steps of others, show its crash only if it acts again later.
+  const actsAgain = sequences.some((sequence) => sequence > crashedAt);
+  const hasOwnStep = actions.some((work) => found.has(work));
+  if (!actsAgain && !hasOwnStep) return [];
 
+  // A node that never acts again can't act on what it forgot, so its crash gets half the weight.
   const worth = actsAgain ? 1 : 0.5;
   const clues = [{ work: crash, worth }];
   const boot = works.lastOf(crash.node, 'boot', nextAction);
