@@ -15,6 +15,7 @@ import type { DynamoSeen } from '../src/seen.ts';
 import { describeEntry } from './disks.ts';
 import type { Entry, Request, Scarce } from './leads.ts';
 import { lostVersion } from './lost-version.ts';
+import { staleRead } from './stale-read.ts';
 import { staleVersion } from './stale-version.ts';
 import { say } from './words.ts';
 
@@ -75,6 +76,7 @@ function wrongCopies(run: FailedRun): Finding[] {
 /** This lab's explainers. */
 export const explainers: readonly Explainer<DynamoSeen>[] = [
   lostVersion,
+  staleRead,
   staleVersion,
   largeEntry,
   requestCalls,

@@ -18,6 +18,11 @@ export const DYNAMO_EXPLAIN = sentences('dynamo-explain', {
   got: "{node} got {value} in {from}'s {method} message.",
   booted: '{node} restarted.',
   'no calls since': '{nodes, } sent {node} no request after {at}.',
+  // A quorum read that misses a version.
+  'quorum/write': '{node} confirmed the write of {value} after replies from {nodes, }.',
+  'quorum/write alone': '{node} confirmed the write of {value} without a reply to a request with that value.',
+  'quorum/read': '{node} answered the read of {key} after replies from {nodes, }.',
+  'quorum/read alone': '{node} answered the read of {key} without a reply to a request with that key.',
   // A version that should be gone.
   'stale/back': '{node} stored {value} after a client had replaced or removed it.',
   'was replaced': 'A client replaced or removed {value} on {node}.',

@@ -1,12 +1,12 @@
 import type { Sentence } from '@lockstep/sentences';
-import type { Judge } from '@lockstep/test-harness/suite';
+import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { showData } from '../src/seen.ts';
 import type { DynamoSeen } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 import type { History } from './history.ts';
 
 /** A test that compares reads this soon after a write relies on overlapping quorums, not on convergence. */
-const RECENT_MS = 1_000;
+export const RECENT_MS = 1_000;
 
 /** Some time after the last fault and the last write, all replicas must have converged (Dynamo §4.7). */
 export function convergence(history: History): Judge<DynamoSeen> {
@@ -41,13 +41,24 @@ export function convergence(history: History): Judge<DynamoSeen> {
       };
       const facts = { kind: 'liveness', events: [other] } as const;
       const writtenMs = confirmedMs.get(seen.key) ?? -Infinity;
-      const violation =
-        atMs - writtenMs < RECENT_MS
-          ? broken('convergence/no overlap', { node, ...differing, at: writtenMs.toFixed(1) }, facts)
-          : broken('convergence/differs', { node, ...differing }, facts);
-      return history.withDifference(violation, seen.key, [{ node, versions }, other]);
+      const reads = [{ node, versions }, other];
+      if (atMs - writtenMs >= RECENT_MS) {
+        const violation = broken('convergence/differs', { node, ...differing }, facts);
+        return history.withDifference(violation, seen.key, reads);
+      }
+      const violation = broken(
+        'convergence/no overlap',
+        { node, ...differing, at: writtenMs.toFixed(1) },
+        facts,
+      );
+      return withoutWait(history.withDifference(violation, seen.key, reads), atMs);
     },
   };
+}
+
+/** Tells the explainers that the test waited for nothing, so that they list no timers and pending calls. */
+function withoutWait(violation: Violation, atMs: number): Violation {
+  return { ...violation, lead: { kind: 'no overlap', ...violation.lead, sinceMs: atMs } };
 }
 
 function show(values: readonly string[]): string {

@@ -1,20 +1,31 @@
+import type { Violation } from '@lockstep/test-harness/suite';
 import { expect, it } from 'vitest';
 import { convergence } from '../judges/convergence.ts';
 import { History } from '../judges/history.ts';
 import type { DynamoSeen } from '../src/seen.ts';
 
-it.each([
-  [50, 'every read quorum includes one'],
-  [6_000, 'should have converged'],
-])('the report on reads that differ %d ms after a write says: %s', (readMs, sentence) => {
+/** Returns the violation for two reads that differ, some time after a write. */
+function differAt(readMs: number): Violation | undefined {
   const judge = convergence(new History());
-  const observe = (seen: DynamoSeen, atMs: number): string | undefined =>
-    judge.observe(seen, { node: 'n1', boot: 1, atMs, sequence: 0 })?.message;
+  const observe = (seen: DynamoSeen, atMs: number): Violation | undefined =>
+    judge.observe(seen, { node: 'n1', boot: 1, atMs, sequence: 0 });
   const read = { kind: 'read', text: '', key: 'k', contextBytes: 0, settled: 1 } as const;
   observe({ kind: 'writing', text: '', id: 'v', key: 'k', seen: [], isRemoval: false }, 0);
   observe({ kind: 'written', text: '', id: 'v' }, 0);
   observe({ ...read, values: ['v'] }, readMs);
-  expect(observe({ ...read, values: [] }, readMs)).toContain(sentence);
+  return observe({ ...read, values: [] }, readMs);
+}
+
+it.each([
+  [50, 'every read quorum includes one'],
+  [6_000, 'should have converged'],
+])('the report on reads that differ %d ms after a write says: %s', (readMs, sentence) => {
+  expect(differAt(readMs)?.message).toContain(sentence);
+});
+
+it('the test has waited for nothing if reads differ right after a write', () => {
+  expect(differAt(50)).toMatchObject({ kind: 'liveness', lead: { kind: 'lost', sinceMs: 50 } });
+  expect(differAt(6_000)?.lead).not.toHaveProperty('sinceMs');
 });
 
 it.each([

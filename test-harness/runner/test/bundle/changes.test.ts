@@ -48,6 +48,7 @@ const CASES: [code: string, ...notes: string[]][] = [
   ['log.fill(0);', 'log[0] 7 0'],
   ['log.splice(0, 1, 9);', 'log[0] 7 9'],
   ['log.splice(0, 1);', 'log.length 1 0'],
+  ['Object.assign(log, { length: 0 });', 'log.length 1 0'],
   ['log.reverse();'],
   ['{ const copy = log.concat(3); copy.sort(); }'],
   ['term = new (class Ballot { round = 2; })();', 'term 1 Ballot {round: 2}'],

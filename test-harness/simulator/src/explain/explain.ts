@@ -18,7 +18,7 @@ import { labFindings, withGeneralFindings } from './findings.ts';
 import { citing } from './follow/notes.ts';
 import { notesBehind } from './follow/writers.ts';
 import { byRelevance, mistakesIn, otherMistakes, type Mistake } from './mistakes.ts';
-import { byTime, chooseEvidence, describeRow, evidenceOf, minorRows } from './rows.ts';
+import { chooseEvidence, describeRows, evidenceOf, minorRows } from './rows.ts';
 import { say } from './words.ts';
 
 /** What an explanation is about, unless it has a mistake of its own. */
@@ -105,7 +105,7 @@ function sentencesOf(outline: Outline, failure: Failure, lines: LineIndex): Sent
     const isOwnMistake = firstMistake !== undefined && !isSameFailure(firstMistake.head, failure);
     sentences.push(isOwnMistake ? summary : say('summary', { what: summary }));
   }
-  for (const row of evidence.toSorted(byTime)) sentences.push(describeRow(row, lines, minor.includes(row)));
+  sentences.push(...describeRows(evidence, minor, lines));
   if (lead?.rule !== undefined) sentences.push(say('rule', { what: lead.rule }));
   return sentences;
 }

@@ -2,8 +2,9 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
 import { formatMs } from '../text/index.ts';
-import type { Origin, Stamp } from '../trace/record.ts';
+import type { Fact, Origin, Sent, Stamp } from '../trace/record.ts';
 import { lineBeside, type LineIndex } from '../trace/source-lines.ts';
+import { senderOf, withSender } from './follow/step.ts';
 import type { Mistake } from './mistakes.ts';
 import { say } from './words.ts';
 
@@ -81,21 +82,44 @@ export function minorRows(rows: readonly Evidence[], lead: Finding | undefined):
 }
 
 /** Orders rows by time and then by event. A row without one comes last. */
-export function byTime({ at: a }: Evidence, { at: b }: Evidence): number {
+function byTime({ at: a }: Evidence, { at: b }: Evidence): number {
   const last = Number.MAX_SAFE_INTEGER;
   const inTime = (a?.atMs ?? last) - (b?.atMs ?? last);
   const inEvents = (a?.event ?? last) - (b?.event ?? last);
   return inTime || inEvents;
 }
 
-/** Turns evidence into a sentence whose values have its time and its line. */
-export function describeRow(row: Evidence, lines: LineIndex, isMinor: boolean): Sentence {
-  const { at, line } = row;
-  const what = withLine(row, lines);
+/** Turns the rows into sentences in the order of time. Their values have each row's time and line. */
+export function describeRows(
+  rows: readonly Evidence[],
+  minor: readonly Evidence[],
+  lines: LineIndex,
+): Sentence[] {
+  // Many rows may be about requests from one line, which the reader needs only once.
+  const citedSenders = new Set<string>();
+  return rows.toSorted(byTime).map((row) => {
+    const isMinor = minor.includes(row);
+    const placed = withLine(row, lines);
+    const request = row.at && requestOf(row.at);
+    if (request === undefined || citedSenders.has(senderOf(request))) return withTime(placed, row, isMinor);
+    // The terminal leaves out a minor row, so a later row must cite that line again.
+    if (!isMinor) citedSenders.add(senderOf(request));
+    return withTime(withSender(placed, request), row, isMinor);
+  });
+}
+
+function withTime(what: Sentence, { at, line }: Evidence, isMinor: boolean): Sentence {
   if (at === undefined) return what;
   const dated = { at: formatMs(at.atMs), atMs: at.atMs, what, line: line?.id ?? 0 };
   const values = isMinor ? { ...dated, minor: 1 } : dated;
   return say('dated', values);
+}
+
+/** Returns the request that a row is about, if the row is about its sending, its arrival or its handler's reply. */
+function requestOf(at: NonNullable<Evidence['at']> | Fact): Sent | undefined {
+  if (!('kind' in at)) return undefined;
+  if (at.kind === 'sent') return at;
+  return at.kind === 'received' || at.kind === 'replied' ? at.call : undefined;
 }
 
 /** Adds the name of a row's line, unless its sentence already names a line. */

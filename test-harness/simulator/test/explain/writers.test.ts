@@ -3,13 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { outcomeOf } from '../../src/explain/calls.ts';
 import { explain } from '../../src/explain/explain.ts';
 import { describeNote } from '../../src/explain/follow/notes.ts';
+import { stepOf } from '../../src/explain/follow/step.ts';
 import { notesBehind } from '../../src/explain/follow/writers.ts';
 import { say } from '../../src/explain/follow/words.ts';
+import { describeRows } from '../../src/explain/rows.ts';
 import { swallowedErrors } from '../../src/explain/swallowed.ts';
 import { longestWaits } from '../../src/explain/time/open-waits.ts';
-import type { Evidence, FailedRun } from '../../src/suite/explainer.ts';
+import type { Evidence, FailedRun, Finding } from '../../src/suite/explainer.ts';
 import { lineBeside, LineIndex, type CodeNote, type TraceEvent } from '../../src/trace/index.ts';
-import type { Fact, Sent, Wait } from '../../src/trace/record.ts';
+import type { Fact, Line, Received, Sent, Wait } from '../../src/trace/record.ts';
 
 const files = [{ path: 'a.ts', text: 'if (isStale) { // old\n' }];
 
@@ -164,9 +166,39 @@ describe('the origin', () => {
     expect(placesOf(notes, report)).toEqual([30]);
   });
 
+  test("of a term is found by the sentence's values, whatever its id", () => {
+    const notes = [change(1, 10, 'currentTerm', '2'), change(2, 30, 'currentTerm', '3')];
+    expect(placesOf(notes, { id: 'never campaigned', values: { node: 'n1', term: 3 } })).toEqual([30]);
+  });
+
+  test("of the term in which a step failed doesn't replace that step's lines", () => {
+    const notes = [change(2, 10, 'currentTerm', '3'), change(100, 30, 'role', '"leader"')];
+    expect(placesOf(notes, { values: { node: 'n1', term: 3 } })).toEqual([10, 30]);
+  });
+
+  test("of an entry's term isn't the start of the node's own term", () => {
+    const values = { node: 'n1', index: 4, term: 2, before: 3 };
+    expect(placesOf([change(1, 10, 'currentTerm', '3')], { id: 'term changed', values })).toEqual([]);
+  });
+
+  const twoVotes = { values: { node: 'n1', term: 5, first: 'n3', to: 'n2' } };
+
   test.each(['"n3"', '2'])('of the first of two votes is the line that set votedFor to %s', (name) => {
-    const values = { node: 'n1', first: 'n3', to: 'n2' };
-    expect(placesOf([change(1, 10, 'votedFor', name)], { id: 'two votes', values })).toEqual([10]);
+    expect(placesOf([change(1, 10, 'votedFor', name)], twoVotes)).toEqual([10]);
+  });
+
+  test.each(['"n3"', '2'])("of a vote for %s isn't the same vote in an earlier term", (name) => {
+    expect(placesOf([change(1, 10, 'votedFor', name), change(2, 30, 'votedFor', name)], twoVotes)).toEqual([
+      30,
+    ]);
+  });
+
+  test.each([
+    ['"n3"', 'election.vote'],
+    ['2', 'election.votes'],
+    ['2', 'voteCount'],
+  ])("of a vote for %s isn't the counter %s", (name, counter) => {
+    expect(placesOf([change(1, 10, 'votedFor', name), change(2, 30, counter, '2')], twoVotes)).toEqual([10]);
   });
 
   test('of a snapshot is the line that first set its index', () => {
@@ -180,6 +212,57 @@ describe('the origin', () => {
     expect(rowsOf([], { id: 'foreign snapshot', facts })).toEqual([
       'n2: disk["(snapshot)"] was removed (a.ts:30).',
     ]);
+  });
+});
+
+describe('a setter', () => {
+  const report = { values: { node: 'n1', term: 2, before: 3 } };
+  const set = (atMs: number, caller: number, after: string): CodeNote => ({
+    ...change(atMs, 10, 'term', after),
+    stack: [10, caller],
+  });
+
+  test('gets a row for each of its callers', () => {
+    expect(rowsOf([set(3, 30, '3'), { ...set(100, 50, '2'), before: '3' }], report)).toEqual([
+      'n1: term 1 → 3 (a.ts:10 ← a.ts:30).',
+      'n1: term 3 → 2 (a.ts:10 ← a.ts:50).',
+    ]);
+  });
+
+  test('gets only one row for the same caller', () => {
+    expect(placesOf([set(3, 30, '3'), set(100, 30, '2')], report)).toEqual([10]);
+  });
+});
+
+describe('the write before a shown change', () => {
+  /** Writes of one field from the lines 10, 20 and so on. The last one is in the failing step. */
+  function writes(...values: (string | undefined)[]): CodeNote[] {
+    return values.slice(1).map((after, i) => {
+      const atMs = i === values.length - 2 ? 100 : i + 1;
+      return { ...change(atMs, 10 * (i + 1), 'field', ''), before: values[i], after };
+    });
+  }
+
+  test.each([
+    ['lowered a number', writes('0', '5', '3', '4')],
+    ['cleared the field', writes(undefined, '"a"', undefined, '"b"')],
+    ['brought back an earlier value', writes('"a"', '"b"', '"a"', '"c"')],
+  ])('is shown if it %s', (_, notes) => {
+    expect(placesOf(notes)).toEqual([30, 20]);
+  });
+
+  test("isn't shown if it moved the field on", () => {
+    expect(placesOf(writes('0', '1', '2', '3'))).toEqual([30]);
+  });
+
+  test("isn't shown if it was on another node, in another object or before a restart", () => {
+    const reset = { ...change(5, 10, 'applied', '0'), before: '3' };
+    const rise = { ...change(100, 30, 'applied', '1'), before: '0' };
+    const facts = [0, 50].map((atMs) => ({ kind: 'boot', node: 'n1', atMs }) as Fact);
+    expect(placesOf([reset, rise])).toEqual([30, 10]);
+    expect(placesOf([{ ...reset, node: 'n2' }, rise])).toEqual([30]);
+    expect(placesOf([{ ...reset, after: '2' }, rise])).toEqual([30]);
+    expect(placesOf([reset, rise], { facts })).toEqual([30]);
   });
 });
 
@@ -244,6 +327,7 @@ describe('a step in the evidence', () => {
   test('shows a change of the named value, a loss or a rare exit', () => {
     expect(placesOf([change(5, 10, 'term', '3')], { values: { term: 3 }, at })).toEqual([10]);
     expect(placesOf([change(5, 10, 'log.length', '0')], { at })).toEqual([10]);
+    expect(placesOf([change(5, 10, 'len(log)', '0')], { at })).toEqual([10]);
     expect(placesOf([condition('left', 5)], { at })).toEqual([1]);
   });
 
@@ -310,6 +394,51 @@ test("a write in a handler gets its own line, and not the reply's", () => {
     explainers: [() => [{ evidence }]],
   } as never);
   expect(JSON.stringify(verdict)).toContain('n1 wrote x (a.ts:42)');
+});
+
+describe('a row that names a request', () => {
+  const linesOf = (...ids: number[]): Line[] => ids.map((id) => ({ id, name: `a.ts:${id}` }));
+  const call = {
+    kind: 'sent',
+    node: 'n2',
+    scope: '',
+    method: 'tell',
+    atMs: 1,
+    lines: linesOf(7, 20),
+  } as unknown as Sent;
+  const arrival = (atMs: number): Received => ({ kind: 'received', node: 'n1', atMs, event: atMs, call });
+  const describeAll = (rows: Evidence[], minor: Evidence[] = []): string[] =>
+    describeRows(rows, minor, new LineIndex(undefined)).map(String);
+  const rowAt = (atMs: number): Evidence => ({
+    at: arrival(atMs),
+    sentence: say('restarted', { node: 'n1' }),
+  });
+
+  test('cites the line that sent it, after the line that acted on it', () => {
+    const write = { node: 'n1', atMs: 2, event: 2, lines: linesOf(70), during: arrival(2) };
+    expect(String(stepOf({ facts: [] }, write, say('wrote', { node: 'n1', what: ['x'] })).sentence)).toBe(
+      "n1 wrote x, for n2's tell request (a.ts:70). The request came from a.ts:7 ← a.ts:20.",
+    );
+  });
+
+  test("doesn't repeat a line that it has, or that an earlier row in the terminal has cited", () => {
+    const citing = (rows: string[]): boolean[] =>
+      rows.map((row) => row.includes('came from a.ts:7 ← a.ts:20'));
+    const rows = [rowAt(2), rowAt(3), rowAt(4)];
+    expect(citing(describeAll(rows))).toEqual([true, false, false]);
+    expect(citing(describeAll(rows, rows.slice(0, 1)))).toEqual([true, true, false]);
+    expect(citing(describeAll([{ ...rowAt(1), at: call, line: call.lines?.[0] }]))).toEqual([false]);
+  });
+});
+
+test('waits are listed only if the test waited for something', () => {
+  const lines = [{ id: 1, name: 'a.ts:1' }];
+  const waits: Wait[] = [{ kind: 'timer', node: 'n1', atMs: 0, ms: 700, event: 1, cause: 0, lines }];
+  const run = runOf({ waits });
+  const findingsSince = (sinceMs: number): Finding[] =>
+    longestWaits({ ...run, violation: { ...run.violation, lead: { kind: 'lost', sinceMs } } }, [], false);
+  expect(findingsSince(0)[0]?.evidence).toHaveLength(1);
+  expect(findingsSince(run.endMs)).toEqual([]);
 });
 
 test("a handler's error keeps its middle", () => {

@@ -2,6 +2,7 @@
  * Finds where a value that a sentence names began: the change, or the save, that wrote it. If "n2 voted for n3 after
  * voting for n1", the origin is the change `votedFor null → "n1"` on n2.
  */
+import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
@@ -17,6 +18,7 @@ const TOKEN = /\b[0-9a-f]{8}/g;
 /** What solutions call these fields and keys. */
 const TERM = /term|epoch|ballot|promise/i;
 const VOTE = /vote/i;
+const COUNTER = /votes|count|cnt|num|tally|total|received|granted/i;
 const SNAPSHOT = /snap|included/i;
 
 /** The name of an element of an array, such as `log[3]`. */
@@ -45,9 +47,12 @@ export function pastOf(run: FailedRun<unknown>, notes: readonly CodeNote[], unti
 /** Returns the origin of the snapshot, term or vote that a sentence is about. Any kind of failure may name these. */
 export function originOfState(past: Past, sentence: Phrase): CodeNote | undefined {
   if (isAbout(sentence, 'snapshot')) return erasureOfSnapshot(past) ?? originOfSnapshot(past, sentence);
-  if (isAbout(sentence, 'vote')) return originOfVote(past, sentence);
-  if (isAbout(sentence, 'term')) return originOfTerm(past, sentence);
-  return undefined;
+  // A vote belongs to a term, so a sentence about either names a term. Beside an index, that term is an entry's.
+  const namesTerm = namedIn({ phrase: sentence }, 'term') !== undefined;
+  const namesEntry = namedIn({ phrase: sentence }, 'index') !== undefined;
+  if (!namesTerm || namesEntry) return undefined;
+  const candidate = earlierVoteIn(past, sentence);
+  return candidate === undefined ? originOfTerm(past, sentence) : originOfVote(past, sentence, candidate);
 }
 
 /** Returns the origin of the log entry, or of the stored value, that a sentence calls wrong. */
@@ -55,6 +60,11 @@ export function originOfData(past: Past, sentence: Phrase): CodeNote | undefined
   const entry = originOfEntry(past, sentence);
   if (entry !== undefined) return entry;
   return originOfToken(past, sentence) ?? originOfKey(past, sentence);
+}
+
+/** True if a change began the term in which a sentence takes place. Unlike a lost term, that term may well be right. */
+export function beginsTermOf(phrase: Phrase, change: CodeNote): boolean {
+  return sets(change, TERM, namedIn({ phrase }, 'term'));
 }
 
 /** Returns the tokens in a text. */
@@ -88,22 +98,32 @@ function erasureOfSnapshot({ saves }: Past): CodeNote | undefined {
 /** Finds the change that first set a snapshot's index to the index in the sentence. */
 function originOfSnapshot({ changes }: Past, phrase: Phrase): CodeNote | undefined {
   const index = namedIn({ phrase }, 'index');
-  return changes.find((change) => sets(change, SNAPSHOT, [index]));
+  return changes.find((change) => sets(change, SNAPSHOT, index));
 }
 
-/** Finds the write of a node's earlier vote. A sentence names that vote in its value `before` or `first`. */
-function originOfVote(past: Past, phrase: Phrase): CodeNote | undefined {
-  const candidate = namedIn({ phrase }, 'before') ?? namedIn({ phrase }, 'first');
-  if (typeof candidate !== 'string' || !past.servers.includes(candidate)) return undefined;
-  // Go calls a server by its position.
-  const names = [JSON.stringify(candidate), past.servers.indexOf(candidate)];
-  return changesOnNode(past, phrase).findLast((change) => sets(change, VOTE, names));
+/** A sentence names a node's earlier vote in its value `before` or `first`. */
+function earlierVoteIn({ servers }: Past, phrase: Phrase): NodeId | undefined {
+  const named = namedIn({ phrase }, 'before') ?? namedIn({ phrase }, 'first');
+  return servers.find((server) => server === named);
 }
 
-/** Finds the write of a node's own term. A sentence names that term in its value `before` or `own`. */
+/** Finds the last write of a vote for a candidate. Earlier ones belong to earlier terms. */
+function originOfVote(past: Past, phrase: Phrase, candidate: NodeId): CodeNote | undefined {
+  const changes = changesOnNode(past, phrase);
+  const byName = changes.findLast((change) => sets(change, VOTE, JSON.stringify(candidate)));
+  if (byName !== undefined) return byName;
+  // Go calls a server by its position. A count of votes passes through the same small numbers.
+  const position = past.servers.indexOf(candidate);
+  return changes.findLast(
+    (change) => sets(change, VOTE, position) && !COUNTER.test(fieldOf(change.name ?? '')),
+  );
+}
+
+/** Finds the write of a node's own term. If a sentence names two terms, that is its value `before` or `own`. */
 function originOfTerm(past: Past, phrase: Phrase): CodeNote | undefined {
-  const term = namedIn({ phrase }, 'before') ?? namedIn({ phrase }, 'own');
-  return changesOnNode(past, phrase).find((change) => sets(change, TERM, [term]));
+  const terms = ['before', 'own', 'term'].map((name) => namedIn({ phrase }, name));
+  const term = terms.find((value) => typeof value === 'number');
+  return changesOnNode(past, phrase).find((change) => sets(change, TERM, term));
 }
 
 /** Finds the first write of a command into a log, on any node. It prefers a write at the index in the sentence. */
@@ -170,11 +190,10 @@ function changesOnNode({ changes }: Past, phrase: Phrase): CodeNote[] {
   return changes.filter((change) => change.node === node);
 }
 
-/** True for `currentTerm 1 → 2`, if the field's name matches and 2 is among the values. */
-function sets({ name = '', after }: CodeNote, field: RegExp, values: readonly unknown[]): boolean {
-  if (after === undefined || !field.test(fieldOf(name))) return false;
-  const printable = values.filter((value) => typeof value === 'string' || typeof value === 'number');
-  return printable.map(String).includes(after);
+/** True for `currentTerm 1 → 2`, if the field's name matches and the value is 2. */
+function sets({ name = '', after }: CodeNote, field: RegExp, value: unknown): boolean {
+  const isPrintable = typeof value === 'string' || typeof value === 'number';
+  return isPrintable && after === String(value) && field.test(fieldOf(name));
 }
 
 /** True if a change is of the key that the sentence names, as `data["cart"]` is of `cart`. */

@@ -17,6 +17,9 @@ import { say } from './words.ts';
 /** The line itself is often in a helper, so a row also names two callers. */
 const MAX_LINES = 3;
 
+/** A line's name, such as `raft.ts:88`. */
+const CITED_LINE = /[^\s()]+:\d+/g;
+
 /** A row quotes several keys and values only if they fit into this many characters. */
 const MAX_BATCH = 120;
 
@@ -65,8 +68,23 @@ export function stepOf(
   const until = formatMs(similar.at(-1)?.atMs ?? 0);
   const times = similar.length > 1 ? say('times', { count: similar.length, until }) : '';
   const place = placeOf((fact.lines ?? []).slice(0, MAX_LINES));
-  const request = describeRequest(requestBehind(run, fact), fact.atMs);
-  return { at: fact, sentence: say('step', { what, times, request, place }) };
+  const message = requestBehind(run, fact);
+  const sentence = say('step', { what, times, request: describeRequest(message, fact.atMs), place });
+  return { at: fact, sentence: message?.kind === 'received' ? withSender(sentence, message.call) : sentence };
+}
+
+/** Adds the line that sent a request, unless the sentence has it. A correct handler may act on a wrong request. */
+export function withSender(sentence: Sentence, request: Sent): Sentence {
+  const line = request.lines?.[0];
+  const cited: readonly string[] = String(sentence).match(CITED_LINE) ?? [];
+  if (line === undefined || cited.includes(line.name)) return sentence;
+  return say('with its sender', { what: sentence, frame: senderOf(request) });
+}
+
+/** Names the line that sent a request, and its callers. */
+export function senderOf({ lines = [] }: Sent): string {
+  const names = lines.slice(0, MAX_LINES).map(({ name }) => name);
+  return names.join(' ← ');
 }
 
 /** Makes a row for a fact that no line of the student's is behind, such as an applied entry. */

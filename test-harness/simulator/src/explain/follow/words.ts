@@ -8,6 +8,7 @@ export const FOLLOW = sentences('follow', {
   'for a request': ", for {from}'s {method} request{age}",
   'for a reply': ', for the {method} reply that arrived at {at}',
   'on a reply': ", on {from}'s {method} reply",
+  'with its sender': '{what} The request came from {frame}.',
   age: ', sent {age} earlier',
   noted: '{node} {what}',
   used: '{node} called {name}({args, }){outcome}',

@@ -1,14 +1,19 @@
 /*
- * Picks the student's lines for a report. A line needs one of two reasons: it's the origin of the value that the first
- * sentence names, or it changed state or stopped at a condition in a step that the report names. Without a reason, the
- * report shows nothing. The rows of evidence name their own lines.
+ * Picks the student's lines for a report. A line needs one of three reasons:
+ *
+ * - It's the origin of the value that the first sentence names.
+ * - It changed state, or stopped at a condition, in a step that the report names.
+ * - It set a field back before one of those changes.
+ *
+ * Without a reason, the report shows nothing. The rows of evidence name their own lines.
  */
 import type { Phrase } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
 import { groupBy } from '../../trace/group-by.ts';
 import type { PickedNote } from './notes.ts';
-import { originOfData, originOfState, pastOf, type Past } from './origin.ts';
+import { beginsTermOf, originOfData, originOfState, pastOf, type Past } from './origin.ts';
+import { setbackBefore } from './setback.ts';
 import { isReply, StepNotes, type Moment } from './step-notes.ts';
 
 const MAX_NOTES = 4;
@@ -36,11 +41,24 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[]
   const sentences = openingSentences(run, story);
 
   const origin = originIn(run, story, pastOf(run, notes, untilMs), sentences);
-  const ofSteps = notesOfSteps(run, story, new StepNotes(notes, sentences), origin);
+  // The start of a term says nothing about what went wrong in it, so it must not replace the failing step's lines.
+  const isStartOfTerm = origin !== undefined && sentences.some((sentence) => beginsTermOf(sentence, origin));
+  const ofSteps = notesOfSteps(
+    run,
+    story,
+    new StepNotes(notes, sentences),
+    isStartOfTerm ? undefined : origin,
+  );
 
   const picked = [origin, ...ofSteps.filter((note) => !isCopyOf(origin, note))].filter(isDefined);
-  const oncePerLine = groupBy(picked, ({ stack }) => stack[0]).map(([first]) => first);
-  return oncePerLine.slice(0, MAX_NOTES).map((note) => ({ ...note, order: orderOf(note, notes) }));
+  const direct = oncePerLine(picked).slice(0, MAX_NOTES);
+  const setbacks = direct.map((note) => setbackBefore(run, notes, note)).filter(isDefined);
+  return oncePerLine([...direct, ...setbacks]).map((note) => ({ ...note, order: orderOf(note, notes) }));
+}
+
+/** A setter does what its callers ask. So if the callers differ, one write may be right and the other wrong. */
+function oncePerLine(notes: readonly CodeNote[]): CodeNote[] {
+  return groupBy(notes, ({ stack }) => stack.join()).map(([first]) => first);
 }
 
 function mistakeOf({ wrong, decision }: Story): Moment | undefined {

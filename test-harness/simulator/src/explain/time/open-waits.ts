@@ -50,7 +50,9 @@ export function longestWaits(
 function periodOfStall({ violation, endMs }: FailedRun<unknown>): Period | undefined {
   if (violation.kind !== 'liveness') return undefined;
   const sinceMs = violation.lead?.['sinceMs'];
-  // If the test didn't wait, and the run is this short, every wait would look long.
+  // The test waited for nothing, so no wait can have made it fail.
+  if (sinceMs === endMs) return undefined;
+  // If the test doesn't say how long it waited, and the run is this short, every wait would look long.
   if (sinceMs === undefined && endMs < SLOW_CALL_MS) return undefined;
   const fromMs = typeof sinceMs === 'number' ? sinceMs : Math.max(0, endMs - DEFAULT_PERIOD_MS);
   return { fromMs, toMs: endMs, longMs: MIN_SHARE * (endMs - fromMs) };

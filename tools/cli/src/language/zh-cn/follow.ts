@@ -8,6 +8,7 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   'for a request': '，起因是 {from} 的 {method} 请求{age}',
   'for a reply': '，起因是 {at} 到达的 {method} 回复',
   'on a reply': '，当时正在处理 {from} 的 {method} 回复',
+  'with its sender': '{what}该请求发自 {frame}。',
   age: '，该请求发于 {age} 之前',
   noted: '{node} {what}',
   used: '{node} 调用了 {name}({args, }){outcome}',
