@@ -12,6 +12,8 @@ export type {
   SentMessage,
 } from './awaited.ts';
 export { defineGeneralTest, defineWorldsTest, OVERLAP, withResetClocks } from './general.ts';
+export { limitTest } from './limited.ts';
+export type { Limits, Only } from './limited.ts';
 export { EXCUSED, noteHeadroom, withHeadroom } from './headroom.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
