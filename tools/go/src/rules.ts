@@ -31,6 +31,9 @@ export type Rules = (test: string, edition: Edition) => Rule;
 /** The rule for a test that isn't in its lab's table. */
 export const UNLISTED: Rule = { use: 'skipped', why: "This test hasn't been compared with MIT's rules." };
 
+/** Why Go skips a test from `limitTest`. */
+export const FOR_A_STEP = "This test belongs to a step of our handout, and MIT's lab has no such steps.";
+
 /** Reads a table whose rows have the ids of their tests, without the lab's. */
 export function rulesFrom(lab: string, table: readonly (Rule & { readonly tests: string })[]): Rules {
   const byTest = new Map<string, Rule>(

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
+import { counterWorlds } from '../worlds/questions.ts';
 import { crashWorlds, lifeWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
 import { anyServer } from './any-server.ts';
 import { assignments } from './assignments.ts';
@@ -26,5 +27,6 @@ export const partD = definePart<Cluster>({
     lifeWorlds.D,
     mergeWorlds.D,
     scaleWorlds.D,
+    counterWorlds,
   ],
 });

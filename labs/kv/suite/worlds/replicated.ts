@@ -155,6 +155,18 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   await checkRepaired(cluster, clients);
 }
 
+/** How long clients work in {@link playLoads}. */
+const LOAD_MS = 1_500;
+
+/** Runs the clients over the plan's links, without any other fault. */
+export async function playLoads(cluster: Cluster, { world, seeds }: Plan): Promise<void> {
+  const clients = new DrawnClients(cluster, world);
+  const begun = await beginLoads(cluster, clients, seeds);
+  await cluster.sleep(LOAD_MS);
+  await endLoads(cluster, begun);
+  await cluster.run(cluster.client(0), 'a look', clients.look);
+}
+
 /** A test's length and points. */
 export interface Length {
   readonly turns: number;

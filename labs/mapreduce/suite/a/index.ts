@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { restartWorlds, silenceWorlds } from '../worlds/questions.ts';
 import { crash, leftovers, silentReducer, silentWorker } from './crash.ts';
 import { earlyExit } from './early-exit.ts';
 import { emptyPartitions } from './empty-partitions.ts';
@@ -31,5 +32,7 @@ export const partA = definePart<Cluster>({
     silentWorker,
     leftovers,
     silentReducer,
+    restartWorlds,
+    silenceWorlds,
   ],
 });

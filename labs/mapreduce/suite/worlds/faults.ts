@@ -195,7 +195,13 @@ async function failPower(cluster: Cluster, withinMs: number): Promise<void> {
   cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
 }
 
-export async function playFaults(
+export async function playFaults(cluster: Cluster, plan: FaultsPlan): Promise<void> {
+  await disturbJob(cluster, plan);
+  if (plan.world.powerFails === 'in the end') await failPower(cluster, SLACK_MS);
+}
+
+/** Injects the plan's faults while the job runs, and waits until it's over. */
+export async function disturbJob(
   cluster: Cluster,
   { world, job, blows, isPartB }: FaultsPlan,
 ): Promise<void> {
@@ -250,5 +256,4 @@ export async function playFaults(
     if (isPartB !== true)
       cluster.world.bound('workers after a crash', cluster.progress?.workers ?? 0, { atMost });
   }
-  return failPower(cluster, SLACK_MS);
 }

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { storm } from '../released/index.ts';
 import { failoverAtScale } from '../scale/tests.ts';
+import { survivorWorlds } from '../worlds/questions.ts';
 import { clock, timer } from './clock-and-timer.ts';
 import { disk, readsPending } from './disk-requests.ts';
 import { failover, lagging } from './failover.ts';
@@ -41,5 +42,6 @@ export const partC = definePart<Cluster>({
     failoverAtScale,
     nothingInFlight,
     lostClaim,
+    survivorWorlds,
   ],
 });

@@ -163,7 +163,7 @@ async function checkBusyDisk(cluster: Cluster, clients: Clients): Promise<void> 
 }
 
 /** Checks that some server has caught up with the idle live server. That server is the backup. */
-function checkCaughtUp(cluster: Cluster): void {
+export function checkCaughtUp(cluster: Cluster): void {
   const { world, live } = cluster;
   const primary = cluster.countOf(live);
   const others = world.servers.filter((server) => server !== live).map((server) => cluster.countOf(server));

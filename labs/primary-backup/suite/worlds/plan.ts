@@ -17,7 +17,7 @@ const WORLD = {
   quietMs: [0, 0, 5, 100],
   /** The minimum number of requests per client and round. */
   least: [4, 4, 9],
-  maxLag: [200_000, 2_000_000],
+  maxLag: [200_000, 2_000_000] as readonly number[],
   /** The offset of the first server's wall clock. The sign alternates from server to server. */
   clockOffMs: [900, -900],
   /** The value that the first server's random number generator keeps returning. */

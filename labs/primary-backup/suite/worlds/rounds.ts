@@ -15,7 +15,7 @@ import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { FAILOVER_MS, REDUNDANT_MS } from '../shared/limits.ts';
 import { failOver, recover } from '../shared/redundancy.ts';
-import { checkCosts, succeed } from './checks.ts';
+import { checkCaughtUp, checkCosts, succeed } from './checks.ts';
 import { Clients } from './clients.ts';
 import { strike, victimOf } from './outages.ts';
 import type { Outage } from './outages.ts';
@@ -191,7 +191,22 @@ async function disturb(cluster: Cluster, pair: Pair, clients: Clients, round: Ro
   if (round.fault === 'crash') await pair.crash(failing, round.effects);
   if (round.fault === 'pause') world.pause(failing);
   await world.sleep(round.downMs);
-  pair.heal();
+}
+
+/** Plays the first round, and restarts no server, so it needs nothing from part D. */
+export async function playFirstPair(cluster: Cluster, { world: drawn, rounds }: Plan): Promise<void> {
+  const { world, storage } = cluster;
+  const [round] = rounds;
+  if (round === undefined) return;
+  const clients = new Clients(cluster, drawn);
+  const pair = new Pair(cluster, clients);
+  storage.tellsWrites = true;
+  await disturb(cluster, pair, clients, round);
+  if (world.servers.every((server) => world.isUp(server))) pair.heal();
+  pair.useLinks(calmLinks(round.around));
+  if (!(await clients.end())) return;
+  await cluster.settle();
+  if (pair.isRedundant) checkCaughtUp(cluster);
 }
 
 export async function playRounds(cluster: Cluster, plan: Plan, isMeasured: boolean): Promise<void> {
@@ -202,6 +217,7 @@ export async function playRounds(cluster: Cluster, plan: Plan, isMeasured: boole
   storage.tellsWrites = true;
   for (const round of rounds) {
     await disturb(cluster, pair, clients, round);
+    pair.heal();
     const isServed = await calmDown(pair, clients, round.around);
     // No server has the machine any more, and none may go live with an empty one.
     if (!isServed) return;

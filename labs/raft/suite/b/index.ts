@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { divergenceWorlds } from '../worlds/questions.ts';
 import { commitWorlds, partitionWorlds } from '../worlds/rounds.ts';
 import { backup } from './backup.ts';
 import { basicAgree } from './basic-agree.ts';
@@ -46,5 +47,6 @@ export const partB = definePart<Cluster>({
     lateRequest,
     repairPoint,
     commitWorlds,
+    divergenceWorlds,
   ],
 });

@@ -15,7 +15,8 @@ const PRODUCTIVE_ROUNDS = 3;
 
 const DISK = disk({ order: 'reordered', survival: 0.3 });
 
-interface Plan {
+/** A whole run. */
+export interface Plan {
   readonly shortRounds: readonly ShortRound[];
 }
 
@@ -81,9 +82,23 @@ async function playRounds(
   });
 }
 
+/** Plays rounds without commands, for code that has no log yet. */
+export async function playElections(cluster: Cluster, rounds: readonly ShortRound[]): Promise<void> {
+  await playRounds(cluster, rounds, () => undefined);
+  await cluster.checkOneLeader();
+}
+
+/** Short rounds without snapshots. */
+export const shortRoundWorlds = roundsTest({
+  id: 'raft/E/round-worlds',
+  title: 'Short rounds of bare majorities',
+  servers: 5,
+  rounds: 45,
+});
+
 /** Tests in which the cluster never recovers between faults. */
 export const roundWorlds = [
-  roundsTest({ id: 'raft/E/round-worlds', title: 'Short rounds of bare majorities', servers: 5, rounds: 45 }),
+  shortRoundWorlds,
   roundsTest({
     id: 'raft/E/snapshot-round-worlds',
     title: 'Short rounds, with snapshots',
@@ -188,7 +203,7 @@ export const commitWorlds = defineGeneralTest<Cluster, ShortRound[][]>({
 });
 
 /** Lets the cluster recover after each series of rounds. */
-async function playSeries(cluster: Cluster, series: readonly ShortRound[][]): Promise<void> {
+export async function playSeries(cluster: Cluster, series: readonly ShortRound[][]): Promise<void> {
   let [productive, commands] = [0, 0];
   await cluster.agree('first');
   for (const rounds of series) {

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
+import { balanceWorlds } from '../worlds/questions.ts';
 import { changingWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
 import { concurrent } from './concurrent.ts';
@@ -38,5 +39,6 @@ export const partA = definePart<Cluster>({
     changingWorlds,
     ...scaleWorlds.A,
     ...replaced.A,
+    balanceWorlds,
   ],
 });

@@ -1,13 +1,14 @@
 import type { Begun, Cluster } from '../../src/cluster.ts';
-import { crowd } from '../../src/crowd.ts';
+import { crowd, crowdKeys } from '../../src/crowd.ts';
 import { drawnChanges } from '../../src/drawn-changes.ts';
 import type { Charge } from '../../src/drawn-changes.ts';
 import { beginDrawnTransactions } from '../../src/drawn-transactions.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
-import { onPaper } from '../../src/on-paper.ts';
-import { beginLoads, Kept } from '../../src/tasks.ts';
+import { history, onPaper } from '../../src/on-paper.ts';
+import { beginLoads, Kept, readAll } from '../../src/tasks.ts';
 import { BACKLOG_MS, PER_CONFIGURATION_MS } from '../shared/limits.ts';
 import { checkRepaired } from './after-repair.ts';
+import type { Run } from './after-repair.ts';
 import { repair, trouble } from './faults.ts';
 import { networkOf, restsOf } from './plan.ts';
 import type { Length, Load, Plan, Round } from './plan.ts';
@@ -77,6 +78,22 @@ async function beginCrowd(cluster: Cluster, round: Round, place: number, load: L
 
 /** Runs the clients and administrators through the plan's faults, and then checks the repaired cluster. */
 export async function play(cluster: Cluster, plan: Plan, { load, part }: Length): Promise<void> {
+  await checkRepaired(cluster, plan, { ...(await playFaults(cluster, plan, load)), load, part });
+}
+
+/** Like {@link play}, but only reads the result, so it adds no faults and measures no costs. */
+export async function playAndLook(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
+  const { backlogMs } = await playFaults(cluster, plan, load);
+  const keys = [...keysOf(plan.world), ...plan.rounds.flatMap((_, round) => crowdKeys(round))];
+  if (load === 'changes') await cluster.administer('a look at all configurations', history);
+  else await cluster.run(cluster.client(0), 'a look at everything', readAll(keys), backlogMs);
+}
+
+async function playFaults(
+  cluster: Cluster,
+  plan: Plan,
+  load: Load,
+): Promise<Pick<Run, 'kept' | 'backlogMs'>> {
   const { world, rounds } = plan;
   const kept = new Kept();
   let configurations = 0;
@@ -109,5 +126,5 @@ export async function play(cluster: Cluster, plan: Plan, { load, part }: Length)
   // A group that has waited for another one since the start may have missed every configuration.
   const backlogMs = BACKLOG_MS + (load === 'changes' ? 0 : configurations * PER_CONFIGURATION_MS);
   await cluster.ended(begun, 'all faults had been healed', backlogMs);
-  await checkRepaired(cluster, plan, { load, part, kept, backlogMs });
+  return { kept, backlogMs };
 }

@@ -1,4 +1,4 @@
-import { rulesFrom, type Rules } from '../../rules.ts';
+import { FOR_A_STEP, rulesFrom, type Rules } from '../../rules.ts';
 import { isOfRsm } from './rsm/tests.ts';
 import { isSingle, rules as singleRules } from './single/rules.ts';
 
@@ -67,6 +67,7 @@ const listed = rulesFrom('kv', [
   },
   { use: 'skipped', why: "Go's `time.Now` keeps running across a restart.", tests: 'B/clock-worlds' },
   { use: 'skipped', why: "MIT's clerk may wait for a leader that is cut off.", tests: 'B/minority-worlds' },
+  { use: 'skipped', why: FOR_A_STEP, tests: 'B/retry-worlds' },
 ]);
 
 /** How the key/value lab's tests apply to each edition. */

@@ -1,4 +1,4 @@
-import { rulesFrom, type Rules } from '../../rules.ts';
+import { FOR_A_STEP, rulesFrom, type Rules } from '../../rules.ts';
 
 const listed = rulesFrom('raft', [
   { use: 'counts', needs: 'elect', tests: '0/three-servers A/initial-election A/re-election' },
@@ -65,6 +65,11 @@ const listed = rulesFrom('raft', [
       search/cluster-worlds search/small-cluster-worlds`,
   },
   { use: 'skipped', why: "Go's `time.Now` keeps running across a restart.", tests: 'E/clock-worlds' },
+  {
+    use: 'skipped',
+    why: FOR_A_STEP,
+    tests: 'A/election-worlds B/divergence-worlds C/restart-worlds C/takeover-worlds',
+  },
 ]);
 
 /** How the Raft lab's tests apply to each edition. */
