@@ -42,15 +42,13 @@ function appendEventOf(seen: KvSeen): AppendEvent | undefined {
   return seen.kind === 'returned' ? endOf(seen) : undefined;
 }
 
-function callOf({ id, client: clerk, input }: Called<StoreInput>): AppendEvent | undefined {
+function callOf({ id, client: clerk, input }: Called<StoreInput>): AppendEvent {
   const client = machineOf(clerk);
   const { key } = input;
   if (input.op === 'get') return { kind: 'get', id, client, key };
-  // Appending an empty string doesn't change the value.
-  if (input.op === 'append' && input.value === '') return undefined;
   return input.op === 'append'
     ? { kind: 'append', id, client, key, token: input.value }
-    : { kind: 'overwrite', key };
+    : { kind: 'overwrite', key, value: input.value };
 }
 
 function endOf({ id, output }: Returned<StoreOutput>): AppendEvent {

@@ -7,7 +7,7 @@ import { broken, say } from '../suite/words.ts';
 
 /** An observation in the form that {@link exactlyOnce} needs. */
 export type AppendEvent =
-  /** A client is about to append a unique token to a key. */
+  /** A client is about to append a text to a key. The judge follows it if it's a token that nobody else writes. */
   | {
       readonly kind: 'append';
       readonly id: string;
@@ -15,8 +15,8 @@ export type AppendEvent =
       readonly key: string;
       readonly token: string;
     }
-  /** A key is overwritten, so its tokens may disappear. */
-  | { readonly kind: 'overwrite'; readonly key: string }
+  /** A key is overwritten, so its tokens may disappear. Give the `value` unless the test chooses all values. */
+  | { readonly kind: 'overwrite'; readonly key: string; readonly value?: string }
   | { readonly kind: 'get'; readonly id: string; readonly client: string; readonly key: string }
   | { readonly kind: 'appended'; readonly id: string }
   | { readonly kind: 'read'; readonly id: string; readonly value: string };
@@ -38,6 +38,8 @@ interface Append extends Get {
 
 /** Matches the tokens in a value. */
 const TOKEN = /<[^<>]*>/g;
+const ONE_TOKEN = /^<[^<>]*>$/;
+const BRACKET = /[<>]/;
 
 /** Wraps a text as a token. */
 export function tokenOf(text: string): string {
@@ -51,6 +53,9 @@ export function tokenOf(text: string): string {
  * - A token comes after the tokens of all appends that returned before it was called.
  *
  * Each value is checked on its own, without a search, so this is an independent check on linearizability.
+ *
+ * Clients may write other texts too, as a solution's lock does. The judge ignores a text without angle brackets. After
+ * any other text that isn't one new token, it ignores the key: a client's own repeat would look like the store's.
  */
 export function exactlyOnce<Seen extends Observation>(
   read: (seen: Seen) => AppendEvent | readonly AppendEvent[] | undefined,
@@ -59,7 +64,7 @@ export function exactlyOnce<Seen extends Observation>(
   const byToken = new Map<string, Append>();
   const byKey = new Map<string, Append[]>();
   const gets = new Map<string, Get>();
-  const overwritten = new Set<string>();
+  const writes = new Writes();
   let now = 0;
   let nowMs = 0;
   let node: NodeId | undefined;
@@ -67,7 +72,7 @@ export function exactlyOnce<Seen extends Observation>(
   function check(get: Get, value: string): Violation | undefined {
     const { client, key, call, callMs } = get;
     const tokens = value.match(TOKEN) ?? [];
-    const appended = overwritten.has(key) ? [] : (byKey.get(key) ?? []);
+    const appended = writes.overwrittenKeys.has(key) ? [] : (byKey.get(key) ?? []);
     const returned = appended.filter(({ ret }) => ret < call);
     const read = { key, client, span: spanOf(callMs, nowMs) };
     const events = [callMs, nowMs].map((atMs) => ({ node: get.node, atMs }));
@@ -78,13 +83,14 @@ export function exactlyOnce<Seen extends Observation>(
     switch (event.kind) {
       case 'append': {
         const { client, key, token } = event;
+        if (!writes.note(key, token)) return undefined;
         const append = { node, client, key, token, call: now, callMs: nowMs, ret: Infinity };
         appends.set(event.id, append);
         byToken.set(token, append);
         return addTo(byKey, key, append);
       }
       case 'overwrite':
-        return void overwritten.add(event.key);
+        return writes.overwrite(event.key, event.value);
       case 'get':
         return void gets.set(event.id, {
           node,
@@ -100,7 +106,7 @@ export function exactlyOnce<Seen extends Observation>(
       }
       case 'read': {
         const get = gets.get(event.id);
-        return get === undefined ? undefined : check(get, event.value);
+        return get === undefined || writes.ignoredKeys.has(get.key) ? undefined : check(get, event.value);
       }
     }
   }
@@ -120,6 +126,27 @@ export function exactlyOnce<Seen extends Observation>(
       return undefined;
     },
   };
+}
+
+/** Tracks what clients have written, and so which checks apply to each key. */
+class Writes {
+  readonly overwrittenKeys = new Set<string>();
+  readonly ignoredKeys = new Set<string>();
+  readonly #tokens = new Set<string>();
+
+  /** Notes a write, and returns true if its text is a new token. */
+  note(key: string, text: string): boolean {
+    if (!BRACKET.test(text)) return false;
+    const isNewToken = ONE_TOKEN.test(text) && !this.#tokens.has(text);
+    if (isNewToken) this.#tokens.add(text);
+    else this.ignoredKeys.add(key);
+    return isNewToken;
+  }
+
+  overwrite(key: string, value = ''): undefined {
+    this.overwrittenKeys.add(key);
+    this.note(key, value);
+  }
 }
 
 /** The values that identify a read in a sentence. */

@@ -37,6 +37,26 @@ describe('the exactly-once judge', () => {
     expect(judged([...both, ...read('<b><a>')])).toBeUndefined();
   });
 
+  test('accepts a text that is no token, and still follows the tokens beside it', () => {
+    const both = [append('+a', 'c1'), appended('+a'), append('<b>', 'c1'), appended('<b>')];
+    expect(judged([...both, ...read('+a<b>')])).toBeUndefined();
+    expect(judged([...both, ...read('+a')])).toContain('missing <b>');
+  });
+
+  test.each<[string, AppendEvent[]]>([
+    ['appended it twice', [append('<a>', 'c1'), appended('<a>'), append('<a>', 'c1')]],
+    ['appended it in a longer text', [append('<a>', 'c1'), append(' <a>', 'c2')]],
+    ['put it and appended it', [{ kind: 'overwrite', key: 'k', value: '<a>' }, append('<a>', 'c1')]],
+    ['put both copies at once', [{ kind: 'overwrite', key: 'k', value: '<a> <a>' }]],
+  ])('accepts a token that appears twice because clients %s', (_, writes) => {
+    expect(judged([...writes, ...read('<a> <a>')])).toBeUndefined();
+  });
+
+  test('keeps judging a key when clients repeat its token on another key', () => {
+    const elsewhere: AppendEvent = { kind: 'append', id: '2', client: 'c2', key: 'other', token: '<a>' };
+    expect(judged([append('<a>', 'c1'), elsewhere, ...read('<a><a>')])).toContain("twice: c1's append");
+  });
+
   test('reports whose append is missing, when it returned, and when it was missed', () => {
     expect(judged([append('<a>', 'c1'), appended('<a>'), ...read('')])).toBe(
       'c3 read "k" (3.0 to 4.5 ms), and the value is missing <a>, although c1\'s append of it (0.0 to 1.5 ' +
