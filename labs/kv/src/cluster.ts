@@ -1,7 +1,7 @@
 import type { KvClerk, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import { ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
+import { invokeWhenBooted, ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
 import type { Begun as BegunOn, ClerkOptions, Milestone, RaftBelow } from '@lockstep/test-harness/services';
 import { LEADER_MS, SETTLE_MS } from '../suite/shared/limits.ts';
 import { SAVED, Server } from './boot.ts';
@@ -102,7 +102,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
    */
   async plannedRestart(node: NodeId): Promise<void> {
     this.network.disconnect(node);
-    await this.world.invoke(node, 'save', (driver) => {
+    await invokeWhenBooted(this.world, node, 'save', (driver) => {
       if (driver instanceof Server) driver.save();
     });
     await this.world.until(

@@ -1,6 +1,12 @@
 import { outputPath } from '@lockstep/api';
 import type { Job, JobProgress, NodeId } from '@lockstep/api';
-import { BaseCluster, nodeAt, noteScales, type Milestone } from '@lockstep/test-harness/services';
+import {
+  BaseCluster,
+  invokeWhenBooted,
+  nodeAt,
+  noteScales,
+  type Milestone,
+} from '@lockstep/test-harness/services';
 import {
   noteHeadroom,
   type NetworkControl,
@@ -372,7 +378,7 @@ export class Cluster extends BaseCluster<Driver> {
 
   /** Slows the application down on one machine. */
   async setPace(node: NodeId, pace: number): Promise<void> {
-    await this.world.invoke(node, `pace ${pace}`, (driver) => {
+    await invokeWhenBooted(this.world, node, `pace ${pace}`, (driver) => {
       if (driver.role === 'worker') driver.setPace(pace);
     });
   }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { BaseCluster, crashAtWork, type Milestone } from '@lockstep/test-harness/services';
+import { BaseCluster, crashAtWork, invokeWhenBooted, type Milestone } from '@lockstep/test-harness/services';
 import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
@@ -144,7 +144,8 @@ export class Cluster extends BaseCluster<Driver> {
 
   /** Slows a server's machine down by a factor. */
   async slowMachine(server: NodeId, slowness: number): Promise<void> {
-    await this.world.invoke(
+    await invokeWhenBooted(
+      this.world,
       server,
       `slowness ${slowness}`,
       ({ machine }) => void (machine.slowness = slowness),

@@ -1,5 +1,6 @@
 /** The common parts of the labs' `Cluster` classes. */
 export type { Call as Milestone } from '../picture/parts.ts';
 export { BaseCluster } from './base-cluster.ts';
+export { invokeWhenBooted } from './invoke-when-booted.ts';
 export { nodeAt, ServerCluster } from './server-cluster.ts';
 export { StoreCluster } from './store-cluster.ts';

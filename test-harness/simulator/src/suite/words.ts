@@ -78,6 +78,8 @@ const ENGLISH = {
   'bound/explained': '{what}. {why}',
   'progress/time': 'the test did not finish within {limit} s of virtual time',
   'progress/nothing left': 'the test is still waiting, but no timers or messages are pending',
+  'progress/still booting':
+    "{node} is still booting after {waited} ms, because its factory's promise hasn't resolved",
   'progress/no answer': 'After {waited} ms, {clients, } still had unanswered operations, although {why}',
   // Contract violations.
   'contract/misused': '{node}: {what}',

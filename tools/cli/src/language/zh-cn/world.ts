@@ -65,6 +65,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'bound/at most': '实际是 {value}，不应超过 {limit}',
   'progress/time': '测试在 {limit} s 虚拟时间内没有结束',
   'progress/nothing left': '测试还在等待，但已经没有待处理的定时器和消息',
+  'progress/still booting': '{waited} ms 后 {node} 仍在启动，因为它的工厂函数返回的 promise 还没有完成',
   'progress/no answer': '{why}，但 {clients、} 的操作等了 {waited} ms 仍未收到回复',
   'contract/misused': '{node}：{what}',
   'contract/said': '{what}',
