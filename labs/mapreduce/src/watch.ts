@@ -36,6 +36,14 @@ interface Drops {
   mapsDrop?: Drop;
 }
 
+/** See {@link hasHeldSeveralTasks}. A released class gains no members. */
+const withSeveralTasks = new WeakSet<Watch>();
+
+/** True if the coordinator has counted more running map tasks than workers in the latest job. */
+export function hasHeldSeveralTasks(watch: Watch): boolean {
+  return withSeveralTasks.has(watch);
+}
+
 /**
  * Tracks a run for the script: which machines are calling the application, how often each record was mapped, and
  * which outputs exist. It never reports a violation.
@@ -140,6 +148,7 @@ export class Watch implements Judge<Seen> {
     }
     if (progress.map.done < before.map.done)
       this.#drops.mapsDrop = { atMs, from: before.map.done, to: progress.map.done };
+    if (progress.map.running > progress.workers) withSeveralTasks.add(this);
     this.progress = progress;
     this.#boot = boot;
   }
@@ -207,5 +216,6 @@ export class Watch implements Judge<Seen> {
     this.committed.clear();
     this.forgetRestarts();
     this.lastCalls.clear();
+    withSeveralTasks.delete(this);
   }
 }

@@ -6,6 +6,7 @@ import { drawInputs } from '../../src/text.ts';
 import { say } from '../../src/words.ts';
 import { PER_FAILURE_MS, SLACK_MS, WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { openCallsOf } from '../shared/open-calls.ts';
 
 interface Crashes {
   readonly inputs: Input[];
@@ -101,9 +102,10 @@ export const silentReducer = defineTest<Cluster>({
     await cluster.when(say('reduce calls', { count: 2 }), () => watch.reduceCalls >= 2, 10);
     const victim = cluster.workers.find((node) => !watch.mappers.has(node)) ?? cluster.worker(0);
     if (watch.reducing.has(victim)) cluster.reached('a worker crashed inside of reduce');
+    const lostCalls = Math.max(1, openCallsOf(watch, victim).length);
     cluster.crash(victim);
     await cluster.succeed(reduceMs + SLACK_MS + PER_FAILURE_MS);
-    cluster.world.bound('reduce calls for each key', watch.reduceCalls / 2, { atMost: 1.5 });
+    cluster.world.bound('reduce calls for each key', watch.reduceCalls / 2, { atMost: (2 + lostCalls) / 2 });
   },
 });
 

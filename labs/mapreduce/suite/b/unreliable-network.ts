@@ -14,6 +14,7 @@ import {
   WORKER_TIMEOUT_MS,
 } from '../shared/limits.ts';
 import { comingAgain, duplicating, reliable, unreliable } from '../shared/networks.ts';
+import { openCallsOf } from '../shared/open-calls.ts';
 
 export const lossy = defineTest<Cluster, Input[]>({
   id: 'mapreduce/B/unreliable',
@@ -165,6 +166,9 @@ const RECORD_MS = 100;
 /** By then, a worker that crashed at the start has timed out. */
 const LATE_MS = 3 * WORKER_TIMEOUT_MS;
 
+/** A task this long outlasts the duplicates, and n3's deadline too. */
+const LONG_TASK_MS = LATE_MS + 2 * SLACK_MS;
+
 export const lateDuplicates = defineTest<Cluster>({
   id: 'mapreduce/B/late-duplicates',
   title: 'Late duplicates arrive while a task is idle',
@@ -176,6 +180,7 @@ export const lateDuplicates = defineTest<Cluster>({
   servers: 3,
   network: reliable,
   situations: { 'old requests arrived again': 'always' },
+  avoidable: true,
   async run(cluster) {
     const { watch, network } = cluster;
     const untilMapCalls = (count: number): Promise<boolean> =>
@@ -186,20 +191,26 @@ export const lateDuplicates = defineTest<Cluster>({
     cluster.crash('n3');
     cluster.post({ app: 'word-count', inputs, recordMs: RECORD_MS, job });
     await untilMapCalls(1);
+    const tasksOfN1 = cluster.progress?.map.running ?? 0;
     cluster.crash('n1');
 
+    const firstDuplicateMs = cluster.world.now + LATE_MS;
     network.use(comingAgain(LATE_MS));
     cluster.restart('n2');
     await untilMapCalls(2);
     cluster.crash('n2');
     cluster.restart('n2');
     await untilMapCalls(3);
-    // n2's next task outlasts the duplicates, and n3's deadline too.
-    await cluster.setPace('n2', (LATE_MS + 2 * SLACK_MS) / RECORD_MS);
+    await cluster.setPace('n2', LONG_TASK_MS / RECORD_MS);
     await untilMapCalls(4);
     const longRecord = currentRecord(watch, 'n2');
     network.use(reliable());
     await cluster.sleep(LATE_MS);
+
+    // A worker may take several tasks at once, or ask for its next one in advance. Then no task has to be idle.
+    const callsOfN2 = openCallsOf(watch, 'n2').filter(({ atMs }) => atMs < firstDuplicateMs);
+    const tasksLeft = inputs.length - (cluster.progress?.map.done ?? 0);
+    if (tasksOfN1 > 1 || callsOfN2.length > 1 || tasksLeft < 2) return finishJob(cluster);
     cluster.reached('old requests arrived again');
 
     cluster.restart('n3');
@@ -216,10 +227,15 @@ export const lateDuplicates = defineTest<Cluster>({
   },
 });
 
+/** Checks only that the job of {@link lateDuplicates} succeeds. */
+async function finishJob(cluster: Cluster): Promise<void> {
+  await cluster.setPace('n2', 1);
+  cluster.restart('n3');
+  await cluster.succeed(LONG_TASK_MS + SLACK_MS + 2 * PER_FAILURE_MS);
+}
+
 /** Returns the record of a worker's latest call of map, unless that call has returned. */
 function currentRecord(watch: Watch, worker: NodeId): string | undefined {
   const atMs = watch.lastCalls.get(worker)?.atMs;
-  const ownCalls = [...watch.unfinished.values()].filter((call) => call.node === worker);
-  const latest = ownCalls.find((call) => call.atMs === atMs);
-  return latest?.item;
+  return openCallsOf(watch, worker).find((call) => call.atMs === atMs)?.item;
 }

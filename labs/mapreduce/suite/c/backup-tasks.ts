@@ -1,5 +1,5 @@
 import { defineTest, formatMs } from '@lockstep/test-harness/suite';
-import type { Draw } from '@lockstep/test-harness/suite';
+import type { Draw, Sentence } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
@@ -12,8 +12,15 @@ interface Straggler {
   readonly place: number;
 }
 
+const LINES = 12;
+const RECORD_MS = 40;
+const SLOWNESS = 10;
+
+/** The time of one map task on the slow machine, if it makes one call after another. */
+const SLOW_TASK_MS = LINES * RECORD_MS * SLOWNESS;
+
 const drawStraggler = (draw: Draw): Straggler => ({
-  inputs: drawInputs(draw, { files: 8, lines: 12 }),
+  inputs: drawInputs(draw, { files: 8, lines: LINES }),
   place: draw.integer(0, 3),
 });
 
@@ -22,17 +29,46 @@ async function withStraggler(
   cluster: Cluster,
   { inputs, place }: Straggler,
   backupTasks: boolean,
+  stretch: number,
 ): Promise<{ tookMs: number; expected: Expected }> {
   const expected = cluster.post({
     app: 'combined-word-count',
     inputs,
-    recordMs: 40,
-    keyMs: 20,
-    pace: { [cluster.worker(place)]: 10 },
+    recordMs: RECORD_MS * stretch,
+    keyMs: 20 * stretch,
+    pace: { [cluster.worker(place)]: SLOWNESS },
     job: { backupTasks, splitBytes: 100_000 },
   });
-  const tookMs = await cluster.succeed(10 * (expected.mapMs + expected.reduceMs) + SLACK_MS);
+  const tookMs = await cluster.succeed(SLOWNESS * (expected.mapMs + expected.reduceMs) + SLACK_MS);
   return { tookMs, expected };
+}
+
+/** One job, run without backup tasks and then with them. */
+interface Comparison {
+  readonly withoutMs: number;
+  readonly percent: number;
+  readonly mapTasks: number;
+  readonly why: Sentence;
+}
+
+/** @param stretch multiplies the time of each call of map and reduce. */
+async function compare(cluster: Cluster, straggler: Straggler, stretch: number): Promise<Comparison> {
+  const without = await withStraggler(cluster, straggler, false, stretch);
+  cluster.world.bound('backup tasks though none were asked for', backupsOf(cluster), { atMost: 0 });
+  const renewedMs = cluster.world.now;
+  cluster.renew();
+  const withThem = await withStraggler(cluster, straggler, true, stretch);
+  const percent = Math.round((100 * withThem.tookMs) / without.tookMs);
+  const { progress } = cluster;
+  const why = say('two jobs', {
+    without: formatMs(without.tookMs),
+    at: formatMs(renewedMs),
+    took: formatMs(withThem.tookMs),
+    slow: cluster.worker(straggler.place),
+    maps: progress?.map.backups ?? 0,
+    reduces: progress?.reduce.backups ?? 0,
+  });
+  return { withoutMs: without.tookMs, percent, mapTasks: withThem.expected.mapTasks, why };
 }
 
 export const backups = defineTest<Cluster, Straggler>({
@@ -48,29 +84,18 @@ export const backups = defineTest<Cluster, Straggler>({
   situations: { 'a backup task was begun': 'always' },
   plan: drawStraggler,
   async run(cluster, straggler) {
-    const without = await withStraggler(cluster, straggler, false);
-    cluster.world.bound('backup tasks though none were asked for', backupsOf(cluster), { atMost: 0 });
-    const renewedMs = cluster.world.now;
-    cluster.renew();
-    const withThem = await withStraggler(cluster, straggler, true);
-    const percent = Math.round((100 * withThem.tookMs) / without.tookMs);
-    const { progress } = cluster;
-    const why = say('two jobs', {
-      without: formatMs(without.tookMs),
-      at: formatMs(renewedMs),
-      took: formatMs(withThem.tookMs),
-      slow: cluster.worker(straggler.place),
-      maps: progress?.map.backups ?? 0,
-      reduces: progress?.reduce.backups ?? 0,
-    });
+    let comparison = await compare(cluster, straggler, 1);
+    // A task whose calls overlap may end before a backup is allowed to start. Longer calls make it a straggler again.
+    if (comparison.percent > BACKUP_PERCENT && comparison.withoutMs < SLOW_TASK_MS) {
+      cluster.renew();
+      comparison = await compare(cluster, straggler, Math.ceil((2 * SLOW_TASK_MS) / comparison.withoutMs));
+    }
+    const { percent, mapTasks, why } = comparison;
     cluster.world.bound('time with backup tasks, % of that without', percent, {
       atMost: BACKUP_PERCENT,
       why,
     });
-    const attempts = (progress?.map.attempts ?? 0) + (progress?.reduce.attempts ?? 0);
-    cluster.world.bound('attempts beyond one for each task', attempts - withThem.expected.mapTasks - 4, {
-      atMost: 5,
-    });
+    cluster.world.bound('attempts beyond one for each task', cluster.attempts - mapTasks - 4, { atMost: 5 });
     if (backupsOf(cluster) > 0) cluster.reached('a backup task was begun');
   },
 });

@@ -1,5 +1,7 @@
+import type { NodeId } from '@lockstep/api';
 import type { Cluster, JobOptions } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
+import { hasHeldSeveralTasks } from '../../src/watch.ts';
 import { broken } from '../../src/words.ts';
 import { COMBINED_PERCENT } from './limits.ts';
 
@@ -31,6 +33,18 @@ export function checkTries(
   world.bound('calls on a bad record', most, { atLeast: tries, atMost: tries });
 }
 
+/**
+ * Checks that only the map tasks on the stuck machine got a backup, and only one each (paper §3.6).
+ *
+ * That needn't hold if a worker takes several tasks. One of them may be stuck before its first call, and a worker may
+ * have room for a backup before any task has shown how long a task takes.
+ */
+export function checkMapBackups({ world, watch, progress }: Cluster, stuck: NodeId | undefined): void {
+  const needed = stuck === undefined ? 0 : (watch.mappers.get(stuck) ?? 0);
+  const more = hasHeldSeveralTasks(watch) ? 0 : (progress?.map.backups ?? 0) - needed;
+  world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
+}
+
 /** Runs a job and returns the bytes sent. */
 async function bytesOf(cluster: Cluster, options: JobOptions): Promise<number> {
   const before = cluster.world.counters().bytes;
@@ -40,15 +54,28 @@ async function bytesOf(cluster: Cluster, options: JobOptions): Promise<number> {
   return cluster.world.counters().bytes - before;
 }
 
+/** With calls this long, a map task lasts until the other workers have asked for theirs. */
+const SHARED_RECORD_MS = 2;
+
 /** Runs a job with many repeated words twice, and checks that the combiner saves bytes. */
 export async function checkCombiner(
   cluster: Cluster,
   inputs: readonly Input[],
   app: 'sum' | 'word-count',
 ): Promise<void> {
-  const plain = await bytesOf(cluster, { app, inputs });
-  cluster.renew();
-  const combined = await bytesOf(cluster, { app: `combined-${app}`, inputs });
-  const percent = Math.round((100 * combined) / plain);
+  const compare = async (recordMs: number): Promise<{ percent: number; mappers: number }> => {
+    const plain = await bytesOf(cluster, { app, inputs, recordMs });
+    const mappers = cluster.watch.mappers.size;
+    cluster.renew();
+    const combined = await bytesOf(cluster, { app: `combined-${app}`, inputs, recordMs });
+    return { percent: Math.round((100 * combined) / plain), mappers };
+  };
+  let result = await compare(0);
+  // The first worker to ask may do the whole job, and needn't send any pairs to itself.
+  if (result.percent > COMBINED_PERCENT && result.mappers < cluster.workers.length) {
+    cluster.renew();
+    result = await compare(SHARED_RECORD_MS);
+  }
+  const { percent } = result;
   cluster.world.bound('bytes with the combiner, % of those without', percent, { atMost: COMBINED_PERCENT });
 }

@@ -4,7 +4,7 @@ import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected, JobOptions } from '../../src/cluster.ts';
 import { drawInputs } from '../../src/text.ts';
-import { checkCombiner, checkFailure, checkTries } from '../shared/checks.ts';
+import { checkCombiner, checkFailure, checkMapBackups, checkTries } from '../shared/checks.ts';
 import {
   LINKS_MS,
   LOSSY_BYTE_MS,
@@ -170,11 +170,7 @@ async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob
   // (paper §3.6).
   if (posted.backupTasks && (strike === 'paused' || strike === 'apart')) return;
   if (isStuck && isPlain && longest(posted).map <= LEAST_BACKUP_MS) {
-    // Each task on the stuck machine should get exactly one backup (paper §3.6).
-    const { watch, progress } = cluster;
-    const needed = watch.mappers.get(cluster.worker(0)) ?? 0;
-    const more = (progress?.map.backups ?? 0) - needed;
-    cluster.world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
+    checkMapBackups(cluster, cluster.worker(0));
     checkAttempts(cluster, world, 'map', expected.mapTasks);
   }
   if (isStuck || job.isPoisoned) return;

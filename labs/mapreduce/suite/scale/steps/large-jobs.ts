@@ -4,7 +4,7 @@ import type { Cluster, Expected } from '../../../src/cluster.ts';
 import { BLOCK_BYTES } from '../../../src/file-stores.ts';
 import { steadyCalls, stretch } from '../../../src/numbers.ts';
 import { POISON, VENOM } from '../../../src/scaled-apps.ts';
-import { checkFailure, checkTries } from '../../shared/checks.ts';
+import { checkFailure, checkMapBackups, checkTries } from '../../shared/checks.ts';
 import {
   ATTEMPT_CALLS,
   BLOCK_CALLS,
@@ -166,9 +166,7 @@ export async function playEven(
   const stuckMs = isOneStuck ? stretch(PER_FAILURE_MS, workerTimeoutMs) + STUCK_TASKS * taskMs : 0;
   await cluster.succeedEventually(2 * taskMs + stuckMs + stretch(SLACK_MS, workerTimeoutMs));
   await cluster.exit(nodes, stretch(EXIT_MS, workerTimeoutMs));
-  const needed = isOneStuck ? (watch.mappers.get(cluster.worker(0)) ?? 0) : 0;
-  const more = (cluster.progress?.map.backups ?? 0) - needed;
-  cluster.world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
+  checkMapBackups(cluster, isOneStuck ? cluster.worker(0) : undefined);
 }
 
 /** The duration of each task in a job with many workers. */
