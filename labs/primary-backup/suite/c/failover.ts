@@ -25,7 +25,7 @@ export const failover = defineTest<Cluster>({
     await cluster.crashAtWork(victim, world.draw.integer(1, 20));
     await Promise.all(working);
     await kv.appendWords(1, 'after', 2);
-    if (cluster.live === survivor && cluster.storage.epoch === 2) world.reached('the other server went on');
+    if (cluster.live === survivor && cluster.storage.epoch > 1) world.reached('the other server went on');
     await cluster.settle();
   },
 });

@@ -98,7 +98,8 @@ export const last = defineTest<Cluster>({
     }
     await world.sleep(REPAIR_MS);
     world.reached('a new machine was there');
-    if (cluster.storage.epoch === 2 && cluster.live === 'n1') return;
+    // The dead primary may have claimed any number of epochs. No boot that is still running has the state.
+    if (!cluster.storage.isHeld) return;
     world.fail(broken('one machine/new', { live: cluster.live }));
   },
 });

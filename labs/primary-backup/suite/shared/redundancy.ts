@@ -16,7 +16,7 @@ export async function failOver(cluster: Cluster): Promise<NodeId> {
 
 /** Waits until the first primary gives up on its lost backup and continues alone. */
 export async function goOnAlone(cluster: Cluster): Promise<void> {
-  await cluster.world.until(() => cluster.storage.epoch === 2, {
+  await cluster.world.until(() => cluster.storage.epoch > 1, {
     withinMs: FAILOVER_MS,
     everyMs: 1,
     violation: () => broken('availability/stands still', {}, { kind: 'liveness' }),
