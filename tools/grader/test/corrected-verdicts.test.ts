@@ -96,3 +96,28 @@ test("a stored failure from 1.4.0 is repeated if it exceeded Dynamo's idle traff
   const diverged = { ...row, verdict: { ...verdict, kind: 'safety', property: 'convergence' } } as const;
   expect(isCorrected(diverged, {} as Job, 7)).toBe(false);
 });
+
+test.each([
+  ['kv/A/lock-basic', 'exactly once', true],
+  ['kv/A/lock-basic', 'mutual exclusion', false],
+  ['mapreduce/A/silent-reducer', 'reduce calls for each key', true],
+  ['mapreduce/B/late-duplicates', 'job completion', true],
+  ['mapreduce/C/backup-tasks', 'time with backup tasks, % of that without', true],
+  ['mapreduce/C/backup-tasks', 'output', false],
+  ['mapreduce/C/scale-jobs', 'backup tasks though none were needed', true],
+  ['mapreduce/C/combiner', 'bytes with the combiner, % of those without', true],
+  ['primary-backup/D/last', 'one machine', true],
+  ['primary-backup/D/stalled-copy', 'availability', true],
+  ['primary-backup/A/timer', 'availability', false],
+])('a stored failure of %s from 1.8.0 that broke "%s" is repeated: %s', (id, property, isRepeated) => {
+  const verdict = { status: 'fail', kind: 'safety', property, message: '', atMs: 0 } as const;
+  const row = { ...makeRow(id, '1', 'pass'), verdict };
+  expect([13, 14].map((release) => isCorrected(row, {} as Job, release))).toEqual([isRepeated, false]);
+});
+
+test('a stored pass of a failover from 1.8.0 is repeated only if it was void', () => {
+  const isRepeated = (reached: readonly string[], release: number): boolean =>
+    isCorrected({ ...makeRow('primary-backup/C/failover', '1', 'pass'), reached }, {} as Job, release);
+  expect([isRepeated([], 13), isRepeated([], 14)]).toEqual([true, false]);
+  expect(isRepeated(['the other server went on'], 13)).toBe(false);
+});

@@ -226,16 +226,36 @@ const CORRECTIONS: readonly Correction[] = [
       ...CATCHING_UP,
     ),
   },
+  // These releases took a lock's own writes for the test's unique tokens.
+  { until: 13, affects: violations(/^kv\//, 'exactly once') },
+  // These releases assumed that a worker has one task, and makes one call at a time.
+  { until: 13, affects: violations(/^mapreduce\/A\/silent-reducer$/, 'reduce calls for each key') },
+  { until: 13, affects: ({ test }) => test === 'mapreduce/B/late-duplicates' },
+  {
+    until: 13,
+    affects: violations(/^mapreduce\/C\/backup-tasks$/, 'time with backup tasks, % of that without'),
+  },
+  { until: 13, affects: violations(/^mapreduce\//, 'backup tasks though none were needed') },
+  // These releases expected a combiner to save traffic even if one worker had done the whole job.
+  { until: 13, affects: violations(/^mapreduce\//, 'bytes with the combiner, % of those without') },
+  // These releases assumed that a primary claims exactly one epoch when it loses its backup.
+  { until: 13, affects: violations(/^primary-backup\/D\/last$/, 'one machine') },
+  { until: 13, affects: violations(/^primary-backup\/[CD]\/(?!.*worlds)/, 'availability') },
 ];
 
+/** Up to release 13, a passing run of this test was void if the survivor had claimed more than one epoch. */
+function isWronglyVoid({ test, verdict, reached }: Row, release: number): boolean {
+  return (
+    release <= 13 && test === 'primary-backup/C/failover' && verdict.status === 'pass' && reached.length === 0
+  );
+}
+
 /**
- * True if this version may pass a run that failed in an earlier release.
+ * True if this version may pass a run that failed, or was void, in an earlier release.
  *
  * @param release the number of the release that stored the run.
  */
 export function isCorrected(row: Row, job: Job, release = 1): boolean {
-  return (
-    row.verdict.status === 'fail' &&
-    CORRECTIONS.some(({ until, affects }) => release <= until && affects(row, job))
-  );
+  if (row.verdict.status !== 'fail') return isWronglyVoid(row, release);
+  return CORRECTIONS.some(({ until, affects }) => release <= until && affects(row, job));
 }
