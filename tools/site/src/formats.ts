@@ -107,6 +107,20 @@ export interface LabSummary {
   /** True for an alternative to one of the course's numbered labs. */
   readonly isOptional?: boolean;
   readonly assignments?: readonly AssignmentSummary[] | undefined;
+  readonly questions?: readonly Question[];
+}
+
+/** The name of the document that lists the steps' questions, and the first piece of that list's address. */
+export const QUESTIONS = 'questions';
+
+/** A step that asks a question. */
+export interface Question {
+  readonly step: string;
+  readonly title: string;
+  /** The question, without its hints or answer. */
+  readonly html: string;
+  /** True if the site has our solution to the steps before it. */
+  readonly canStart: boolean;
 }
 
 /** The name of the short course's document, and the first piece of its addresses. */
@@ -209,6 +223,8 @@ export interface PageStep extends StepSummary {
   readonly tests: readonly string[];
   /** The HTML that introduces the step's part. */
   readonly preface: string;
+  /** The HTML of the step's question, without links or buttons. The step's own text has it too. */
+  readonly question?: string | undefined;
   /** The HTML of our answer to the step's question. The step's own text has it too, in a fold. */
   readonly design?: string | undefined;
   /** HTML that appears once the step has passed. */

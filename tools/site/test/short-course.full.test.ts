@@ -98,3 +98,21 @@ test("a lab's step unfolds our answer once it passes", async ({ openLab }) => {
   await passWithOurCode(tab);
   await tab.text('.has-passed .design[open]', 'RequestVote carries');
 });
+
+test('the short course leads to the questions, where an entry starts from our code and gets its tick', async ({
+  open,
+}) => {
+  const tab = await open('#/short-course');
+  await tab.click('See all questions');
+  const entry = '.questions a[href="#/lab/raft/start-5b"]';
+  expect(await tab.text(entry)).toContain("What must it learn about a candidate's log");
+  expect(await tab.text('.questions')).not.toMatch(/Why it works|✓/);
+  await tab.page.locator(entry).click();
+  await tab.click('Continue from our code');
+  await tab.text('.test-step');
+  expect(await testStep(tab)).toMatch(/[1-9] failed/);
+  await passWithOurCode(tab);
+  await tab.page.locator('.brand').click();
+  await tab.click('See all questions');
+  await tab.text(entry, '✓');
+});

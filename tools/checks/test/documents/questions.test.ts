@@ -1,8 +1,10 @@
 import { designIn, lineOfDeclaration } from '@lockstep/site/handout/design';
+import { questionIn } from '@lockstep/site/handout/question';
 import { stepsOf, type Step } from '@lockstep/site/handout/steps';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { GUIDES, withQuestionList } from './question-list.ts';
 
 const LABS = join(import.meta.dirname, '../../../../labs');
 // A teacher's own lab may ask questions in any way.
@@ -14,12 +16,35 @@ function stepsIn(lab: string, name: string): Step[] {
 
 const questions = OUR_LABS.flatMap((lab) =>
   stepsIn(lab, 'README.md')
-    .filter(({ text }) => text.includes('**Question:**'))
+    .filter(({ text }) => questionIn(text) !== undefined)
     .map(({ id, text }) => ({ lab, id, design: designIn(text) })),
 );
 
 test('each of our labs asks a question, except the two alternatives to Raft', () => {
   expect(OUR_LABS.filter((id) => !questions.some(({ lab }) => lab === id))).toEqual(['paxos', 'zab']);
+});
+
+test.each(GUIDES)('the list of questions in $folder matches the handouts', (guide) => {
+  const path = join(LABS, '..', guide.folder, 'questions.md');
+  const current = withQuestionList(readFileSync(path, 'utf8'), guide);
+  if (process.env['UPDATE_DOCS'] === '1') writeFileSync(path, current);
+  expect(readFileSync(path, 'utf8'), 'Run this test with UPDATE_DOCS=1').toBe(current);
+});
+
+test('the list has the command for every question of our labs', () => {
+  const page = readFileSync(join(LABS, '../docs/questions.md'), 'utf8');
+  const listed = [...page.matchAll(/lockstep new (\S+) \S+ --step ([\w.]+)/g)].map(
+    ([, lab, id]) => `${lab} ${id}`,
+  );
+  expect(listed.sort()).toEqual(questions.map(({ lab, id }) => `${lab} ${id}`).sort());
+});
+
+test.each([
+  ['a blank line', 'A run.\n\n**Question:** Who\nvotes?\n\nThe answer.'],
+  ['a fold', '**Question:** Who votes?\n<details><summary>One design</summary>The answer.</details>'],
+  ["the step's end", '**Question:** Who votes?\n'],
+])('a question ends at %s', (_, step) => {
+  expect(questionIn(step)).toBe('Who votes?');
 });
 
 describe.each(questions)('the question in step $id of $lab', ({ lab, id, design }) => {

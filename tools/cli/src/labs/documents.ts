@@ -32,7 +32,7 @@ export function findStop(io: Io, folder: string, step: string): FoundStop | unde
   const next = lines.findIndex((line, i) => i > stop && line.startsWith('## '));
   const isLast = next < 0;
   const onward = isLast
-    ? said(io, `That was the short course's last stop. Next, choose a whole lab from "lockstep labs".`)
+    ? said(io, `That was the short course's last stop.`)
     : said(io, `The next stop is "${lines[next]?.slice(3).trim()}" (${shortPath(document)}:${next + 1}).`);
   return { document, text: lines.slice(stop, isLast ? undefined : next).join('\n'), onward };
 }

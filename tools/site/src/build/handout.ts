@@ -11,6 +11,7 @@ import {
 } from '../formats.ts';
 import { changedBy } from '../functions.ts';
 import { DESIGN_FOLD, lineOfDeclaration } from '../handout/design.ts';
+import { questionIn } from '../handout/question.ts';
 import { sectionsOf, testsWithoutStep, WHEN_DONE, type Section, type Step } from '../handout/steps.ts';
 import type { WorkedStep } from '../worked-solution.ts';
 import {
@@ -88,6 +89,7 @@ function stepPage(
     .split(WHEN_DONE)
     .map((one) => render(one, actions).html);
   const design = DESIGN_FOLD.exec(text)?.[1];
+  const question = questionIn(text);
   const points = parts
     .flatMap((one) => one.tests)
     .reduce((sum, test) => sum + (tests.includes(test.id) ? test.points : 0), 0);
@@ -97,6 +99,8 @@ function stepPage(
     points: Math.round(points * 100) / 100,
     tests,
     preface,
+    // The list of questions puts each one inside a link, which can't hold another control.
+    question: question && render(question, []).html.replace(/<\/?(?:a|button)\b[^>]*>/g, ''),
     design: design && render(design, actions).html,
     whenDone,
     hasHints: /<details(?! class="design")/.test(html),

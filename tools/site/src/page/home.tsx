@@ -11,6 +11,7 @@ import { Method } from './home/method.tsx';
 import { hasOwnLesson } from './lesson/link.ts';
 import { ChallengeName } from './playground/page.tsx';
 import { hasFirstEvening, progressOf } from './progress.ts';
+import { QuestionsLink } from './questions.tsx';
 import { RunDialog } from './reading.tsx';
 
 /** The front page. With `failure`, the demo of that name is open on top of it. */
@@ -27,6 +28,7 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
       </div>
       <Assignments />
       <ShortCourse />
+      <QuestionsLink />
       <Labs />
       <Lessons />
       <Method />

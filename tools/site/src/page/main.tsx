@@ -1,6 +1,6 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { SHORT_COURSE, type Catalogue, type Document, type ShownRun } from '../formats.ts';
+import { QUESTIONS, SHORT_COURSE, type Catalogue, type Document, type ShownRun } from '../formats.ts';
 import { COURSE_LESSON } from '../lesson/lesson.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';
@@ -8,6 +8,7 @@ import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
 import { Mounted } from './mounted.tsx';
 import { PlaygroundPage } from './playground/page.tsx';
+import { Questions, QuestionsLink } from './questions.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
 import { SharedPage } from './shared.tsx';
@@ -138,6 +139,7 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
     );
   if (page === 'course' || page === 'go' || (page === SHORT_COURSE && stops.length > 0))
     return <DocumentPage key={page} name={page} anchor={name} />;
+  if (page === QUESTIONS) return <Questions />;
   if (page === 'playground') return <PlaygroundPage path={path} />;
   if (page === 'run') return <SharedPage key={hash} source={hash} />;
   if (page === 'file' && file !== undefined) return <SharedPage key={file} source={file} />;
@@ -156,7 +158,12 @@ function DocumentPage({
   return (
     <main class="home">
       {value === undefined ? <Waiting error={error} /> : <Reading text={value} anchor={anchor} />}
-      {value !== undefined && name === SHORT_COURSE && <Stops />}
+      {value !== undefined && name === SHORT_COURSE && (
+        <>
+          <Stops />
+          <QuestionsLink />
+        </>
+      )}
     </main>
   );
 }

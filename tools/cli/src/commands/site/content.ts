@@ -9,12 +9,14 @@ import {
 import { readDocument, renderText } from '@lockstep/site/build/markdown';
 import {
   API_FOLDER,
+  QUESTIONS,
   SHORT_COURSE,
   stopId,
   type Catalogue,
   type Document,
   type LabContent,
   type Part,
+  type Question,
   type StepSummary,
   type Types,
 } from '@lockstep/site/formats';
@@ -58,7 +60,7 @@ export function textsIn(
     return path === undefined ? [] : [{ name, path }];
   });
   const routes = new Map(labs.map(({ id }) => [id, `#/lab/${id}`]));
-  for (const { name } of documents) routes.set(name, `#/${name}`);
+  for (const name of [QUESTIONS, ...documents.map((one) => one.name)]) routes.set(name, `#/${name}`);
   const settingOf = (name: string): Setting => ({
     route: routes.get(name) ?? '',
     routes,
@@ -93,6 +95,7 @@ export function textsIn(
       ...(scoringOf(lab).layers === 'own' && { isGradedOnOwn: true }),
       assignments: lab.course?.assignments?.map(summarize),
       steps: stepSummaries(contents.get(lab.id)),
+      questions: questionsOf(contents.get(lab.id)),
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),
     demos: shown.demos(say),
@@ -151,6 +154,16 @@ function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string):
 function stepSummaries(content: LabContent | undefined): StepSummary[] {
   const steps = content?.pages.flatMap(({ step }) => step ?? []) ?? [];
   return steps.map(({ id, part, points }) => ({ id, part, points }));
+}
+
+function questionsOf(content: LabContent | undefined): Question[] {
+  const pages = content?.pages.filter(({ step }) => step !== undefined) ?? [];
+  return pages.flatMap(({ title, step }, i) => {
+    if (step?.question === undefined) return [];
+    // A course has only the solutions that its teacher has released.
+    const canStart = content?.solved?.includes(pages[i - 1]?.step?.id ?? '') === true;
+    return { step: step.id, title, html: step.question, canStart };
+  });
 }
 
 function renderPage(name: string, path: string, setting: Setting): Document {

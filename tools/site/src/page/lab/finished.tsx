@@ -1,6 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { ARGUMENT_ANCHOR, SHORT_COURSE, type PageStep, type Part } from '../../formats.ts';
+import { ARGUMENT_ANCHOR, QUESTIONS, SHORT_COURSE, type PageStep, type Part } from '../../formats.ts';
 import { useSite } from '../context.ts';
 import { sumOfPoints } from '../progress.ts';
 import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';
@@ -90,9 +90,14 @@ function FinishedStop(): VNode {
       )}
       <p class="onward">
         <Onward
-          href={next ? hrefOfStop(next) : '#/'}
-          label={next ? say('Next: {1}', next.title) : say('Choose a whole lab')}
+          href={next ? hrefOfStop(next) : `#/${QUESTIONS}`}
+          label={next ? say('Next: {1}', next.title) : say('See all questions')}
         />
+        {!next && (
+          <a class="button" href="#/">
+            {say('Choose a whole lab')}
+          </a>
+        )}
       </p>
       <Stops />
     </div>

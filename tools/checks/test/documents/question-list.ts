@@ -1,0 +1,52 @@
+/* Writes the list in the guide's page of questions, from the handouts. */
+import { readStops } from '@lockstep/site';
+import { questionIn } from '@lockstep/site/handout/question';
+import { stepsOf } from '@lockstep/site/handout/steps';
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+
+const ROOT = join(import.meta.dirname, '../../../..');
+
+/** The page's introduction is written by hand, and ends with this line. */
+const MARKER =
+  '<!-- The rest is generated from the handouts: UPDATE_DOCS=1 npx vitest run questions.test -->';
+
+/** What differs between the guide's languages. */
+export const GUIDES = [
+  { folder: 'docs', handout: 'README.md', option: '', period: '.', atStop: ' (Also in the short course.)' },
+  {
+    folder: 'docs/zh-CN',
+    handout: 'README.zh-CN.md',
+    option: ' --lang zh-CN',
+    period: '。',
+    atStop: '（短课程中也有。）',
+  },
+] as const;
+
+type Guide = (typeof GUIDES)[number];
+
+/** Returns the page with an up-to-date list. The labs have the order and the names of the course page's table. */
+export function withQuestionList(page: string, guide: Guide): string {
+  const course = readFileSync(join(ROOT, guide.folder, 'course.md'), 'utf8');
+  const labs = [...course.matchAll(/^\| \d+\. \[(.+?)\]\([./]+labs\/([\w-]+)\//gm)];
+  const [introduction = ''] = page.split(MARKER);
+  const sections = labs.map(([, title = '', lab = '']) => sectionOf(lab, title, guide));
+  return [`${introduction}${MARKER}\n`, ...sections].join('\n');
+}
+
+function sectionOf(
+  lab: string,
+  labTitle: string,
+  { folder, handout, option, period, atStop }: Guide,
+): string {
+  const path = `labs/${lab}/${handout}`;
+  const stop = readStops(join(ROOT, folder, 'short-course.md')).find((one) => one.lab === lab);
+  const entries = stepsOf(readFileSync(join(ROOT, path), 'utf8'), []).flatMap(({ id, title, text }) => {
+    const question = questionIn(text);
+    if (question === undefined) return [];
+    // Without a folder, `new` would put our solution into the one that is meant for the learner's own.
+    const command = `npx lockstep new ${lab} work/${lab}-step-${id} --step ${id}${option}`;
+    return `- **${id}. ${title}${period}** ${question}${id === stop?.step ? atStop : ''}\n\n  \`${command}\`\n`;
+  });
+  return [`## [${labTitle}](${posix.relative(folder, path)})\n`, ...entries].join('\n');
+}
