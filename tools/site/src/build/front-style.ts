@@ -49,6 +49,7 @@ export const FRONT_STYLE = `
   border-radius: .8rem; color: inherit; text-decoration: none; }
 .tile:hover { border-color: var(--link); box-shadow: 0 .4rem 1.2rem -.5rem #0b1c3a40; }
 :is(.small, .stops) .tile { flex-direction: row; align-items: center; gap: .6rem; padding: .9rem .8rem; }
+.questions > p { margin: .7rem 0; }
 .questions h3 { display: flex; justify-content: space-between; gap: .5rem; margin: 0; font-size: 1rem; }
 .questions .tile p { margin: .4rem 0 .7rem; } .questions .start { margin-top: auto; color: var(--link); }
 .demo { background: var(--panel); } .demo h3 { margin: .2rem 0 0; font-size: 1rem; font-weight: 500; }

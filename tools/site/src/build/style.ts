@@ -61,6 +61,7 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
   .top :is([href^="#/playground"], [href^="#/lab/"], [href^="#/lesson"], [href="#/go"]) { display: none; }
 }
 @media (max-width: 900px) {
+  .top [href="#/questions"] { display: none; }
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }
 }
 `;

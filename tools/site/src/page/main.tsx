@@ -8,7 +8,7 @@ import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
 import { Mounted } from './mounted.tsx';
 import { PlaygroundPage } from './playground/page.tsx';
-import { Questions, QuestionsLink } from './questions.tsx';
+import { Questions, QuestionsLink, useLabsWithQuestions } from './questions.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
 import { SharedPage } from './shared.tsx';
@@ -81,6 +81,7 @@ function App(): VNode {
 function Links({ hash }: { readonly hash: string }): VNode {
   const { labs, stops = [] } = useSite();
   const lab = labs.find(({ id }) => id === /^#\/(?:lab|lesson|playground)\/([^/]*)/.exec(hash)?.[1]);
+  const hasQuestions = useLabsWithQuestions().length > 0;
   const lesson = lab?.id ?? COURSE_LESSON;
   const link = (href: string, label: string): VNode => (
     <a href={href} aria-current={`${hash}/`.startsWith(`${href}/`) ? 'page' : undefined}>
@@ -99,6 +100,7 @@ function Links({ hash }: { readonly hash: string }): VNode {
       </a>
       {hasAsset('en/course.json') && link('#/course', say('Course'))}
       {!lab && stops.length > 0 && link(`#/${SHORT_COURSE}`, say('Short course'))}
+      {hasQuestions && link(`#/${QUESTIONS}`, say('Questions'))}
       {lab && link(`#/lab/${lab.id}`, lab.title)}
       {hasLesson(lesson) && link(`#/lesson/${lesson}`, say('Lesson'))}
       {link(lab ? `#/playground/${lab.id}` : '#/playground', say('Playground'))}

@@ -6,7 +6,8 @@ import { useSite } from './context.ts';
 import { achievedIn } from './progress.ts';
 import { hasPassed } from './stops.tsx';
 
-function useLabsWithQuestions(): LabSummary[] {
+/** The labs whose handouts ask questions. */
+export function useLabsWithQuestions(): LabSummary[] {
   return useSite().labs.filter(({ questions = [] }) => questions.length > 0);
 }
 

@@ -51,7 +51,7 @@ export function Page({ destination }: { readonly destination: Destination }): VN
           <footer>
             <Back page={previous} />
             {onward !== undefined && (
-              <a class="button filled last" href={href(onward.id)}>
+              <a class={`button last ${worked?.kind === 'start' ? '' : 'filled'}`} href={href(onward.id)}>
                 <span>{isAside ? say('Back to: {1}', onward.title) : say('Next: {1}', onward.title)}</span>
                 <Icon name="next" />
               </a>

@@ -46,6 +46,11 @@ interface Props {
   readonly below: readonly LabContent[];
 }
 
+/** A start page is about to replace the code, so it's too early to open the step's function in the editor. */
+function isStart({ page }: Destination): boolean {
+  return page.startsWith('start-');
+}
+
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
   useState(() => restartIfMoved(content));
@@ -83,7 +88,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
   };
   useLayoutEffect(() => {
     saveLastPlace(work.lab, destination.page, current?.step.id);
-    const isEntered = destination.page === current?.id || file.get().step === '';
+    const isEntered = destination.page === current?.id || (file.get().step === '' && !isStart(destination));
     if (isEntered && current !== undefined && file.get().step !== current.id) {
       file.note({ step: current.id });
       trials.choose({ scope: STEP, seed: undefined });

@@ -74,12 +74,12 @@ function Solution({ worked, onAdopt }: Props): VNode {
           : say('This is what the step changes in our code. Yours can differ and still be right.')}
       </p>
       <Changes from={before} to={after} />
-      <Start worked={worked} onAdopt={onAdopt} />
+      <Start worked={worked} onAdopt={onAdopt} isMain={false} />
     </>
   );
 }
 
-function Start({ worked, onAdopt }: Props): VNode {
+function Start({ worked, onAdopt, isMain = true }: Props & { readonly isMain?: boolean }): VNode {
   return (
     <div class="warning">
       <p>
@@ -89,7 +89,7 @@ function Start({ worked, onAdopt }: Props): VNode {
           worked.id,
         )}
       </p>
-      <button type="button" class="button" onClick={onAdopt}>
+      <button type="button" class={isMain ? 'button filled' : 'button'} onClick={onAdopt}>
         {say('Continue from our code')}
       </button>
     </div>
