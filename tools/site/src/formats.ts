@@ -230,6 +230,8 @@ export interface PageStep extends StepSummary {
   /** HTML that appears once the step has passed. */
   readonly whenDone?: string | undefined;
   readonly hasHints: boolean;
+  /** True if later steps need this step's code. */
+  readonly isRequired?: boolean;
   /** The functions at which the editor may open, best first. `nth` counts among a file's functions of that name. */
   readonly opensAt?:
     | readonly { readonly path: string; readonly name: string; readonly nth: number }[]
@@ -261,6 +263,14 @@ export interface LabContent {
   readonly course?: CourseTerms | undefined;
   /** Set if this is only the lab's stop. `starter` is then our code before that step. */
   readonly stop?: Stop;
+  /** The steps that a stop's `starter` solves, and that its own step builds on. */
+  readonly given?: readonly EarlierStep[];
+}
+
+/** A step that a later one builds on. */
+export interface EarlierStep {
+  readonly id: string;
+  readonly tests: readonly TestSummary[];
 }
 
 /** The anchor of the section in which a reference's README argues that it's correct. */

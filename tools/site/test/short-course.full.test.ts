@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { press } from './controls.ts';
-import { testStep } from './student.ts';
+import { testStep, write } from './student.ts';
 import type { Tab } from './tab.ts';
 import { testIn } from './visit.ts';
 
@@ -53,6 +53,24 @@ test("the evening's challenge needs no Raft, and offers no crash that would fail
   expect(await tab.page.$('[aria-label^=Crash]')).toBeNull();
   await tab.page.locator('.challenges [href*=stale-read]').click();
   await tab.text('.brief', 'needs part B');
+});
+
+test('a stop whose code breaks an earlier step shows that failure, and gets its tick only after the fix', async ({
+  openLab,
+}) => {
+  const tab = await openLab('#/short-course/raft');
+  for (const label of ['Solution to this step', 'Show the solution anyway', 'Continue from our code'])
+    await tab.click(label);
+  await tab.text('.test-step');
+  const vote = 'this.votedFor = args.candidateId;';
+  await write(tab, [['raft.ts', vote, '/* forgotten */']]);
+  expect(await testStep(tab)).toMatch(/Step 5b isn't done yet: its own tests pass, but step \S+ fails/);
+  await tab.page.reload();
+  expect(await tab.text('.handout footer')).toMatch(/Step \S+ fails/);
+  expect(await tab.page.$('.finished, .design[open]')).toBeNull();
+  await write(tab, [['raft.ts', '/* forgotten */', vote]]);
+  await testStep(tab);
+  await tab.text('.finished .learned', 'One design');
 });
 
 test('a stop opens with a run to watch, and the last one ends with the price of consistency', async ({

@@ -12,7 +12,14 @@ import {
 import { changedBy } from '../functions.ts';
 import { DESIGN_FOLD, lineOfDeclaration } from '../handout/design.ts';
 import { questionIn } from '../handout/question.ts';
-import { sectionsOf, testsWithoutStep, WHEN_DONE, type Section, type Step } from '../handout/steps.ts';
+import {
+  isRequired,
+  sectionsOf,
+  testsWithoutStep,
+  WHEN_DONE,
+  type Section,
+  type Step,
+} from '../handout/steps.ts';
 import type { WorkedStep } from '../worked-solution.ts';
 import {
   anchorOf,
@@ -75,12 +82,13 @@ export function renderHandout(handout: Handout, setting: Setting): Pick<LabConte
 }
 
 function stepPage(
-  { id, title, part, text, tests }: Step,
+  written: Step,
   section: Section,
   anchors: readonly string[],
   { parts, worked = [] }: Handout,
   render: (text: string, actions: Action[]) => { readonly html: string },
 ): HandoutPage {
+  const { id, title, part, text, tests } = written;
   const actions: Action[] = [];
   const preface = render(section.text, actions).html.trim();
   const [html = '', whenDone] = text
@@ -104,6 +112,7 @@ function stepPage(
     design: design && render(design, actions).html,
     whenDone,
     hasHints: /<details(?! class="design")/.test(html),
+    isRequired: isRequired(written),
     opensAt: worked.filter((one) => one.id === id).map(changedBy)[0],
   };
   return { id: `step-${id}`, title, anchors: [...anchors, ...anchorsIn(text)], html, actions, step };

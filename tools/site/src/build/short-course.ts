@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { LIMITS_ANCHOR, type Files, type LabContent, type Stop } from '../formats.ts';
 import { siteText, withRunnableCommands } from '../handout/site-text.ts';
 import { sectionsOf, WHEN_DONE } from '../handout/steps.ts';
+import { stepsNeededBy } from '../page/lab/outline.ts';
 import { renderText, type Setting } from './markdown.ts';
 
 /** A stop as the document describes it. */
@@ -41,6 +42,7 @@ export function stopContent(
     ...whole,
     stop,
     starter,
+    given: stepsNeededBy(whole, stop.step),
     pages: [
       { ...page, actions, step },
       ...whole.pages.filter(({ anchors }) => anchors.includes(LIMITS_ANCHOR)),

@@ -25,6 +25,11 @@ export function withoutOurCode(handout: string): string {
   return handout.replace(OUR_CODE_ROW, '');
 }
 
+/** Removes the passages for the terminal that say how to start a watch. */
+export function withoutWatchCommands(text: string): string {
+  return text.replace(SPAN, (span) => (span.includes(' --watch') ? '' : span));
+}
+
 /** Returns the text of a document as the site shows it. */
 export function siteText(document: string): string {
   const lines: string[] = [];

@@ -77,6 +77,11 @@ export function stepsOf(handout: string, parts: readonly PartTests[]): Step[] {
   return sectionsOf(handout, parts).flatMap(({ steps }) => steps);
 }
 
+/** True if later steps need this step's code. */
+export function isRequired({ text, tests }: Step): boolean {
+  return tests.length > 0 && !text.includes(HARDER_FAULTS) && !text.includes(OPTIONAL);
+}
+
 /** Finds the steps that a number stands for. 4 means all of 4.1 and 4.2, but 8 means only 8a. */
 export function findSteps<T extends Pick<Step, 'id'>>(steps: readonly T[], id: string | undefined): T[] {
   const named = (name = ''): T[] => steps.filter((step) => `${step.id}.`.startsWith(`${name}.`));

@@ -4,7 +4,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { useBench } from './bench.ts';
-import { limitsPage, stepOfTest } from './outline.ts';
+import { limitsPage, partsIn, stepOfTest } from './outline.ts';
 import type { Result } from './scores.ts';
 
 interface Props {
@@ -16,10 +16,12 @@ interface Props {
 
 /** What a test does or why it failed, and what the student can do next. */
 export function Details({ test, result, translator, onHints }: Props): VNode {
-  const { content, run, showTimeline, href } = useBench();
+  const { content, trials, run, showTimeline, href } = useBench();
   const { failure, unreached, seed = '1' } = result ?? {};
   const step = stepOfTest(content, test.id)?.step;
   const limits = result?.breaksLimit === true ? limitsPage(content) : undefined;
+  // A stop can't choose the tests of earlier steps.
+  const canRun = partsIn(trials.own.content, test.id, undefined).length > 0;
   const { report, reported } = failure ?? {};
   return (
     <div class={`details ${failure === undefined ? '' : 'failure'}`}>
@@ -62,9 +64,11 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
             {limits.title}
           </a>
         )}
-        <button type="button" onClick={() => run({ scope: test.id, seed })}>
-          {say('Run only this test, seed {1}', seed)}
-        </button>
+        {canRun && (
+          <button type="button" onClick={() => run({ scope: test.id, seed })}>
+            {say('Run only this test, seed {1}', seed)}
+          </button>
+        )}
       </p>
     </div>
   );

@@ -2,6 +2,7 @@
 import {
   LIMITS_ANCHOR,
   OWN_TESTS,
+  type EarlierStep,
   type HandoutPage,
   type LabContent,
   type PageStep,
@@ -100,6 +101,17 @@ export function testsOfStep(content: LabContent, { id, tests }: PageStep): TestS
   return (tests.length > 0 ? tests : earlier.flatMap((step) => step.tests)).flatMap(
     (test) => all.find((one) => one.id === test) ?? [],
   );
+}
+
+/** The earlier steps that a step builds on, each with the tests that the course grades. */
+export function stepsNeededBy(content: LabContent, id: string): readonly EarlierStep[] {
+  if (content.given !== undefined) return content.given;
+  const steps = stepPages(content).map(({ step }) => step);
+  const own = steps.findIndex((step) => step.id === id);
+  const isGraded = (test: TestSummary): boolean => content.course?.ungraded?.includes(test.id) !== true;
+  return steps
+    .filter((step, i) => i < own && step.isRequired === true)
+    .map((step) => ({ id: step.id, tests: testsOfStep(content, step).filter(isGraded) }));
 }
 
 /** The step that a test belongs to. */

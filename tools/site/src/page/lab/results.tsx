@@ -5,9 +5,10 @@ import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { loadTranslator, useLoaded, useSite } from '../context.ts';
 import { sumOfPoints } from '../progress.ts';
 import { runsLeft } from '../runs-left.ts';
-import { testsIn } from '../testing.ts';
-import { useBench } from './bench.ts';
+import { testsIn, type TestRun } from '../testing.ts';
+import { useBench, type Bench } from './bench.ts';
 import { Details, WithPlaces } from './details.tsx';
+import type { Setback } from './earlier-steps.ts';
 import { Mark, sayPoints, type State } from './marks.tsx';
 import { isOwnScope, partsIn, STEP, stepOfTest } from './outline.ts';
 import { RareFailures } from './rare-failures.tsx';
@@ -22,9 +23,23 @@ export function stateOfTest({ run, results }: Trials, test: string): State | und
   return run.outcomes.has(test) && status !== 'unfinished' ? status : 'running';
 }
 
+/** The setback to show with the chosen tests. With only a step chosen, another step's setback would confuse. */
+function setbackOf({ trials: { setback, choice }, current }: Bench): Setback | undefined {
+  return choice.scope !== STEP || setback?.step === current?.step.id ? setback : undefined;
+}
+
+/** Lists the chosen tests, after the earlier step's test that keeps them from counting. */
+export function shownTests(bench: Bench): TestSummary[] {
+  const { trials, current } = bench;
+  const tests = partsIn(trials.own.content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
+  const earlier = setbackOf(bench)?.test;
+  return earlier === undefined || tests.some(({ id }) => id === earlier.id) ? tests : [earlier, ...tests];
+}
+
 /** The chosen tests with their latest results, failures first. */
 export function Results({ onHints }: { readonly onHints: () => void }): VNode {
-  const { content, trials, current } = useBench();
+  const bench = useBench();
+  const { content, trials } = bench;
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
   const list = useRef<HTMLDivElement>(null);
@@ -32,7 +47,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
   const { run } = trials;
   useEffect(() => (setToggled({}), list.current?.scrollTo(0, 0)), [run?.outcomes]);
-  const tests = partsIn(trials.own.content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
+  const tests = shownTests(bench);
   const error = isOwnScope(trials.choice.scope) ? (trials.own.error ?? run?.error) : run?.error;
   const failed = tests.filter(({ id }) => ['fail', 'void'].includes(stateOfTest(trials, id) ?? ''));
   return (
@@ -76,18 +91,11 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
 }
 
 function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
-  const { content, trials, run: start, showTimeline } = useBench();
+  const bench = useBench();
+  const { content, trials, run: start, showTimeline } = bench;
   const { run, isConfirming } = trials;
-  if (run?.isRunning === true) {
-    const done = [...run.outcomes.values()].flat().length;
-    const all = testsIn(run.parts).reduce((sum, test) => sum + runsLeft(run, test), done);
-    return (
-      <p class="summary" role="status">
-        {isConfirming ? say('The step has passed. Checking the whole part…') : say('Running…')}
-        <progress value={done} max={all} /> <span aria-hidden="true">{say('{1} of {2}', done, all)}</span>
-      </p>
-    );
-  }
+  const setback = setbackOf(bench);
+  if (run?.isRunning === true) return <Running run={run} />;
   const results = tests.flatMap(({ id }) => trials.results[id] ?? []);
   const count = (status: State): number => results.filter((result) => result.status === status).length;
   const [passed, failed] = [count('pass'), count('fail')];
@@ -116,6 +124,15 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
       {isConfirming && isLast && broken !== undefined && (
         <span>{say('Step {1} passed before, but fails with this code.', broken.step.id)}</span>
       )}
+      {setback !== undefined && (
+        <span>
+          {say(
+            "Step {1} isn't done yet: its own tests pass, but step {2} fails.",
+            setback.step,
+            setback.earlier,
+          )}
+        </span>
+      )}
       {isStale && <span class="some">{say('The code has changed since.')}</span>}
       {watched !== undefined && (
         <button
@@ -137,6 +154,19 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
           {say('Run {1} seeds to make it count', COUNTING_SEEDS)}
         </button>
       )}
+    </p>
+  );
+}
+
+function Running({ run }: { readonly run: TestRun }): VNode {
+  const { isChecking, isConfirming } = useBench().trials;
+  const done = [...run.outcomes.values()].flat().length;
+  const all = testsIn(run.parts).reduce((sum, test) => sum + runsLeft(run, test), done);
+  const doing = isConfirming ? say('The step has passed. Checking the whole part…') : say('Running…');
+  return (
+    <p class="summary" role="status">
+      {isChecking ? say("The step's tests pass. Checking the earlier steps…") : doing}
+      <progress value={done} max={all} /> <span aria-hidden="true">{say('{1} of {2}', done, all)}</span>
     </p>
   );
 }

@@ -129,6 +129,20 @@ export function partsPassedOn(
   return parts.filter(({ tests }) => tests.length > 0 && tests.every(isPassed)).map(({ id }) => id);
 }
 
+/** Lists those of these steps whose own tests have all passed on this code, in the handout's order. */
+export function stepsPassedOn(
+  tested: Tested,
+  content: LabContent,
+  results: Results,
+  ids: readonly string[],
+): string[] {
+  const isPassed = (test: string): boolean =>
+    counts(results[test], COUNTING_SEEDS) && isAbout(results[test], tested);
+  return stepPages(content).flatMap(({ step }) =>
+    ids.includes(step.id) && step.tests.every(isPassed) ? step.id : [],
+  );
+}
+
 function counts(result: Result | undefined, seeds: number): boolean {
   return result?.status === 'pass' && result.seeds >= seeds;
 }
@@ -157,12 +171,14 @@ export function deductionsOf(
  * Adds the results to what the student has achieved.
  *
  * @param confirmed parts that have passed as a whole, and steps without tests whose run has passed.
+ * @param held steps that get no tick yet, even if their tests have passed.
  */
 export function withResults(
   before: Achieved,
   content: LabContent,
   results: Results,
   confirmed: Pick<Achieved, 'parts' | 'steps'>,
+  held: readonly string[] = [],
 ): Achieved {
   const parts = content.parts.filter(({ id }) => [...before.parts, ...confirmed.parts].includes(id));
   const passed = content.parts.flatMap((part) =>
@@ -179,7 +195,8 @@ export function withResults(
   const steps = all.filter(
     ({ id, tests: own }, i) =>
       before.steps.includes(id) ||
-      (own.length > 0 ? hasPassed(own) : confirmed.steps.includes(id) || hasPassed(all[i + 1]?.tests)),
+      (!held.includes(id) &&
+        (own.length > 0 ? hasPassed(own) : confirmed.steps.includes(id) || hasPassed(all[i + 1]?.tests))),
   );
   const earned = passed.reduce((sum, { points }) => sum + points, 0);
   return {

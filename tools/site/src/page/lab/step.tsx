@@ -98,7 +98,8 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
   const bench = useBench();
   const { content, trials, justDone, href } = bench;
   const isRunning = trials.run?.isRunning === true;
-  const isDone = stateOfStep(bench, step) === 'pass' && !isRunning;
+  const setback = trials.setback?.step === step.id ? trials.setback : undefined;
+  const isDone = stateOfStep(bench, step) === 'pass' && !isRunning && setback === undefined;
   const isNew = isDone && justDone.includes(step.id);
   const tests = testsOfStep(content, step);
   const isCurrent = tests.every(({ id }) => trials.passesNow(id));
@@ -121,6 +122,7 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
             </span>
           </>
         )}
+        {setback !== undefined && <span class="bad">{say('Step {1} fails', setback.earlier)}</span>}
         {failed > 0 && !isRunning && (
           <span class="bad">{say('{1} of {2} failed', failed, tests.length)}</span>
         )}

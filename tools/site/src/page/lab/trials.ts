@@ -1,5 +1,5 @@
 import { say } from '@lockstep/viewer/page/words';
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import {
   referenceAsset,
   type AskedRun,
@@ -10,11 +10,13 @@ import {
 } from '../../formats.ts';
 import { hasAsset } from '../assets.ts';
 import { useSite } from '../context.ts';
-import { achievedIn, saveAchieved, type Achieved } from '../progress.ts';
+import { achievedIn, type Achieved } from '../progress.ts';
 import type { Wanted } from '../run-pane.tsx';
 import type { Subject } from '../runner.ts';
 import { useTesting, type TestRun } from '../testing.ts';
 import { VERSIONS, type Work } from '../work.ts';
+import type { Setback } from './earlier-steps.ts';
+import { isHeld, useLedger, type Held } from './ledger.ts';
 import { useMemory } from './memory.ts';
 import { isOwnScope, partsIn, STEP, stepOfTest, type Scope } from './outline.ts';
 import { useOwnTests, type OwnTests } from './own-tests.ts';
@@ -23,10 +25,8 @@ import {
   fingerprint,
   isAbout,
   isClean,
-  partsPassedOn,
   resultsOf,
   testedOf,
-  withResults,
   type Result,
   type Results,
 } from './scores.ts';
@@ -55,6 +55,10 @@ export interface Trials {
   readonly own: OwnTests;
   /** True if the page itself chose to run a whole part, because the last of its steps has passed. */
   readonly isConfirming: boolean;
+  /** True while the steps before a passed step run. */
+  readonly isChecking: boolean;
+  /** The failure that has kept a step of the last run from passing. */
+  readonly setback: Setback | undefined;
   /** True if a test has passed in full on the code as it is now. */
   passesNow(test: string): boolean;
   /** True if a test's latest result is about other code. */
@@ -67,7 +71,6 @@ export interface Trials {
   wanted(asked: AskedRun): Wanted;
 }
 
-const NOTHING = { parts: [], steps: [] };
 const FIRST_CHOICE: Choice = { scope: STEP, seeds: COUNTING_SEEDS, seed: undefined, isOnOwn: false };
 
 /** Runs a lab's tests on the student's work, and keeps the results. */
@@ -80,16 +83,8 @@ export function useTrials(
   const testing = useTesting(useSite().labs);
   const saved = { ...lab, id: work.lab };
   const choice = useMemory(`choice/${work.lab}`, FIRST_CHOICE);
-  const results = useMemory<Results>(`results/${work.lab}`, {});
+  const { achieved, results, held, checking, subjects, enter } = useLedger(saved, content, work);
   const [isConfirming, setConfirming] = useState(false);
-  const subjects = useRef(new Map<string, Subject>());
-  const earn = (confirmed: Pick<Achieved, 'parts' | 'steps'>): Achieved => {
-    // Read it again, because another tab may have added to it.
-    const now = withResults(achievedIn(saved), content, results.get(), confirmed);
-    saveAchieved(work.lab, now);
-    return now;
-  };
-  const [achieved, setAchieved] = useState(() => earn(NOTHING));
   const subjectOf = (files = work.files()): Subject => subjectWith(lab, files, below, choice.get());
   const own = useOwnTests(content, work.files(), subjectOf);
   const runOnce = async (subject: Subject, step: PageStep | undefined): Promise<[TestRun, Achieved] | []> => {
@@ -97,23 +92,16 @@ export function useTrials(
     const first = Object.keys(results.get()).filter((test) => results.get()[test]?.status === 'fail');
     const parts = isOwnScope(scope) ? own.list(subject, scope) : partsIn(content, scope, step);
     const run = await testing.start(subject, parts, seeds, { seed: seed === '' ? '1' : seed, first });
-    if (run === undefined) return [];
-    results.set(resultsOf(run));
-    for (const test of run.outcomes.keys()) subjects.current.set(test, subject);
-    const files = subject.files ?? {};
-    const passedWith = (count: number): string[] =>
-      partsPassedOn(testedOf(subject), content, results.get(), count);
-    if (passedWith(1).length > 0) work.markPassed(files, passedWith(1));
-    const steps = scope === STEP && step !== undefined && isClean(run) ? [step.id] : [];
-    const now = earn({ parts: passedWith(COUNTING_SEEDS), steps });
-    setAchieved(now);
-    return [run, now];
+    const now = run && (await enter(run, scope === STEP ? step : undefined));
+    return run === undefined || now === undefined ? [] : [run, now];
   };
   const start: Trials['start'] = async (step) => {
     const [before, subject] = [achievedIn(saved), subjectOf()];
     setConfirming(false);
+    checking.stop();
+    held.set({ setback: undefined });
     let [run, now] = await runOnce(subject, step);
-    const due = run && now && partToConfirm(content, now, run);
+    const due = run && now && partToConfirm(content, now, run, held.get());
     if (due !== undefined) {
       setConfirming(true);
       choice.set({ scope: due });
@@ -123,18 +111,23 @@ export function useTrials(
     const steps = now.steps.filter((id) => !before.steps.includes(id));
     return { run, steps, parts: now.parts.filter((id) => !before.parts.includes(id)) };
   };
+  const isChecking = checking.run?.isRunning === true && testing.run?.isRunning !== true;
+  const { setback } = held.get();
   return {
     ...useLatest(results.get(), testing.run, subjectOf, work, choice.get()),
-    ...testing,
+    run: isChecking ? checking.run : testing.run,
+    stop: () => (testing.stop(), checking.stop()),
     start,
     achieved,
     own,
     isConfirming,
+    isChecking,
+    setback: setback && results.get()[setback.test.id]?.status === 'fail' ? setback : undefined,
     wanted: (asked) => {
       const { run } = testing;
       const live = run?.isRunning === true && run.outcomes.has(asked.test) ? run.subject : undefined;
       const subject =
-        live ?? subjects.current.get(asked.test) ?? subjectOf(savedCode(saved, results.get()[asked.test]));
+        live ?? subjects.get(asked.test) ?? subjectOf(savedCode(saved, results.get()[asked.test]));
       return { subject, runs: [asked], name: say('your code') };
     },
     choice: choice.get(),
@@ -162,13 +155,19 @@ function useLatest(
 }
 
 /** Returns a part of this run whose steps have all passed, but never on the same code. */
-function partToConfirm(content: LabContent, achieved: Achieved, run: TestRun): string | undefined {
+function partToConfirm(
+  content: LabContent,
+  achieved: Achieved,
+  run: TestRun,
+  held: Held,
+): string | undefined {
   const hasPassed = (test: string): boolean =>
     achieved.tests.includes(test) || achieved.steps.includes(stepOfTest(content, test)?.step.id ?? '');
   return content.parts.find(
     ({ id, tests }) =>
       isClean(run) &&
       !achieved.parts.includes(id) &&
+      !isHeld(content, id, held) &&
       run.parts.some((part) => part.id === id && part.tests.length < tests.length) &&
       tests.every((test) => hasPassed(test.id)),
   )?.id;

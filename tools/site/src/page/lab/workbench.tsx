@@ -12,7 +12,7 @@ import {
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
 import { restartIfMoved } from '../stops.tsx';
-import { failureToShow, testsIn } from '../testing.ts';
+import { failureToShow } from '../testing.ts';
 import { useWork, VERSIONS } from '../work.ts';
 import { BenchContext, useBench, type Bench } from './bench.ts';
 import { CodePane } from './code-pane.tsx';
@@ -22,7 +22,6 @@ import { useMemory } from './memory.ts';
 import {
   destinationOf,
   endingAfter,
-  partsIn,
   STEP,
   stepAt,
   stepPages,
@@ -32,7 +31,7 @@ import {
 import { Page } from './page.tsx';
 import { usePanes, type Panes } from './panes.ts';
 import { startOfWork, type Opened } from './places.ts';
-import { Results } from './results.tsx';
+import { Results, shownTests } from './results.tsx';
 import { useRunLines } from './run-lines.ts';
 import { useSkipLink } from './skip-link.tsx';
 import { Splitter } from './splitter.tsx';
@@ -151,12 +150,12 @@ function Layout(props: {
   readonly opened: Opened;
 }): VNode {
   const { panes, destination, opened } = props;
-  const { lab, work, trials, current, run, open } = useBench();
+  const bench = useBench();
+  const { lab, work, trials, run, open } = bench;
   const sizes = useMemory('sizes', SIZES);
   const left = panes.side === 'run' || destination.page.startsWith('solution-') ? 'run' : 'page';
   const lower = useRef<'results' | 'failure'>('results');
-  const tests = testsIn(partsIn(trials.own.content, trials.choice.scope, current?.step));
-  const hasFailed = tests.some((test) => trials.results[test]?.status === 'fail');
+  const hasFailed = shownTests(bench).some(({ id }) => trials.results[id]?.status === 'fail');
   // The controls must not move while the tests run. An open timeline explains the failure, so the code gets the room.
   if (trials.run?.isRunning !== true) lower.current = hasFailed && left === 'page' ? 'failure' : 'results';
   const toEditor = (): void => open({ path: opened.path });
