@@ -1,4 +1,5 @@
 import { workedSteps } from '@lockstep/site/worked-solution';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readSolution } from '../src/labs/stored.ts';
@@ -31,6 +32,7 @@ test('one watch lasts the first evening, stays on a failing step, and finds its 
   const out = await watch(cwd, ['0.1', '0.2', '2.1', '2.1', '2.2', '2.3'], '--advance');
   expect(awaited(out)).toEqual(['0.2', '2.1', '2.2', '2.3', '3a']);
   expect(out).toMatch(/Moving on to step 1,.*took effect twice.*Your store now executes/s);
+  expect(out).toMatch(/Step 0\.2: .*conditional put.*Step 2\.1: .*Your store now executes.*Step 3a: /s);
   expect(awaited(await watch(cwd, ['2.3'], '--advance'))).toEqual(['3a']);
 });
 
@@ -45,7 +47,7 @@ test.each([
     'short/raft',
     '5b',
     'en',
-    /--watch\n.*One design for step 5b.*next stop is "Consistency.*short-course\.md:\d+\)\.\s*$/s,
+    /--watch\n.*One design for step 5b.*next stop is "Consistency.*new kv short\/kv --step 10\s*$/s,
   ],
   ['raft', 'short/raft', '5b', 'zh-CN', /第 5b 步的一种设计.*下一站是“一致性/s],
   [
@@ -70,6 +72,50 @@ test.each([
     expect(advice + (await run(`test ${lab} --seeds 1 --jobs 1 --impl`))).toMatch(ending);
   },
 );
+
+/** Our code for the Raft stop, in a folder that began there. Its voters forget whom they have voted for. */
+async function stopWithDoubleVotes(): Promise<string> {
+  const cwd = makeFolder();
+  await lockstep('new raft short/raft --step 5b'.split(' '), { cwd });
+  const code = workedSteps(readSolution(join(ROOT, 'labs/raft'))).find(({ id }) => id === '5b')?.after ?? {};
+  const broken = code['raft.ts']?.replace('this.votedFor = args.candidateId;', '') ?? '';
+  expect(broken).not.toBe(code['raft.ts']);
+  writeFiles(join(cwd, 'short/raft'), { ...code, 'raft.ts': broken });
+  return cwd;
+}
+
+const AT_STOP = 'test raft --impl short/raft --step 5b --seeds 1 --jobs 1'.split(' ');
+
+test("a pass that breaks an earlier step gets that step's report, and keeps its points and status", async () => {
+  const cwd = await stopWithDoubleVotes();
+  const { out, status } = await lockstep([...AT_STOP, '--json', 'out.json'], { cwd });
+  expect(out).toMatch(/(\d+) of \1 points.*✗.*Replay it.*Step 5b isn't done yet.*passed before/s);
+  expect(out).not.toMatch(/One design|next stop/);
+  expect(readFileSync(join(cwd, 'out.json'), 'utf8')).not.toContain('"fail"');
+  expect(status).toBe(0);
+});
+
+test('a watch stays on a step that breaks an earlier one', async () => {
+  const { out } = await lockstep([...AT_STOP, '--watch', '--advance'], {
+    cwd: await stopWithDoubleVotes(),
+    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
+  });
+  expect(awaited(out)).toEqual(['5b']);
+});
+
+test('a step that the learner has skipped does not hold back a later one', async () => {
+  const cwd = makeFolder();
+  const codeOf = (step: string) => STEPS.find(({ id }) => id === step)?.after ?? {};
+  const lock = /^class Lock [^]*?^\}/m;
+  const unwritten = lock.exec(codeOf('3b')['kv.ts'] ?? '')?.[0] ?? '';
+  const code = codeOf('5')['kv.ts']?.replace(lock, () => unwritten);
+  writeFiles(join(cwd, 'impl'), {
+    ...codeOf('5'),
+    'kv.ts': `import { NotImplemented } from '@lockstep/api';\n${code}`,
+  });
+  const { out } = await lockstep('test kv --impl impl --step 5 --seeds 1 --jobs 1'.split(' '), { cwd });
+  expect(out).toMatch(/Step 4 isn't written yet.*One design for step 5/s);
+});
 
 test("full points beside a failed test come with a word that the code isn't right", async () => {
   const cwd = makeFolder();

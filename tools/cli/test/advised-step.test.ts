@@ -1,8 +1,8 @@
+import { isRequired } from '@lockstep/site/handout/steps';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readSteps } from '../src/labs/handout-order.ts';
-import { isRequired } from '../src/testing/finished-steps.ts';
 import { learnerOf, partsAround, type Code } from './learner.ts';
 
 const FAILED = { status: 'fail', kind: 'safety', property: '', message: '', atMs: 0 };

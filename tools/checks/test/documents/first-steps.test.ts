@@ -110,7 +110,7 @@ test('the first steps of the Raft handout make the first two tests pass', async 
   expect(second.err).not.toContain('type error');
   expect(second.out).toContain('2 of 2 tests passed');
   expect(second.out).toMatch(/Next: .* test raft --impl work --part A --watch/);
-  expect(first.out).toMatch(/step 0.2, "Ask for votes" \(.*README.md:\d+\)/);
+  expect(first.out).toMatch(/step 0.2, "Ask for votes"\.\n[^]*labs raft --step 0\.2\n/);
   expect(second.out).not.toMatch(/Work on step|You have finished this lab/);
 });
 

@@ -1,10 +1,12 @@
 import { workedSteps, type WorkedStep } from '@lockstep/site/worked-solution';
+import { designIn } from '@lockstep/site/handout/design';
 import { findSteps, type Step } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand } from '../terminal/shell.ts';
 import { readSteps } from './handout-order.ts';
+import { readMistakes } from './mistakes.ts';
 import { readSolution, storedSteps } from './stored.ts';
 
 /** A step and its neighbours in the handout. */
@@ -41,6 +43,16 @@ export function solutionTo(lab: LabInfo, step: Step): WorkedStep {
     `This copy of Lockstep doesn't have the solution to step ${step.id}. ` +
       'In a course, your teacher decides when to release it.',
   );
+}
+
+/** Offers one command for the steps with this number. The list of mistakes leads on to the solution. */
+export function offerMistakes(io: Io, lab: LabInfo, id: string, pieces: readonly Step[]): void {
+  if (!readMistakes(lab.folder).some(({ step }) => pieces.some((piece) => piece.id === step)))
+    return offerSolution(io, lab, id);
+  const command = nextCommand(io, `mistakes ${lab.id} --step ${id}`);
+  if (pieces.some(({ text }) => designIn(text) !== undefined))
+    io.out(`${said(io, "If you're stuck, the common mistakes narrow down the answer:")}\n  ${command}`);
+  else io.out(said(io, `Common mistakes in step ${id}: ${command}`));
 }
 
 /** Prints the command that shows a step's solution, if this installation has it. */

@@ -1,9 +1,10 @@
 import { SHORT_COURSE } from '@lockstep/site/formats';
-import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { sectionsOf } from '@lockstep/site/handout/steps';
+import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { said, type Io } from '../terminal/io.ts';
-import { shortPath } from '../terminal/shell.ts';
+import { nextCommand } from '../terminal/shell.ts';
 
 /** Returns the path of a page in `docs`, in this language if it's translated. */
 export function findDocument(name: string, language = ''): string | undefined {
@@ -15,24 +16,37 @@ export function findDocument(name: string, language = ''): string | undefined {
 /** A stop of the short course, as the terminal needs it. */
 export interface FoundStop {
   readonly document: string;
-  /** The Markdown from the stop's command to its end. */
+  readonly title: string;
+  /** The Markdown before the stop's command. */
+  readonly preface: string;
+  /** The Markdown after it. */
   readonly text: string;
-  /** A sentence on what follows the stop. */
+  /** What follows the stop. */
   readonly onward: string;
+}
+
+/** The paragraph with the command that begins a stop. */
+const STOP_COMMAND = /^`npx lockstep (new [^`]+)`.*$/m;
+
+/** Returns the folder that the short course uses for a lab. */
+export function stopFolder({ id }: LabInfo): string {
+  return join('short', id);
 }
 
 /** Finds the stop with this folder and step. A stop that has moved keeps its former command in a comment. */
 export function findStop(io: Io, folder: string, step: string): FoundStop | undefined {
   const document = findDocument(SHORT_COURSE, io.page?.tag);
   if (document === undefined) return undefined;
-  const lines = readFileSync(document, 'utf8').split('\n');
+  const sections = sectionsOf(readFileSync(document, 'utf8'), []);
   const command = ` ${resolve(folder).split(sep).slice(-2).join('/')} --step ${step} `;
-  const stop = lines.findIndex((line) => line.replaceAll('`', ' ').includes(command));
-  if (stop < 0) return undefined;
-  const next = lines.findIndex((line, i) => i > stop && line.startsWith('## '));
-  const isLast = next < 0;
-  const onward = isLast
-    ? said(io, `That was the short course's last stop.`)
-    : said(io, `The next stop is "${lines[next]?.slice(3).trim()}" (${shortPath(document)}:${next + 1}).`);
-  return { document, text: lines.slice(stop, isLast ? undefined : next).join('\n'), onward };
+  const at = sections.findIndex(({ text }) => text.replaceAll('`', ' ').includes(command));
+  const [stop, next] = [sections[at], sections[at + 1]];
+  if (stop === undefined) return undefined;
+  const [preface = '', , text = ''] = stop.text.split(STOP_COMMAND);
+  const [, begin] = STOP_COMMAND.exec(next?.text ?? '') ?? [];
+  const onward =
+    next === undefined || begin === undefined
+      ? said(io, `That was the short course's last stop.`)
+      : `${said(io, `The next stop is "${next.title}":`)}\n  ${nextCommand(io, begin)}`;
+  return { document, title: stop.title, preface, text, onward };
 }

@@ -1,10 +1,10 @@
-import { stepsOf, type Step } from '@lockstep/site/handout/steps';
+import { sectionsOf, stepsOf, type Section, type Step } from '@lockstep/site/handout/steps';
 import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { courseFolder } from '../system/installation.ts';
+import { dirname, join, resolve } from 'node:path';
+import { courseFolder, isStudentEdition } from '../system/installation.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { shortPath } from '../terminal/shell.ts';
+import { nextCommand } from '../terminal/shell.ts';
 
 /**
  * Returns the path of a lab's handout, in this language if it's translated. A course's repository has its own copy in
@@ -26,11 +26,23 @@ export function readHandout(lab: Pick<LabInfo, 'id' | 'folder'>): string {
   return path === undefined ? '' : readFileSync(path, 'utf8');
 }
 
-/** Lists the steps of a lab's handout, in this language if it's translated. */
-export function readSteps(lab: LabInfo, language?: string): Step[] {
+/** Lists the sections of a lab's handout, in this language if it's translated. */
+export function readSections(lab: LabInfo, language?: string): Section[] {
   const path = findHandout(lab, language);
   const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
-  return path === undefined ? [] : stepsOf(readFileSync(path, 'utf8'), parts);
+  return path === undefined ? [] : sectionsOf(readFileSync(path, 'utf8'), parts);
+}
+
+/** Lists the steps of those sections. */
+export function readSteps(lab: LabInfo, language?: string): Step[] {
+  return readSections(lab, language).flatMap(({ steps }) => steps);
+}
+
+/** Returns the handout that a learner may read. A course has none if its teacher has removed it. */
+export function handoutToPrint(io: Io, lab: LabInfo): string | undefined {
+  const path = findHandout(lab, io.page?.tag);
+  // The package's own copy lacks the teacher's edits.
+  return path !== undefined && isStudentEdition() && dirname(path) === lab.folder ? undefined : path;
 }
 
 /**
@@ -49,8 +61,20 @@ export function inHandoutOrder<T extends Pick<TestInfo, 'id'>>(tests: readonly T
   return parts.flatMap((part) => part.tests.toSorted((a, b) => positionOf(a) - positionOf(b)));
 }
 
-/** Names a step, with its place in the handout. */
-export function showStep(io: Io, lab: LabInfo, step: Step): void {
-  const path = findHandout(lab, io.page?.tag) ?? lab.folder;
-  io.out(said(io, `Work on step ${step.id}, "${step.title}" (${shortPath(path)}:${step.line}).`));
+/** Returns the command that prints a step. */
+export function readCommand(io: Io, lab: LabInfo, step: string, ...options: string[]): string {
+  return nextCommand(io, ['labs', lab.id, '--step', step, ...options].join(' '));
+}
+
+/** Names a step and the command that prints it. In the handout's file, the answer is in plain view. */
+export function showStep(
+  io: Io,
+  lab: LabInfo,
+  step: Step,
+  { command, isStop = false }: { readonly command?: string | undefined; readonly isStop?: boolean } = {},
+): void {
+  io.out(said(io, `Work on step ${step.id}, "${step.title}".`));
+  if (command !== undefined) io.out(`  ${command}`);
+  if (handoutToPrint(io, lab) !== undefined)
+    io.out(said(io, `To read the step: ${readCommand(io, lab, step.id, ...(isStop ? ['--stop'] : []))}`));
 }

@@ -1,79 +1,175 @@
-/* Formats a passage of a handout for the terminal: paragraphs, lists, tables and samples. */
-import { displayWidth, wrap } from '@lockstep/test-harness/trace';
+/* Formats a passage of a handout for the terminal. Folds and comments are left out. */
+import { displayWidth, visibleText, wrap } from '@lockstep/test-harness/trace';
+import type { MarkedToken, Token, Tokens } from 'marked';
 import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
+import { parseMarkdown, withoutHtml } from './folds.ts';
 import type { Io } from './io.ts';
-import { shortPath } from './shell.ts';
-import { renderTable, type Column } from './table.ts';
+import { ownCommand, shortPath } from './shell.ts';
+import { renderTable } from './table.ts';
 
-const FENCED = /^```.*\n([^]*?)\n```$/m;
-const ITEM = /^ *(?:[-*]|\d+\.) /;
-const BEFORE_ITEM = /\n(?= *(?:[-*]|\d+\.) )/;
-/** Chinese has no space where a line of the source ends. */
-const BREAK_IN_CHINESE = /(?<=[\u3000-\uffef])\n *(?=[\u3000-\uffef])/g;
+/** Longer lines of prose are hard to follow. */
+const WIDEST_PROSE = 100;
+/** A table that needs a narrower column than this becomes a list. */
+const NARROWEST_COLUMN = 16;
+const COLUMN_GAP = 2;
+/** Stands for a space at which a line must not break. */
+const GLUE = '\u00a0';
+/** A command, a path or another word, with any Chinese punctuation around it. */
+const WORD = /(（?[!-~\u00a0]+[，。；：、）]*)/;
+/** Chinese has no space where a line of the source ends, nor the one that Markdown needs after bold punctuation. */
+const BREAK_IN_CHINESE = /(?<=[\u3000-\uffef])\n(?=[\u3000-\uffef])|(?<=[，。；：、？！）])[\n ]|\n(?=（)/g;
+const OUR_COMMAND = /^npx lockstep(?= )/gm;
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: GLUE };
 
-/** Turns Markdown into blocks of plain text that fit the terminal. Links are relative to `folder`. */
-export function plainBlocks(io: Io, markdown: string, folder: string): string[] {
-  const pieces = markdown
-    .replace(/\r\n?/g, '\n')
-    .replace(/<!--[^]*?-->/g, '')
-    .split(FENCED);
-  return pieces.flatMap((piece, i) => {
-    const isSample = i % 2 === 1;
-    return isSample ? piece.replace(/^(?=.)/gm, '  ') : proseBlocks(io, piece, folder);
-  });
+/** Where a text is printed. */
+interface Layout {
+  readonly io: Io;
+  readonly columns: number;
+  /** Links are relative to this file. */
+  readonly document: string;
 }
 
-function proseBlocks(io: Io, prose: string, folder: string): string[] {
-  return plainText(prose, folder)
-    .split(/\n\s*\n/)
-    .map((block) => block.trim())
-    .filter((block) => block !== '')
-    .map((block) => (block.startsWith('|') ? tableOf(io, block) : paragraphOf(io, block)));
+/** Turns Markdown from the file `document` into blocks of plain text that fit the terminal. */
+export function plainBlocks(io: Io, markdown: string, document: string): string[] {
+  return blocksOf(parseMarkdown(markdown), { io, columns: Math.min(io.columns, WIDEST_PROSE), document });
 }
 
-/** Removes emphasis, and puts each link's target after its label. */
-function plainText(prose: string, folder: string): string {
-  return prose
-    .replace(/(`[^`]*`)|(?<!^ *)\*+|\*+(?! )/gm, (_, code: string | undefined) => code ?? '')
-    .replace(/\[([^\]]*)\]\(([^)#]*)[^)]*\)/g, (_, label: string, file: string) =>
-      file === '' ? label : `${label} (${file.includes(':') ? file : shortPath(join(folder, file))})`,
-    );
+function blocksOf(tokens: readonly Token[], layout: Layout): string[] {
+  return tokens.map((token) => blockOf(token as MarkedToken, layout)).filter((block) => block !== '');
 }
 
-/** Wraps a paragraph, or each item of a list. */
-function paragraphOf(io: Io, block: string): string {
-  return block
-    .split(BEFORE_ITEM)
-    .map((item) => {
-      const [bullet = ''] = ITEM.exec(item) ?? [];
-      const text = item.slice(bullet.length).replace(BREAK_IN_CHINESE, '').replace(/\s+/g, ' ');
-      return bullet + wrap(text, io.columns - bullet.length).join(`\n${' '.repeat(bullet.length)}`);
+function blockOf(token: MarkedToken, layout: Layout): string {
+  const { io, columns } = layout;
+  if (token.type === 'paragraph' || token.type === 'text')
+    return paragraphOf(token.tokens ?? [token], layout);
+  if (token.type === 'heading') return io.colors.bold(paragraphOf(token.tokens, layout));
+  if (token.type === 'code') return hanging('  ', withOwnCommands(token.text));
+  if (token.type === 'list') return listOf(token, layout);
+  if (token.type === 'table') return tableOf(token, layout);
+  if (token.type === 'html') return blocksOf(parseMarkdown(withoutTags(token.text)), layout).join('\n\n');
+  if (token.type !== 'blockquote') return '';
+  return hanging('  ', blocksOf(token.tokens, { ...layout, columns: columns - 2 }).join('\n\n'));
+}
+
+/** What is left of HTML is parsed again, so it must not begin with a tag that Markdown would take for HTML. */
+function withoutTags(html: string): string {
+  return withoutHtml(html).replace(/^\s*<(?!details\b[^>]*>)[^>]*>?/i, '');
+}
+
+/** A paragraph's bold first words, such as "Question:", stay bold. */
+function paragraphOf(tokens: readonly Token[], layout: Layout): string {
+  const text = linesOf(textOf(tokens, layout), layout.columns).join('\n');
+  const lead = tokens[0]?.type === 'strong' ? textOf(tokens.slice(0, 1), layout) : '';
+  return lead !== '' && text.startsWith(lead) ? layout.io.colors.bold(lead) + text.slice(lead.length) : text;
+}
+
+function listOf({ items, ordered, start }: Tokens.List, layout: Layout): string {
+  return items
+    .map(({ tokens }, i) => {
+      const bullet = ordered ? `${Number(start) + i}. ` : '- ';
+      const blocks = blocksOf(tokens, { ...layout, columns: layout.columns - bullet.length });
+      return hanging(bullet, blocks.join('\n'));
     })
     .join('\n');
 }
 
-/** A table that is too wide becomes a list, with an item for each row. */
-function tableOf(io: Io, block: string): string {
-  const [titles = [], rules = [], ...rows] = block.split('\n').map(cellsOf);
-  const columns = titles.map((title, i): Column => ({
-    title,
-    align: /^-+:$/.test(rules[i] ?? '') ? 'right' : 'left',
-  }));
-  const table = renderTable(io, columns, rows);
-  const fits = stripVTControlCharacters(table)
-    .split('\n')
-    .every((line) => displayWidth(line) <= io.columns);
-  if (fits) return table;
-  const items = rows.map(
-    (row) => `- ${row.map((cell, i) => (titles[i] ? `${titles[i]}: ${cell}` : cell)).join(' | ')}`,
+/** Wraps the widest columns until the table fits. If it can't, each row becomes an item of a list. */
+function tableOf({ header, rows, align }: Tokens.Table, layout: Layout): string {
+  const cells = [header, ...rows].map((row) => row.map(({ tokens }) => textOf(tokens, layout)));
+  const [titles = [], ...body] = cells;
+  const widths = titles.map((_, i) => Math.max(...cells.map((row) => displayWidth(row[i] ?? ''))));
+  const least = titles.map((_, i) =>
+    Math.max(NARROWEST_COLUMN, ...cells.map((row) => widestWord(row[i] ?? ''))),
   );
-  return paragraphOf(io, items.join('\n'));
+  while (widths.reduce((sum, width) => sum + width + COLUMN_GAP, -COLUMN_GAP) > layout.columns) {
+    const spare = widths.map((width, i) => width - (least[i] ?? 0));
+    const widest = spare.indexOf(Math.max(...spare));
+    if (Math.max(...spare) <= 0) return body.map((row) => rowAsItem(titles, row, layout)).join('\n');
+    widths[widest] = (widths[widest] ?? 0) - 1;
+  }
+  const fitted = (text: string, i: number): string => linesOf(text, widths[i] ?? 0).join('\n');
+  const columns = titles.map(
+    (title, i) => ({ title: fitted(title, i), align: align[i] === 'right' ? 'right' : 'left' }) as const,
+  );
+  return renderTable(
+    layout.io,
+    columns,
+    body.map((row) => row.map(fitted)),
+  );
 }
 
-function cellsOf(row: string): string[] {
-  return row
-    .split(/(?<!\\)\|/)
-    .slice(1, -1)
-    .map((cell) => cell.trim());
+function rowAsItem(titles: readonly string[], row: readonly string[], { columns }: Layout): string {
+  const fields = row.map((cell, i) => (titles[i] ? `${titles[i]}: ${cell}` : cell));
+  return hanging('- ', fields.flatMap((field) => linesOf(field, columns - 2)).join('\n'));
+}
+
+function widestWord(text: string): number {
+  return Math.max(0, ...text.split(WORD).map((piece, i) => (i % 2 === 1 ? displayWidth(piece) : 0)));
+}
+
+/** Returns the words of a paragraph or a cell, on one line. */
+function textOf(tokens: readonly Token[], layout: Layout): string {
+  return visibleText(
+    inlineOf(tokens, layout)
+      .replace(BREAK_IN_CHINESE, '')
+      .replace(/[ \t\n]+/g, ' ')
+      .trim(),
+  );
+}
+
+function inlineOf(tokens: readonly Token[], layout: Layout): string {
+  return tokens.map((token) => spanOf(token as MarkedToken, layout)).join('');
+}
+
+function spanOf(token: MarkedToken, layout: Layout): string {
+  if (token.type === 'codespan') return codeOf(token.text, layout);
+  if (token.type === 'br') return '\n';
+  if (token.type === 'html') return /^<br\b/i.test(token.text) ? '\n' : '';
+  if (token.type === 'link' || token.type === 'image') {
+    const [label, target] = [inlineOf(token.tokens, layout), targetOf(token.href, layout)];
+    return label === target ? label : `${label} (${target})`;
+  }
+  if ('tokens' in token && token.tokens !== undefined) return inlineOf(token.tokens, layout);
+  return 'text' in token ? token.text.replace(/&(\w+);/g, (all, name: string) => ENTITIES[name] ?? all) : '';
+}
+
+/** Code stays on one line if it fits. A command always does, so that it can be copied. */
+function codeOf(code: string, { columns }: Layout): string {
+  const text = `\`${withOwnCommands(code)}\``;
+  const isWhole = code.search(OUR_COMMAND) === 0 || displayWidth(text) <= columns / 2;
+  return isWhole ? text.replaceAll(' ', GLUE) : text;
+}
+
+/** Outside a clone or a course, `npx` wouldn't find Lockstep. */
+function withOwnCommands(code: string): string {
+  return code.replace(OUR_COMMAND, ownCommand);
+}
+
+function targetOf(href: string, { document }: Layout): string {
+  if (URL.canParse(href)) return href;
+  const [file = '', ...anchor] = href.split('#');
+  return [shortPath(file === '' ? document : join(document, '..', file)), ...anchor].join('#');
+}
+
+/** Wraps a text. A command or a path that is wider than the lines gets a line of its own, and stays whole. */
+function linesOf(text: string, columns: number): string[] {
+  const lines: string[] = [];
+  let prose = '';
+  const flush = (): void => void (prose.trim() !== '' && lines.push(...wrap(prose.trim(), columns)));
+  for (const [i, piece] of text.split(WORD).entries()) {
+    if (i % 2 === 0 || displayWidth(piece) <= columns) {
+      prose += piece;
+      continue;
+    }
+    flush();
+    prose = '';
+    lines.push(piece);
+  }
+  flush();
+  return lines.map((line) => line.replaceAll(GLUE, ' '));
+}
+
+/** Puts `first` before the first line, and indents the other lines as far. */
+function hanging(first: string, text: string): string {
+  return text === '' ? '' : first + text.replace(/\n(?=.)/g, `\n${' '.repeat(first.length)}`);
 }

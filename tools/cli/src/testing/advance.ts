@@ -1,9 +1,8 @@
 /* How `--watch --advance` moves through a handout. */
-import { findSteps, type Step } from '@lockstep/site/handout/steps';
+import { findSteps, isRequired, type Step } from '@lockstep/site/handout/steps';
 import { passedBy } from '../code/passed-tests.ts';
-import { readSteps, showStep } from '../labs/handout-order.ts';
+import { readSteps } from '../labs/handout-order.ts';
 import { said, type Io } from '../terminal/io.ts';
-import { isRequired } from './finished-steps.ts';
 import type { SuiteRun, TestRequest } from './prepare.ts';
 
 /** Returns the step that was tested, and the next one that has tests. Either may be missing. */
@@ -14,19 +13,24 @@ export function stepAndNext(io: Io, { lab, options }: SuiteRun): Step[] {
 }
 
 /**
- * Announces what follows a pass, and returns its options. A step that needs new code waits for a save, because its
- * failure would push the pass off the screen. Any other step is due at once.
+ * Prints the step that follows a pass, and returns its options. A step that needs new code waits for a save, because
+ * its failure would push its text off the screen. Any other step is due at once.
  */
-export function advance(io: Io, passed: SuiteRun): { options: TestRequest; isDue: boolean } {
-  const [, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
-  if (next === undefined) return { options: passed.options, isDue: false };
+export async function advance(io: Io, passed: SuiteRun): Promise<{ options: TestRequest; isDue: boolean }> {
+  const [done, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
+  if (done === undefined || next === undefined) return { options: passed.options, isDue: false };
   const options = { ...passed.options, step: next.id, test: next.tests.join() };
-  const isDue = !isRequired(next) || next.tests.every((id) => passedBy(passed.loaded).includes(id));
-  if (isDue) io.out(`\n${said(io, `Moving on to step ${next.id}, "${next.title}".`)}`);
-  else {
-    showStep(io, passed.lab, next);
-    showWatchedStep(io, options);
+  const hasPassed = next.tests.every((id) => passedBy(passed.loaded).includes(id));
+  const isDue = hasPassed || !isRequired(next);
+  io.out(`\n${said(io, `Moving on to step ${next.id}, "${next.title}".`)}`);
+  if (!hasPassed) {
+    // A step without tests prepares the next one, so it's printed too.
+    const steps = readSteps(passed.lab, io.page?.tag);
+    const after = (step: Step): number => steps.findIndex(({ id }) => id === step.id) + 1;
+    io.out('');
+    (await import('../labs/step-text.ts')).printSteps(io, passed.lab, steps.slice(after(done), after(next)));
   }
+  if (!isDue) showWatchedStep(io, options);
   return { options, isDue };
 }
 

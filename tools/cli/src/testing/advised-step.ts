@@ -1,9 +1,9 @@
 /* Decides which step a learner should work on. Nothing here runs a test, reads a file or prints. */
-import { HARDER_FAULTS, type Step } from '@lockstep/site/handout/steps';
+import { HARDER_FAULTS, isRequired, type Step } from '@lockstep/site/handout/steps';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { unbegunIn } from '@lockstep/test-harness/trace';
 import { FIRST_STEPS } from '../labs/choose.ts';
-import { isFinished, isRequired, REMEMBERED_SEED } from './finished-steps.ts';
+import { isFinished, REMEMBERED_SEED } from './finished-steps.ts';
 import { isNotImplemented } from './pick-failure.ts';
 import type { TestReport } from './suite-report.ts';
 

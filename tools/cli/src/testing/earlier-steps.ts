@@ -1,16 +1,17 @@
-import { engine, jobBase, runMany } from '@lockstep/runs';
-import { OPTIONAL } from '@lockstep/site/handout/steps';
+import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
+import { isRequired, OPTIONAL, type Step } from '@lockstep/site/handout/steps';
 import type { Row } from '@lockstep/test-harness/runner';
-import { unbegunIn } from '@lockstep/test-harness/trace';
+import { unbegunIn, wrap } from '@lockstep/test-harness/trace';
 import { passedBy } from '../code/passed-tests.ts';
 import { allTests } from '../labs/choose.ts';
-import { readSteps } from '../labs/handout-order.ts';
+import { readCommand, readSteps } from '../labs/handout-order.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { faultOf } from '../terminal/internal-error.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { alwaysFailing, setbackOf, type Setback } from './advised-step.ts';
 import { REMEMBERED_SEED } from './finished-steps.ts';
+import { explain } from './failures.ts';
 import { earlyReport } from './last-failures.ts';
 import { isNotImplemented } from './pick-failure.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from './prepare.ts';
@@ -46,34 +47,91 @@ export async function recheckUnbegun({ suite, rows }: Tested, run: Row, signal: 
   return { ...run, verdict };
 }
 
-/** Runs the steps before the chosen tests, since an edit may have broken one. Returns the exit status. */
+/**
+ * Runs the steps that a passed step builds on, with one seed. If one fails, prints its report, and returns false.
+ *
+ * @param checked the tests that this code is known to pass. This call adds to them.
+ */
+export async function confirmPass(
+  io: Io,
+  { suite, rows }: Tested,
+  checked: Set<string>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { lab, options } = suite;
+  if (options.step === undefined || options.impl === undefined) return true;
+  for (const { test, seed } of rows) if (seed === REMEMBERED_SEED) checked.add(test);
+  const tests = testsBefore(suite, isRequired).filter((test) => !checked.has(test));
+  const setback = await findSetback(io, suite, tests, [REMEMBERED_SEED], signal);
+  if (signal.aborted) return false;
+  if (setback === undefined) {
+    for (const test of tests) checked.add(test);
+    return true;
+  }
+  await explain(io, { ...suite, tests: allTests(lab) }, setback.run, signal);
+  if (signal.aborted) return false;
+  const verdict = `Step ${options.step} isn't done yet: its own tests pass, but step ${setback.step.id} fails.`;
+  io.out(`\n${io.colors.red(said(io, verdict))}`);
+  if (setback.kind === 'regression') io.out(wrap(describeSetback(io, setback), io.columns).join('\n'));
+  io.out(said(io, `To read step ${setback.step.id}: ${readCommand(io, lab, setback.step.id)}`));
+  return false;
+}
+
+/** Runs the steps before the chosen tests with all seeds. Returns the exit status. */
 export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSignal): Promise<number> {
-  const { lab, loaded, options, tests, seeds } = suite;
-  // A student in Go follows MIT's handout.
-  const steps = loaded.lab.dialect === undefined ? readSteps(lab) : [];
-  const current = steps.findIndex((step) => tests.some(({ id }) => step.tests.includes(id)));
-  const earlier = steps.filter(({ text }, i) => i < current && !text.includes(OPTIONAL));
-  const requests = seeds.flatMap((seed) =>
-    earlier.flatMap((step) => step.tests.map((test) => ({ test, seed }))),
-  );
-  if (requests.length === 0) return EXIT.ok;
-  const settings = { parallel: options.jobs, bail: true, signal };
-  const running = runMany(engine, jobBase(loaded), requests, settings);
-  const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
+  const tests = testsBefore(suite, ({ text }) => !text.includes(OPTIONAL));
+  if (tests.length === 0) return EXIT.ok;
+  const setback = await findSetback(io, suite, tests, suite.seeds, signal);
   if (signal.aborted) return EXIT.interrupted;
-  if (internalError !== undefined) throw faultOf(internalError, defects);
-  const failed = rows.find(({ verdict }) => verdict.status === 'fail');
-  const setback = failed && setbackOf({ steps, passed: passedBy(loaded) }, failed);
-  if (failed === undefined || setback === undefined) {
+  if (setback === undefined) {
     io.out(said(io, 'No test of an earlier step fails.'));
     return EXIT.ok;
   }
   io.out(`\n${io.colors.red(describeSetback(io, setback))}`);
-  for (const line of earlyReport(io, failed)) io.err(line);
-  const replay = setback.kind === 'unfinished' ? undefined : replayOfRun(io, suite, failed);
+  for (const line of earlyReport(io, setback.run)) io.err(line);
+  const replay = setback.kind === 'unfinished' ? undefined : replayOfRun(io, suite, setback.run);
   io.out(`  ${replay ?? stepCommand(io, suite, setback.step.id)}`);
-  // The student may have skipped that step on purpose.
-  return isNotImplemented(failed) ? EXIT.ok : EXIT.failed;
+  return EXIT.failed;
+}
+
+/** Lists the graded tests of the wanted steps before the chosen tests. */
+function testsBefore({ lab, loaded, tests }: SuiteRun, isWanted: (step: Step) => boolean): string[] {
+  // A student in Go follows MIT's handout.
+  const steps = loaded.lab.dialect === undefined ? readSteps(lab) : [];
+  const current = steps.findIndex((step) => tests.some(({ id }) => step.tests.includes(id)));
+  return steps
+    .filter((step, i) => i < current && isWanted(step))
+    .flatMap((step) => step.tests)
+    .filter((test) => lab.course?.ungraded?.includes(test) !== true);
+}
+
+/** Runs tests until one fails. A step that was never begun doesn't count, because a learner may skip a step. */
+async function findSetback(
+  io: Io,
+  suite: SuiteRun,
+  tests: readonly string[],
+  seeds: readonly string[],
+  signal: AbortSignal,
+): Promise<(Setback & { readonly run: Row }) | undefined> {
+  const { lab, loaded, options, keepers = [] } = suite;
+  const known = { steps: readSteps(lab), passed: passedBy(loaded) };
+  let requests = seeds.flatMap((seed) => tests.map((test) => ({ test, seed })));
+  while (requests.length > 0) {
+    const settings = { parallel: options.jobs, bail: true, keepers, signal };
+    const running = runMany(engine, jobBase(loaded), requests, settings);
+    const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
+    if (signal.aborted) return undefined;
+    if (internalError !== undefined) throw faultOf(internalError, defects);
+    const run = rows.find(({ verdict }) => verdict.status === 'fail');
+    const setback = run && setbackOf(known, run);
+    if (run?.verdict.status !== 'fail' || setback === undefined) return undefined;
+    const isUnbegun = isNotImplemented(run) || unbegunIn(run.verdict) !== undefined;
+    if (!isUnbegun || setback.kind === 'regression') return { ...setback, run };
+    io.out(said(io, `Step ${setback.step.id} isn't written yet, so its tests are left out.`));
+    const done = new Set(rows.map(keyOf));
+    requests = requests.filter((one) => !done.has(keyOf(one)) && !setback.step.tests.includes(one.test));
+  }
+  return undefined;
 }
 
 /** Puts a setback into words. */

@@ -17,7 +17,6 @@ import { count } from '../terminal/table.ts';
 import { stepAndNext } from './advance.ts';
 import { suggestSearch } from './advice.ts';
 import { updatePassed } from './finished-steps.ts';
-import { explainPass, showAfterwards } from './milestones.ts';
 import { showNextStep } from './next-step.ts';
 import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './prepare.ts';
 import { showRaceChecks } from './races.ts';
@@ -89,7 +88,7 @@ export async function showEnd(
     // With `--part 0`, the loaded lab has only that part.
     const whole = loaded.lab.dialect === undefined ? lab : loaded.lab;
     const isFullScore = testsOf(whole).every(({ id }) => only.report.tests.some((one) => one.id === id));
-    if (isFullScore && options.impl !== undefined) showAfterwards(io, lab);
+    if (isFullScore && options.impl !== undefined) (await import('./milestones.ts')).showAfterwards(io, lab);
     showNext(io, whole, only.report, options);
   }
 }
@@ -114,11 +113,13 @@ export function showLogHint(io: Io, suite: SuiteRun): void {
 }
 
 /** After the last step, a run of the whole lab is left. */
-function showStepAfter(io: Io, suite: SuiteRun): void {
+async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
   const { lab, options } = suite;
   const [done, next] = stepAndNext(io, suite);
   if (options.impl === undefined || done === undefined) return;
   const stop = findStop(io, options.impl, done.id);
+  // A failing step doesn't need the Markdown parser.
+  const { explainPass } = await import('./milestones.ts');
   explainPass(io, lab, findSteps(readSteps(lab, io.page?.tag), options.step), stop);
   if (next !== undefined && options.advance === true) return;
   if (stop !== undefined) return io.out(stop.onward);

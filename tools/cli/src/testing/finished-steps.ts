@@ -1,5 +1,5 @@
 /* A test can pass because the code does too little. So only a step that passes whole and in its turn is finished. */
-import { HARDER_FAULTS, OPTIONAL, type Step } from '@lockstep/site/handout/steps';
+import { isRequired, type Step } from '@lockstep/site/handout/steps';
 import { FIRST_STEPS } from '../labs/choose.ts';
 import type { TestReport } from './suite-report.ts';
 
@@ -7,11 +7,6 @@ import type { TestReport } from './suite-report.ts';
 export const REMEMBERED_SEED = '1';
 
 type Result = Pick<TestReport, 'id' | 'status'> & { readonly runs: readonly { readonly seed: string }[] };
-
-/** True if later steps need this step's code. */
-export function isRequired({ text, tests }: Step): boolean {
-  return tests.length > 0 && !text.includes(HARDER_FAULTS) && !text.includes(OPTIONAL);
-}
 
 /**
  * Returns the passed tests to remember after these results. Passes after the first failing step don't count. Work on a

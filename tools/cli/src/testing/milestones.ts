@@ -1,46 +1,29 @@
 /* What a learner reads after finishing a step or a lab. */
 import { ARGUMENT_ANCHOR } from '@lockstep/site/formats';
-import { designIn, lineOfDeclaration } from '@lockstep/site/handout/design';
 import { WHEN_DONE, type Step } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { FoundStop } from '../labs/documents.ts';
 import { findHandout } from '../labs/handout-order.ts';
-import { isStudentEdition } from '../system/installation.ts';
+import { designBlocks } from '../labs/step-text.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { plainBlocks } from '../terminal/markdown.ts';
 import { shortPath } from '../terminal/shell.ts';
 
 /** Prints our answers to the questions of these steps, and then what the last step and the stop say about a pass. */
 export function explainPass(io: Io, lab: LabInfo, steps: readonly Step[], stop?: FoundStop): void {
-  const folder = dirname(findHandout(lab, io.page?.tag) ?? '');
-  // If a teacher has removed the course's handout, we read the package's copy, which lacks their edits.
-  const isWithheld = isStudentEdition() && folder === lab.folder;
   const blocks = [
-    ...(isWithheld ? [] : steps.flatMap((step) => designBlocks(io, step, folder))),
-    ...whenDoneBlocks(io, steps.at(-1)?.text ?? '', folder),
-    ...(stop === undefined ? [] : whenDoneBlocks(io, stop.text, dirname(stop.document))),
+    ...steps.flatMap((step) => designBlocks(io, lab, step)),
+    ...whenDoneBlocks(io, steps.at(-1)?.text ?? '', findHandout(lab, io.page?.tag) ?? ''),
+    ...(stop === undefined ? [] : whenDoneBlocks(io, stop.text, stop.document)),
   ];
   if (blocks.length > 0) io.out(`\n${blocks.join('\n\n')}\n`);
 }
 
-function designBlocks(io: Io, { id, text }: Step, folder: string): string[] {
-  const design = designIn(text);
-  if (design === undefined) return [];
-  const heading = said(io, `One design for step ${id}. Yours can differ and still be right.`);
-  const blocks = [io.colors.bold(heading), ...plainBlocks(io, design.text, folder)];
-  if (design.library === undefined) return blocks;
-  const { name, file } = design.library;
-  const path = join(folder, file);
-  if (!existsSync(path)) return blocks;
-  const line = lineOfDeclaration(readFileSync(path, 'utf8'), name) ?? 1;
-  return [...blocks, said(io, `In the library: ${name} (${shortPath(path)}:${line})`)];
-}
-
-function whenDoneBlocks(io: Io, text: string, folder: string): string[] {
+function whenDoneBlocks(io: Io, text: string, document: string): string[] {
   const [, markdown = ''] = text.split(WHEN_DONE);
-  return plainBlocks(io, markdown, folder);
+  return plainBlocks(io, markdown, document);
 }
 
 /** Points to the handout's questions and to the reference's argument. A course has neither. */

@@ -8,8 +8,8 @@ import { assignedLab, labOfLayer } from '../code/layers.ts';
 import { passedBy } from '../code/passed-tests.ts';
 import { usableLabs } from '../labs/choose.ts';
 import { findHandout, readSteps, showStep } from '../labs/handout-order.ts';
-import { readMistakes } from '../labs/mistakes.ts';
-import { offerSolution } from '../labs/choose-step.ts';
+import { findStop } from '../labs/documents.ts';
+import { offerMistakes } from '../labs/choose-step.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
@@ -61,7 +61,7 @@ function unwrittenLayers({ loaded }: SuiteRun, { verdict }: Run): { lab: string;
 }
 
 function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Advice, shown?: Run): void {
-  const { lab } = suite;
+  const { lab, options } = suite;
   if (setback !== undefined) {
     io.out(describeSetback(io, setback));
     // The ending has one command, and an advised step brings its own.
@@ -71,21 +71,19 @@ function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Adv
   }
   // If the failing step has passed before, the learner is further along.
   if (step === undefined || (step === setback?.step && !isFirst)) return;
-  showStep(io, lab, readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step);
-  if (isFirst) io.out(`  ${stepCommand(io, suite, step.id)}`);
+  showStep(io, lab, readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step, {
+    command: isFirst ? stepCommand(io, suite, step.id) : undefined,
+    isStop: findStop(io, options.impl ?? '', step.id) !== undefined,
+  });
 }
 
-/** Offers one command. The list of mistakes leads on to the solution. */
 function offerHelp(io: Io, { lab }: SuiteRun, step: Step | undefined, { verdict }: Run): void {
   if (verdict.status === 'pass') return;
   const limits = verdict.kind === 'budget' ? findLimits(io, lab) : undefined;
   if (limits !== undefined) io.out(said(io, `The limits of this lab are in ${shortPath(limits)}.`));
   // A student who hasn't written the step yet isn't stuck.
   if (step === undefined || unbegunIn(verdict) !== undefined) return;
-  const { id } = step;
-  if (readMistakes(lab.folder).some((mistake) => mistake.step === id))
-    io.out(said(io, `Common mistakes in step ${id}: ${nextCommand(io, `mistakes ${lab.id} --step ${id}`)}`));
-  else offerSolution(io, lab, id);
+  offerMistakes(io, lab, step.id, [step]);
 }
 
 function findLimits(io: Io, lab: LabInfo): string | undefined {

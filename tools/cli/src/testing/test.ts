@@ -12,7 +12,7 @@ import type { Io } from '../terminal/io.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
 import { advance, showWatchedStep } from './advance.ts';
 import { showCauses } from './causes.ts';
-import { tryEarlierSteps } from './earlier-steps.ts';
+import { confirmPass, tryEarlierSteps } from './earlier-steps.ts';
 import { showEnd, showTotals } from './ending.ts';
 import { explainFirst } from './failures.ts';
 import { LastFailures } from './last-failures.ts';
@@ -56,17 +56,14 @@ async function testWith(
   let options = first;
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
-  const once = async (signal: AbortSignal): Promise<number> => {
+  const once = async (signal: AbortSignal, checked = new Set<string>()): Promise<number> => {
     passed = undefined;
     const suite = await prepareSuite(labs, lab, options).catch((error: unknown) => {
       // Ctrl-C reaches the compiler too, and its failure says nothing about the code.
       if (!signal.aborted || signal.reason === CODE_CHANGED) throw error;
     });
     if (suite === undefined) return EXIT.interrupted;
-    const requests = options.watch
-      ? last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(lab)))
-      : suite.requests;
-    const run = runsOf({ ...suite, requests }, keepers, signal);
+    const run = runsOf(options.watch ? withFailuresFirst(suite, last) : suite, keepers, signal);
     // A step's report takes less time than the check of its types, so the check must not compete with it.
     let checkTypes = (): void => undefined;
     const due =
@@ -90,17 +87,19 @@ async function testWith(
     checkTypes();
     showTotals(io, tested);
     const whole = await withKnownFailures(io, tested, signal);
+    const isHeld = whole.status === EXIT.ok && !(await confirmPass(io, whole, checked, signal));
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
-    if (whole.status === EXIT.ok && options.seed === undefined) passed = suite;
+    if (whole.status === EXIT.ok && !isHeld && options.seed === undefined) passed = suite;
     const start = tested.failures.length > 1 && tested.isExplained !== true ? tested : undefined;
-    await showEnd(io, [whole], options.range, signal, start);
+    if (isHeld) showWatchedStep(io, options);
+    else await showEnd(io, [whole], options.range, signal, start);
     showIfOurs(io, [lab], options);
     await showTypeErrors(whole.status === EXIT.failed);
     if (signal.aborted) return EXIT.interrupted;
-    if (whole.status !== EXIT.ok) return whole.status;
-    const next = advance(io, suite);
+    if (whole.status !== EXIT.ok || isHeld) return whole.status;
+    const next = await advance(io, suite);
     options = next.options;
-    return next.isDue ? once(signal) : EXIT.ok;
+    return next.isDue ? once(signal, checked) : EXIT.ok;
   };
   if (!options.watch) return interruptible(once);
   return watchCode(io, labs, { lab, options }, once, async (signal) => {
@@ -115,6 +114,13 @@ async function testWith(
       showWatchedStep(io, (options = passed.options));
     return status;
   });
+}
+
+function withFailuresFirst(suite: SuiteRun, last: LastFailures): SuiteRun {
+  return {
+    ...suite,
+    requests: last.first(suite.requests, inHandoutOrder(suite.tests, readHandout(suite.lab))),
+  };
 }
 
 async function watchCode(

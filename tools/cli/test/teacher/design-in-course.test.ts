@@ -21,6 +21,7 @@ afterAll(() => {
 });
 
 const { readSteps } = await import('../../src/labs/handout-order.ts');
+const { printSteps } = await import('../../src/labs/step-text.ts');
 const { explainPass } = await import('../../src/testing/milestones.ts');
 
 const QUESTION = '**1. Ask.** How?\n\n';
@@ -28,7 +29,7 @@ const withDesign = (text: string): string =>
   `${QUESTION}<details><summary>One design</summary>\n\n${text}\n\n</details>\n`;
 
 /** Returns what a student sees after a pass, if the teacher has left this handout in the course. */
-function explain(handout: string | undefined): string {
+function explain(handout: string | undefined, print = explainPass): string {
   rmSync(join(course, 'labs'), { recursive: true, force: true });
   writeFiles(course, {
     'package.json': '{ "dependencies": { "lockstep": "file:lockstep/lockstep-students-1.tgz" } }',
@@ -38,7 +39,7 @@ function explain(handout: string | undefined): string {
   });
   const lab = { id: 'toy', folder: join(ROOT, 'labs/toy'), parts: [] } as unknown as LabInfo;
   const { io, said } = quietIo();
-  explainPass(io, lab, readSteps(lab));
+  print(io, lab, readSteps(lab));
   return said.join('\n');
 }
 
@@ -52,4 +53,14 @@ test('a course shows no design that the teacher has deleted', () => {
 
 test('a course shows no design if the teacher has deleted the handout', () => {
   expect(explain(undefined)).toBe('');
+});
+
+test("a step is printed from the teacher's handout, and never from the package's", () => {
+  expect(explain('**1. Ask.** In my words.\n', printSteps)).toContain('In my words.');
+  expect(explain(undefined, printSteps)).not.toContain('How?');
+});
+
+test('a fold that the teacher has renamed is neither printed nor offered as a hint', () => {
+  const handout = withDesign('An answer.').replace('One design', 'Solution');
+  expect(explain(handout, printSteps)).not.toMatch(/answer|solution|hint/i);
 });

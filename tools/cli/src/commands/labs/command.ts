@@ -1,14 +1,28 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
+import { UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
+import { parseCount } from '../../terminal/options.ts';
+import type { StepOptions } from './step.ts';
+
+type LabsOptions = Partial<StepOptions> & { readonly json?: true };
 
 /** Adds `lockstep labs`. */
 export function addLabs(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('labs')
-    .description('List the labs with their parts, tests and points.')
+    .description('List the labs with their parts, tests and points, or print one step.')
     .argument('[lab]', 'list only this lab')
     .option('--json', 'print JSON (lockstep-labs/1, see docs/results-schema.md)')
-    .action(async (lab: string | undefined, options: { readonly json?: true }) => {
+    .addOption(
+      new Option('--step <number>', 'print this step of the handout, without its answer').conflicts('json'),
+    )
+    .option('--hint <n>', "with --step: print only the step's nth hint", parseCount)
+    .option('--stop', "with --step: begin with the text of the short course's stop")
+    .action(async (lab: string | undefined, { step, ...options }: LabsOptions) => {
+      if (step !== undefined)
+        return settle(await (await import('./step.ts')).readStep(io, lab, { ...options, step }));
+      if ((options.hint ?? options.stop) !== undefined)
+        throw new UsageError('--hint and --stop need --step.');
       const { labs } = await import('./labs.ts');
       settle(await labs(io, options, lab));
     });

@@ -4,12 +4,14 @@ import { OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Files } from '@lockstep/site/formats';
+import type { Step } from '@lockstep/site/handout/steps';
 import { workAround } from '../../code/own-work.ts';
 import { notePassed } from '../../code/passed-tests.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { withComments } from '../../labs/comments.ts';
 import { findStop } from '../../labs/documents.ts';
-import { readSteps, showStep } from '../../labs/handout-order.ts';
+import { handoutToPrint, readSteps } from '../../labs/handout-order.ts';
+import { printSteps } from '../../labs/step-text.ts';
 import { editedStarter, starterFiles } from '../../labs/starter.ts';
 import { showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
 import { isOutdatedSettings, refreshTypes, withSettings } from '../../labs/work-settings.ts';
@@ -23,7 +25,8 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
   const lab = findLab(await usableLabs(), labId);
   const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
   refuseFile(target);
-  showWritten(io, target, writeWork(io, target, lab));
+  const written = writeWork(io, target, lab);
+  showWritten(io, target, written);
   // That folder may hold a student's solution, so it can't serve as the starter.
   if (target !== resolve(workFolder(lab)) && editedStarter('.', lab) !== undefined)
     io.out(
@@ -38,7 +41,10 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
       said(io, 'To save two seconds on each command, run "npm run global" once, and then leave out "npx".'),
     );
   showVitestAdvice(io, lab, target);
-  showNext(io, lab, target);
+  const [first] = handoutToPrint(io, lab) === undefined ? [] : readSteps(lab, io.page?.tag);
+  // Someone who only updates a folder's settings is further along.
+  if (first !== undefined && written.added.includes(lab.entry)) beginStep(io, lab, first, target);
+  else showNext(io, lab, target);
   return EXIT.ok;
 }
 
@@ -79,12 +85,20 @@ export async function startAtStep(
         `This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
       ),
     );
-  showStep(io, lab, step);
-  const advance = findStop(io, target, step.id) === undefined ? ' --advance' : '';
+  beginStep(io, lab, step, target);
+  return EXIT.ok;
+}
+
+/** Prints a step, and the command that tests it. */
+function beginStep(io: Io, lab: LabInfo, step: Step, target: string): void {
+  const stop = findStop(io, target, step.id);
+  io.out('');
+  printSteps(io, lab, [step], stop);
+  const advance = stop === undefined ? ' --advance' : '';
   const tests =
     step.tests.length === 0 ? `--part ${step.part} --watch` : `--step ${step.id} --watch${advance}`;
+  io.out(said(io, `Write your code in ${shortPath(target)}. This command tests it whenever you save:`));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);
-  return EXIT.ok;
 }
 
 function refuseFile(target: string): void {

@@ -2,6 +2,7 @@ import { diffOf } from '@lockstep/site';
 import { onlyLab } from '../../code/choose-code.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, solutionTo } from '../../labs/choose-step.ts';
+import { designBlocks } from '../../labs/step-text.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { nextCommand } from '../../terminal/shell.ts';
@@ -12,7 +13,10 @@ export interface SolutionOptions {
   readonly yes?: true;
 }
 
-/** Prints a warning, or with `--yes` a step's diff. Nothing else goes to standard output, so `git apply` accepts it. */
+/**
+ * Prints a warning, or with `--yes` a step's design and diff. Only the diff goes to standard output, so `git apply`
+ * accepts it.
+ */
 export async function showSolution(
   io: Io,
   labId: string | undefined,
@@ -34,6 +38,8 @@ export async function showSolution(
     io.err(said(io, `To see it anyway: ${nextCommand(io, `solution ${lab.id} --step ${id} --yes`)}`));
     return EXIT.ok;
   }
+  for (const block of pieces.flatMap((piece) => designBlocks({ ...io, colors: io.errColors }, lab, piece)))
+    io.err(`${block}\n`);
   const diff = diffOf(before, after);
   if (diff === '')
     io.err(said(io, 'Our solution needs no change in this step. Look for a bug in an earlier step.'));

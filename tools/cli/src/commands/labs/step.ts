@@ -1,0 +1,47 @@
+import type { Step } from '@lockstep/site/handout/steps';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { onlyLab } from '../../code/choose-code.ts';
+import { findLab, usableLabs } from '../../labs/choose.ts';
+import { chooseStep, offerMistakes } from '../../labs/choose-step.ts';
+import { findStop, stopFolder } from '../../labs/documents.ts';
+import { isLabInGo } from '../../labs/go-course.ts';
+import { handoutToPrint, readCommand } from '../../labs/handout-order.ts';
+import { hintsOf, printHint, printSteps } from '../../labs/step-text.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { said, type Io } from '../../terminal/io.ts';
+
+/** The options of `lockstep labs --step`. */
+export interface StepOptions {
+  readonly step: string;
+  readonly hint?: number;
+  readonly stop?: true;
+}
+
+/** Prints a step of the handout, or one of its hints. */
+export async function readStep(io: Io, labId: string | undefined, options: StepOptions): Promise<number> {
+  const labs = await usableLabs();
+  const lab = findLab(labs, labId ?? (await onlyLab(labs)));
+  if (handoutToPrint(io, lab) === undefined)
+    throw new UsageError(`This copy of Lockstep has no handout for ${lab.id}.`);
+  const { id, step, pieces } = chooseStep(io, lab, options.step);
+  if (lab.course !== undefined && isLabInGo(lab.id, [lab.course]))
+    io.err(said(io, "The handout's steps are for TypeScript. In Go, use --part or -run."));
+  if (options.hint !== undefined) return showHint(io, lab, id, pieces, options.hint);
+  const stop = options.stop && findStop(io, stopFolder(lab), step.id);
+  if (options.stop && stop === undefined)
+    throw new UsageError(`The short course has no stop at step ${id} of ${lab.id}.`);
+  printSteps(io, lab, pieces, stop);
+  return EXIT.ok;
+}
+
+function showHint(io: Io, lab: LabInfo, id: string, pieces: readonly Step[], number: number): number {
+  const hints = pieces.flatMap((piece) => hintsOf(io, lab, piece));
+  const hint = hints[number - 1];
+  if (hint !== undefined) printHint(io, lab, hint, number);
+  else if (hints.length === 0) io.out(said(io, `Step ${id} has no hints.`));
+  else throw new UsageError(`The last hint of step ${id} is number ${hints.length}.`);
+  if (number < hints.length)
+    io.out(said(io, `The next hint: ${readCommand(io, lab, id, `--hint ${number + 1}`)}`));
+  else offerMistakes(io, lab, id, pieces);
+  return EXIT.ok;
+}

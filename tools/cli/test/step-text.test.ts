@@ -1,0 +1,112 @@
+import type { Step } from '@lockstep/site/handout/steps';
+import { discoverLabs } from '@lockstep/test-harness/runner';
+import { displayWidth } from '@lockstep/test-harness/trace';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { findStop, stopFolder } from '../src/labs/documents.ts';
+import { findHandout, readSteps } from '../src/labs/handout-order.ts';
+import { designBlocks, hintsOf, printHint, printSteps } from '../src/labs/step-text.ts';
+import { speech } from '../src/language/translate.ts';
+import { ownCommand } from '../src/terminal/shell.ts';
+import { lockstep, makeFolder, quietIo } from './run-cli.ts';
+
+const LABS = await discoverLabs();
+const COLUMNS = 80;
+const FOLD = /<details>.*?<\/summary>([^]*?)<\/details>/g;
+const MARKUP = /<!--|-->|<\/?(?:details|summary)|\*\*|\]\(|^\s*(?:\||#+ )|&\w+;|\u00a0|\\u\w{4}/m;
+
+const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '');
+
+/** Lists the longer runs of plain words in a text, which must look the same in any layout. */
+function phrasesOf(markdown: string): string[] {
+  return markdown
+    .replace(/<!--[^]*?-->|\]\([^)]*\)|^\|.*|npx lockstep/gm, '\n')
+    .split('\n')
+    .map(lettersOf)
+    .filter((phrase) => displayWidth(phrase) >= 30);
+}
+
+function visiblePart({ text }: Step): string {
+  return text.split('<!-- when done -->')[0]?.replace(FOLD, '') ?? '';
+}
+
+describe.each(['en', 'zh-CN'] as const)('at 80 columns, in %s', (language) => {
+  test.each(LABS.map((lab) => [lab.id, lab] as const))('each step of %s reads as plain text', (_, lab) => {
+    const handout = readFileSync(findHandout(lab, language) ?? '', 'utf8');
+    const samples = new Set(handout.match(/^```[^]*?^```/gm)?.flatMap((code) => code.split(/\n\s*/)));
+    // Samples, commands and paths stay whole, so that they can be copied.
+    const isProse = (line: string): boolean =>
+      !samples.has(line.trim()) &&
+      !line.includes(ownCommand()) &&
+      !/^\s*（?[!-~]+[，。；：、）]*$/.test(line);
+    const steps = readSteps(lab, language);
+    expect(steps.length).toBeGreaterThan(2);
+    for (const step of steps) {
+      const quiet = quietIo(COLUMNS);
+      const io = { ...quiet.io, ...speech(language) };
+      printSteps(io, lab, [step], findStop(io, stopFolder(lab), step.id));
+      const [shown, visible] = [lettersOf(quiet.said.join('')), lettersOf(visiblePart(step))];
+      const hidden = [...step.text.matchAll(FOLD)].flatMap(([, text = '']) => phrasesOf(text));
+      expect(hidden.filter((one) => shown.includes(one) && !visible.includes(one))).toEqual([]);
+      expect(phrasesOf(visiblePart(step)).filter((one) => !shown.includes(one))).toEqual([]);
+      for (const [i, hint] of hintsOf(io, lab, step).entries()) printHint(io, lab, hint, i + 1);
+      // The last block names a file of the library.
+      for (const block of designBlocks(io, lab, step).slice(0, -1)) io.out(block);
+      const prose = quiet.said.filter(isProse);
+      expect(prose.filter((line) => displayWidth(line) > COLUMNS)).toEqual([]);
+      expect(prose.filter((line) => MARKUP.test(line.replace(/`[^`]*`/g, '')))).toEqual([]);
+    }
+  });
+});
+
+const run = (command: string) => lockstep(command.split(' '), { cwd: makeFolder() });
+const QUESTION = /What must it learn/;
+const ANSWER = /Compare the last terms/;
+
+test("a stop's text comes before its step, when the stop begins and when it's read again", async () => {
+  for (const command of ['new raft short/raft --step 5b', 'labs raft --step 5b --stop']) {
+    const { out } = await run(command);
+    expect(out).toMatch(/Open `requestVote`.*Step 5b: .*Question:/s);
+    expect(out).not.toMatch(/new raft short|README\.md:\d/);
+  }
+});
+
+test('a new folder begins with the first step, and the only command is for that folder', async () => {
+  const { out } = await run('new kv mine');
+  expect(out).toMatch(/First steps.*Step 0\.1: .*Paste this/s);
+  expect(out.match(/--impl .*/g)).toEqual(['--impl mine --step 0.1 --watch --advance']);
+});
+
+test("a part's first step comes with the sections that lead up to it", async () => {
+  expect((await run('labs raft --step 1')).out).toMatch(/\nThe simulated world\n.*\nPart A: .*\nStep 1: /s);
+  expect((await run('labs raft --step 2')).out).toMatch(/^Step 2: /);
+});
+
+test('hints come one at a time, and no number leads to the answer', async () => {
+  expect((await run('labs raft --step 0.2')).out).toMatch(/Hint 3: .*\n.* --step 0\.2 --hint 1/);
+  const { out } = await run('labs raft --step 0.2 --hint 2');
+  expect(out.match(/Hint \d|--hint \d/g)).toEqual(['Hint 2', '--hint 3']);
+  expect((await run('labs raft --step 3 --hint 2')).err).toContain('The last hint of step 3 is number 1.');
+  expect((await run('labs raft --step 5b --hint 1')).out).toMatch(/^Step 5b has no hints\./);
+});
+
+test('only `solution --yes` prints the answer, beside its diff', async () => {
+  const words = async (command: string): Promise<string> => {
+    const { out, err } = await run(command);
+    return `${out}${err}`.replace(/\s+/g, ' ');
+  };
+  expect(await words('labs raft --step 5b')).toMatch(QUESTION);
+  expect(await words('labs raft --step 5b')).not.toMatch(ANSWER);
+  expect(await words('solution raft --step 5b')).not.toMatch(ANSWER);
+  const { out, err } = await run('solution raft --step 5b --yes');
+  expect(err.replace(/\s+/g, ' ')).toMatch(ANSWER);
+  expect(out).not.toContain('One design');
+});
+
+test.each([
+  ['labs raft --hint 1', '--hint and --stop need --step.'],
+  ['labs raft --step 6 --stop', 'no stop at step 6'],
+  ['labs raft --step 99', 'has no step "99"'],
+])('`%s` is refused', async (command, message) => {
+  expect((await run(command)).err).toContain(message);
+});
