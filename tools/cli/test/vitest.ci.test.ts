@@ -1,7 +1,7 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -148,6 +148,17 @@ describe('vitest in a work folder', () => {
     expect([status, output]).toEqual([1, expect.stringContaining('No test matches "step 99:"')]);
   });
 
+  test("doesn't blame -t if no file is related", async () => {
+    const { child, output } = startVitest(await workAt('raft', '2'), [
+      'related',
+      'notes.md',
+      '--run',
+      '-t',
+      'step 1:',
+    ]);
+    expect(await once(child, 'close'), output()).toEqual([0, null]);
+  });
+
   test("fails without Lockstep's plugin, and doesn't pass an empty file", async () => {
     const cwd = await workAt('raft', '2');
     writeFiles(cwd, { 'vitest.config.mjs': 'export default {};' });
@@ -186,6 +197,8 @@ describe('vitest --changed and vitest related', () => {
       rmSync(file);
     }
     expect(await chosenFiles(store, { related: ['kv.ts'] })).toEqual(['lab.test.mjs']);
+    symlinkSync(store, join(top, 'link'));
+    expect(await chosenFiles(store, { related: [join(top, 'link/kv.ts')] })).toEqual(['lab.test.mjs']);
     expect(await chosenFiles(store, { related: ['../other/raft.ts'] })).toEqual([]);
   });
 

@@ -6,7 +6,7 @@ import { ioInto } from './target.ts';
 interface Reporter {
   onTestRunStart(): void;
   onTestCaseResult(test: { result(): { readonly state: string } }): void;
-  onTestRunEnd(files: unknown, errors: unknown, reason: string): void;
+  onTestRunEnd(files: readonly unknown[], errors: unknown, reason: string): void;
 }
 
 /** Returns a reporter that fails a run whose `-t` matched no test. vitest would call that a pass. */
@@ -19,9 +19,11 @@ export function noTestRan(currentPattern: () => RegExp | undefined): Reporter {
     onTestCaseResult(test) {
       if (test.result().state !== 'skipped') hasRun = true;
     },
-    onTestRunEnd(_files, _errors, reason) {
+    onTestRunEnd(files, _errors, reason) {
       const pattern = currentPattern()?.source;
       if (hasRun || reason !== 'passed' || pattern === undefined) return;
+      // With `--changed` and no change, vitest has looked at no test at all.
+      if (files.length === 0) return;
       const io = ioInto([], { columns: undefined });
       console.error(
         said(io, `No test matches "${pattern}". Try a name such as "Part A:", "step 1:" or a test's id.`),

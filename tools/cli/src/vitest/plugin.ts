@@ -1,5 +1,6 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { EventEmitter } from 'node:events';
+import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { loadOwnTests } from '../code/own-tests.ts';
 import { LAB_TEST_FILE, SETTINGS_FILE } from '../labs/vitest-files.ts';
@@ -8,7 +9,7 @@ import { said, type Io } from '../terminal/io.ts';
 import { groupTests } from './groups.ts';
 import { noTestRan } from './no-test-ran.ts';
 import { Restarter, type Watching } from './restart.ts';
-import { isSource, literalGlob, sourceGlobs, sourceRoots, sourcesIn } from './sources.ts';
+import { isSource, literalGlob, slashed, sourceGlobs, sourceRoots, sourcesIn } from './sources.ts';
 import { ioInto, loadLab, type Target } from './target.ts';
 import { brokenOwnTestsCode, failingCode, testFileCode } from './test-file.ts';
 
@@ -29,6 +30,7 @@ interface Vitest extends Watching {
   readonly config: {
     readonly watch: boolean;
     readonly forceRerunTriggers: string[];
+    related?: string[] | undefined;
     readonly testNamePattern?: RegExp;
     readonly reporters: unknown[];
   };
@@ -70,6 +72,10 @@ export function labTestsPlugin(program: string, lab: string, layers: readonly st
       config.reporters.push(noTestRan(() => config.testNamePattern));
       // `--changed` and `related` follow only imports and these globs.
       config.forceRerunTriggers.push(...sourceGlobs(roots), literalGlob(join(folder, SETTINGS_FILE)));
+      // The globs have real paths, but the shell's $PWD may lead through a link.
+      config.related &&= config.related.map((path) =>
+        existsSync(path) ? slashed(realpathSync(path)) : path,
+      );
       if (config.watch) restartOnSave(vitest, folder, roots);
     },
     async transform(_code, path) {

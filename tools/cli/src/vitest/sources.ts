@@ -60,6 +60,10 @@ export function sourceGlobs(roots: readonly string[]): string[] {
 
 /** Returns a glob that matches only this path. */
 export function literalGlob(path: string): string {
-  const slashed = resolve(path).split(sep).join('/');
-  return slashed.replaceAll(/[*?[\]{}()!+@|^$"]/g, '\\$&');
+  return slashed(path).replaceAll(/[*?[\]{}()!+@|^$"]/g, '\\$&');
+}
+
+/** Writes a path as vitest does: absolute, and with `/` on Windows too. */
+export function slashed(path: string): string {
+  return resolve(path).split(sep).join('/');
 }
