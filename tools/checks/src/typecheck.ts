@@ -1,8 +1,8 @@
 /** Checks the types of the packages whose folders are the arguments, or else of the whole workspace. */
+import { Command } from 'commander';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import manifest from '../../../package.json' with { type: 'json' };
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -52,6 +52,6 @@ function check(configuration: string): boolean {
 }
 
 mkdirSync(CACHE, { recursive: true });
-const { positionals: folders } = parseArgs({ allowPositionals: true });
+const folders = new Command('typecheck').argument('[folders...]').parse().args;
 const configurations = folders.length === 0 ? configurationsOf(undefined) : folders.flatMap(configurationsOf);
 process.exitCode = configurations.every(check) ? 0 : 1;

@@ -46,7 +46,7 @@ test.each([
   ['test raft --watch', /can't use --watch/],
   ['lint raft --impl work/class/ann', /--impl/],
   ['lab raft --impl work/class/ann -- --step 1', /Nx would ignore "--impl/],
-  ['typecheck raft --strict', /Unknown option '--strict'/],
+  ['typecheck raft --strict', /unknown option '--strict'/],
 ])('nx %s fails, and says why', async (line, reason) => {
   expect(await nx(line)).toEqual([1, expect.stringMatching(reason)]);
 });
