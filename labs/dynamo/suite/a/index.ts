@@ -2,8 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { contextWorlds } from '../worlds/questions.ts';
-import { crashWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, mergeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
 import { alone } from './alone.ts';
 import { backgroundSync } from './background-sync.ts';
 import { concurrentVersions } from './concurrent-versions.ts';
@@ -28,6 +27,6 @@ export const partA = definePart<Cluster>({
     crashWorlds.A,
     mergeWorlds.A,
     scaleWorlds.A,
-    contextWorlds,
+    questionWorlds.context,
   ],
 });

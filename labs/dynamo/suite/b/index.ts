@@ -2,8 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
-import { tombstoneWorlds } from '../worlds/questions.ts';
-import { crashWorlds, lifeWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, lifeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
 import { comparedIsDurable, costOfADifference, costOfARestart } from './cost-of-a-difference.ts';
 import { interruptions } from './interruptions.ts';
@@ -32,6 +31,6 @@ export const partB = definePart<Cluster>({
     scaleWorlds.B,
     singleServer,
     backlogWorlds.B,
-    tombstoneWorlds,
+    questionWorlds.tombstone,
   ],
 });

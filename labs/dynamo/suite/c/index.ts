@@ -2,11 +2,11 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
-import { ownerWorlds } from '../worlds/questions.ts';
 import {
   crashWorlds,
   lifeWorlds,
   manyKeys,
+  questionWorlds,
   rewriteWorlds,
   storms,
   transitionWorlds,
@@ -45,6 +45,6 @@ export const partC = definePart<Cluster>({
     backlogWorlds.C,
     transitionWorlds,
     rewriteWorlds,
-    ownerWorlds,
+    questionWorlds.owner,
   ],
 });

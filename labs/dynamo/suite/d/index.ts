@@ -2,8 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { counterWorlds } from '../worlds/questions.ts';
-import { crashWorlds, lifeWorlds, mergeWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, lifeWorlds, mergeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
 import { anyServer } from './any-server.ts';
 import { assignments } from './assignments.ts';
 import { counter, counterSize } from './counter.ts';
@@ -27,6 +26,6 @@ export const partD = definePart<Cluster>({
     lifeWorlds.D,
     mergeWorlds.D,
     scaleWorlds.D,
-    counterWorlds,
+    questionWorlds.counter,
   ],
 });

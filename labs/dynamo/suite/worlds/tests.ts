@@ -1,6 +1,6 @@
 import { slowDisk } from '@lockstep/test-harness/faults';
 import { drawEach } from '@lockstep/test-harness/services';
-import { defineGeneralTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, limitTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { DynamoSettings } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
@@ -10,6 +10,7 @@ import { drawRounds, playCrashes, type Rounds, type Work } from './crashes.ts';
 import { drawLives, Keys, type Lives } from './lives.ts';
 import * as many from './many-keys.ts';
 import { drawMerges, OVERLAP, playMerges, type Merges } from './merges.ts';
+import * as questions from './questions.ts';
 import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
 import type { Plan, Storm } from './storm.ts';
 import * as transitions from './transitions.ts';
@@ -256,3 +257,11 @@ export const searched = [
     does: ['read', 'replace', 'write blindly', 'remove'],
   }),
 ];
+
+/** The tests for the steps that ask a question. */
+export const questionWorlds = {
+  context: limitTest(storms.A, questions.context),
+  tombstone: limitTest(storms.B, questions.tombstone),
+  owner: limitTest(storms.C, questions.owner),
+  counter: limitTest(storms.D, questions.counter),
+};

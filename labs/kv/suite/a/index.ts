@@ -2,8 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { sessionWorlds } from '../worlds/questions.ts';
-import { loneWorlds } from '../worlds/tests.ts';
+import { loneWorlds, questionWorlds } from '../worlds/tests.ts';
 import { edgeCases } from './edge-cases.ts';
 import { exactlyOnce } from './exactly-once.ts';
 import { lateLockWrites } from './late-lock-writes.ts';
@@ -31,6 +30,6 @@ export const partA = definePart<Cluster>({
     lateLockWrites,
     loneWorlds,
     scaleWorlds.A,
-    sessionWorlds,
+    questionWorlds.session,
   ],
 });

@@ -5,9 +5,8 @@ import { scaleWorlds } from '../scale/tests.ts';
 import { clockWorlds } from '../worlds/clocks.ts';
 import { minorityWorlds } from '../worlds/minority.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
-import { retryWorlds } from '../worlds/questions.ts';
 import { roundWorlds } from '../worlds/rounds.ts';
-import { backlogWorlds, storeWorlds } from '../worlds/tests.ts';
+import { backlogWorlds, questionWorlds, storeWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
 import { leaderChanges } from './leader-changes.ts';
 import { partitions } from './partitions.ts';
@@ -39,6 +38,6 @@ export const partB = definePart<Cluster>({
     backlogWorlds,
     clockWorlds,
     minorityWorlds,
-    retryWorlds,
+    questionWorlds.retry,
   ],
 });

@@ -1,10 +1,9 @@
-import { limitTest } from '@lockstep/test-harness/suite';
+import type { Limits } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type * as oneServer from './one-server.ts';
 import * as replicated from './replicated.ts';
-import { loneWorlds, storeWorlds } from './tests.ts';
 
-/* The tests with random faults, limited to what the handout has taught by each of its questions. */
+/* What the handout has taught by each of its questions, as limits on the tests with random faults. */
 
 const about =
   'The seed picks the clients, their workload and the faults. It picks only what the handout has taught by this ' +
@@ -12,15 +11,15 @@ const about =
   'the faults end.';
 
 /** Step 3b. */
-export const sessionWorlds = limitTest<Cluster, oneServer.Plan>(loneWorlds, {
+export const session: Limits<Cluster, oneServer.Plan> = {
   id: 'kv/A/session-worlds',
   title: 'Random retries, duplicates and restarts',
   about,
   only: { world: { locks: ['none'], clients: [2, 3], width: [2, 4] } },
-});
+};
 
 /** Step 5. Late messages and slow links could depose the leader, which step 6 handles. */
-export const retryWorlds = limitTest<Cluster, replicated.Plan>(storeWorlds, {
+export const retry: Limits<Cluster, replicated.Plan> = {
   id: 'kv/B/retry-worlds',
   title: 'Random losses and duplicates, with one leader',
   about,
@@ -38,4 +37,4 @@ export const retryWorlds = limitTest<Cluster, replicated.Plan>(storeWorlds, {
     rounds: { length: 0 },
   },
   run: replicated.playLoads,
-});
+};

@@ -1,11 +1,12 @@
 import { drawEach } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
-import { defineGeneralTest, defineWorldsTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, defineWorldsTest, limitTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import { BACKLOG, playBacklog } from './backlog.ts';
 import * as oneServer from './one-server.ts';
+import * as questions from './questions.ts';
 import { drawPlan, play, worldOf } from './replicated.ts';
 import type { Ask, Length, Plan } from './replicated.ts';
 import { drawTransitions, LED, playTransitions } from './transitions.ts';
@@ -139,3 +140,9 @@ export const searched = [
     reads: 'lease',
   }),
 ];
+
+/** The tests for the steps that ask a question. */
+export const questionWorlds = {
+  session: limitTest(loneWorlds, questions.session),
+  retry: limitTest(storeWorlds, questions.retry),
+};

@@ -1,6 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { restartWorlds, silenceWorlds } from '../worlds/questions.ts';
+import { questionWorlds } from '../worlds/tests.ts';
 import { crash, leftovers, silentReducer, silentWorker } from './crash.ts';
 import { earlyExit } from './early-exit.ts';
 import { emptyPartitions } from './empty-partitions.ts';
@@ -32,7 +32,7 @@ export const partA = definePart<Cluster>({
     silentWorker,
     leftovers,
     silentReducer,
-    restartWorlds,
-    silenceWorlds,
+    questionWorlds.restart,
+    questionWorlds.silence,
   ],
 });

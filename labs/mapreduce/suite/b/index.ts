@@ -3,8 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { crashAnywhere, goneForGood, halfWritten, hung, oneLeft, swarm } from '../released/index.ts';
 import { apartWorlds, scaleWorlds } from '../scale/tests.ts';
 import { orderWorlds } from '../worlds/any-order.ts';
-import { duplicateWorlds, fetchWorlds, lossWorlds } from '../worlds/questions.ts';
-import { eventWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
+import { eventWorlds, questionWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
 import { allCrash, coordinatorRestart, slowStart } from './coordinator-restarts.ts';
 import { diskErrors } from './disk-errors.ts';
 import { lostAfterCommit, lostAfterFetch, lostDisk, lostEarly } from './lost-disk.ts';
@@ -57,8 +56,8 @@ export const partB = definePart<Cluster>({
     lostAfterCommit,
     lateDuplicates,
     newBoot,
-    duplicateWorlds,
-    fetchWorlds,
-    lossWorlds,
+    questionWorlds.duplicate,
+    questionWorlds.fetch,
+    questionWorlds.loss,
   ],
 });

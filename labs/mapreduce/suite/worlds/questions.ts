@@ -1,13 +1,11 @@
-import { limitTest } from '@lockstep/test-harness/suite';
-import type { Limits, Only, Test } from '@lockstep/test-harness/suite';
+import type { Limits, Only } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { SLACK_MS } from '../shared/limits.ts';
 import type { DrawnJob } from './drawn-jobs.ts';
 import { disturbJob } from './faults.ts';
 import type { FaultsPlan } from './faults.ts';
-import { worlds } from './tests.ts';
 
-/* `B/worlds`, limited to what the handout has taught by each of its questions. */
+/* What the handout has taught by each of its questions, as limits on `B/worlds`. */
 
 const about =
   'The seed picks the job, the number of workers and the faults. It picks only what the handout has taught by ' +
@@ -56,8 +54,12 @@ const RESTARTS = {
 
 const LOSSES = { ...RESTARTS, fault: ['crash', 'lost disk'] } as const satisfies Only<FaultsPlan['blows']>;
 
-function limited(name: string, title: string, only: Limits<Cluster, FaultsPlan>['only']): Test<Cluster> {
-  return limitTest<Cluster, FaultsPlan>(worlds, {
+function limited(
+  name: string,
+  title: string,
+  only: Limits<Cluster, FaultsPlan>['only'],
+): Limits<Cluster, FaultsPlan> {
+  return {
     id: `mapreduce/${name}`,
     title,
     about,
@@ -67,45 +69,41 @@ function limited(name: string, title: string, only: Limits<Cluster, FaultsPlan>[
       await disturbJob(cluster, plan);
       await cluster.succeed(SLACK_MS);
     },
-  });
+  };
 }
 
 /** Step 3.1. The workers leave during their first task, so no finished work is lost. */
-export const silenceWorlds = limited('A/silence-worlds', 'A random job whose workers crash early', {
+export const silence = limited('A/silence-worlds', 'A random job whose workers crash early', {
   world: { ...CALM, mapMs: [3_000], leaving: [1, 6], leavingMs: [400] },
 });
 
 /** Step 3.2. */
-export const restartWorlds = limited('A/restart-worlds', 'A random job whose workers restart', {
+export const restart = limited('A/restart-worlds', 'A random job whose workers restart', {
   world: { ...CALM, mapMs: [700], reduceMs: [700], blows: [2, 3, 5] },
   blows: RESTARTS,
 });
 
 /** Step 4.1. A worker leaves early in the map phase, so no reduce task is fetching from it. */
-export const lossWorlds = limited('B/loss-worlds', 'A random job that loses finished map tasks', {
+export const loss = limited('B/loss-worlds', 'A random job that loses finished map tasks', {
   job: { ...SMALL_JOB, files: [9], lines: [16], splitBytes: [256] },
   world: { ...CALM, workers: [2], mapMs: [100], leaving: [1], leavingMs: [400] },
 });
 
 /** Step 4.2. */
-export const fetchWorlds = limited('B/fetch-worlds', 'A random job whose workers lose their disks', {
+export const fetch = limited('B/fetch-worlds', 'A random job whose workers lose their disks', {
   world: { ...CALM, mapMs: [700], reduceMs: [700], blows: [1, 2, 3], leaving: [0, 1] },
   blows: LOSSES,
 });
 
 /** Step 5. */
-export const duplicateWorlds = limited(
-  'B/duplicate-worlds',
-  'A random job with lost and duplicated messages',
-  {
-    world: {
-      ...CALM,
-      loses: [false, true],
-      againMs: [40, 1500],
-      mapMs: [700],
-      reduceMs: [700],
-      blows: [0, 1, 2],
-    },
-    blows: LOSSES,
+export const duplicate = limited('B/duplicate-worlds', 'A random job with lost and duplicated messages', {
+  world: {
+    ...CALM,
+    loses: [false, true],
+    againMs: [40, 1500],
+    mapMs: [700],
+    reduceMs: [700],
+    blows: [0, 1, 2],
   },
-);
+  blows: LOSSES,
+});

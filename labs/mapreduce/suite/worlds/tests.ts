@@ -1,5 +1,5 @@
 import { drawEach, drawnNetwork, drawStrikes } from '@lockstep/test-harness/services';
-import { defineGeneralTest } from '@lockstep/test-harness/suite';
+import { defineGeneralTest, limitTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
@@ -18,6 +18,7 @@ import type { FaultsPlan } from './faults.ts';
 import { FAULTED } from './job-faults.ts';
 import { drawJobsPlan, playJobs } from './jobs.ts';
 import type { JobsPlan } from './jobs.ts';
+import * as questions from './questions.ts';
 import { ALL_FAILED, ALL_HIT, drawTransitions, playTransitions, WORKERS } from './transitions.ts';
 import type { TransitionPlan } from './transitions.ts';
 
@@ -144,3 +145,12 @@ export const searchedWorlds = [
   jobsTest('mapreduce/search/jobs', 1),
   events,
 ];
+
+/** The tests for the steps that ask a question. */
+export const questionWorlds = {
+  silence: limitTest(worlds, questions.silence),
+  restart: limitTest(worlds, questions.restart),
+  loss: limitTest(worlds, questions.loss),
+  fetch: limitTest(worlds, questions.fetch),
+  duplicate: limitTest(worlds, questions.duplicate),
+};

@@ -1,6 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { replayWorlds } from '../worlds/questions.ts';
+import { questionWorlds } from '../worlds/tests.ts';
 import { busyDisk, busyGuest, idle, timer } from './one-server.ts';
 import { disk, inputs, interrupts, lateInterrupt, logSent, replay } from './replay.ts';
 import { lostCall, reordered, unreliable } from './unreliable-channel.ts';
@@ -22,6 +22,6 @@ export const partA = definePart<Cluster>({
     idle,
     lostCall,
     lateInterrupt,
-    replayWorlds,
+    questionWorlds.replay,
   ],
 });

@@ -1,6 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { lagWorlds, outputWorlds, takeoverWorlds } from '../worlds/questions.ts';
+import { questionWorlds } from '../worlds/tests.ts';
 import { burst } from './burst.ts';
 import { busyAfterOutput } from './busy-after-output.ts';
 import { claim } from './claim.ts';
@@ -35,8 +35,8 @@ export const partB = definePart<Cluster>({
     earlierEntryLost,
     lostProgress,
     manyHeld,
-    lagWorlds,
-    outputWorlds,
-    takeoverWorlds,
+    questionWorlds.lag,
+    questionWorlds.output,
+    questionWorlds.takeover,
   ],
 });

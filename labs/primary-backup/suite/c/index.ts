@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { storm } from '../released/index.ts';
 import { failoverAtScale } from '../scale/tests.ts';
-import { survivorWorlds } from '../worlds/questions.ts';
+import { questionWorlds } from '../worlds/tests.ts';
 import { clock, timer } from './clock-and-timer.ts';
 import { disk, readsPending } from './disk-requests.ts';
 import { failover, lagging } from './failover.ts';
@@ -42,6 +42,6 @@ export const partC = definePart<Cluster>({
     failoverAtScale,
     nothingInFlight,
     lostClaim,
-    survivorWorlds,
+    questionWorlds.survivor,
   ],
 });

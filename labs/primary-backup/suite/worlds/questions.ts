@@ -1,11 +1,9 @@
-import { limitTest } from '@lockstep/test-harness/suite';
-import type { Limits, Only, Test } from '@lockstep/test-harness/suite';
+import type { Limits, Only } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Plan, Round, Surroundings } from './plan.ts';
 import { playFirstPair } from './rounds.ts';
-import { worlds } from './tests.ts';
 
-/* `D/worlds`, limited to what the handout has taught by each of its questions. */
+/* What the handout has taught by each of its questions, as limits on `D/worlds`. */
 
 const about =
   'The seed picks the guest, the clients and the faults of two servers. It picks only what the handout has taught ' +
@@ -45,19 +43,19 @@ const NO_FAILURE = {
   downMs: [0, 50],
 } as const satisfies Only<Round>;
 
-function limited(name: string, title: string, only: Limits<Cluster, Plan>['only']): Test<Cluster> {
-  return limitTest<Cluster, Plan>(worlds, {
+function limited(name: string, title: string, only: Limits<Cluster, Plan>['only']): Limits<Cluster, Plan> {
+  return {
     id: `primary-backup/${name}`,
     title,
     about,
     situations: {},
     only,
     run: playFirstPair,
-  });
+  };
 }
 
 /** Step 3. */
-export const replayWorlds = limited('A/replay-worlds', 'Random requests, with messages out of order', {
+export const replay = limited('A/replay-worlds', 'Random requests, with messages out of order', {
   world: ANY_LAG,
   rounds: {
     ...NO_FAILURE,
@@ -69,25 +67,25 @@ export const replayWorlds = limited('A/replay-worlds', 'Random requests, with me
 });
 
 /** Step 5. */
-export const outputWorlds = limited('B/output-worlds', 'Random requests over a bad channel', {
+export const output = limited('B/output-worlds', 'Random requests over a bad channel', {
   world: ANY_LAG,
   rounds: { ...NO_FAILURE, length: 1 },
 });
 
 /** Step 7. */
-export const lagWorlds = limited('B/lag-worlds', 'Random bursts, with a slow backup', {
+export const lag = limited('B/lag-worlds', 'Random bursts, with a slow backup', {
   world: { ...GAUGE, maxLag: [200_000] },
   rounds: { ...NO_FAILURE, length: 1, slowness: [20, 1_000], burst: [0, 400] },
 });
 
 /** Step 8c. */
-export const takeoverWorlds = limited('B/takeover-worlds', 'The primary crashes at a random moment', {
+export const takeover = limited('B/takeover-worlds', 'The primary crashes at a random moment', {
   world: GAUGE,
   rounds: { ...NO_FAILURE, length: 1, long: { ...BRIEF, victim: ['live'] }, fault: ['crash'] },
 });
 
 /** Step 9a. */
-export const survivorWorlds = limited('C/survivor-worlds', 'The backup is lost at a random moment', {
+export const survivor = limited('C/survivor-worlds', 'The backup is lost at a random moment', {
   world: GAUGE,
   rounds: {
     ...NO_FAILURE,

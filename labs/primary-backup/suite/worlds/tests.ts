@@ -1,6 +1,11 @@
 import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import { drawEach, drawStrikes } from '@lockstep/test-harness/services';
-import { defineGeneralTest, defineWorldsTest, withResetClocks } from '@lockstep/test-harness/suite';
+import {
+  defineGeneralTest,
+  defineWorldsTest,
+  limitTest,
+  withResetClocks,
+} from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { devices } from '../shared/devices.ts';
@@ -8,6 +13,7 @@ import { EVENTS_WORLD, playEvents, STRIKES } from './events.ts';
 import type { EventsPlan } from './events.ts';
 import { drawPlan, drawShortPlan, worldOf } from './plan.ts';
 import type { Plan } from './plan.ts';
+import * as questions from './questions.ts';
 import { playRounds } from './rounds.ts';
 
 function worldsTest(
@@ -72,3 +78,12 @@ export const searchedWorlds = [
   worldsTest('primary-backup/search/worlds', (draw) => drawPlan(draw, 1), false),
   events,
 ];
+
+/** The tests for the steps that ask a question. */
+export const questionWorlds = {
+  replay: limitTest(worlds, questions.replay),
+  output: limitTest(worlds, questions.output),
+  lag: limitTest(worlds, questions.lag),
+  takeover: limitTest(worlds, questions.takeover),
+  survivor: limitTest(worlds, questions.survivor),
+};

@@ -1,6 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { electionWorlds } from '../worlds/questions.ts';
+import { questionWorlds } from '../worlds/tests.ts';
 import { initialElection } from './initial-election.ts';
 import { leaderCrash } from './leader-crash.ts';
 import { manyElections } from './many-elections.ts';
@@ -26,6 +26,6 @@ export const partA = definePart<Cluster>({
     replacedLeader,
     patientVoters,
     oldCandidate,
-    electionWorlds,
+    questionWorlds.election,
   ],
 });

@@ -1,6 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { divergenceWorlds } from '../worlds/questions.ts';
+import { questionWorlds } from '../worlds/tests.ts';
 import { commitWorlds, partitionWorlds } from '../worlds/rounds.ts';
 import { backup } from './backup.ts';
 import { basicAgree } from './basic-agree.ts';
@@ -47,6 +47,6 @@ export const partB = definePart<Cluster>({
     lateRequest,
     repairPoint,
     commitWorlds,
-    divergenceWorlds,
+    questionWorlds.divergence,
   ],
 });

@@ -1,6 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { restartWorlds, takeoverWorlds } from '../worlds/questions.ts';
+import { questionWorlds } from '../worlds/tests.ts';
 import { reliableChurn, unreliableChurn } from './churn.ts';
 import { figure8, figure8Unreliable } from './figure-8.ts';
 import { keptTerm } from './kept-term.ts';
@@ -31,7 +31,7 @@ export const partC = definePart<Cluster>({
     learnedTerm,
     keptTerm,
     minorityEntry,
-    restartWorlds,
-    takeoverWorlds,
+    questionWorlds.restart,
+    questionWorlds.takeover,
   ],
 });

@@ -1,12 +1,11 @@
 import { slowDisk } from '@lockstep/test-harness/faults';
 import type { ShortRound } from '@lockstep/test-harness/services';
-import { limitTest } from '@lockstep/test-harness/suite';
-import type { Only } from '@lockstep/test-harness/suite';
+import type { Limits, Only } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { playElections, playSeries, shortRoundWorlds } from './rounds.ts';
+import { playElections, playSeries } from './rounds.ts';
 import type { Plan } from './rounds.ts';
 
-/* `E/round-worlds`, limited to what the handout has taught by each of its questions. */
+/* What the handout has taught by each of its questions, as limits on `E/round-worlds`. */
 
 const about =
   'In each round, a bare majority is cut off from the other servers, often for only a few messages. The seed ' +
@@ -25,7 +24,7 @@ const NEW_LEADER = {
 const TIMEOUT = { kind: 'timeout', role: 'joined' } as const;
 
 /** Step 3. */
-export const electionWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
+export const election: Limits<Cluster, Plan> = {
   id: 'raft/A/election-worlds',
   title: 'Short rounds of elections, with late messages',
   about,
@@ -41,10 +40,10 @@ export const electionWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
     },
   },
   run: (cluster, { shortRounds }) => playElections(cluster, shortRounds),
-});
+};
 
 /** Step 5a. Before step 5b, a server that is behind could win, so the cluster recovers after each round. */
-export const divergenceWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
+export const divergence: Limits<Cluster, Plan> = {
   id: 'raft/B/divergence-worlds',
   title: 'Leaders are cut off with commands of their own',
   about,
@@ -64,10 +63,10 @@ export const divergenceWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
       cluster,
       shortRounds.map((round) => [round]),
     ),
-});
+};
 
 /** Step 7a. The disk keeps its writes in order (step 7b), and every leader commits, which rules out Figure 8. */
-export const restartWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
+export const restart: Limits<Cluster, Plan> = {
   id: 'raft/C/restart-worlds',
   title: 'Servers restart right after each commit',
   about,
@@ -81,10 +80,10 @@ export const restartWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
       faults: (['kept', 'last', 'majority'] as const).map((role) => [TIMEOUT, { kind: 'crash', role }]),
     },
   },
-});
+};
 
 /** Step 8. */
-export const takeoverWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
+export const takeover: Limits<Cluster, Plan> = {
   id: 'raft/C/takeover-worlds',
   title: 'Leaders take turns, and often commit nothing',
   about,
@@ -98,4 +97,4 @@ export const takeoverWorlds = limitTest<Cluster, Plan>(shortRoundWorlds, {
       faults: [[TIMEOUT], [TIMEOUT], [TIMEOUT, { kind: 'crash', role: 'last' }]],
     },
   },
-});
+};

@@ -1,9 +1,16 @@
-import { defineGeneralTest, defineWorldsTest, withResetClocks } from '@lockstep/test-harness/suite';
+import {
+  defineGeneralTest,
+  defineWorldsTest,
+  limitTest,
+  withResetClocks,
+} from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Plan, WorldsTest } from './plan.ts';
+import * as questions from './questions.ts';
+import { shortRoundWorlds } from './rounds.ts';
 import { play } from './steps.ts';
 import { swarmTest } from './swarm.ts';
 import { drawTransitions, playTransitions, RESTARTED } from './transitions.ts';
@@ -116,3 +123,11 @@ export const swarm = swarmTest({
   network: unreliable,
   settings: {},
 });
+
+/** The tests for the steps that ask a question. */
+export const questionWorlds = {
+  election: limitTest(shortRoundWorlds, questions.election),
+  divergence: limitTest(shortRoundWorlds, questions.divergence),
+  restart: limitTest(shortRoundWorlds, questions.restart),
+  takeover: limitTest(shortRoundWorlds, questions.takeover),
+};

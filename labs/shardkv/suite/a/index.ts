@@ -2,8 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { balanceWorlds } from '../worlds/questions.ts';
-import { changingWorlds } from '../worlds/tests.ts';
+import { changingWorlds, questionWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
 import { concurrent } from './concurrent.ts';
 import { deposedLeader } from './deposed-leader.ts';
@@ -39,6 +38,6 @@ export const partA = definePart<Cluster>({
     changingWorlds,
     ...scaleWorlds.A,
     ...replaced.A,
-    balanceWorlds,
+    questionWorlds.balance,
   ],
 });

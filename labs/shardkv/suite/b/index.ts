@@ -2,8 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { retryWorlds, unassignedWorlds } from '../worlds/questions.ts';
-import { clockWorlds, movingWorlds } from '../worlds/tests.ts';
+import { clockWorlds, movingWorlds, questionWorlds } from '../worlds/tests.ts';
 import { deposedOwner } from './deposed-owner.ts';
 import { earlierOwners } from './earlier-owners.ts';
 import { emptyValues } from './empty-values.ts';
@@ -72,7 +71,7 @@ export const partB = definePart<Cluster>({
     clockWorlds,
     ...scaleWorlds.B,
     ...replaced.B,
-    retryWorlds,
-    unassignedWorlds,
+    questionWorlds.retry,
+    questionWorlds.unassigned,
   ],
 });

@@ -4,9 +4,8 @@ import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
 import { parkedWorlds, rejectionWorlds } from '../worlds/parked.ts';
-import { recoveryWorlds } from '../worlds/questions.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
-import { transactionWorlds } from '../worlds/tests.ts';
+import { questionWorlds, transactionWorlds } from '../worlds/tests.ts';
 import { abandoned } from './abandoned.ts';
 import { abandonedAndMoved } from './abandoned-and-moved.ts';
 import { bank } from './bank.ts';
@@ -75,6 +74,6 @@ export const partE = definePart<Cluster>({
     singleFaultWorlds.E,
     ...scaleWorlds.E,
     ...replaced.E,
-    recoveryWorlds,
+    questionWorlds.recovery,
   ],
 });

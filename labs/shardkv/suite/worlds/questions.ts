@@ -1,11 +1,9 @@
-import { limitTest } from '@lockstep/test-harness/suite';
-import type { Only } from '@lockstep/test-harness/suite';
+import type { Limits, Only } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Plan, Round } from './plan.ts';
 import { playAndLook } from './script.ts';
-import { changingWorlds, longWorlds, transactionWorlds } from './tests.ts';
 
-/* The tests with random faults, limited to what the handout has taught by each of its questions. */
+/* What the handout has taught by each of its questions, as limits on the tests with random faults. */
 
 const about =
   'The seed picks the changes of configuration, the workload and the faults. It picks only what the handout has ' +
@@ -32,17 +30,17 @@ const UNINFORMED = {
 } as const satisfies Only<Round>;
 
 /** Step 2. No group runs here, so nothing fails. */
-export const balanceWorlds = limitTest<Cluster, Plan>(changingWorlds, {
+export const balance: Limits<Cluster, Plan> = {
   id: 'shardkv/A/balance-worlds',
   title: 'Random joins, leaves and moves',
   about,
   situations: {},
   only: { world: { ...RELIABLE, snapshots: ['never'] }, rounds: { ...UNINFORMED, length: 2 } },
   run: (cluster, plan) => playAndLook(cluster, plan, 'changes'),
-});
+};
 
 /** Step 5b. */
-export const unassignedWorlds = limitTest<Cluster, Plan>(longWorlds, {
+export const unassigned: Limits<Cluster, Plan> = {
   id: 'shardkv/B/unassigned-worlds',
   title: 'Groups join and leave at random, and at times all are gone',
   about,
@@ -53,10 +51,10 @@ export const unassignedWorlds = limitTest<Cluster, Plan>(longWorlds, {
     finales: { length: 0 },
   },
   run: (cluster, plan) => playAndLook(cluster, plan, 'operations'),
-});
+};
 
 /** Step 6. */
-export const retryWorlds = limitTest<Cluster, Plan>(longWorlds, {
+export const retry: Limits<Cluster, Plan> = {
   id: 'shardkv/B/retry-worlds',
   title: 'Shards move at random while replies are lost',
   about,
@@ -81,10 +79,10 @@ export const retryWorlds = limitTest<Cluster, Plan>(longWorlds, {
     finales: { length: 0 },
   },
   run: (cluster, plan) => playAndLook(cluster, plan, 'operations'),
-});
+};
 
 /** Step 13a. */
-export const recoveryWorlds = limitTest<Cluster, Plan>(transactionWorlds, {
+export const recovery: Limits<Cluster, Plan> = {
   id: 'shardkv/E/recovery-worlds',
   title: 'Groups crash in the middle of random transactions',
   about,
@@ -101,4 +99,4 @@ export const recoveryWorlds = limitTest<Cluster, Plan>(transactionWorlds, {
     finales: { length: 0 },
   },
   run: (cluster, plan) => playAndLook(cluster, plan, 'transactions'),
-});
+};

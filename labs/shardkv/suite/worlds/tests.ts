@@ -1,5 +1,5 @@
 import { disk } from '@lockstep/test-harness/faults';
-import { defineWorldsTest, withResetClocks } from '@lockstep/test-harness/suite';
+import { defineWorldsTest, limitTest, withResetClocks } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
@@ -7,6 +7,7 @@ import { PATIENT_MS } from '../shared/settings.ts';
 import { stormTest } from '../shared/storm.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Length, Plan } from './plan.ts';
+import * as questions from './questions.ts';
 import { play } from './script.ts';
 
 interface WorldsTest extends Length {
@@ -128,3 +129,11 @@ export const searched = [
     load: 'transactions',
   }),
 ];
+
+/** The tests for the steps that ask a question. */
+export const questionWorlds = {
+  balance: limitTest(changingWorlds, questions.balance),
+  unassigned: limitTest(longWorlds, questions.unassigned),
+  retry: limitTest(longWorlds, questions.retry),
+  recovery: limitTest(transactionWorlds, questions.recovery),
+};
