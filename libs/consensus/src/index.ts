@@ -1,6 +1,6 @@
 // A replicated log server that an algorithm plugs into.
 export { Server } from './server.ts';
-export type { Algorithm, Candidacy, CandidacyEvents, ServerEvents } from './server.ts';
+export type { Algorithm, Candidacy, CandidacyEvents, ServerEvents, ServerParts } from './server.ts';
 export type { Answer, Follower, Run } from './stream.ts';
 
 // Persistent state.
@@ -12,5 +12,6 @@ export type { Command, Place, Snapshot } from './place.ts';
 
 // Building blocks for elections.
 export { majorityOf, replyOf, withTimers, type LogFactory } from '@lockstep/raft';
+export { Poll, type PreVoteReply } from '@lockstep/raft';
 export { Inquiry } from './calls.ts';
 export { QUESTION_TIMEOUT_MS, REPAIR_TIMEOUT_MS } from './timing.ts';

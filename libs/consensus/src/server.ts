@@ -10,6 +10,7 @@ import type {
   StartResult,
 } from '@lockstep/api';
 import { ELECTION_TIMEOUT_MIN_MS, ElectionTimer, NotLeaderError, type Storage } from '@lockstep/raft';
+import type { Poll, PreVoteOptions } from '@lockstep/raft';
 import { Applier } from './applier.ts';
 import { Commands } from './commands.ts';
 import { VisibleLog } from './inspection.ts';
@@ -58,7 +59,7 @@ export interface Algorithm<Entry> {
 export interface ServerEvents {
   /** Everything up to here is committed. */
   readonly committedPlace: Place;
-  /** True while this server must not support a candidate, because a leader may hold a lease. */
+  /** True while this server must not support a candidate, because it has a leader and uses leases or PreVote. */
   readonly isBarred: boolean;
   /** A message carried `term`. If it is later than this server's, adopt it and become a follower. */
   termSeen(term: number): void;
@@ -75,10 +76,16 @@ export interface ServerParts<Entry> {
   readonly journal: Journal<unknown, Entry>;
   readonly storage: Storage;
   readonly apply: Apply;
-  readonly options: RaftOptions;
+  readonly options: RaftOptions & PreVoteOptions;
+  /** For PreVote: the server supports no candidate while it has a leader, even without leases. */
+  readonly isSticky?: boolean;
+  /** For PreVote: creates a poll that the server must win before it becomes a candidate. */
+  readonly createPoll?: (won: (latestTerm: number) => void) => Poll;
 }
 
 const FOLLOWER = { kind: 'follower', end: () => undefined } as const;
+
+type Role<Entry> = typeof FOLLOWER | Poll | Candidacy | Leadership<Entry>;
 
 /** One server of a replicated log. It tracks the current role and the commit position. */
 export class Server<Entry> implements ServerEvents, Required<Raft> {
@@ -88,7 +95,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
   readonly #log: VisibleLog;
   readonly #applier: Applier;
   readonly #electionTimer: ElectionTimer;
-  #role: typeof FOLLOWER | Candidacy | Leadership<Entry> = FOLLOWER;
+  #role: Role<Entry> = FOLLOWER;
   #leader: NodeId | undefined;
   /** Starts at boot time, because the leader may have been in contact just before the crash. */
   #leaderHeardAt: number;
@@ -101,7 +108,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
     this.#commands = new Commands(journal, (entry, last) => algorithm.commandOf(entry, last));
     this.#log = new VisibleLog(journal, this.#commands as Commands<unknown>);
     this.#applier = new Applier(journal, this.#commands, apply);
-    this.#electionTimer = new ElectionTimer(host, () => this.#stand());
+    this.#electionTimer = new ElectionTimer(host, () => this.#timedOut());
     this.#leaderHeardAt = host.clock.now();
     this.#committed = journal.base;
   }
@@ -138,6 +145,20 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
     this.#leader = undefined;
     // Don't reset a running timer. An unsuccessful candidate must not postpone the next election.
     this.#electionTimer.ensureRunning();
+  }
+
+  /** Becomes a candidate. If the algorithm has a poll, the server must win that first. */
+  #timedOut(): void {
+    const { createPoll } = this.#parts;
+    if (createPoll === undefined) return this.#stand();
+    const poll = createPoll((latestTerm) => {
+      this.termSeen(latestTerm);
+      this.#electionTimer.stop();
+      this.#stand();
+    });
+    this.#follow();
+    this.#enter(poll);
+    poll.run();
   }
 
   #stand(): void {
@@ -186,7 +207,7 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
     };
   }
 
-  #enter(role: typeof FOLLOWER | Candidacy | Leadership<Entry>): void {
+  #enter(role: Role<Entry>): void {
     const isNews = role.kind !== this.#role.kind || role.kind === 'candidate';
     if (isNews) this.#parts.host.log.info(`${role.kind} in term ${this.#algorithm.term}`);
     this.#role.end();
@@ -194,12 +215,12 @@ export class Server<Entry> implements ServerEvents, Required<Raft> {
   }
 
   /**
-   * With leases, a server must not support a candidate within the minimum election timeout of its last contact with a
-   * leader, even across a restart. It ignores the request, including its term.
+   * With leases or PreVote, a server must not support a candidate within the minimum election timeout of its last
+   * contact with a leader, even across a restart. It ignores the request, including its term.
    */
   get isBarred(): boolean {
-    const { host, options } = this.#parts;
-    if (options.clockDriftBound === undefined) return false;
+    const { host, options, isSticky } = this.#parts;
+    if (options.clockDriftBound === undefined && !isSticky) return false;
     if (this.#role.kind === 'leader') return true;
     return host.clock.now() - this.#leaderHeardAt < ELECTION_TIMEOUT_MIN_MS;
   }

@@ -6,6 +6,7 @@ import { Acceptor } from './acceptor.ts';
 import type { Promised } from './instances.ts';
 import type { Accepted, PaxosRpc } from './messages.ts';
 import { Paxos } from './paxos.ts';
+import { pollHandler, withPreVote } from './pre-vote.ts';
 
 /** The version of the replicated log contract that this library implements. */
 export const contract = RAFT_CONTRACT;
@@ -34,8 +35,9 @@ export const createPaxos: LogFactory = async (given, peers, apply, options) => {
   const storage = new Storage(host, written, () => server.stored());
   const node = { host, instances, storage };
   const clients = new Map<NodeId, Client<PaxosRpc>>(peers.map((id) => [id, host.peer<PaxosRpc>(id)]));
-  const server = new Server({ host, journal: instances, storage, apply, options }, new Paxos(node, clients));
-  host.serve(new Acceptor(node, server));
+  const parts = withPreVote({ host, journal: instances, storage, apply, options }, peers);
+  const server: Server<Accepted> = new Server(parts, new Paxos(node, clients));
+  host.serve(Object.assign(new Acceptor(node, server), pollHandler(node, server)));
   server.boot();
   server.committed(Math.max(instances.head.chosen, known ?? 0));
   return server;

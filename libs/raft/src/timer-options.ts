@@ -1,5 +1,6 @@
 import type { Apply, CallOptions, Client, Host, NodeId, RaftFactory, RaftOptions } from '@lockstep/api';
 import { DEFAULT_CALL_TIMEOUT_MS } from '@lockstep/api';
+import type { PreVoteOptions } from './pre-vote.ts';
 import { ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS, type LogClock } from './timing.ts';
 
 /** Timers for a slow network or a large state. Give all servers the same values, because leases depend on that. */
@@ -15,12 +16,12 @@ export interface TimerOptions {
   readonly graceMs?: () => number;
 }
 
-/** A `RaftFactory` that also accepts timers. */
+/** A `RaftFactory` that also accepts timers and `preVote`. */
 export type LogFactory = (
   host: Host,
   peers: readonly NodeId[],
   apply: Apply,
-  options: RaftOptions & TimerOptions,
+  options: RaftOptions & TimerOptions & PreVoteOptions,
 ) => ReturnType<RaftFactory>;
 
 /**

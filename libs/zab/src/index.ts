@@ -4,6 +4,7 @@ import { Journal, readStored, Server, Storage, withTimers, type LogFactory } fro
 import { FollowerService } from './follower.ts';
 import type { Epochs } from './history.ts';
 import type { Transaction, ZabRpc } from './messages.ts';
+import { withPreVote } from './pre-vote.ts';
 import { Zab } from './zab.ts';
 
 /** The version of the replicated log contract that this library implements. */
@@ -16,7 +17,8 @@ export const createZab: LogFactory = async (given, peers, apply, options) => {
   const storage = new Storage(host, history, () => server.stored());
   const node = { host, history, storage };
   const clients = new Map<NodeId, Client<ZabRpc>>(peers.map((id) => [id, host.peer<ZabRpc>(id)]));
-  const server = new Server({ host, journal: history, storage, apply, options }, new Zab(node, clients));
+  const parts = withPreVote({ host, journal: history, storage, apply, options });
+  const server: Server<Transaction> = new Server(parts, new Zab(node, clients));
   host.serve(new FollowerService(node, server));
   server.boot();
   return server;

@@ -24,7 +24,7 @@ export interface Difference {
 export interface DiscoverReply {
   /** The latest epoch that this server has accepted. */
   readonly epoch: number;
-  /** True if this server follows a leader that may hold a lease. */
+  /** True if this server has a leader, and uses leases or PreVote. */
   readonly isLoyal: boolean;
 }
 
