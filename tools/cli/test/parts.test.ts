@@ -97,6 +97,7 @@ describe('choosing tests', () => {
 
 describe('times', () => {
   test.each([
+    ['0', 0],
     ['1.25s', 1250],
     ['900ms', 900],
   ])('%s is %i ms', (text, ms) => {

@@ -81,8 +81,9 @@ export function join(text: string, before?: string): string {
   return before === undefined ? text : `${before},${text}`;
 }
 
-/** Parses a virtual time, `1.25s` or `1250ms`, into milliseconds. */
+/** Parses a virtual time, `1.25s` or `1250ms`, into milliseconds. Zero needs no unit. */
 export function parseTime(text: string): number {
+  if (text === '0') return 0;
   const match = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(text);
   if (match === null) throw new InvalidArgumentError('It must be a time such as 1.25s or 1250ms.');
   return Number(match[1]) * (match[2] === 's' ? 1000 : 1);
