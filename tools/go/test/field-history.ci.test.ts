@@ -12,6 +12,7 @@ const EDITS: Edit[] = [
     r.set(1)
     r.set(2)
     r.add(3)
+    if r.marks[0]++; votes == 0 { votes = 3 } else if votes == 2 { votes = 4 }
     func() { defer clear(r.marks) }()`,
   ],
   [
@@ -39,11 +40,12 @@ it("a Go field's history has every change of an old element, with the caller of 
   });
   const { entries = [], files = [] } = row?.fieldHistory ?? {};
   const index = new LineIndex({ files, steps: [], events: [] });
-  const first = entries.filter(({ node }) => node === entries[0]?.node).slice(1, 5);
+  const first = entries.filter(({ node }) => node === entries[0]?.node).slice(1, 6);
   expect(first.map(({ after, stack }) => [after, ...stack.map((id) => index.textOf(id).trim())])).toEqual([
     ['1', 'r.marks[0] = n', 'r.set(1)'],
     ['2', 'r.marks[0] = n', 'r.set(2)'],
     ['5', 'r.marks[0] += n', 'r.add(3)'],
+    ['6', expect.stringMatching(/^if r\.marks/), expect.any(String)],
     // No mark follows a deferred call.
     ['0'],
   ]);

@@ -135,14 +135,25 @@ func (m *marker) markStatement(statement ast.Stmt) {
 		around(s.Init, ends...)
 		around(s.Post, ends...)
 	case *ast.IfStmt:
-		ends := []token.Pos{s.Body.Lbrace + 1}
-		if s.Else == nil {
-			ends = append(ends, s.End())
-		} else if is[*ast.BlockStmt](s.Else) {
-			ends = append(ends, s.Else.Pos()+1)
+		around(s.Init, branchesOf(s)...)
+		around(s.Cond, branchesOf(s)...)
+	}
+}
+
+// branchesOf returns the places at which the code can go on after the head of an if.
+func branchesOf(s *ast.IfStmt) []token.Pos {
+	places := []token.Pos{s.Body.Lbrace + 1}
+	switch next := s.Else.(type) {
+	case nil:
+		return append(places, s.End())
+	case *ast.IfStmt:
+		// If the next head writes too, we can't tell whose change we see.
+		if contains(next.Init, mayWrite) || contains(next.Cond, mayWrite) {
+			return places
 		}
-		around(s.Init, ends...)
-		around(s.Cond, ends...)
+		return append(places, branchesOf(next)...)
+	default:
+		return append(places, next.Pos()+1)
 	}
 }
 
