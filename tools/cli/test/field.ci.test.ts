@@ -53,6 +53,15 @@ describe('replay --field', () => {
     expect((await replay(`${TEST} --reference --field term`)).out).toMatch(/no\s+lines[^]*raft\/term 0 → 1/);
   });
 
+  test('warns of what it can miss only if the field holds objects', async () => {
+    expect((await replay(`${FILE} --field state`)).out).toMatch(/state\.term 1 → 2[^]*can miss a change/);
+    expect((await replay(`${FILE} --field term`)).out).not.toContain('can miss');
+  });
+
+  test('offers no range that would show the same changes again', async () => {
+    expect((await replay(`${FILE} --field term --last 1`)).out).toMatch(/For the rest, add --last \d+\./);
+  });
+
   test.each([
     ['--field trem', /no field trem\. It recorded these: .*\bterm, /],
     ['--field term --node s1', /no node s1\. Its nodes are n1, n2, n3\./],
@@ -84,6 +93,10 @@ test("a range shows each message's sender and each step's changes", async () => 
   expect(range).toMatch(/requestVote \{[^}]*\} raft\.ts:\d+/);
   expect(range).toMatch(/n1 term 0 → 1 state\.ts:\d+ ← raft\.ts:\d+/);
   expect(range).not.toMatch(/n2 term|n2→n3/);
+});
+
+test('a range says so if it has no lines', async () => {
+  expect((await replay(`${TEST} --reference --to 1s`)).out).toContain('This list has no lines or changes.');
 });
 
 function fixed(): string {

@@ -143,7 +143,8 @@ export function scratchOf(owner: AnyNode & FunctionNode, name: string): (change:
   };
 }
 
-function makesCollection(node: AnyNode | null | undefined): boolean {
+/** True if an expression makes a new array, map, set or object. */
+export function makesCollection(node: AnyNode | null | undefined): boolean {
   if (node?.type === 'CallExpression') return COPYING_METHODS.includes(nameOf(node.callee));
   if (node?.type === 'NewExpression') return /^(?:Map|Set|Object|\w*Array)$/.test(nameOf(node.callee));
   return node?.type === 'ArrayExpression' || node?.type === 'ObjectExpression';

@@ -2,7 +2,7 @@ import type { Statement } from '@lockstep/simulator/trace';
 import { parse, type AnyNode, type Function as FunctionNode, type IfStatement } from 'acorn';
 import { ENTER_NAME, LINE_MARKS, unusedName } from '../compartment/inserted-text.ts';
 import { catchWrappings } from './catch-calls.ts';
-import { changesBy, nameOf, probeOf, scratchOf, type Change } from './changes.ts';
+import { changesBy, makesCollection, nameOf, probeOf, scratchOf, type Change } from './changes.ts';
 
 /** Returns the id of the student's line for a position in the code, if it has one. The column starts at 0. */
 export type LineAt = (position: { readonly line: number; readonly column: number }) => number | undefined;
@@ -61,6 +61,8 @@ class Walker {
   /** Maps each statement that jumps out of an `if` to the line of the condition. */
   readonly #guards = new Map<AnyNode, number | undefined>();
   readonly #operands = new Map<AnyNode, Wrapping[]>();
+  /** The keyword that declares each variable. */
+  readonly #kinds = new Map<AnyNode, string>();
   #isScratch: (change: Change) => boolean = () => false;
 
   constructor(js: string, enterName: string, lineAt: LineAt, statements: Statement[]) {
@@ -76,7 +78,10 @@ class Walker {
     const wrappings = hasFrame ? [...this.#pauses(node, parent), ...this.#reports(node, parent)] : [];
     if (hasFrame) wrappings.unshift(...catchWrappings(node, parent, this.#frame, this.#lineAt));
     if (hasFrame) wrappings.push(...(this.#operands.get(node) ?? []), ...this.#watches(node));
+    wrappings.unshift(...this.#declares(node, parent));
     if (node.type === 'IfStatement') this.#noteBranches(node);
+    if (node.type === 'VariableDeclaration')
+      for (const one of node.declarations) this.#kinds.set(one, node.kind);
     for (const [before] of wrappings) this.#insert(node.start, before);
     if ('params' in node) this.#function(node, parent);
     else for (const child of Object.values(node).flat()) if (isNode(child)) this.visit(child, node, hasFrame);
@@ -141,6 +146,33 @@ class Walker {
     return [];
   }
 
+  /** Reports the first value of a property, or of a variable that a closure keeps; see `Declaration`. */
+  #declares(value: AnyNode, parent: AnyNode): Wrapping[] {
+    const target = this.#declaredBy(value, parent);
+    // A function gets its name from the declaration, and would lose it inside a call.
+    const line = target === undefined || isDefinition(value) ? undefined : this.#lineOf(parent);
+    if (line === undefined) return [];
+    this.#add(parent, { declares: nameOf(target) });
+    // The bundler uses `var` for everything at a module's top level, including constants and its own tables.
+    const kind = this.#kinds.get(parent);
+    const isState = kind === 'const' ? makesCollection(value) : kind !== 'var';
+    const owner = parent.type === 'VariableDeclarator' ? '' : ',this';
+    return [[`${this.#enter}.declare(`, `,[${JSON.stringify(nameOf(target))},${line},${isState}${owner}])`]];
+  }
+
+  /** Returns the variable or property that starts with this value. */
+  #declaredBy(value: AnyNode, parent: AnyNode): AnyNode | undefined {
+    if (parent.type === 'PropertyDefinition')
+      return parent.value === value && !parent.computed ? parent.key : undefined;
+    if (parent.type === 'VariableDeclarator' && parent.init === value && parent.id.type === 'Identifier')
+      return this.#isScratch({ how: 'value', target: parent.id }) ? undefined : parent.id;
+    if (parent.type !== 'AssignmentExpression' || parent.right !== value) return undefined;
+    // A constructor that keeps its argument makes no change that we watch.
+    const { left } = parent;
+    const isOwn = left.type === 'MemberExpression' && left.object.type === 'ThisExpression' && !left.computed;
+    return isOwn && this.#isScratch({ how: 'value', target: left, operand: value }) ? left : undefined;
+  }
+
   /** Takes the frame off the stack wherever the function is suspended. */
   #pauses(node: AnyNode, parent: AnyNode): Wrapping[] {
     const pause = `${this.#frame}.pause(`;
@@ -190,6 +222,10 @@ class Walker {
 
 function isNode(value: unknown): value is AnyNode {
   return typeof value === 'object' && value !== null && 'type' in value;
+}
+
+function isDefinition(node: AnyNode): boolean {
+  return node.type === 'ParenthesizedExpression' ? isDefinition(node.expression) : 'body' in node;
 }
 
 function isJump({ type }: AnyNode): boolean {

@@ -61,11 +61,57 @@ describe("a field's history", () => {
     ],
     ['own', 'this.own = new Log(); this.own.append(4);', 'own - Log {…}', 'own.items[0] - 4'],
     ['votes', 'this.find().votes = 3;', 'unreadable'],
+    ['bytes', 'this.bytes = new Uint8Array(2); this.bytes.fill(1);', 'bytes - <2 bytes>', 'unreadable'],
+    [
+      'box',
+      'this.box = { log: new Log(), server: this }; this.box.log.append(4); this.term++;',
+      expect.stringMatching(/^box - /),
+      'box.log.items[0] - 4',
+    ],
+    [
+      'tasks',
+      'const tasks = [{ n: 0 }]; const first = () => tasks[0]; const one = first(); one.n++;',
+      'initial',
+      'tasks[0].n 0 1',
+    ],
+    [
+      'inner',
+      'const all = { inner: { n: 0 } }; const get = () => all.inner; const one = get(); one.n++;',
+      'all.inner.n 0 1',
+    ],
+    [
+      'peers',
+      'new (class { #peers = [{ n: 0 }]; run() { for (const one of this.#peers) one.n++; } })().run();',
+      'initial',
+      'peers[0].n 0 1',
+    ],
+    [
+      'kept',
+      'const log = new Log(); new (class { constructor(kept) { this.kept = kept; } })(log); log.append(4);',
+      'initial',
+      'kept.items[0] - 4',
+    ],
+    ['term', 'const term = this.term; (() => this.setTerm(term + 1))();', 'term 0 1'],
   ])('of %s after `%s` has exactly its changes', (field, code, ...changes) => {
     const texts = historyOf(code, { field }).entries.map(({ kind, name, before = '-', after = '-' }) =>
       kind === 'change' ? `${name} ${before} ${after}` : kind,
     );
     expect(texts).toEqual(changes);
+  });
+
+  test('has the value that a variable starts with, and its line', () => {
+    expect(historyOf('let known = { a: 3 }; (() => known)();', { field: 'known.a' }).entries).toMatchObject([
+      { kind: 'initial', name: 'known.a', after: '3', stack: [7] },
+    ]);
+  });
+
+  test.each([
+    ['election', 'this.election.votes++;', true],
+    ['log', 'this.log.push(1);', true],
+    ['term', 'this.term = {};', true],
+    ['votes', 'this.election.votes++; this.election = { votes: 0 };', undefined],
+  ])('of %s after `%s` knows whether objects could hide a change', (field, code, hasObjects) => {
+    expect(historyOf(code, { field }).hasObjects).toBe(hasObjects);
   });
 
   test('misses no change of a flood, and knows the caller of each', () => {
@@ -82,6 +128,12 @@ describe("a field's history", () => {
   test('says where a loop has made too many changes to list', () => {
     const { entries } = historyOf('while (count < 5000) count++;', { field: 'count' });
     expect(entries.slice(999).map(({ kind }) => kind)).toEqual(['change', 'repeated']);
+  });
+
+  test("doesn't take a lower layer's state for a part of the variable that holds that layer", () => {
+    const code = 'let raft = {}; const deps = { raft }; (() => [raft, deps])();';
+    expect(historyOf(code, { field: 'raft/role' }).isKnown).toBe(false);
+    expect(historyOf(code, { field: 'raft' }).isKnown).toBe(true);
   });
 
   test('tells an unknown field from one that keeps its value', () => {

@@ -20,6 +20,7 @@ export const historySchema: z.ZodType<History> = z.strictObject({
   ),
   total: z.int().min(0),
   isKnown: z.boolean(),
+  hasObjects: z.literal(true).exactOptional(),
   fields: z.array(text),
   nodes: z.array(text),
   files: z

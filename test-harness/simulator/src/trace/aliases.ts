@@ -12,6 +12,8 @@ const MAX_DEPTH = 4;
  */
 export class Aliases {
   readonly #places = new WeakMap<object, Place>();
+  /** The instances that have the field. A part that points back to one of them doesn't contain it. */
+  readonly #owners = new WeakSet<object>();
 
   /** Returns the full name of an object, if it's still inside the field. */
   nameOf(value: unknown, depth = 2 * MAX_DEPTH): string | undefined {
@@ -34,17 +36,31 @@ export class Aliases {
     if (isNew) this.addParts(value, keysOf(value));
   }
 
+  /** A variable starts with this value. It may be a second name for objects that we know, and those keep theirs. */
+  addDeclared(name: string, value: unknown): void {
+    if (!isContainer(value) || this.nameOf(value) !== undefined) return;
+    this.#places.set(value, name);
+    this.addParts(value, keysOf(value), MAX_DEPTH, true);
+  }
+
+  /** This instance has the field. */
+  addOwner(owner: unknown): void {
+    if (isContainer(owner)) this.#owners.add(owner);
+  }
+
   /** A known container has new parts. */
-  addParts(container: object, keys: readonly unknown[], depth = MAX_DEPTH): void {
+  addParts(container: object, keys: readonly unknown[], depth = MAX_DEPTH, keepsNames = false): void {
     const isCollection = sizeOf(container) !== undefined;
     for (const key of keys) {
       const part = partAt(container, key);
       if (!isContainer(part)) continue;
-      // An instance in an object's field is usually a way back to the server.
-      if (!isCollection && sizeOf(part) === undefined && !isPlain(part)) continue;
+      // An instance in an object's field may be a way back to the server, or to an outer part of the field.
+      const mayPointBack = !isCollection && sizeOf(part) === undefined && !isPlain(part);
+      if (mayPointBack && this.#owners.has(part)) continue;
+      if ((mayPointBack || keepsNames) && this.nameOf(part) !== undefined) continue;
       const isNew = !this.#places.has(part);
       this.#places.set(part, { container, key });
-      if (isNew && depth > 1) this.addParts(part, keysOf(part), depth - 1);
+      if (isNew && depth > 1) this.addParts(part, keysOf(part), depth - 1, keepsNames);
     }
   }
 

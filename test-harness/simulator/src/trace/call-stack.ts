@@ -1,4 +1,5 @@
 import { Catches } from './catches.ts';
+import type { Declaration } from './field-watcher.ts';
 import type { Received, Returned } from './record.ts';
 import type { SourceFile } from './source-lines.ts';
 import { Watcher, type ChangeSite, type Probe } from './watcher.ts';
@@ -24,6 +25,8 @@ export interface Statement {
   readonly guard?: number;
   /** Set if this isn't a statement, but a change inside one. */
   readonly change?: ChangeSite;
+  /** Set if this isn't a statement, but the declaration of this field. */
+  readonly declares?: string;
 }
 
 /** The sources of instrumented code. The code refers to a statement by its index. */
@@ -69,14 +72,27 @@ export class CallStack {
     this.table = table;
   }
 
-  /** Instrumented code calls this at the start of each function. */
-  readonly enter = (statement: number): Frame => {
+  /**
+   * Instrumented code calls this at the start of each function. A class's fields have no frame, so all declarations
+   * call its property `declare`.
+   */
+  readonly enter: (statement: number) => Frame = Object.assign(
+    (statement: number) => this.#enter(statement),
+    {
+      declare: <T>(value: T, declaration: Declaration): T => {
+        this.#watcher.fields?.declare(value, declaration);
+        return value;
+      },
+    },
+  );
+
+  #enter(statement: number): Frame {
     if (this.#watcher.isReading) throw new Error('the code must not run while its state is read');
     this.#watcher.settle();
     if (this.#watcher.skips(statement) && this.table.statements[statement]?.isSynchronous)
       return this.#unwatched;
     return new WatchedFrame(this, statement, this.#watcher);
-  };
+  }
 }
 
 const watchers = new WeakMap<CallStack, Watcher>();

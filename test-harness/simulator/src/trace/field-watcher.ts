@@ -13,6 +13,12 @@ const MAX_DEPTH = 4;
 /** How deep inside another value we look for the field, as in `state = {...state, votedFor}`. */
 const HOLDER_DEPTH = 2;
 
+/**
+ * A property, or a variable that a closure keeps, gets its first value. `isState` is false for a constant that may only
+ * name a value from elsewhere, as in `const term = this.term`. The owner is the instance that has the property.
+ */
+export type Declaration = readonly [name: string, line: number, isState: boolean, owner?: unknown];
+
 /** Watches one field, or all of them. */
 export class FieldWatcher {
   readonly #history: HistoryRecorder;
@@ -24,16 +30,40 @@ export class FieldWatcher {
   readonly #concerns = new Map<ChangeSite, boolean>();
   /** The line whose change is being compared, and its caller. */
   #stack: readonly number[] = [];
+  #kind: 'change' | 'initial' = 'change';
+  /** For each declared name: whether it concerns the field. */
+  readonly #declared = new Map<string, boolean>();
 
-  constructor(history: HistoryRecorder, watcher: Watcher, sites: readonly ChangeSite[]) {
+  /** @param names what the code declares or changes. */
+  constructor(history: HistoryRecorder, watcher: Watcher, names: readonly string[]) {
     this.#history = history;
     this.#watcher = watcher;
-    this.#field = history.field?.among(sites.map(({ name }) => name));
+    this.#field = history.field?.among(names);
     this.#head = this.#field?.head ?? '';
   }
 
   get isListening(): boolean {
     return this.#history.isListening;
+  }
+
+  /** Follows the objects that a field starts with. No change stores them there, so nothing else would name them. */
+  declare(value: unknown, [name, line, isState, owner]: Declaration): void {
+    const field = this.#field;
+    if (field === undefined || !this.isListening || !(isState || isContainer(value))) return;
+    this.#watcher.settle();
+    const isConcerned = this.#declared.get(name) ?? field.concerns(name);
+    this.#declared.set(name, isConcerned);
+    if (isState) this.#history.has(name, false);
+    this.#watcher.quietly(() => {
+      if (!isConcerned && !this.#holdsField(value)) return;
+      this.#history.has(name, field.covers(`${isConcerned ? name : this.#head}[…]`));
+      this.#aliases.addOwner(owner);
+      this.#aliases.addDeclared(name, value);
+      this.#noteObject(name, value);
+      if (!isConcerned || !isState) return;
+      [this.#kind, this.#stack] = ['initial', [line]];
+      this.#compare(name, undefined, value, MAX_DEPTH);
+    });
   }
 
   /** A change is about to happen. */
@@ -42,6 +72,7 @@ export class FieldWatcher {
     const values = probe && this.#watcher.quietly(probe);
     if (probe === undefined || values === undefined) return this.#noteUnreadable(frame, line, site);
     const [target] = values;
+    if (ArrayBuffer.isView(target) && !isAssignment(site)) return this.#noteUnreadable(frame, line, site);
     // The code's own classes report their changes themselves.
     if (site.how !== 'value' && sizeOf(target) === undefined) return;
     const alias = this.#watcher.quietly(() => this.#aliasOf(site, values));
@@ -49,6 +80,7 @@ export class FieldWatcher {
     // Most changes are counters and queues, which can't hold the field.
     if (!isConcerned && (typeof target === 'number' || site.how === 'push' || site.how === 'size')) return;
 
+    if (isConcerned && alias === undefined) this.#aliases.addOwner(values.at(-1));
     const stack = stackAt(frame, line);
     const name = (): string => alias ?? nameWith(site, values.slice(1));
     const finish = this.#watcher.quietly(() =>
@@ -57,7 +89,7 @@ export class FieldWatcher {
         : this.#mutation(name, site, values, isConcerned),
     );
     this.#watcher.afterChange(() => {
-      this.#stack = stack;
+      [this.#kind, this.#stack] = ['change', stack];
       if (finish !== undefined) this.#watcher.quietly(finish);
     });
   }
@@ -82,8 +114,19 @@ export class FieldWatcher {
       this.#concerns.set(site, (isConcerned = this.#field?.concerns(site.name) ?? true));
       const name = site.name.replace(/(?:\[…\]|\.length)+$/, '');
       if (name !== 'this') this.#history.has(name, this.#field?.covers(`${site.name}[…]`) ?? true);
+      const container = isAssignment(site) ? site.name.replace(/(?:^|\.)[^.[]*$|\[…\]$/, '') : site.name;
+      if (this.#field?.covers(container) === true) this.#history.hasObjects = true;
     }
     return isConcerned;
+  }
+
+  /** Notes whether a value with this name puts an object into the field. */
+  #noteObject(name: string, value: unknown, depth = HOLDER_DEPTH): void {
+    if (this.#history.hasObjects || !isContainer(value)) return;
+    if (this.#covers(name)) this.#history.hasObjects = true;
+    else if (depth > 0)
+      for (const key of keysOf(value))
+        this.#noteObject(partName(name, value, key), partAt(value, key), depth - 1);
   }
 
   /** The target is behind a call or a getter. A method such as `add` may then belong to any class. */
@@ -103,6 +146,7 @@ export class FieldWatcher {
       if (this.#field === undefined) return;
       this.#aliases.remove(name, before);
       this.#aliases.add(name, after);
+      this.#noteObject(name, after);
     };
   }
 
@@ -174,7 +218,7 @@ export class FieldWatcher {
   #add(name: string, before: string | undefined, after: string | undefined): void {
     // A new timer or promise is news only to someone who has asked for it.
     if (this.#field === undefined && OPAQUE.test(after ?? before ?? '')) return;
-    this.#history.add({ kind: 'change', name, before, after, stack: this.#stack });
+    this.#history.add({ kind: this.#kind, name, before, after, stack: this.#stack });
   }
 
   #covers(name: string): boolean {

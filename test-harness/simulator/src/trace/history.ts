@@ -22,7 +22,7 @@ export interface HistoryQuery {
 /** The kinds of entries in a history. */
 export const HISTORY_KINDS = [
   'change',
-  // The value that a field had when we first saw it after a boot.
+  // The value that a field had when it was declared, or in Go when we first saw it after a boot.
   'initial',
   // The line changed the field, but only the code itself could read the value.
   'unreadable',
@@ -54,6 +54,8 @@ export interface History {
   readonly total: number;
   /** False if the run has no such field. */
   readonly isKnown: boolean;
+  /** Set if a field in TypeScript holds objects. Code can change an object in ways that we don't see. */
+  readonly hasObjects?: true;
   /** The names that one could ask for. */
   readonly fields: readonly string[];
   readonly nodes: readonly NodeId[];
@@ -79,6 +81,8 @@ export class HistoryRecorder {
   readonly field: FieldName | undefined;
   /** True during a step whose changes may be wanted. */
   isListening = false;
+  /** See {@link History.hasObjects}. */
+  hasObjects = false;
   readonly #query: HistoryQuery;
   readonly #files: History['files'];
   readonly #fields = new Set<string>();
@@ -167,7 +171,9 @@ export class HistoryRecorder {
       entries: this.#entries.filter(({ node }) => this.#owners.has(node)),
       total: this.#total,
       isKnown: this.#owners.size > 0,
-      fields: [...this.#fields],
+      ...(this.hasObjects && { hasObjects: true }),
+      // The result of a call, as in `batch().size`, is no field.
+      fields: [...this.#fields].filter((name) => !name.endsWith(')')),
       nodes: [...this.#nodes],
       ...(this.#files && { files: this.#files }),
     };

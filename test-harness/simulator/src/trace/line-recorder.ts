@@ -87,8 +87,8 @@ export class LineRecorder {
     this.#watcher = watcherOf(stack);
     this.#watcher.skimmed = stack.table.statements.map(() => 0);
     this.#isOfField = history?.field !== undefined;
-    const sites = history && stack.table.statements.flatMap(({ change }) => change ?? []);
-    this.#watcher.fields = history && new FieldWatcher(history, this.#watcher, sites ?? []);
+    const names = history && stack.table.statements.flatMap((one) => one.change?.name ?? one.declares ?? []);
+    this.#watcher.fields = history && new FieldWatcher(history, this.#watcher, names ?? []);
     this.code = {
       ...this.#reporter,
       history: history && { recorder: history, idsOf: (places) => this.#idsOf(places) },

@@ -1,5 +1,6 @@
 import {
   displayWidth,
+  hundredths,
   isChange,
   LineIndex,
   placeOfStack,
@@ -42,7 +43,24 @@ export function showHistory(io: Io, history: History, options: HistoryViewOption
     const earlier = `--to ${(first.atUs / 1000).toFixed(2)}ms`;
     io.out('');
     showProse(io, said(io, `Showing the last ${changes.length} of ${total} changes.`), io.colors.bold);
-    showProse(io, said(io, `For the rest, add ${earlier} or --last ${total}.`), io.colors.bold);
+    // If all of these changes have one time, a range that ends there would show them again.
+    const isOneTime = hundredths(first.atUs / 1000) === hundredths((changes.at(-1) ?? first).atUs / 1000);
+    const advice = isOneTime
+      ? said(io, `For the rest, add --last ${total}.`)
+      : said(io, `For the rest, add ${earlier} or --last ${total}.`);
+    showProse(io, advice, io.colors.bold);
+  }
+  if (history.hasObjects) {
+    io.out('');
+    showProse(
+      io,
+      said(
+        io,
+        'This field holds objects. The list can miss a change by a library function such as Reflect.set, or one ' +
+          "that reaches a part through a call or another name. If you suspect that, ask for the part's own name.",
+      ),
+      io.colors.dim,
+    );
   }
   showSources(io, changes, index, options.folders);
   io.out('');

@@ -119,7 +119,9 @@ export function windowCodeOf({
   seed,
   phrases,
 }: RecordedRun): WindowCode | undefined {
-  return lines && history && { lines, history, seed, phrases: new Phrases(phrases) };
+  // A hang has the lines of its last stack, but no others.
+  if (lines === undefined || history?.files === undefined) return undefined;
+  return { lines, history, seed, phrases: new Phrases(phrases) };
 }
 
 /** The recording of a run. */
@@ -162,8 +164,9 @@ export function showWindow(
   io.out(`  ${said(io, `${stretch}${isDown}: `).trimEnd()}`);
   showLines(io, lines);
   io.out(`  ${said(io, "Timers, disk operations and repeated messages aren't listed.")}`);
-  if (code !== undefined)
-    io.out(`  ${said(io, 'A message has the line that sent it, and a change the line that made it.')}`);
+  if (code === undefined)
+    io.out(`  ${said(io, 'This list has no lines or changes. For changes, add --field NAME.')}`);
+  else io.out(`  ${said(io, 'A message has the line that sent it, and a change the line that made it.')}`);
   if (lastUs === undefined) return;
   const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
   io.out(io.colors.bold(`  ${said(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`));
