@@ -2,7 +2,7 @@ import { slowDisk } from '@lockstep/test-harness/faults';
 import type { ShortRound } from '@lockstep/test-harness/services';
 import type { Limits, Only } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { playElections, playSeries } from './rounds.ts';
+import { NEW_TERM, playElections, playSeries } from './rounds.ts';
 import type { Plan } from './rounds.ts';
 
 /* What the handout has taught by each of its questions, as limits on `E/round-worlds`. */
@@ -28,7 +28,8 @@ export const election: Limits<Cluster, Plan> = {
   id: 'raft/A/election-worlds',
   title: 'Short rounds of elections, with late messages',
   about,
-  situations: {},
+  situations: { [NEW_TERM]: 'always' },
+  avoidable: true,
   only: {
     shortRounds: {
       requests: [0],

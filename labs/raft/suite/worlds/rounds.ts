@@ -1,3 +1,4 @@
+import type { NodeId } from '@lockstep/api';
 import { disk, labrpc } from '@lockstep/test-harness/faults';
 import { drawEach, drawShortRounds, playShortRounds, ROUND_FAULTS } from '@lockstep/test-harness/services';
 import type { ShortRound } from '@lockstep/test-harness/services';
@@ -10,6 +11,8 @@ import { demandSnapshot, hasRestoredSnapshot } from '../shared/snapshots.ts';
 import { waitAtMost } from '../shared/staging.ts';
 
 const COMMITTED = 'commands were committed in several short rounds';
+/** The situation of rounds without commands. */
+export const NEW_TERM = 'the short rounds led to a new term';
 /** A run in which fewer rounds commit a command has shown too little. */
 const PRODUCTIVE_ROUNDS = 3;
 
@@ -50,7 +53,7 @@ function roundsTest({ rounds, snapshots, ...test }: RoundsTest): Test<Cluster> {
 async function play(cluster: Cluster, { shortRounds }: Plan, snapshots: boolean): Promise<void> {
   await cluster.agree('first');
   let commands = 0;
-  const productive = await playRounds(cluster, shortRounds, () => {
+  const productive = await playRounds(cluster, await cluster.waitForLeader(), shortRounds, () => {
     for (const node of cluster.claimants())
       for (let i = 0; i < (snapshots ? 2 : 1); i++) void cluster.start(node, `${++commands}`);
   });
@@ -62,11 +65,11 @@ async function play(cluster: Cluster, { shortRounds }: Plan, snapshots: boolean)
 /** Returns the number of rounds that committed a command. The leader counts as the server that acted last. */
 async function playRounds(
   cluster: Cluster,
+  leader: NodeId,
   rounds: readonly ShortRound[],
   request: () => void,
 ): Promise<number> {
   const { world } = cluster;
-  const leader = await cluster.waitForLeader();
   const servers = cluster.servers.map((_, i) => cluster.after(leader, i));
   // If calls to the minority took seconds to fail, some designs would sit out the next rounds.
   cluster.network.use(labrpc());
@@ -84,8 +87,11 @@ async function playRounds(
 
 /** Plays rounds without commands, for code that has no log yet. */
 export async function playElections(cluster: Cluster, rounds: readonly ShortRound[]): Promise<void> {
-  await playRounds(cluster, rounds, () => undefined);
-  await cluster.checkOneLeader();
+  const first = await cluster.waitForLeader();
+  const firstTerm = cluster.termOf(first);
+  await playRounds(cluster, first, rounds, () => undefined);
+  const last = await cluster.checkOneLeader();
+  if (cluster.termOf(last) > firstTerm) cluster.reached(NEW_TERM);
 }
 
 /** Short rounds without snapshots. */
@@ -207,7 +213,7 @@ export async function playSeries(cluster: Cluster, series: readonly ShortRound[]
   let [productive, commands] = [0, 0];
   await cluster.agree('first');
   for (const rounds of series) {
-    productive += await playRounds(cluster, rounds, () => {
+    productive += await playRounds(cluster, await cluster.waitForLeader(), rounds, () => {
       const [latest] = cluster.claimants();
       if (latest !== undefined) void cluster.start(latest, `${++commands}`);
     });
