@@ -149,8 +149,10 @@ describe.each(LOGS)('%s, with old and new servers together', (_, create) => {
   );
 
   test('commits at every step of an upgrade', () =>
-    play(create, 'old', async ({ cluster }) => {
-      for (const id of cluster.servers) {
+    play(create, 'old', async ({ cluster, ids: [leader, first, last], passive }) => {
+      // So the first upgraded server replaces the leader, and needs an old server's vote.
+      passive.add(last);
+      for (const id of [first, leader, last]) {
         await cluster.server(id).install('preVote');
         cluster.crash(id);
         await commit(cluster, `without ${id}`);
