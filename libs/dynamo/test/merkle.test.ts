@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { DEPTH, digestOf, digestOfText, MerkleTree } from '../src/merkle.ts';
+import { digestOf, digestOfText } from '../src/hash.ts';
+import { DEPTH, MerkleTree } from '../src/merkle.ts';
 
 /** Returns the keys that differ between two trees, and how many nodes were compared to find them. */
 function compare(a: MerkleTree, b: MerkleTree): { keys: string[]; nodes: number } {

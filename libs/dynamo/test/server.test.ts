@@ -1,5 +1,6 @@
 import type { Client, DynamoOptions, Host, NodeId } from '@lockstep/api';
 import { describe, expect, test } from 'vitest';
+import { Receivers } from '../src/receivers.ts';
 import { Server } from '../src/server.ts';
 import { Store } from '../src/store.ts';
 
@@ -33,7 +34,7 @@ async function start(options: DynamoOptions): Promise<{ server: Server; written:
         options,
       );
       const server = new Server(host, store, options.quorum ?? 1);
-      services.set(id, server.service);
+      services.set(id, new Receivers(store));
       return { server, written };
     }),
   );

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { Dot } from '../src/clock.ts';
 import { isSame, merge, NOTHING, put, removal } from '../src/versions.ts';
-import type { Dot, Versions } from '../src/versions.ts';
+import type { Versions } from '../src/versions.ts';
 
 const valuesOf = ({ versions }: Versions): string[] => versions.map(({ value }) => String(value));
 
