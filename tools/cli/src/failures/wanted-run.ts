@@ -1,5 +1,5 @@
 import { engine, failureContext, findLayer, RUN_ID, type Loaded } from '@lockstep/runs';
-import { hadFormerReferences, withFormerReferences } from '@lockstep/runs/released';
+import { releaseOfReferences, withFormerReferences } from '@lockstep/runs/released';
 import { hasReference, type AskedRun, type LabInfo } from '@lockstep/test-harness/runner';
 import {
   failureFileName,
@@ -82,7 +82,8 @@ export async function runOfFile(
     });
   };
   const code = options.recorded === true ? await loadRecorded(labs, lab, failure, file) : await loadCurrent();
-  const loaded = hadFormerReferences(failure) ? withFormerReferences(code) : code;
+  const release = releaseOfReferences(failure, await failureContext(engine, code));
+  const loaded = withFormerReferences(code, release);
   chooseTests(loaded.lab, { pattern: failure.test.id });
   const now = await failureContext(engine, loaded);
   for (const line of whatChanged(failure, now, loaded.bundle))

@@ -8,7 +8,8 @@
  *   still graded on it. Never delete or rename a released test, including one of the search.
  * - **To correct a test** that failed correct code, add its id to the newest list in `corrected-verdicts.ts`. The
  *   grader then runs its stored failures again. Stored passes stay, so a stricter test costs an older class nothing.
- * - **To fix a reference** in a way that changes trace hashes, say in `former-references.ts` how to undo the fix.
+ * - **To fix a reference** in a way that changes trace hashes, say in `former-references.ts` how to undo the fix,
+ *   and which release was the last without it.
  *
  * That file and the JSON files are in `tools/runs/src/released`. `paths` keeps the import paths of what has moved.
  */

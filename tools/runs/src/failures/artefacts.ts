@@ -9,7 +9,7 @@ import {
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
 import { RUNAWAY } from '../points/shares.ts';
-import { isOfRelease, withFormerReferences } from '../released/former-references.ts';
+import { formerVersionsOf, isOfRelease, withFormerReferences } from '../released/former-references.ts';
 import type { Engine } from '../running/engine.ts';
 import { failureContext, jobBase, type Loaded } from '../running/implementation.ts';
 import { keyOf } from '../running/run-many.ts';
@@ -130,9 +130,12 @@ async function recordAsReleased(
   context: FailureContext,
   signal: AbortSignal | undefined,
 ): Promise<Failure[]> {
-  const former = withFormerReferences(loaded);
-  const { layers } = await failureContext(engine, former);
-  for (const overrides of [{ ...row.overrides }, { ...row.overrides, ...SHARED_DEVICE_SITES }]) {
+  const attempts = [
+    ...formerVersionsOf(loaded).map((former) => ({ former, overrides: { ...row.overrides } })),
+    { former: withFormerReferences(loaded), overrides: { ...row.overrides, ...SHARED_DEVICE_SITES } },
+  ];
+  for (const { former, overrides } of attempts) {
+    const { layers } = await failureContext(engine, former);
     const [old] = await record(engine, former, [{ ...row, overrides }], { signal });
     const failure = old?.traceHash === row.traceHash && makeFailure(old, { ...context, layers, overrides });
     if (failure) return [failure];

@@ -1,5 +1,5 @@
 import { engine, failureContext, toJson, writeWhole, type Loaded } from '@lockstep/runs';
-import { withFormerReferences } from '@lockstep/runs/released';
+import { formerVersionsOf } from '@lockstep/runs/released';
 import type { Files } from '@lockstep/site/formats';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
 import { decodeText, digestSources } from '@lockstep/test-harness/load';
@@ -97,9 +97,11 @@ async function runAsShared(
 ): Promise<[Loaded, Row | undefined]> {
   const row = await runRecorded(code, asked, signal);
   if (row === undefined || sharedHash === undefined || row.traceHash === sharedHash) return [code, row];
-  const former = withFormerReferences(code);
-  const old = await runRecorded(former, asked, signal);
-  return old?.traceHash === sharedHash ? [former, old] : [code, row];
+  for (const former of formerVersionsOf(code)) {
+    const old = await runRecorded(former, asked, signal);
+    if (old?.traceHash === sharedHash) return [former, old];
+  }
+  return [code, row];
 }
 
 /** Writes the sources to a folder named after their content, so that they can't overwrite anyone's work. */
