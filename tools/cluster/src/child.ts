@@ -138,9 +138,11 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   const move = new MoveGrace(host.clock);
   const graceMs = watchPeers(host, peers, () => ({ ...status(), usage: meter.usage }), move);
   const timers = { graceMs: () => (roster.wantsElection ? 0 : graceMs()) };
+  // A real network may lose only some links. A badly connected server must not keep deposing the leader.
+  const preVote = settings.isOurLog ? { preVote: true } : {};
   const startRaft: StartRaft = async (apply, options) => {
     const startBelow: StartRaft = async (deliver, given) =>
-      createRaft(fence(host.scope('raft'), roster), peers, deliver, { ...given, ...timers });
+      createRaft(fence(host.scope('raft'), roster), peers, deliver, { ...given, ...timers, ...preVote });
     raft = await recorder.start(startBelow, { apply, options }, earlier);
     roster.log = () => ({
       term: status().term,

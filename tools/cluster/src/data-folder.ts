@@ -27,6 +27,11 @@ export interface ClusterIdentity {
   readonly nodes?: readonly string[];
 }
 
+/** Returns true if the source of some code is one of our libraries, and not a user's folder. */
+export function isReference(source: string): boolean {
+  return /^reference( of \w+)?$/.test(source);
+}
+
 interface Manifest extends ClusterIdentity {
   readonly version: string;
   /** Absent up to 1.5.0, which called each of our logs `reference` if a store ran on it. */
@@ -140,7 +145,7 @@ async function checkManifest(
   if (found.version !== VERSION)
     throw new ClusterRefused(`${join(folder, MANIFEST)} was written by another version. ${elsewhere}`);
   const given = identity.code['raft'] ?? '';
-  const isOurs = /^reference( of \w+)?$/.test(given);
+  const isOurs = isReference(given);
   const isVague =
     stored === undefined ? isOurs : stored.namesLog !== true && stored.code['raft'] === 'reference';
   const logs = isVague ? await logsIn(path) : [];

@@ -53,6 +53,8 @@ export interface ServerSettings extends ProcessSettings {
   /** The backups that the cluster was restored from, in order. */
   readonly restored: readonly string[];
   readonly reads: Reads;
+  /** True if the log is one of ours. Only those get the option `preVote`, which isn't part of the contract. */
+  readonly isOurLog: boolean;
   /** The system and its log, as text for the user. */
   readonly runs: string;
   /** The server marks the replacement itself, so that an unusable folder stops no other server. */

@@ -8,7 +8,7 @@ import {
   type Bundle,
   type Program,
 } from '@lockstep/test-harness/runner';
-import { DataFolder } from './data-folder.ts';
+import { DataFolder, isReference } from './data-folder.ts';
 import { LostDisks } from './disks/lost.ts';
 import { Embedded } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
@@ -222,6 +222,7 @@ function settingsOf(
   // A folder of code may have another path on each machine.
   const log = /^reference.*/.exec(kind.code['raft'] ?? '')?.[0] ?? 'your own code';
   const runs = `${system} with raft from ${log}`;
+  const isOurLog = isReference(kind.code['raft'] ?? '');
   const all: Settings[] = [
     ...groups.flatMap((group) => {
       const place = { group, ...(controllers === undefined ? {} : { controllers }) };
@@ -229,7 +230,7 @@ function settingsOf(
       return group.servers.map((id, n): Settings => {
         const port = listenAt.port === 0 ? 0 : listenAt.port + n;
         const door = isOpen ? { listenAt: { ...listenAt, port } } : {};
-        return { role: 'server', ...common(id), runs, ...rest, ...door };
+        return { role: 'server', ...common(id), runs, isOurLog, ...rest, ...door };
       });
     }),
     ...doors.map((id, n): Settings => ({

@@ -47,7 +47,11 @@ class Run extends Drives {
         if (text !== undefined && (this.#chosen[message.index] ??= text) !== text) this.#isAgreed = false;
         return apply(message);
       };
-      const log = await createLog(fence(host.scope('raft'), roster), peers, watched, options);
+      // `lockstep run` turns PreVote on, and a server that rejoins depends on an election.
+      const log = await createLog(fence(host.scope('raft'), roster), peers, watched, {
+        ...options,
+        preVote: true,
+      });
       roster.log = () => ({ ...log.status(), appliedTerm: this.#applied.get(id)?.term ?? 0 });
       return log;
     };
