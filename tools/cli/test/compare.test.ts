@@ -34,3 +34,14 @@ test(
     expect(valuesOf('removed things that came back')).toEqual([0, expect.toSatisfy((n: number) => n > 0)]);
   },
 );
+
+test('PreVote keeps Raft at full speed although one server can only send', { tags: 'full' }, async () => {
+  const asked = ['compare', 'raft', '--partial-networks', '--seeds', '1', '--json'];
+  const { status, out } = await lockstep(asked, { cwd: makeFolder() });
+  const { labs, figures } = comparisonSchema.parse(JSON.parse(out));
+  const putsOn = (name: string): number => figures.find((figure) => figure.name === name)?.values[0] ?? NaN;
+  const fullSpeed = putsOn('one server cut off');
+  expect([status, labs]).toEqual([0, ['raft']]);
+  expect(putsOn('one server can only send')).toBeLessThan(0.8 * fullSpeed);
+  expect(putsOn('one server can only send, with PreVote')).toBeGreaterThan(0.9 * fullSpeed);
+});

@@ -32,6 +32,7 @@ import { COMPARISON_VERSION, figuresOf, type comparisonSchema, type Figure } fro
 export interface CompareOptions {
   readonly seeds: number;
   readonly pages?: string;
+  readonly partialNetworks?: true;
   readonly json?: true;
 }
 
@@ -62,6 +63,10 @@ const STORES: Arena = {
     'confirmed to another client.',
 };
 
+const NETWORKS_LEGEND =
+  'The puts of one client in 20 simulated seconds, after some links between the servers have failed. ' +
+  'About 600 is full speed. labs/consensus/README.md describes the networks.';
+
 /** An algorithm to compare. */
 interface Contender {
   readonly lab: LabInfo;
@@ -72,6 +77,7 @@ interface Contender {
 export async function compare(io: Io, ids: readonly string[], options: CompareOptions): Promise<number> {
   const labs = await usableLabs();
   const chosen = ids.map((id) => findLab(labs, id));
+  if (options.partialNetworks === true) return compareOnNetworks(io, labs, chosen, options);
   const stores = await loadStores(labs, chosen);
   const arena = stores === undefined ? LOGS : STORES;
   const contenders = stores ?? (await loadLogs(labs, chosen));
@@ -88,12 +94,42 @@ export async function compare(io: Io, ids: readonly string[], options: CompareOp
     const titles = contenders.map(({ lab }) => lab.title);
     const figures = figuresOf(columns);
     if (options.json === true) io.out(JSON.stringify(describe(contenders, options, figures), null, 2));
-    else show(io, titles, figures, arena);
+    else show(io, titles, figures, arena.legend);
     if (options.pages !== undefined) await writePages(io, contenders, arena, figures, options, signal);
     const failed = contenders.filter((_, i) => columns[i]?.some(({ verdict }) => verdict.status === 'fail'));
     for (const { lab } of failed)
       io.err(said(io, `${lab.title} failed the test. Its figures come only from the runs that passed.`));
     return failed.length === 0 ? EXIT.ok : EXIT.failed;
+  });
+}
+
+/** Prints what each log achieves on partly connected networks, with and without PreVote. */
+async function compareOnNetworks(
+  io: Io,
+  labs: readonly LabInfo[],
+  chosen: readonly LabInfo[],
+  options: CompareOptions,
+): Promise<number> {
+  const contenders = await loadLogs(labs, chosen);
+  const hasStore = labs.some(({ id }) => id === 'kv');
+  const kv = hasStore ? await new ReferenceShelf(engine, labs).bundleIfThere('kv') : undefined;
+  if (kv === undefined) throw notHere({ title: 'kv' });
+  const logs = contenders.map(({ loaded }) => loaded.bundle);
+  const { figuresOfNetworks, measureNetworks, WITH_PRE_VOTE } = await import('./partial-networks.ts');
+  return interruptible(async (signal) => {
+    const costs = await measureNetworks({ kv, logs }, options.seeds, signal);
+    if (costs === undefined) return EXIT.interrupted;
+    if (options.json === true) {
+      io.out(JSON.stringify(describe(contenders, options, figuresOfNetworks(costs)), null, 2));
+      return EXIT.ok;
+    }
+    const rows = costs.flatMap(({ network, plain, withPreVote }) => [
+      { name: network, values: plain },
+      { name: `  ${said(io, WITH_PRE_VOTE)}`, values: withPreVote },
+    ]);
+    const titles = contenders.map(({ lab }) => lab.title);
+    show(io, titles, rows, NETWORKS_LEGEND);
+    return EXIT.ok;
   });
 }
 
@@ -134,7 +170,7 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
   );
 }
 
-function notHere({ title }: LabInfo): UsageError {
+function notHere({ title }: Pick<LabInfo, 'title'>): UsageError {
   return new UsageError(`This copy of Lockstep doesn't include the reference for ${title}.`);
 }
 
@@ -151,7 +187,7 @@ function describe(
   return { version: COMPARISON_VERSION, labs: contenders.map(({ lab }) => lab.id), seeds, figures: values };
 }
 
-function show(io: Io, titles: readonly string[], figures: readonly Figure[], { legend }: Arena): void {
+function show(io: Io, titles: readonly string[], figures: readonly Figure[], legend: string): void {
   const columns = [
     { title: '' },
     ...titles.map((title) => ({ title: said(io, title), align: 'right' as const })),

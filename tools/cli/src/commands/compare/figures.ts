@@ -45,6 +45,6 @@ export function figuresOf(columns: readonly (readonly Pick<Row, 'bounds' | 'verd
 }
 
 /** If the count is even, returns the lower of the two middle values, so that the result is a real measurement. */
-function median(values: readonly number[]): number | undefined {
+export function median(values: readonly number[]): number | undefined {
   return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)];
 }
