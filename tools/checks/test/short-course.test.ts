@@ -21,15 +21,28 @@ test('the short course visits six systems, at the same places in both languages'
   );
 });
 
-test.each([
-  ['raft', /voted for n2, whose log ends at index 1/],
-  ['shardkv', /was executed again after shard \d+ reached group/],
-])('the run that opens the stop of %s shows its failure', { tags: 'ci' }, async (lab, failure) => {
-  const command = /`npx lockstep (test [^`]*)`/.exec(stops.find((stop) => stop.lab === lab)?.text ?? '')?.[1];
+test('the run that opens the stop of shardkv shows its failure', { tags: 'ci' }, async () => {
+  const command = /`npx lockstep (test [^`]*)`/.exec(
+    stops.find(({ lab }) => lab === 'shardkv')?.text ?? '',
+  )?.[1];
   const cwd = makeFolder();
   symlinkSync(join(REPO_ROOT, 'labs'), join(cwd, 'labs'));
-  expect((await lockstep(command?.split(' ') ?? [], { cwd })).out).toMatch(failure);
+  const { out } = await lockstep(command?.split(' ') ?? [], { cwd });
+  expect(out).toMatch(/was executed again after shard \d+ reached group/);
 });
+
+test(
+  "the run that opens the stop of raft shows its failure, but not the paper's rule",
+  { tags: 'ci' },
+  async () => {
+    const cwd = makeFolder();
+    const begun = await lockstep('new raft short/raft --step 5b'.split(' '), { cwd });
+    expect(begun.out).not.toContain('--patch');
+    const { out } = await lockstep('test raft --impl short/raft --step 5b'.split(' '), { cwd });
+    expect(out).toMatch(/became leader of term \d+ without the entry/);
+    expect(out).not.toMatch(/The rule|last\s+term/);
+  },
+);
 
 // Another test compares the course page's sample with the command's output.
 test.each(['docs', 'docs/zh-CN'])(

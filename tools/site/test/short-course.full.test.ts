@@ -76,9 +76,9 @@ test('a stop whose code breaks an earlier step shows that failure, and gets its 
 test('a stop opens with a run to watch, and the last one ends with the price of consistency', async ({
   openLab,
 }) => {
-  const raft = await openLab('#/short-course/raft');
-  await raft.click('Show it here');
-  await raft.text('.verdict', 'n3 voted for n2', await raft.timeline());
+  const shardkv = await openLab('#/short-course/shardkv');
+  await shardkv.click('Show it here');
+  await shardkv.text('.verdict', 'was executed again', await shardkv.timeline());
   const tab = await openLab('#/short-course/dynamo');
   await tab.click('the last seven scenes');
   await tab.text('.lesson .caption', 'stale read');
