@@ -7,6 +7,7 @@ import { findStop, stopFolder } from '../src/labs/documents.ts';
 import { findHandout, readSteps } from '../src/labs/handout-order.ts';
 import { designBlocks, hintsOf, printHint, printSteps } from '../src/labs/step-text.ts';
 import { speech } from '../src/language/translate.ts';
+import { fitted } from '../src/terminal/fitted.ts';
 import { ownCommand } from '../src/terminal/shell.ts';
 import { lockstep, makeFolder, quietIo } from './run-cli.ts';
 
@@ -88,6 +89,25 @@ test('hints come one at a time, and no number leads to the answer', async () => 
   expect(out.match(/Hint \d|--hint \d/g)).toEqual(['Hint 2', '--hint 3']);
   expect((await run('labs raft --step 3 --hint 2')).err).toContain('The last hint of step 3 is number 1.');
   expect((await run('labs raft --step 5b --hint 1')).out).toMatch(/^Step 5b has no hints\./);
+});
+
+test("a question's folder doesn't advance to the next step, but a folder for the whole lab does", async () => {
+  const begin = async (folder: string): Promise<string> =>
+    (await lockstep(['new', 'raft', folder, '--step', '5b'], { cwd: makeFolder() })).out;
+  expect(await begin('work/raft-step-5b')).toMatch(/--step 5b --watch\n?$/);
+  expect(await begin('work/raft')).toMatch(/--step 5b --watch --advance\n?$/);
+});
+
+test('a message is wrapped for a terminal or for COLUMNS, and stays one line in a pipe', () => {
+  const [{ io }, message] = [quietIo(12), 'A test passed before.'];
+  expect(fitted({ ...io, isTerminal: true }, message)).toBe('A test\npassed\nbefore.');
+  expect(fitted({ ...io, hasAskedForColumns: true }, message)).toBe('A test\npassed\nbefore.');
+  expect(fitted(io, message)).toBe(message);
+});
+
+test('only a step with an answer says when that appears', async () => {
+  expect((await run('labs raft --step 3')).out).toMatch(/read "One design".*Once these tests pass, you see/s);
+  expect((await run('labs raft --step 6')).out).not.toContain('One design');
 });
 
 test('only `solution --yes` prints the answer, beside its diff', async () => {

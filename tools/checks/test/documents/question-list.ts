@@ -4,6 +4,7 @@ import { questionIn } from '@lockstep/site/handout/question';
 import { stepsOf } from '@lockstep/site/handout/steps';
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { questionFolder } from '../../../cli/src/labs/question-path.ts';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 
@@ -45,7 +46,7 @@ function sectionOf(
     const question = questionIn(text);
     if (question === undefined) return [];
     // Without a folder, `new` would put our solution into the one that is meant for the learner's own.
-    const command = `npx lockstep new ${lab} work/${lab}-step-${id} --step ${id}${option}`;
+    const command = `npx lockstep new ${lab} work/${questionFolder(lab, id)} --step ${id}${option}`;
     return `- **${id}. ${title}${period}** ${question}${id === stop?.step ? atStop : ''}\n\n  \`${command}\`\n`;
   });
   return [`## [${labTitle}](${posix.relative(folder, path)})\n`, ...entries].join('\n');

@@ -32,6 +32,7 @@ export function printSteps(io: Io, lab: LabInfo, steps: readonly Step[], stop?: 
       ...introduction,
       headingOf(io, said(io, `Step ${step.id}: ${step.title}`)),
       ...textOf(step.text),
+      ...promiseOfDesign(io, step),
       ...listOfHints(io, lab, step),
     ];
   });
@@ -53,6 +54,12 @@ function headingOf(io: Io, markdown: string): string {
   const title = plainBlocks(io, `# ${markdown}`, '').join('');
   const width = Math.min(io.columns, displayWidth(markdown));
   return `${title}\n${io.colors.dim((io.ascii ? '-' : '─').repeat(width))}`;
+}
+
+/** A step's text may refer to its fold "One design", which the terminal leaves out until a pass. */
+function promiseOfDesign(io: Io, { text }: Step): string[] {
+  if (designIn(text) === undefined) return [];
+  return plainBlocks(io, said(io, 'Once these tests pass, you see our answer, "One design".'), '');
 }
 
 /** Lists the hints of a step. */

@@ -7,6 +7,7 @@ import { allTests } from '../labs/choose.ts';
 import { readCommand, readSteps } from '../labs/handout-order.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { faultOf } from '../terminal/internal-error.ts';
+import { fitted } from '../terminal/fitted.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { alwaysFailing, setbackOf, type Setback } from './advised-step.ts';
@@ -87,7 +88,7 @@ export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSign
     io.out(said(io, 'No test of an earlier step fails.'));
     return EXIT.ok;
   }
-  io.out(`\n${io.colors.red(describeSetback(io, setback))}`);
+  io.out(`\n${io.colors.red(fitted(io, describeSetback(io, setback)))}`);
   for (const line of earlyReport(io, setback.run)) io.err(line);
   const replay = setback.kind === 'unfinished' ? undefined : replayOfRun(io, suite, setback.run);
   io.out(`  ${replay ?? stepCommand(io, suite, setback.step.id)}`);

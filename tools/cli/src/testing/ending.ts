@@ -9,8 +9,10 @@ import { commandName } from '../labs/assignments.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
 import { findStop } from '../labs/documents.ts';
 import { readSteps, showStep } from '../labs/handout-order.ts';
+import { isOnPath, showNextQuestion } from '../labs/question-path.ts';
 import { outdatedInstallation } from '../system/installation.ts';
 import { EXIT } from '../terminal/exit.ts';
+import { fitted } from '../terminal/fitted.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
@@ -38,7 +40,7 @@ export function showTotals(io: Io, { suite, status, report, isPartial, isExplain
     ...new Set(report.deductions?.map(describeDeduction)),
     ...capped,
   ])
-    io.out(said(io, note));
+    io.out(fitted(io, said(io, note)));
   const line = said(io, summaryLine(report));
   io.out(io.colors.bold(status === EXIT.ok && capped.length === 0 ? io.colors.green(line) : line));
   if (unrun.length > 0) io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${unrun.join(', ')}`)));
@@ -125,6 +127,7 @@ async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
   if (stop !== undefined) return io.out(stop.onward);
   if (next !== undefined) showStep(io, lab, next);
   io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
+  if (isOnPath(lab, done, options.impl)) showNextQuestion(io, lab, done, options.impl);
 }
 
 /** If a whole part passed, suggests the next part, or `submit` after the last one. */

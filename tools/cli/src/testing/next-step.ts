@@ -10,6 +10,7 @@ import { usableLabs } from '../labs/choose.ts';
 import { findHandout, readSteps, showStep } from '../labs/handout-order.ts';
 import { findStop } from '../labs/documents.ts';
 import { offerMistakes } from '../labs/choose-step.ts';
+import { fitted } from '../terminal/fitted.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { whileSaying } from '../terminal/progress.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
@@ -63,7 +64,7 @@ function unwrittenLayers({ loaded }: SuiteRun, { verdict }: Run): { lab: string;
 function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Advice, shown?: Run): void {
   const { lab, options } = suite;
   if (setback !== undefined) {
-    io.out(describeSetback(io, setback));
+    io.out(fitted(io, describeSetback(io, setback)));
     // The ending has one command, and an advised step brings its own.
     const needsReport = step === undefined && setback.run.test !== shown?.test;
     const replay = needsReport ? replayOfRun(io, suite, setback.run) : undefined;

@@ -11,11 +11,13 @@ import { findLab, usableLabs } from '../../labs/choose.ts';
 import { withComments } from '../../labs/comments.ts';
 import { findStop } from '../../labs/documents.ts';
 import { handoutToPrint, readSteps } from '../../labs/handout-order.ts';
+import { isOnPath } from '../../labs/question-path.ts';
 import { printSteps } from '../../labs/step-text.ts';
 import { editedStarter, starterFiles } from '../../labs/starter.ts';
 import { showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
 import { isOutdatedSettings, refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io, type Speech } from '../../terminal/io.ts';
 import { isInside, nextCommand, ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
 import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
@@ -78,13 +80,13 @@ export async function startAtStep(
     { lab, source: { path: target }, layers: {} },
     earlier.flatMap((one) => one.tests),
   );
-  if (previous !== undefined)
-    io.out(
-      said(
-        io,
-        `This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
-      ),
+  if (previous !== undefined) {
+    const warning = said(
+      io,
+      `This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
     );
+    io.out(fitted(io, warning));
+  }
   beginStep(io, lab, step, target);
   return EXIT.ok;
 }
@@ -94,10 +96,13 @@ function beginStep(io: Io, lab: LabInfo, step: Step, target: string): void {
   const stop = findStop(io, target, step.id);
   io.out('');
   printSteps(io, lab, [step], stop);
-  const advance = stop === undefined ? ' --advance' : '';
+  // A stop or a question leads to another folder, not to the next step.
+  const advance = stop === undefined && !isOnPath(lab, step, target) ? ' --advance' : '';
   const tests =
     step.tests.length === 0 ? `--part ${step.part} --watch` : `--step ${step.id} --watch${advance}`;
-  io.out(said(io, `Write your code in ${shortPath(target)}. This command tests it whenever you save:`));
+  io.out(
+    fitted(io, said(io, `Write your code in ${shortPath(target)}. This command tests it whenever you save:`)),
+  );
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);
 }
 
@@ -203,7 +208,7 @@ function addFiles(target: string, files: Files): Written {
 }
 
 function showWritten(io: Io, target: string, { added, updated, kept }: Written): void {
-  if (added.length > 0) io.out(said(io, `Added to ${shortPath(target)}: ${added.join(', ')}`));
+  if (added.length > 0) io.out(fitted(io, said(io, `Added to ${shortPath(target)}: ${added.join(', ')}`)));
   if (updated.length > 0) io.out(said(io, `Updated for this version of Lockstep: ${updated.join(', ')}`));
   if (kept.length > 0) io.out(said(io, `Kept existing files: ${kept.join(', ')}`));
   io.out('');
