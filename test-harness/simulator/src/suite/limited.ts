@@ -17,7 +17,7 @@ type OnlyInside<Value> = Value extends readonly (infer Item)[]
 export interface Limits<Script, Plan>
   extends
     Pick<Test<Script>, 'id' | 'title' | 'about'>,
-    Partial<Pick<Test<Script>, 'servers' | 'disk' | 'situations'>> {
+    Partial<Pick<Test<Script>, 'servers' | 'disk' | 'situations' | 'avoidable'>> {
   readonly only: OnlyInside<Plan>;
   /** Replaces a script that ends with the faults or checks of a later step. */
   run?(script: Script, plan: Plan): Promise<void>;
