@@ -91,6 +91,36 @@ describe("a field's history", () => {
       'initial',
       'kept.items[0] - 4',
     ],
+    [
+      'jobs[…].n',
+      'this.jobs = [{ n: 0, m: 0 }]; this.jobs[0].n++; this.jobs[0].m++; this.election.n = 1;',
+      'jobs[0].n - 0',
+      'jobs[0].n 0 1',
+    ],
+    ['entries[*]', 'this.entries.set("k", 1); this.term++;', 'entries["k"] - 1'],
+    ['entries["*"]', 'this.entries.set("k", 1); this.entries.set("*", 2);', 'entries["*"] - 2'],
+    [
+      'seen',
+      'this.all = { clerks: [{ seen: 0 }] }; this.all = { clerks: [{ seen: 5 }] }; this.all.clerks.push({ seen: 6 });',
+      'all.clerks[0].seen - 0',
+      'all.clerks[0].seen 0 5',
+      'all.clerks[1].seen - 6',
+    ],
+    ['term', 'this.log = [{ term: 1 }]; this.log.push({ term: 2 }); this.term++;', 'term 0 1'],
+    ['entries', 'this.host = { disk: { entries() {} } }; this.entries.set("k", 1);', 'entries["k"] - 1'],
+    [
+      'ids',
+      'this.ids = new Set([1, 2, 3, 4]); this.ids = new Set([1, 2, 3, 5]);',
+      'ids - [4 items]',
+      'ids.has(4) true false',
+      'ids.has(5) false true',
+    ],
+    [
+      'bytes',
+      'this.bytes = Uint8Array.of(1); this.bytes = Uint8Array.of(2);',
+      'bytes - <1 bytes>',
+      'unreadable',
+    ],
     ['term', 'const term = this.term; (() => this.setTerm(term + 1))();', 'term 0 1'],
   ])('of %s after `%s` has exactly its changes', (field, code, ...changes) => {
     const texts = historyOf(code, { field }).entries.map(({ kind, name, before = '-', after = '-' }) =>
@@ -112,6 +142,14 @@ describe("a field's history", () => {
     ['votes', 'this.election.votes++; this.election = { votes: 0 };', undefined],
   ])('of %s after `%s` knows whether objects could hide a change', (field, code, hasObjects) => {
     expect(historyOf(code, { field }).hasObjects).toBe(hasObjects);
+  });
+
+  test.each([40, 400])('shows where two strings differ, with %i equal characters on each side', (count) => {
+    const code = `const side = "x".repeat(${count}); this.text = side + "old" + side; this.text = side + "new" + side;`;
+    expect(historyOf(code, { field: 'text' }).entries[1]).toMatchObject({
+      before: expect.stringMatching(/^.{1,50}xoldx.{1,50}$/),
+      after: expect.stringMatching(/^.{1,50}xnewx.{1,50}$/),
+    });
   });
 
   test('misses no change of a flood, and knows the caller of each', () => {

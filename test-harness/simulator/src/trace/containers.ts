@@ -23,6 +23,12 @@ export function keysOf(value: unknown): unknown[] {
   return isContainer(value) ? Object.keys(value) : [];
 }
 
+/** Returns one element of an array, a map or a set. The others usually have the same fields. */
+export function sampleOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.at(-1);
+  return value instanceof Map || value instanceof Set ? value.values().next().value : undefined;
+}
+
 /** Returns the part with this key. For a set, that says whether it has the member. */
 export function partAt(value: unknown, key: unknown): unknown {
   if (Array.isArray(value)) return value[key as number];

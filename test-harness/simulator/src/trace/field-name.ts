@@ -15,7 +15,7 @@ const SEGMENT = new RegExp(
   'g',
 );
 
-/** Stands for a key that we couldn't read. */
+/** Stands for a key that we couldn't read, or for every key. Users can type `[*]` for it. */
 const ANY_KEY = '…';
 
 /** A field as a user has typed it: `votedFor`, `this.election.votes`, `rf.log[3]` or `entries["k"]`. */
@@ -74,6 +74,8 @@ export class FieldName {
       const other = recorded[start + i];
       if (other === undefined) return false;
       if (!own.isKey) return own.text.toLowerCase() === other.text.toLowerCase();
+      // An object's keys may look like fields. But a name's first field is no key, and neither is a length.
+      if (own.text === ANY_KEY) return other.isKey || (start + i > 0 && other.text !== 'length');
       if (other.text === own.text || other.text === ANY_KEY) return true;
       return /[#…]/.test(own.text) && this.#shorten(other.text) === own.text;
     });
@@ -93,6 +95,7 @@ function segmentsOf(name: string): Segment[] {
     .replace(/ ?<-$/, '');
   return [...path.matchAll(SEGMENT)].map(([, index, argument, field]) => {
     if (field !== undefined) return { text: field.replace(/^#(?=\D)/, ''), isKey: false };
+    if (index === '*' || index === '') return { text: ANY_KEY, isKey: true };
     // A shell removes the quotes of `entries["k"]` unless the whole name is quoted.
     return { text: (index ?? argument ?? '').replace(/^(["'])(.*)\1$/, '$2'), isKey: true };
   });

@@ -1,7 +1,16 @@
 /* Feeds a history with the changes of instrumented code. Unlike the notes for a report, it skips no step. */
 import { Aliases } from './aliases.ts';
 import type { Frame } from './call-stack.ts';
-import { isContainer, isPlain, keysOf, partAt, shallowCopy, sizeOf, suffixOf } from './containers.ts';
+import {
+  isContainer,
+  isPlain,
+  keysOf,
+  partAt,
+  sampleOf,
+  shallowCopy,
+  sizeOf,
+  suffixOf,
+} from './containers.ts';
 import type { FieldName } from './field-name.ts';
 import type { HistoryRecorder } from './history.ts';
 import { textOf } from './value-text.ts';
@@ -25,6 +34,11 @@ export class FieldWatcher {
   readonly #watcher: Watcher;
   readonly #field: FieldName | undefined;
   readonly #head: string;
+  /**
+   * True if the code neither declares nor changes the field by its name. Only then do we look for it inside lists.
+   * Otherwise the history of a server's `term` would drown in the terms of its log's entries.
+   */
+  readonly #searchesLists: boolean;
   readonly #aliases = new Aliases();
   /** For each site that has run: whether its name concerns the field. */
   readonly #concerns = new Map<ChangeSite, boolean>();
@@ -40,6 +54,7 @@ export class FieldWatcher {
     this.#watcher = watcher;
     this.#field = history.field?.among(names);
     this.#head = this.#field?.head ?? '';
+    this.#searchesLists = !names.some((name) => this.#field?.concerns(name) ?? true);
   }
 
   get isListening(): boolean {
@@ -78,7 +93,8 @@ export class FieldWatcher {
     const alias = this.#watcher.quietly(() => this.#aliasOf(site, values));
     const isConcerned = this.#isConcerned(site) || alias !== undefined;
     // Most changes are counters and queues, which can't hold the field.
-    if (!isConcerned && (typeof target === 'number' || site.how === 'push' || site.how === 'size')) return;
+    const isQueue = (site.how === 'push' || site.how === 'size') && !this.#searchesLists;
+    if (!isConcerned && (typeof target === 'number' || isQueue)) return;
 
     if (isConcerned && alias === undefined) this.#aliases.addOwner(values.at(-1));
     const stack = stackAt(frame, line);
@@ -191,6 +207,11 @@ export class FieldWatcher {
     if (Object.is(before, after)) return;
     if (this.#covers(name)) {
       const [old, now] = [shown(before), shown(after)];
+      // Two long strings may differ only in their middle, and the text of binary data is only its size.
+      if (old === now && typeof after === 'string')
+        return this.#add(name, JSON.stringify(before), JSON.stringify(after));
+      if (old === now && ArrayBuffer.isView(after))
+        return this.#history.add({ kind: 'unreadable', name, stack: this.#stack });
       const isAbridged = /…|items?]/.test(`${old} ${now}`);
       if (!isAbridged && old === now) return;
       if (!isAbridged || depth === 0 || !areComparable(before, after)) return this.#add(name, old, now);
@@ -226,12 +247,14 @@ export class FieldWatcher {
   }
 
   #holdsField(value: unknown, depth = HOLDER_DEPTH): boolean {
-    if (!isContainer(value) || sizeOf(value) !== undefined) return false;
-    return Object.keys(value).some(
-      (key) =>
-        (key.length === this.#head.length && key.toLowerCase() === this.#head) ||
-        (depth > 1 && this.#holdsField(partAt(value, key), depth - 1)),
-    );
+    const holder = this.#searchesLists && sizeOf(value) !== undefined ? sampleOf(value) : value;
+    if (!isContainer(holder) || sizeOf(holder) !== undefined) return false;
+    return Object.keys(holder).some((key) => {
+      const isNamed = key.length === this.#head.length && key.toLowerCase() === this.#head;
+      // A method, such as the disk's `entries`, is no field.
+      if (isNamed) return typeof partAt(holder, key) !== 'function';
+      return depth > 1 && this.#holdsField(partAt(holder, key), depth - 1);
+    });
   }
 }
 
@@ -246,6 +269,7 @@ function partName(name: string, container: unknown, key: unknown): string {
 /** True if the differing parts say more than the two values. An array that shrinks may have moved all elements. */
 function areComparable(before: unknown, after: unknown): boolean {
   if (Array.isArray(before) && Array.isArray(after)) return before.length <= after.length;
+  if (before instanceof Set && after instanceof Set) return true;
   return (before instanceof Map && after instanceof Map) || (isPlain(before) && isPlain(after));
 }
 

@@ -3,7 +3,7 @@
  * repeats the run with a query. Whatever a history can't hold gets an entry or a count, so it has no silent gap.
  */
 import type { NodeId } from '@lockstep/api';
-import { cut, cutFront } from './bounded.ts';
+import { cut, cutFront, withoutSplitCharacters } from './bounded.ts';
 import { FieldName } from './field-name.ts';
 import type { SourceFile } from './source-lines.ts';
 
@@ -71,6 +71,9 @@ const MAX_REPEATS = { ofField: 1000, ofAll: 12 };
 
 const MAX_TEXT = 160;
 const MAX_FIELDS = 200;
+
+/** How many characters we show of a long value's start, and on each side of its first difference from another. */
+const EXCERPT = 20;
 
 /** These states belong to the simulator, and not to the code. */
 const OWN_STATES = /^(?:timers|message|machine)\//;
@@ -200,8 +203,7 @@ export class HistoryRecorder {
     const isWarning = entry.kind === 'oversized';
     if (!isWarning && !this.#isInRange(entry.atUs)) return;
     if (!isWarning && ++this.#total > this.#query.limit && this.field === undefined) return;
-    const { name, before, after } = entry;
-    this.#entries.push({ ...entry, name: cut(name, MAX_TEXT), before: short(before), after: short(after) });
+    this.#entries.push({ ...entry, name: cut(entry.name, MAX_TEXT), ...shortValues(entry) });
     if (this.#entries.length > this.#trimAt) this.#trim();
   }
 
@@ -224,6 +226,18 @@ export function isChange({ kind }: HistoryEntry): boolean {
 /** Rounds a time in ms like the first column of a timeline. */
 export function hundredths(ms: number): number {
   return Math.round(Number(ms.toFixed(2)) * 100);
+}
+
+/** Shortens a change's values. If they would then look the same, it keeps the place where they first differ. */
+function shortValues({ before, after }: Change): Pick<Change, 'before' | 'after'> {
+  const ends = { before: short(before), after: short(after) };
+  if (before === undefined || after === undefined || before === after || ends.before !== ends.after)
+    return ends;
+  let same = 0;
+  while (before[same] === after[same]) same++;
+  const excerpt = (text: string): string =>
+    withoutSplitCharacters(cut(text, EXCERPT) + cut(text.slice(same - EXCERPT), 2 * EXCERPT));
+  return { before: excerpt(before), after: excerpt(after) };
 }
 
 /** Keeps both ends of a long value, because an append changes only its end. */
