@@ -103,6 +103,22 @@ test('a watch stays on a step that breaks an earlier one', async () => {
   expect(awaited(out)).toEqual(['5b']);
 });
 
+test('a watch takes a pass back if an earlier step fails with a later seed', async () => {
+  const cwd = makeFolder();
+  await lockstep('new raft impl --step 1'.split(' '), { cwd });
+  const file = join(cwd, 'impl/raft.ts');
+  writeFiles(cwd, {
+    'impl/raft.ts': `${readFileSync(file, 'utf8').replace('export default ', '')}
+      export default (host, peers, ...rest) =>
+        createRaft(peers.length === 0 && host.random.integer(0, 1) === 1 ? undefined : host, peers, ...rest);`,
+  });
+  const { out } = await lockstep('test raft --impl impl --step 0.2 --watch --advance --jobs 1'.split(' '), {
+    cwd,
+    onOutput: (text, interrupt) => void (/one-server, seed|No test of an earlier/.test(text) && interrupt()),
+  });
+  expect(awaited(out)).toEqual(['1', '0.2']);
+});
+
 test('a step that the learner has skipped does not hold back a later one', async () => {
   const cwd = makeFolder();
   const codeOf = (step: string) => STEPS.find(({ id }) => id === step)?.after ?? {};

@@ -139,6 +139,6 @@ async function findSetback(
 export function describeSetback(io: Io, { kind, run, step }: Setback): string {
   if (kind === 'unfinished') return said(io, `An earlier step isn't finished: ${run.test} fails.`);
   return kind === 'regression'
-    ? said(io, `${run.test} passed before, so one of your edits since then broke it.`)
+    ? said(io, `${run.test} passed before your edits, so one of them broke it.`)
     : said(io, `The simpler test ${run.test}, from step ${step.id}, fails too.`);
 }

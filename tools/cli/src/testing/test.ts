@@ -105,11 +105,11 @@ async function testWith(
   return watchCode(io, labs, { lab, options }, once, async (signal) => {
     const ms = (options.minutes ?? LOOK_MINUTES) * 60_000;
     if (passed === undefined || ms === 0) return EXIT.ok;
-    const earlier = await tryEarlierSteps(io, passed, signal);
-    if (earlier !== EXIT.ok) return earlier;
     const known = knownFailures(passed.loaded).length;
-    const status = await (await import('./keep-looking.ts')).keepLooking(io, passed, ms, signal);
-    // A rare failure takes the pass back, even if a save has cut the search short.
+    let status = await tryEarlierSteps(io, passed, signal);
+    if (status === EXIT.ok)
+      status = await (await import('./keep-looking.ts')).keepLooking(io, passed, ms, signal);
+    // A rare failure takes the pass back, even in an earlier step, or if a save has cut the search short.
     if (status === EXIT.failed || knownFailures(passed.loaded).length > known)
       showWatchedStep(io, (options = passed.options));
     return status;
