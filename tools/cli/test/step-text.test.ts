@@ -7,7 +7,9 @@ import { findStop, stopFolder } from '../src/labs/documents.ts';
 import { findHandout, readSteps } from '../src/labs/handout-order.ts';
 import { designBlocks, hintsOf, printHint, printSteps } from '../src/labs/step-text.ts';
 import { speech } from '../src/language/translate.ts';
+import { fitSample } from '../src/terminal/code-sample.ts';
 import { fitted } from '../src/terminal/fitted.ts';
+import { plainBlocks } from '../src/terminal/markdown.ts';
 import { ownCommand } from '../src/terminal/shell.ts';
 import { lockstep, makeFolder, quietIo } from './run-cli.ts';
 
@@ -21,7 +23,7 @@ const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '');
 /** Lists the longer runs of plain words in a text, which must look the same in any layout. */
 function phrasesOf(markdown: string): string[] {
   return markdown
-    .replace(/<!--[^]*?-->|\]\([^)]*\)|^\|.*|npx lockstep/gm, '\n')
+    .replace(/<!--[^]*?-->|\]\([^)]*\)|^\|.*|npx lockstep| \/\/ /gm, '\n')
     .split('\n')
     .map(lettersOf)
     .filter((phrase) => displayWidth(phrase) >= 30);
@@ -34,8 +36,9 @@ function visiblePart({ text }: Step): string {
 describe.each(['en', 'zh-CN'] as const)('at 80 columns, in %s', (language) => {
   test.each(LABS.map((lab) => [lab.id, lab] as const))('each step of %s reads as plain text', (_, lab) => {
     const handout = readFileSync(findHandout(lab, language) ?? '', 'utf8');
-    const samples = new Set(handout.match(/^```[^]*?^```/gm)?.flatMap((code) => code.split(/\n\s*/)));
-    // Samples, commands and paths stay whole, so that they can be copied.
+    const others = handout.match(/^```[^]*?^```/gm)?.filter((code) => !code.startsWith('```ts'));
+    const samples = new Set(others?.flatMap((code) => code.split(/\n\s*/)));
+    // Samples of output, commands and paths stay whole, so that they can be copied.
     const isProse = (line: string): boolean =>
       !samples.has(line.trim()) &&
       !line.includes(ownCommand()) &&
@@ -55,7 +58,7 @@ describe.each(['en', 'zh-CN'] as const)('at 80 columns, in %s', (language) => {
       for (const block of designBlocks(io, lab, step).slice(0, -1)) io.out(block);
       const prose = quiet.said.filter(isProse);
       expect(prose.filter((line) => displayWidth(line) > COLUMNS)).toEqual([]);
-      expect(prose.filter((line) => MARKUP.test(line.replace(/`[^`]*`/g, '')))).toEqual([]);
+      expect(prose.filter((line) => MARKUP.test(line.replace(/`[^`]*`|\/\*\*/g, '')))).toEqual([]);
     }
   });
 });
@@ -81,6 +84,33 @@ test('a new folder begins with the first step, and the only command is for that 
 test("a part's first step comes with the sections that lead up to it", async () => {
   expect((await run('labs raft --step 1')).out).toMatch(/\nThe simulated world\n.*\nPart A: .*\nStep 1: /s);
   expect((await run('labs raft --step 2')).out).toMatch(/^Step 2: /);
+});
+
+test.each([
+  ['call(first, second, third);', 'call(first, second,\n  third);'],
+  ['go(); // the reason is long', '// the reason is\n// long\ngo();'],
+  ['/** The reason is long. */', '/**\n * The reason is\n * long.\n */'],
+  ["return 'one, two // three';", "return 'one, two // three';"],
+])('the sample %s is broken only where it keeps its meaning', (code, expected) => {
+  expect(fitSample(code, 19)).toBe(expected);
+});
+
+test('a sample after a list is set off from the last item', () => {
+  const blocks = plainBlocks(quietIo(COLUMNS).io, '- An item.\n\n```ts\ngo();\n```', '');
+  expect(blocks).toEqual(['- An item.', '```\n  go();\n```']);
+});
+
+test("a step ends with the command that tests it, in the learner's folder", async () => {
+  const cwd = makeFolder({
+    'short/raft/raft.ts': '',
+    'work/raft/raft.ts': '',
+    'work/raft-step-3/raft.ts': '',
+  });
+  const read = async (step: string) => (await lockstep(`labs raft --step ${step}`.split(' '), { cwd })).out;
+  expect(await read('5b --stop')).toContain('test raft --impl short/raft --step 5b');
+  expect(await read('5b')).toContain('test raft --impl work/raft --step 5b');
+  expect(await read('3')).toContain('test raft --impl work/raft-step-3 --step 3');
+  expect((await run('labs raft --step 3')).out).toContain('test raft --impl FOLDER --step 3');
 });
 
 test('hints come one at a time, and no number leads to the answer', async () => {

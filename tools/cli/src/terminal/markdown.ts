@@ -2,6 +2,7 @@
 import { displayWidth, visibleText, wrap } from '@lockstep/test-harness/trace';
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { join } from 'node:path';
+import { fitSample } from './code-sample.ts';
 import { parseMarkdown, withoutHtml } from './folds.ts';
 import type { Io } from './io.ts';
 import { ownCommand, shortPath } from './shell.ts';
@@ -35,7 +36,22 @@ export function plainBlocks(io: Io, markdown: string, document: string): string[
 }
 
 function blocksOf(tokens: readonly Token[], layout: Layout): string[] {
-  return tokens.map((token) => blockOf(token as MarkedToken, layout)).filter((block) => block !== '');
+  const shown = tokens
+    .map((token) => ({ type: token.type, text: blockOf(token as MarkedToken, layout) }))
+    .filter(({ text }) => text !== '');
+  // A sample is indented as far as a list's text, so it would seem to belong to the last item.
+  return shown.map(({ type, text }, i) =>
+    type === 'code' && shown[i - 1]?.type === 'list' ? fenced(text, layout) : text,
+  );
+}
+
+function fenced(sample: string, { io }: Layout): string {
+  const fence = io.colors.dim('```');
+  return [fence, sample, fence].join('\n');
+}
+
+function sampleOf({ text, lang }: Tokens.Code, { columns }: Layout): string {
+  return hanging('  ', lang === 'ts' ? fitSample(text, columns - 2) : withOwnCommands(text));
 }
 
 function blockOf(token: MarkedToken, layout: Layout): string {
@@ -43,7 +59,7 @@ function blockOf(token: MarkedToken, layout: Layout): string {
   if (token.type === 'paragraph' || token.type === 'text')
     return paragraphOf(token.tokens ?? [token], layout);
   if (token.type === 'heading') return io.colors.bold(paragraphOf(token.tokens, layout));
-  if (token.type === 'code') return hanging('  ', withOwnCommands(token.text));
+  if (token.type === 'code') return sampleOf(token, layout);
   if (token.type === 'list') return listOf(token, layout);
   if (token.type === 'table') return tableOf(token, layout);
   if (token.type === 'html') return blocksOf(parseMarkdown(withoutTags(token.text)), layout).join('\n\n');

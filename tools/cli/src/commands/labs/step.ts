@@ -1,14 +1,20 @@
+import { workFolder } from '@lockstep/runs';
 import type { Step } from '@lockstep/site/handout/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { onlyLab } from '../../code/choose-code.ts';
+import { workAround } from '../../code/own-work.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, offerMistakes } from '../../labs/choose-step.ts';
 import { findStop, stopFolder } from '../../labs/documents.ts';
 import { isLabInGo } from '../../labs/go-course.ts';
 import { handoutToPrint, readCommand } from '../../labs/handout-order.ts';
+import { questionFolder } from '../../labs/question-path.ts';
 import { hintsOf, printHint, printSteps } from '../../labs/step-text.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
+import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 
 /** The options of `lockstep labs --step`. */
 export interface StepOptions {
@@ -24,14 +30,26 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
   if (handoutToPrint(io, lab) === undefined)
     throw new UsageError(`This copy of Lockstep has no handout for ${lab.id}.`);
   const { id, step, pieces } = chooseStep(io, lab, options.step);
-  if (lab.course !== undefined && isLabInGo(lab.id, [lab.course]))
-    io.err(said(io, "The handout's steps are for TypeScript. In Go, use --part or -run."));
+  const isInGo = lab.course !== undefined && isLabInGo(lab.id, [lab.course]);
+  if (isInGo) io.err(said(io, "The handout's steps are for TypeScript. In Go, use --part or -run."));
   if (options.hint !== undefined) return showHint(io, lab, id, pieces, options.hint);
   const stop = options.stop && findStop(io, stopFolder(lab), step.id);
   if (options.stop && stop === undefined)
     throw new UsageError(`The short course has no stop at step ${id} of ${lab.id}.`);
   printSteps(io, lab, pieces, stop);
+  if (!isInGo && pieces.some(({ tests }) => tests.length > 0)) {
+    const folder = shellWord(folderOfStep(lab, id, stop !== undefined));
+    io.out(said(io, `To test the step: ${nextCommand(io, `test ${lab.id} --impl ${folder} --step ${id}`)}`));
+  }
   return EXIT.ok;
+}
+
+/** Returns the folder in which the learner most likely writes a step, or a placeholder. */
+function folderOfStep(lab: LabInfo, id: string, isStop: boolean): string {
+  const usual = workFolder(lab);
+  const folders = isStop ? [stopFolder(lab)] : [join(dirname(usual), questionFolder(lab.id, id)), usual];
+  const found = workAround(lab) ?? folders.find((folder) => existsSync(join(folder, lab.entry)));
+  return found === undefined ? 'FOLDER' : shortPath(found) || '.';
 }
 
 function showHint(io: Io, lab: LabInfo, id: string, pieces: readonly Step[], number: number): number {
