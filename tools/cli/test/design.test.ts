@@ -52,8 +52,8 @@ test('a list is wrapped item by item, and code keeps its stars', () => {
   );
 });
 
-test('a sample keeps its lines', () => {
-  expect(printed('Try:\n\n```ts\nif (a) {\n\n  b(c * d);\n}\n```\n\nDone.', 10)).toBe(
+test('a sample that fits keeps its lines', () => {
+  expect(printed('Try:\n\n```ts\nif (a) {\n\n  b(c * d);\n}\n```\n\nDone.', 13)).toBe(
     'Try:\n\n  if (a) {\n\n    b(c * d);\n  }\n\nDone.',
   );
 });
