@@ -15,7 +15,7 @@ import { lockstep, makeFolder, ROOT } from './run-cli.ts';
  */
 const FIXTURES = join(ROOT, 'tools/grader/test/fixtures');
 
-const CORRECTED = [...CORRECTED_TESTS, ...CORRECTED_SINCE_663D50AF];
+const CORRECTED = [...CORRECTED_TESTS, ...CORRECTED_SINCE_663D50AF, 'kv/A/worlds', 'kv/A/scale-worlds'];
 
 /** Fields that a later version may change without changing a grade. */
 const NOT_PART_OF_A_GRADE = new Set([
@@ -37,16 +37,14 @@ const NOT_PART_OF_A_GRADE = new Set([
   'traceHash',
 ]);
 
-function grades(folder: string, out = 'out'): unknown {
+function grades(folder: string, out = 'out', ignored: ReadonlySet<string> = NOT_PART_OF_A_GRADE): unknown {
   const results = readResults(join(folder, out, 'results.json'));
   if (results === undefined) throw new Error(`${folder} has no readable results`);
   for (const { tests } of [...results.labs, ...results.submissions.flatMap(({ labs }) => labs)])
     tests.sort((a, b) => (a.id < b.id ? -1 : 1));
   for (const one of results.submissions.flatMap(({ labs }) => labs).flatMap(({ tests }) => tests))
     if (CORRECTED.some((id) => id === one.id || id.startsWith(`${one.id}/`))) delete one.failure;
-  return JSON.parse(
-    JSON.stringify(results, (key, value: unknown) => (NOT_PART_OF_A_GRADE.has(key) ? undefined : value)),
-  );
+  return JSON.parse(JSON.stringify(results, (key, value: unknown) => (ignored.has(key) ? undefined : value)));
 }
 
 function storedRuns(folder: string, out = 'out'): Record<string, string> {
@@ -333,7 +331,9 @@ describe('a term whose terms 758fe48d4 recorded', () => {
       const { status, err } = await lockstep(args, { cwd });
       expect(status, err).toBe(0);
       expect(err).not.toMatch(/→|--update|lock/);
-      expect(grades(cwd, out)).toEqual(grades(released, out));
+      // A regrade explains each failure again, in today's words.
+      const ignored = new Set([...NOT_PART_OF_A_GRADE, 'explanation']);
+      expect(grades(cwd, out, ignored)).toEqual(grades(released, out, ignored));
       expect(storedRuns(cwd, out)).toEqual(storedRuns(released, out));
       expect(await exportCsv()).toEqual(before);
     }

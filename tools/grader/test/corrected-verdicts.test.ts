@@ -99,6 +99,8 @@ test("a stored failure from 1.4.0 is repeated if it exceeded Dynamo's idle traff
 
 test.each([
   ['kv/A/lock-basic', 'exactly once', true],
+  ['kv/A/scale-worlds', 'exactly once', true],
+  ['kv/A/duplicates', 'exactly once', false],
   ['kv/A/lock-basic', 'mutual exclusion', false],
   ['mapreduce/A/silent-reducer', 'reduce calls for each key', true],
   ['mapreduce/B/late-duplicates', 'job completion', true],

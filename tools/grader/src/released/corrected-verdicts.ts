@@ -227,7 +227,10 @@ const CORRECTIONS: readonly Correction[] = [
     ),
   },
   // These releases took a lock's own writes for the test's unique tokens.
-  { until: 13, affects: violations(/^kv\//, 'exactly once') },
+  {
+    until: 13,
+    affects: violations(/^kv\/(A\/lock-|A\/.*worlds|search\/)/, 'exactly once'),
+  },
   // These releases assumed that a worker has one task, and makes one call at a time.
   { until: 13, affects: violations(/^mapreduce\/A\/silent-reducer$/, 'reduce calls for each key') },
   { until: 13, affects: ({ test }) => test === 'mapreduce/B/late-duplicates' },
