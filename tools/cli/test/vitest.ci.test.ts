@@ -118,7 +118,7 @@ describe('vitest in a work folder', () => {
     await expect.poll(output).toMatch(/RERUN[^]*Test Files/);
     const [cancelled, next] = output().split('RERUN');
     expect(cancelled).not.toMatch(/of \d+ points/);
-    expect(next).toMatch(/^ +raft\.ts[^]*Test Files +1 failed \| 1 passed/);
+    expect(next).toMatch(/raft\.ts:1: Expected identifier[^]*Test Files +1 failed \| 1 passed/);
   });
 
   test('stops after three hangs, and fails the other tests', { tags: ['full'] }, async () => {
