@@ -44,6 +44,9 @@ const EXPECTED: readonly (readonly [RegExp, Expected])[] = [
   [/^test --impl/, { says: /raft\/A\//, more: '--part A', status: 1 }],
   [/^test/, { says: /not implemented/i, status: 1 }],
   [/^view/, { says: /page\.html/, more: '--out page.html' }],
+  // The starter, which failed, has no such field yet.
+  [/^replay .*--field/, { says: /no field votedFor/, status: 2 }],
+  [/^labs/, { says: /^Step 6: /m }],
   [/^mistakes/, { says: /These mistakes/ }],
   [/^solution/, { says: /^\+/m, more: '--yes' }],
   [/^submit/, { says: /\.zip/ }],
