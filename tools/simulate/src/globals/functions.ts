@@ -1,9 +1,8 @@
 /* Answers the usual functions for time and randomness from a node's Host. UUIDs are the same as in a lab. */
 import type { Host, NodeId } from '@lockstep/api';
+import { EPOCH_MS, makeUuid } from '@lockstep/runner/compartment/globals';
 import { wallClockMs } from '@lockstep/simulator/suite';
 import { crc32 } from 'node:zlib';
-import { EPOCH_MS } from '../../../../test-harness/runner/src/compartment/globals/date.ts';
-import { makeUuid } from '../../../../test-harness/runner/src/compartment/globals/random.ts';
 import { firstTick, NodeTimer, ticks } from './timers.ts';
 
 /** One boot of a node. */

@@ -9,6 +9,9 @@ import { makeUuid, mathMaker } from './random.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 import { makeTimers } from './timers.ts';
 
+export { EPOCH_MS } from './date.ts';
+export { makeUuid } from './random.ts';
+
 /** The built-ins that all compartments share. They expose neither the time nor randomness. */
 export interface SharedIntrinsics {
   readonly Date: { readonly prototype: object; readonly parse: unknown; readonly UTC: unknown };
