@@ -11,7 +11,7 @@ import { hasMicromamba, otherNode } from './other-node.ts';
 async function expectBothCommandsToWork(clone: string, env: object): Promise<void> {
   const tour = await run(clone, 'npm', ['start'], env);
   expect(tour.status, tour.output).toBe(0);
-  expect(tour.output).toMatch(/✓ kv\/A\/unreliable[^]*"#1#1"[^]*lost-answer-1\.html/);
+  expect(tour.output).toMatch(/✓ kv\/A\/unreliable[^]*append\(x, "#1"\)[^]*lost-answer-1\.html/);
 
   const tests = await run(clone, 'npm', ['cit'], env);
   expect(tests.status, tests.output).toBe(0);
