@@ -3,16 +3,10 @@ import { Command } from 'commander';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import manifest from '../../../package.json' with { type: 'json' };
 
 const ROOT = join(import.meta.dirname, '../../..');
 const CACHE = join(ROOT, 'node_modules/.cache/tsc');
 const TSC = join(ROOT, 'node_modules/typescript-native/bin/tsc');
-
-/** A teacher's subclass may have a member that its base class got in a later release, so it needn't say `override`. */
-const hasOnlyOurLabs = readdirSync(join(ROOT, 'labs')).every(
-  (name) => `./${name}` in manifest.exports || !exists(`labs/${name}/lab.ts`),
-);
 
 /** Code for Node, code for browsers and starters see different globals, so each has its own configuration. */
 function configurationsOf(folder: string | undefined): string[] {
@@ -44,8 +38,8 @@ function cached(path: string): string {
 
 function check(configuration: string): boolean {
   const incremental = ['--incremental', '--tsBuildInfoFile', cached(`${configuration}.tsbuildinfo`)];
-  const args = [TSC, '--noEmit', '--pretty', 'false', '--checkers', '1', ...incremental, '-p', configuration];
-  if (hasOnlyOurLabs) args.push('--noImplicitOverride');
+  const options = ['--noEmit', '--noImplicitOverride', '--pretty', 'false', '--checkers', '1'];
+  const args = [TSC, ...options, ...incremental, '-p', configuration];
   // The compiler believes PWD. If a link leads to the clone, it would load our packages twice, by both paths.
   const env = { ...process.env, PWD: ROOT };
   return spawnSync(process.execPath, args, { cwd: ROOT, env, stdio: 'inherit' }).status === 0;

@@ -79,7 +79,7 @@ test('a copy of a released solution is noticed after the solution has been rewri
   cpSync(raft.folder, before, { recursive: true, filter: (path) => !path.endsWith('.br') });
   recordSolution({ ...raft, folder: before }, '1.99.0');
   cpSync(paxos.folder, after, { recursive: true });
-  cpSync(join(before, 'steps/released.json.br'), join(after, 'steps/released.json.br'));
+  cpSync(join(before, 'steps/past-solutions.json.br'), join(after, 'steps/past-solutions.json.br'));
 
   const { known } = await baselineOf({ ...paxos, folder: after }, LABS, {
     config: {},

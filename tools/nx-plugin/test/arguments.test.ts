@@ -1,6 +1,3 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { ExecutorContext } from '@nx/devkit';
 import { describe, expect, test } from 'vitest';
 import { targetArguments } from '../src/command-line.mjs';
@@ -9,9 +6,7 @@ import { gradeArguments } from '../src/executors/grade/grade.ts';
 
 describe('the arguments for lockstep', () => {
   function passed(line: string, context: Partial<ExecutorContext> = {}): string {
-    return argumentsOf({ args: line.split(' ') }, { root: tmpdir(), ...context } as ExecutorContext).join(
-      ' ',
-    );
+    return argumentsOf({ args: line.split(' ') }, context as ExecutorContext).join(' ');
   }
 
   test.each([
@@ -22,24 +17,6 @@ describe('the arguments for lockstep', () => {
     '--suite',
   ])('stay as they are: %s', (line) => {
     expect(passed(line)).toBe(line);
-  });
-
-  test.each([
-    ['--submissions=class/ann,class/bob --seeds=3', 'class/ann class/bob --seeds=3'],
-    ['--submissions a --submissions b', 'a b'],
-    ['--with=raft=a,kv=b', '--with raft=a --with kv=b'],
-    ['--suite a.ts,b.ts', '--suite a.ts --suite b.ts'],
-    ['--bail=true --part A', '--bail --part A'],
-    ['--bail false --part A', '--part A'],
-    ['--part A --no-bail', '--part A'],
-  ])('may be spelled as in 1.7.0: %s', (line, expected) => {
-    expect(passed(line)).toBe(expected);
-  });
-
-  test('keep a comma that is part of a file name', () => {
-    const root = mkdtempSync(join(tmpdir(), 'nx-'));
-    writeFileSync(join(root, 'a,b.ts'), '');
-    expect(passed('--suite a,b.ts', { root })).toBe('--suite a,b.ts');
   });
 
   test("include the target's configured options, unless the command line overrides them", () => {

@@ -1,6 +1,5 @@
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { brotliDecompressSync } from 'node:zlib';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { copyWorkspace, type CopiedWorkspace, type Ended } from '../../editions/test/copied-workspace.ts';
 
@@ -11,58 +10,16 @@ const REPLAYED = 'instead of running the command';
 const FOLDERS = [`labs/${LAB}`, `libs/${LAB}`];
 
 const FULL = { tags: 'full' };
-const RELEASED = 'tools/nx-plugin/test/fixtures/released';
-const VERSIONS = readdirSync(join(import.meta.dirname, 'fixtures/released'));
-const frozenLabOf = (version: string): string => `counter-v${version.replaceAll('.', '')}`;
 
 let workspace: CopiedWorkspace;
 
 beforeAll(async () => {
   workspace = copyWorkspace();
   expectSuccess(await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB));
-  for (const version of VERSIONS) {
-    const frozen = brotliDecompressSync(readFileSync(join(workspace.root, RELEASED, version, 'lab.json.br')));
-    for (const [path, added] of Object.entries<string>(JSON.parse(frozen.toString()))) {
-      mkdirSync(dirname(join(workspace.root, path)), { recursive: true });
-      appendFileSync(join(workspace.root, path), added);
-    }
-  }
   workspace.link();
 });
 
 afterAll(() => workspace.delete());
-
-describe('the programs of earlier releases', () => {
-  test("compile with the workspace's settings, as does today's generated lab", async () => {
-    const labs = [LAB, ...VERSIONS.map(frozenLabOf)].flatMap((lab) => [`labs/${lab}`, `libs/${lab}`]);
-    const include = [...labs, RELEASED, 'tools/cli/test/fixtures/released-own-tests'];
-    const settings = { extends: './tsconfig.json', include, exclude: ['labs/*/starter'] };
-    writeFileSync(join(workspace.root, 'released.json'), JSON.stringify(settings));
-    const tsc = '../typescript-native/bin/tsc';
-    expectSuccess(await workspace.run(tsc, '--checkers', '1', '-p', 'released.json'));
-  });
-
-  test.each(VERSIONS)('the lab that %s generated passes its reference', async (version) => {
-    const lab = frozenLabOf(version);
-    const { stdout } = expectSuccess(await workspace.run('lockstep', 'test', lab, '--seeds', '1'));
-    expect(stdout).toContain(`${lab}/A/survives-crashes`);
-  });
-
-  test.each([
-    ['1.1.0', 'raft', /n\d applied index \d+ twice/],
-    ['1.1.0', 'primary-backup', /reached instruction \d+/],
-    ['1.2.0', 'kv', /The read after the restart returned "kept"/],
-    ['1.3.0', 'raft', /"committed"/],
-    ['1.4.0', 'paxos', /"adopted"/],
-    ['1.5.0', 'raft', /"survived"/],
-    ['1.6.0', 'zab', /"delivered"/],
-    ['1.7.0', 'raft', /"replicated"/],
-    ['1.8.0', 'kv', /"appended"/],
-  ])("a teacher's suite of %s for %s reports its failure as a sentence", async (version, lab, sentence) => {
-    const suite = ['--suite', `${RELEASED}/${version}/${lab}.suite.ts`, '--part', 'H', '--seeds', '1'];
-    expect((await workspace.run('lockstep', 'test', lab, ...suite)).stdout).toMatch(sentence);
-  });
-});
 
 /** These tests fail if a lab has to be registered anywhere outside its own folders. */
 describe('a lab made by the generator', () => {

@@ -1,4 +1,4 @@
-/* Our worked solutions by part. Students keep a released solution after an upgrade, so we keep each version's too. */
+/* Our worked solutions by part. Students pass on the solutions of past terms, so we keep those too. */
 import { workedSteps } from '@lockstep/site';
 import type { Files } from '@lockstep/site/formats';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -10,17 +10,17 @@ import { partsOf, releasedSteps } from './solutions.ts';
 import { readSolution } from './stored.ts';
 
 /** Holds a lab's {@link SolutionRecord}. The students' edition leaves out this folder. */
-const RECORD = 'steps/released.json.br';
+const RECORD = 'steps/past-solutions.json.br';
 
 /** A worked solution at the end of a part, or of the whole lab. */
 export interface Stage {
   readonly part?: string;
-  /** The release that had this code. Absent for today's code. */
+  /** The version that had this code. Absent for today's code. */
   readonly version?: string;
   readonly files: Files;
 }
 
-/** What the releases so far have published of a worked solution. */
+/** Every form in which we have published a worked solution. */
 interface SolutionRecord {
   /** Each part's {@link sourcesUpTo}. */
   readonly sources: Readonly<Record<string, readonly string[]>>;
@@ -44,7 +44,7 @@ export function sourcesUpTo(lab: LabInfo, part: string): string[] {
   return [...new Set([...earlier, ...workedUpTo(lab, part).flatMap((files) => Object.values(files))])];
 }
 
-/** Lists the distinct stages of today's solution, and then the released stages that have been rewritten since. */
+/** Lists the distinct stages of today's solution, and then the past stages that have been rewritten since. */
 export function stagesOf(lab: LabInfo): Stage[] {
   const current = [undefined, ...lab.parts.map(({ id }) => id)].map((part) => ({
     ...(part !== undefined && { part }),
