@@ -12,8 +12,6 @@ export interface Shared extends Pick<Test<Cluster>, 'settings' | 'situations' | 
   /** The test's purpose, without any mention of Raft. */
   readonly about: string;
   readonly points: number;
-  /** See `Test.replacedBy`, without the lab. */
-  readonly replacedBy?: string;
 }
 
 const ofRaft = new Map(
@@ -33,19 +31,16 @@ export function partOf(lab: string, { id, title, tests }: SharedPart): Part<Clus
     id,
     title,
     tests: tests.map((test) => {
-      const { from, name, replacedBy, ...told } =
-        'from' in test ? test : { ...test, from: test.id, name: test.id };
+      const { from, name, ...told } = 'from' in test ? test : { ...test, from: test.id, name: test.id };
       const found = 'from' in test ? ofRaft.get(from) : test;
       if (found === undefined) throw new Error(`the Raft lab has no test ${from}`);
-      const { course: _, replacedBy: __, ...original } = found;
+      const { course: _, ...original } = found;
       // As in the Raft lab, persistence is required from part C on.
       const isDurable = id >= 'C';
       const settings = { ...original.settings, ...told.settings, isDurable };
-      const replaced = replacedBy === undefined ? {} : { replacedBy: `${lab}/${replacedBy}` };
       return {
         ...original,
         ...told,
-        ...replaced,
         settings,
         id: `${lab}/${id}/${name ?? from.split('/').at(-1) ?? ''}`,
       };

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, test } from 'vitest';
 import definition from '../lab.ts';
 
 const folder = join(import.meta.dirname, '..');
-const tests = definition.parts.flatMap((part) => part.tests).filter((one) => one.replacedBy === undefined);
+const tests = definition.parts.flatMap((part) => part.tests);
 
 let lab: LabInfo;
 beforeAll(async () => {

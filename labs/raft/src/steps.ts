@@ -5,3 +5,4 @@ export { PATIENT, reboot } from '../suite/shared/faults.ts';
 export { restartAfterCommand } from '../suite/shared/missed-election.ts';
 export { demandSnapshot, hasRestoredSnapshot } from '../suite/shared/snapshots.ts';
 export * from '../suite/shared/staging.ts';
+export { committedAt, goOnWithout, leaderWithOneFollower } from '../suite/shared/steps.ts';

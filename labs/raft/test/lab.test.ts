@@ -13,12 +13,10 @@ import { Service } from '../src/service.ts';
 import type { ServiceSettings } from '../src/service.ts';
 
 const tests = lab.parts.flatMap((part) => part.tests);
-/** Those that a class of today is graded by. */
-const current = tests.filter(({ replacedBy }) => replacedBy === undefined);
 
 describe('the lab', () => {
   it('gives a hundred points', () => {
-    expect(current.reduce((sum, test) => sum + test.points, 0)).toBe(100);
+    expect(tests.reduce((sum, test) => sum + test.points, 0)).toBe(100);
   });
 
   it('says of every test what it is about, with the paper’s section, and what a run must have reached', () => {

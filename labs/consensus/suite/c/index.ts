@@ -1,9 +1,9 @@
 import type { SharedPart } from '../../src/shared.ts';
-import { withEarlySnapshots } from '../released/index.ts';
 import { adoptedCopy } from '../shared/adoption.ts';
 import { ownEntry, plainCommands } from '../shared/durability.ts';
 import { busyFollower } from './busy-follower.ts';
 import { cutTakeover } from './cut-takeover.ts';
+import { followerAck } from './follower-ack.ts';
 import { formerLeader } from './former-leader.ts';
 import { keptBallot } from './kept-ballot.ts';
 import { stalledWrite } from './stalled-write.ts';
@@ -48,15 +48,7 @@ export const partC: SharedPart = {
         'not become leaders of the same ballot or epoch.',
       points: 2,
     },
-    {
-      from: 'raft/E/follower-ack',
-      title: 'A follower persists entries before it acknowledges them',
-      about:
-        'The leader commits a command with the help of one follower, which has a slow disk. That follower ' +
-        'crashes as soon as the command commits. It then forms a majority with a server that never saw the ' +
-        'command. The command survives only if the follower persisted it before replying.',
-      points: 2,
-    },
+    followerAck,
     { ...ownEntry, name: 'own-copy', points: 2.5, settings: { snapshots: false } },
     adoptedCopy,
     keptBallot,
@@ -102,7 +94,6 @@ export const partC: SharedPart = {
       settings: { snapshots: false },
       situations: {},
     },
-    ...withEarlySnapshots,
     {
       from: 'raft/E/cut-broadcast',
       title: 'The leader crashes in the middle of a broadcast',

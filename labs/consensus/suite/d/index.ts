@@ -1,5 +1,4 @@
 import type { SharedPart } from '../../src/shared.ts';
-import { snapshotInstallCrash } from '../released/index.ts';
 import { lostWrites, ownEntry, plainCommands } from '../shared/durability.ts';
 import { oldSnapshot } from '../shared/old-requests.ts';
 import { slowSnapshotBoot } from '../shared/slow-boot.ts';
@@ -39,7 +38,6 @@ export const partD: SharedPart = {
         "server's state.",
       points: 2,
     },
-    snapshotInstallCrash,
     {
       from: 'raft/D/snapshot-all-crash',
       title: 'Snapshots survive a crash of all servers',

@@ -1,14 +1,4 @@
 import type { SharedPart } from '../../src/shared.ts';
-import {
-  catchingUp,
-  duplicates,
-  idleCosts,
-  swarm,
-  swarmSnapshots,
-  unreliableAgree,
-  unreliableChurn,
-  writeCosts,
-} from '../released/index.ts';
 import { scaledWorlds } from '../scale/tests.ts';
 import { drawnWorlds, roundWorlds } from '../worlds/tests.ts';
 import { costs } from './costs.ts';
@@ -18,11 +8,6 @@ export const partE: SharedPart = {
   id: 'E',
   title: 'Faults and costs',
   tests: [
-    unreliableAgree,
-    unreliableChurn,
-    duplicates,
-    swarm,
-    swarmSnapshots,
     {
       from: 'raft/E/single-server',
       title: 'A single server commits by itself',
@@ -34,7 +19,6 @@ export const partE: SharedPart = {
     ...roundWorlds,
     ...drawnWorlds,
     ...scaledWorlds,
-    idleCosts,
     {
       from: 'raft/B/count',
       title: 'The number of calls to choose a leader, to commit and while idle',
@@ -52,8 +36,6 @@ export const partE: SharedPart = {
       points: 1,
     },
     costs,
-    writeCosts,
-    catchingUp,
     {
       from: 'raft/E/busy-costs',
       title: 'Concurrent commands are batched',

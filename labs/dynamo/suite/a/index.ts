@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { crashWorlds, mergeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
 import { alone } from './alone.ts';
@@ -22,7 +21,6 @@ export const partA = definePart<Cluster>({
     shownIsDurable,
     sentIsDurable,
     ...stalledDisks,
-    released.manyClients,
     storms.A,
     crashWorlds.A,
     mergeWorlds.A,

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as released from '../released/index.ts';
 import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
 import { crashWorlds, lifeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
@@ -16,7 +15,6 @@ export const partB = definePart<Cluster>({
     costOfADifference,
     costOfARestart,
     comparedIsDurable,
-    released.removedWhileAway,
     removals.twice,
     ...cleanup,
     removals.late,

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as released from '../released/index.ts';
 import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
 import {
   crashWorlds,
@@ -28,8 +27,6 @@ export const partC = definePart<Cluster>({
     ...placementAndQuorums,
     ...owners,
     ...quorums,
-    released.whicheverServers,
-    released.handoff,
     standIns,
     removedMeanwhile,
     membersChange,

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { crashWorlds, lifeWorlds, mergeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
 import { anyServer } from './any-server.ts';
@@ -17,7 +16,6 @@ export const partD = definePart<Cluster>({
     counter,
     counterSize,
     set,
-    released.register,
     assignments,
     ...anyServer,
     leavingServers,

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { loneWorlds, questionWorlds } from '../worlds/tests.ts';
 import { edgeCases } from './edge-cases.ts';
@@ -17,12 +16,10 @@ export const partA = definePart<Cluster>({
   title: 'One server, exactly once',
   tests: [
     exactlyOnce.basic,
-    released.oneServer.manyClients,
     ...lostMessages,
     exactlyOnce.lossy,
     exactlyOnce.oneKey,
     exactlyOnce.duplicates,
-    released.oneServer.refusedPuts,
     ...edgeCases,
     ...onSlowLinks,
     ...savedState,

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { clockWorlds } from '../worlds/clocks.ts';
 import { minorityWorlds } from '../worlds/minority.ts';
@@ -21,16 +20,13 @@ export const partB = definePart<Cluster>({
   title: 'Replicated on Raft',
   tests: [
     basic.oneClient,
-    released.storms.concurrent,
     basic.lossy,
     ...partitions,
     ...powerFailures,
-    released.storms.everything,
     ...speedAndMessages,
     ...leaderChanges,
     replacedEntries,
     ...repeatedRequests,
-    ...released.faults,
     storeWorlds,
     roundWorlds,
     pairWorlds,

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { compactedWorlds, transitionWorlds } from '../worlds/tests.ts';
@@ -22,14 +21,12 @@ export const partC = definePart<Cluster>({
     ...sizeAndSpeed,
     ...snapshotCounts,
     recovery.recover,
-    released.storms.recoverManyClients,
     recovery.lossy,
     recovery.lossyRecover,
     recovery.everything,
     sessions,
     lateCopies,
     ...forgottenClients,
-    released.visiting,
     snapshotValues,
     compactedWorlds,
     scaleWorlds.C,

@@ -2,7 +2,6 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { KvSettings } from '../../src/settings.ts';
-import * as released from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { readWorlds } from '../worlds/tests.ts';
 import { appliedLate } from './applied-late.ts';
@@ -18,17 +17,11 @@ export const partD = definePart<Cluster>({
   title: 'Reads without the log',
   tests: [
     ...[
-      released.storms.index,
       deposedLeader.minority,
       ...newLeader,
       deposedLeader.asleep,
-      released.leases.vote,
-      released.leases.restart,
       clockDrift,
       noLease,
-      released.leases.slowAnswers,
-      released.leases.minority,
-      released.leases.faults,
       ...appliedLate,
       ...costs,
       ...readWorlds,

@@ -14,22 +14,13 @@ interface Row extends Partial<StormOptions> {
   readonly title: string;
   readonly points: number;
   readonly course?: readonly string[];
-  readonly replacedBy?: string;
   readonly isUnreliable?: boolean;
   /** How gets are served, and how much clocks may drift. */
   readonly reads?: Pick<KvSettings, 'reads' | 'clockDriftBound'>;
 }
 
 /** Creates a storm test. */
-export function stormTest({
-  id,
-  title,
-  points,
-  course,
-  replacedBy,
-  isUnreliable = false,
-  ...row
-}: Row): Test<Cluster> {
+export function stormTest({ id, title, points, course, isUnreliable = false, ...row }: Row): Test<Cluster> {
   const { reads = {}, ...rest } = row;
   const options = { clients: 5, servers: 5, keys: 3, restMs: 100, ...rest };
   const { clients, servers, isPartitioned, isCrashing, isCompacted } = options;
@@ -49,7 +40,6 @@ export function stormTest({
     points,
     servers,
     ...(course === undefined ? {} : { course }),
-    ...(replacedBy === undefined ? {} : { replacedBy }),
     network: isUnreliable ? unreliable : reliable,
     ...(isCrashing === true ? { disk: slowDisk } : {}),
     settings: { clients, ...reads, ...(isCompacted === true ? { maxLogBytes: LOG_BYTES } : {}) },

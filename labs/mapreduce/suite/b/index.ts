@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { crashAnywhere, goneForGood, halfWritten, hung, oneLeft, swarm } from '../released/index.ts';
 import { apartWorlds, scaleWorlds } from '../scale/tests.ts';
 import { orderWorlds } from '../worlds/any-order.ts';
 import { eventWorlds, questionWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
@@ -25,10 +24,6 @@ export const partB = definePart<Cluster>({
   tests: [
     lostDisk,
     lostAfterFetch,
-    oneLeft,
-    crashAnywhere,
-    halfWritten,
-    hung,
     hungToTheEnd,
     lossy,
     duplicates,
@@ -36,9 +31,7 @@ export const partB = definePart<Cluster>({
     returning,
     workersApart,
     coordinatorRestart,
-    swarm,
     oneExecution,
-    goneForGood,
     shortBreak,
     allCrash,
     slowStart,

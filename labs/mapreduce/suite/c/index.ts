@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { emptyValues, manyValues, smallMemory } from '../released/index.ts';
 import { scaleJobs } from '../scale/tests.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { randomJobs, refinedWorlds } from '../worlds/tests.ts';
@@ -23,14 +22,11 @@ export const partC = definePart<Cluster>({
     backups,
     stuckRecord,
     combiner,
-    smallMemory,
-    manyValues,
     partitionAndOrder,
     badRecords,
     failedJob,
     counters,
     progressReport,
-    emptyValues,
     failedAttempts,
     randomJobs,
     scaleJobs,

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { storm } from '../released/index.ts';
 import { failoverAtScale } from '../scale/tests.ts';
 import { questionWorlds } from '../worlds/tests.ts';
 import { clock, timer } from './clock-and-timer.ts';
@@ -23,7 +22,6 @@ export const partC = definePart<Cluster>({
     lagging,
     split,
     unreachable,
-    storm,
     disk,
     clock,
     timer,

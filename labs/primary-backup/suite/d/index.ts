@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { halfCopied, repeated, repeating } from '../released/index.ts';
 import { copyWorlds, diskAtScale, redundancyAtScale, spareWorlds, transitions } from '../scale/tests.ts';
 import { clockWorlds, worlds } from '../worlds/tests.ts';
 import { inherited, newLag, sentWhileCopied, serving, stalledCopy, wholeState } from './copying.ts';
@@ -21,15 +20,12 @@ export const partD = definePart<Cluster>({
     replacement,
     rebooted,
     serving,
-    repeated,
     ghost,
-    halfCopied,
     justCopied,
     unheard,
     wholeState,
     oldLog,
     last,
-    repeating,
     lateAnswers,
     liveAgain,
     sentWhileCopied,

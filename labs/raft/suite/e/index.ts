@@ -1,16 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import {
-  catchingUp,
-  conflictingSnapshot,
-  duplicates,
-  idleCosts,
-  lateVotes,
-  rivalCandidates,
-  snapshotAndLeader,
-  snapshotCrash,
-  swarmSnapshots,
-} from '../released/index.ts';
 import { scaledWorlds } from '../scale/tests.ts';
 import { roundWorlds } from '../worlds/rounds.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
@@ -24,7 +13,6 @@ import { earlierLeadership } from './earlier-leadership.ts';
 import { evenCluster } from './even-cluster.ts';
 import { figure8Exact } from './figure-8-exact.ts';
 import { firstEntry } from './first-entry.ts';
-import { followerAck } from './follower-ack.ts';
 import { lastEntry } from './last-entry.ts';
 import { lateAnswers } from './late-answers.ts';
 import { lateSnapshots } from './late-snapshots.ts';
@@ -55,7 +43,6 @@ export const partE = definePart<Cluster>({
   id: 'E',
   title: "Cases that real-time tests can't reach",
   tests: [
-    { ...followerAck, replacedBy: 'raft/E/single-fault-worlds' },
     ownEntry,
     voteReply,
     truncation,
@@ -64,9 +51,7 @@ export const partE = definePart<Cluster>({
     logInPieces,
     snapshotInPieces,
     ownVote,
-    lateVotes,
     copiedRequests,
-    rivalCandidates,
     oneVoter,
     earlierLeadership,
     leadsTwice,
@@ -86,19 +71,12 @@ export const partE = definePart<Cluster>({
     lateSnapshots,
     oldSnapshot,
     overtakenSnapshot,
-    snapshotAndLeader,
-    snapshotCrash,
-    conflictingSnapshot,
     replacedEnd,
     sentAgain,
-    duplicates,
     ...roundWorlds,
     swarm,
-    swarmSnapshots,
-    idleCosts,
     writeCosts,
     prompt,
-    catchingUp,
     busyCosts,
     repairWorlds,
     unevenSnapshotWorlds,

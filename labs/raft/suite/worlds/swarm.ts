@@ -69,7 +69,6 @@ interface SwarmTest {
   readonly title: string;
   readonly twist: string;
   readonly points: number;
-  readonly replacedBy?: string;
   readonly network: () => NetworkModel;
   readonly settings: ServiceSettings;
 }

@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { changingWorlds, questionWorlds } from '../worlds/tests.ts';
 import { basic } from './basic.ts';
@@ -37,7 +36,6 @@ export const partA = definePart<Cluster>({
     lookAhead,
     changingWorlds,
     ...scaleWorlds.A,
-    ...replaced.A,
     questionWorlds.balance,
   ],
 });

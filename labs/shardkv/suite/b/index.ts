@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { clockWorlds, movingWorlds, questionWorlds } from '../worlds/tests.ts';
 import { deposedOwner } from './deposed-owner.ts';
@@ -70,7 +69,6 @@ export const partB = definePart<Cluster>({
     movingWorlds,
     clockWorlds,
     ...scaleWorlds.B,
-    ...replaced.B,
     questionWorlds.retry,
     questionWorlds.unassigned,
   ],

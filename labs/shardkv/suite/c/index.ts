@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { deadHeir } from './dead-heir.ts';
 import { deletion } from './deletion.ts';
@@ -30,6 +29,5 @@ export const partC = definePart<Cluster>({
     idleCalls,
     waitingCalls,
     ...scaleWorlds.C,
-    ...replaced.C,
   ],
 });

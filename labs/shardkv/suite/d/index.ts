@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { minorityWorlds } from '../worlds/minority.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
@@ -27,6 +26,5 @@ export const partD = definePart<Cluster>({
     singleFaultWorlds.D,
     ...scaleWorlds.D,
     minorityWorlds,
-    ...replaced.D,
   ],
 });

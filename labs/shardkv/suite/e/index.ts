@@ -1,6 +1,5 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { replaced } from '../released/index.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
 import { parkedWorlds, rejectionWorlds } from '../worlds/parked.ts';
@@ -73,7 +72,6 @@ export const partE = definePart<Cluster>({
     transactionWorlds,
     singleFaultWorlds.E,
     ...scaleWorlds.E,
-    ...replaced.E,
     questionWorlds.recovery,
   ],
 });

@@ -16,7 +16,6 @@ interface LoadTest {
   readonly title: string;
   readonly about: string;
   readonly points: number;
-  readonly replacedBy?: string;
   readonly network: () => NetworkModel;
   readonly keys: number;
 }

@@ -32,7 +32,6 @@ interface Row {
   readonly title: string;
   readonly points: number;
   readonly course: readonly string[];
-  readonly replacedBy?: string;
   readonly clients: number;
   readonly network: () => NetworkModel;
   readonly lost?: string;
