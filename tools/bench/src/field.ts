@@ -5,7 +5,7 @@
  */
 import { readSolution } from '@lockstep/cli/labs/stored';
 import { writeWhole } from '@lockstep/runs';
-import { workedSteps } from '@lockstep/site';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { applyBug, parseBug } from '@lockstep/test-harness/load';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { failureFileName } from '@lockstep/test-harness/trace';

@@ -8,7 +8,7 @@
 import { compareSteps, readSolution } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
 import { writeWhole } from '@lockstep/runs';
-import { workedSteps } from '@lockstep/site';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { applyBug, parseBug } from '@lockstep/test-harness/load';
 import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';

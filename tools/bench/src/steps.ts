@@ -3,7 +3,7 @@
  * checkout, such as a release. Each checkout tests its own worked solution: COUNT steps that are drawn with a fixed
  * seed, and the last step of these labs, or of all. One step is also tested before its code is written.
  */
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { stepsOf } from '@lockstep/handouts/steps';
 import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -28,41 +28,21 @@ const PART_INDEX = `${PART}index\\.ts$`;
 /** The files that gather a lab's tests. */
 const TEST_LISTS = [PART_INDEX, '^labs/[^/]+/lab\\.ts$', '^labs/consensus/src/index\\.ts$'];
 
-/** The only files that may import code that exists for earlier releases. */
-const RELEASED_ENTRIES = [
-  PART_INDEX,
-  '^labs/[^/]+/src/words\\.ts$',
-  '^labs/primary-backup/src/cluster\\.ts$',
-  '^labs/shardkv/src/client\\.ts$',
-  '^libs/linearizability/src/(?:index|words)\\.ts$',
-  '^test-harness/simulator/src/(?:explain/index|failure/(?:failure-file|index)|text/index)\\.ts$',
-  '^test-harness/simulator/src/suite/(?:properties|verdict|words)\\.ts$',
-  '^test-harness/simulator/src/trace/(?:index|message-event|words)\\.ts$',
-  '^tools/cli/src/(?:commands/replay/shared-run|failures/wanted-run|labs/choose)\\.ts$',
-  '^tools/cli/src/commands/course/(?:report|terms|whole-lab)\\.ts$',
-  '^tools/cli/src/(?:grading/(?:differences|published)|labs/course-edition)\\.ts$',
-  '^tools/grader/src/(?:config/(?:plan|release)|stored-runs/stored-runs)\\.ts$',
-  '^tools/grader/src/(?:grade-class|index|regrade|score-lab)\\.ts$',
-  '^tools/mr/src/same-job\\.ts$',
-  '^tools/runs/src/failures/artefacts\\.ts$',
-  '^tools/site/src/formats\\.ts$',
-];
-
 /** For each package folder: the packages it may import, and the extra ones its tests may import. */
 const LAYERS = [
-  { from: 'libs/(?:api|sentences)', to: [], inTests: [] },
+  { from: 'libs/(?:api|sentences|files)', to: [], inTests: [] },
   { from: 'libs/linearizability', to: ['libs/api', 'libs/sentences'], inTests: [] },
   { from: 'libs/host', to: ['libs/api'], inTests: [HARNESS] },
   { from: 'libs/(?:kv|shardkv)', to: ['libs/api', 'libs/rsm'], inTests: [HARNESS] },
   { from: 'libs/(?:paxos|zab)', to: ['libs/api', 'libs/consensus'], inTests: [HARNESS] },
   { from: 'libs/consensus', to: ['libs/api', 'libs/raft'], inTests: [HARNESS] },
   {
-    from: 'libs/(?!(?:api|sentences|linearizability|host|kv|shardkv|consensus|paxos|zab)/)[^/]+',
+    from: 'libs/(?!(?:api|sentences|files|linearizability|host|kv|shardkv|consensus|paxos|zab)/)[^/]+',
     to: ['libs/api'],
     inTests: [HARNESS],
   },
   { from: 'test-harness/simulator', to: ['libs/api', 'libs/sentences', 'libs/linearizability'], inTests: [] },
-  { from: 'test-harness/runner', to: ['libs/api', 'test-harness/simulator'], inTests: [] },
+  { from: 'test-harness/runner', to: ['libs/api', 'libs/files', 'test-harness/simulator'], inTests: [] },
   { from: HARNESS, to: ['test-harness/simulator', 'test-harness/runner'], inTests: [] },
   {
     from: 'labs/(?:consensus|paxos|zab)',
@@ -95,7 +75,7 @@ const FLOORS = {
     'bench|checks|editions',
     'cli',
     'chaos|grader|mr|mutants|nx-plugin|queue|simulate|site',
-    'cluster|runs|viewer',
+    'cluster|handouts|runs|viewer',
     'go',
   ],
   'tools/cli/src': [
@@ -107,6 +87,7 @@ const FLOORS = {
     'language|system',
     'terminal',
   ],
+  'tools/cli/src/testing': ['searching|steps', 'results', 'running', 'explaining|types', 'plan|report'],
   'tools/grader/src': [
     'export|output',
     'report',
@@ -180,14 +161,6 @@ export default {
       severity: 'error',
       from: { path: PACKAGE, pathNot: ['^tools/', TEST] },
       to: { path: PACKAGE, pathNot: '^$1/', dependencyTypesNot: ['aliased-workspace'] },
-    },
-    {
-      name: 'released',
-      comment:
-        'This code exists only for earlier releases. Only the files in RELEASED_ENTRIES may import it.',
-      severity: 'error',
-      from: { pathNot: ['/released/', TEST, ...RELEASED_ENTRIES] },
-      to: { path: '/(?:src|suite)/released/' },
     },
     {
       name: 'explanations',

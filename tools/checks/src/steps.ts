@@ -1,5 +1,5 @@
-import { terminalLines } from '@lockstep/site/handout/site-text';
-import { stepsOf, testsWithoutStep, type PartTests } from '@lockstep/site/handout/steps';
+import { terminalLines } from '@lockstep/handouts/site-text';
+import { stepsOf, testsWithoutStep, type PartTests } from '@lockstep/handouts/steps';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';

@@ -1,5 +1,5 @@
 import { sum, testsOf } from '@lockstep/runs';
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { stepsOf } from '@lockstep/handouts/steps';
 import { discoverLabs, withCourseTerms, type CourseTerms } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

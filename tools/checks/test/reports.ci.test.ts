@@ -1,7 +1,7 @@
 import { isUnsafe, type Loaded } from '@lockstep/runs';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { afterAll, describe, expect, test } from 'vitest';
-import { makeReport } from '../../cli/src/testing/suite-report.ts';
+import { makeReport } from '../../cli/src/testing/report/suite-report.ts';
 import { Children, reportOn } from '../src/reports/report.ts';
 import { subjectsOf, type Subject } from '../src/reports/subjects.ts';
 import { formatRow, readTable } from '../src/reports/table.ts';

@@ -1,5 +1,6 @@
 import { engine } from '@lockstep/runs';
-import { diffOf, readStops } from '@lockstep/site';
+import { diffOf } from '@lockstep/handouts/worked-solution';
+import { readStops } from '@lockstep/site';
 import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

@@ -5,7 +5,7 @@ import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findLab } from '../../cli/src/labs/choose.ts';
 import { culpritOf } from '../../cli/src/failures/code-frame.ts';
-import { isNotImplemented } from '../../cli/src/testing/pick-failure.ts';
+import { isNotImplemented } from '../../cli/src/testing/report/pick-failure.ts';
 import { DEFAULT_SEEDS } from '../../cli/src/terminal/seed-option.ts';
 import {
   checkMistakes,

@@ -1,5 +1,5 @@
 import { account, findMutants, parseExplained } from '@lockstep/mutants';
-import { workedSteps } from '@lockstep/site';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { stepsOf } from '@lockstep/handouts/steps';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,3 +1,3 @@
 export { EXIT } from './terminal/exit.ts';
 export { run } from './run.ts';
-export { suiteReportSchema } from './testing/suite-report.ts';
+export { suiteReportSchema } from './testing/report/suite-report.ts';

@@ -1,4 +1,4 @@
-import { workedSteps } from '@lockstep/site/worked-solution';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-import { isRequired } from '@lockstep/site/handout/steps';
+import { isRequired } from '@lockstep/handouts/steps';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -2,7 +2,7 @@ import { cacheFolderHere, type Row } from '@lockstep/test-harness/runner';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { keepCosts, readCosts } from '../src/testing/costs.ts';
+import { keepCosts, readCosts } from '../src/testing/running/costs.ts';
 
 const LAB = `toy-${process.pid}`;
 const FILE = join(cacheFolderHere(), `costs-${LAB}.json`);

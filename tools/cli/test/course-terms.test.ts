@@ -1,6 +1,6 @@
 import { makeGrading, readGradingConfig, testsOf } from '@lockstep/grader';
-import { siteText } from '@lockstep/site/handout/site-text';
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { siteText } from '@lockstep/handouts/site-text';
+import { stepsOf } from '@lockstep/handouts/steps';
 import { discoverLabs, withCourseTerms, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';

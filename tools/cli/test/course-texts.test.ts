@@ -1,5 +1,5 @@
 import { readGradingConfig } from '@lockstep/grader';
-import { siteText } from '@lockstep/site/handout/site-text';
+import { siteText } from '@lockstep/handouts/site-text';
 import { discoverLabs, PACKAGE_LABS, withCourseTerms } from '@lockstep/test-harness/runner';
 import { readFileSync, rmSync } from 'node:fs';
 import { join, posix } from 'node:path';

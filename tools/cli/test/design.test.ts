@@ -1,9 +1,9 @@
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { stepsOf } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { plainBlocks } from '../src/terminal/markdown.ts';
-import { explainPass } from '../src/testing/milestones.ts';
+import { explainPass } from '../src/testing/steps/milestones.ts';
 import { makeFolder, quietIo, writeFiles } from './run-cli.ts';
 
 const DESIGN = `<details><summary>One design</summary>

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { chooseCode } from '../src/code/choose-code.ts';
-import { lookCommand, type TestRequest } from '../src/testing/prepare.ts';
+import { lookCommand, type TestRequest } from '../src/testing/plan/prepare.ts';
 import { lockstep, makeFolder, quietIo, ROOT, type Outcome } from './run-cli.ts';
 
 /** Returns a function that tests a Zab with steps 1 to 3. Its part A also has tests of step 6. */

@@ -1,9 +1,9 @@
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
-import type { Step } from '@lockstep/site/handout/steps';
+import type { Step } from '@lockstep/handouts/steps';
 import { allTests } from '../src/labs/choose.ts';
-import { adviseStep, alwaysFailing, earlierTests, type Advice } from '../src/testing/advised-step.ts';
-import { updatePassed } from '../src/testing/finished-steps.ts';
-import { scriptedFirst, shortestFailures } from '../src/testing/pick-failure.ts';
+import { adviseStep, alwaysFailing, earlierTests, type Advice } from '../src/testing/steps/advised-step.ts';
+import { updatePassed } from '../src/testing/steps/finished-steps.ts';
+import { scriptedFirst, shortestFailures } from '../src/testing/report/pick-failure.ts';
 
 /** Returns a test's runs on one version of the code. */
 export type Code = (test: string) => Promise<Row[]>;

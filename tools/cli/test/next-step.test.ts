@@ -1,6 +1,6 @@
 import type { TestInfo } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
-import { nextStep, stepOfFailure } from '../src/testing/next-step.ts';
+import { nextStep, stepOfFailure } from '../src/testing/steps/next-step.ts';
 
 const STEPS = [['a'], ['b', 'c'], ['d']].map((tests, i) => ({
   id: String(i + 1),

@@ -1,10 +1,10 @@
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
 import { chooseTests } from '../src/labs/choose.ts';
-import { toJUnit } from '../src/testing/junit.ts';
+import { toJUnit } from '../src/testing/report/junit.ts';
 import { nearest, suggest } from '../src/terminal/nearest.ts';
 import { parseTime } from '../src/terminal/options.ts';
-import type { SuiteReport } from '../src/testing/suite-report.ts';
+import type { SuiteReport } from '../src/testing/report/suite-report.ts';
 
 describe('names', () => {
   const names = ['raft', 'kv', 'shardkv', 'mapreduce', 'primary-backup'];

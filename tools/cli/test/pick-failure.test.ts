@@ -2,16 +2,16 @@ import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { WrittenFailure } from '../src/failures/write-failures.ts';
-import { scriptedFirst, shortestFailures } from '../src/testing/pick-failure.ts';
+import { scriptedFirst, shortestFailures } from '../src/testing/report/pick-failure.ts';
 import { inHandoutOrder } from '../src/labs/handout-order.ts';
-import { earlyReport, LastFailures } from '../src/testing/last-failures.ts';
-import { whileRecording } from '../src/testing/early-verdict.ts';
-import type { SuiteRun } from '../src/testing/prepare.ts';
-import { runSuite, type AwaitRuns } from '../src/testing/run-suite.ts';
-import { firstUnwritten } from '../src/testing/unwritten.ts';
-import { showCauses } from '../src/testing/causes.ts';
-import type { TestReport } from '../src/testing/suite-report.ts';
-import { showSuite } from '../src/testing/suite-table.ts';
+import { earlyReport, LastFailures } from '../src/testing/explaining/last-failures.ts';
+import { whileRecording } from '../src/testing/explaining/early-verdict.ts';
+import type { SuiteRun } from '../src/testing/plan/prepare.ts';
+import { runSuite, type AwaitRuns } from '../src/testing/running/run-suite.ts';
+import { firstUnwritten } from '../src/testing/explaining/unwritten.ts';
+import { showCauses } from '../src/testing/explaining/causes.ts';
+import type { TestReport } from '../src/testing/report/suite-report.ts';
+import { showSuite } from '../src/testing/report/suite-table.ts';
 import { quietIo } from './run-cli.ts';
 
 function testOf(id: string): TestInfo {

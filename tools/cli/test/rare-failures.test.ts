@@ -3,7 +3,7 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { rareFailures } from '../src/testing/rare-failures.ts';
+import { rareFailures } from '../src/testing/explaining/rare-failures.ts';
 import { lockstep, makeFolder, unluckyRaft, writeFiles } from './run-cli.ts';
 
 const TEST = 'raft/0/one-server';

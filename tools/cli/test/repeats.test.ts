@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { processIo } from '../src/terminal/io.ts';
-import { repeatNotes } from '../src/testing/repeats.ts';
+import { repeatNotes } from '../src/testing/running/repeats.ts';
 
 const RUN = { test: 'raft/A/one', seed: '1', message: 'Often.', subject: 'a.ts:1', isAdvice: false };
 

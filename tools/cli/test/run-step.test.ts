@@ -2,9 +2,9 @@ import { keyOf, runMany, type Engine } from '@lockstep/runs';
 import { ChildKeeper, type Job, type Row } from '@lockstep/test-harness/runner';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isCostlyFailure, settlesTest } from '../src/testing/costly-failures.ts';
-import type { SuiteRun } from '../src/testing/prepare.ts';
-import { runStep } from '../src/testing/run-step.ts';
+import { isCostlyFailure, settlesTest } from '../src/testing/explaining/costly-failures.ts';
+import type { SuiteRun } from '../src/testing/plan/prepare.ts';
+import { runStep } from '../src/testing/running/run-step.ts';
 
 const TESTS = ['a', 'b', 'c'];
 const requests = ['1', '2', '3'].flatMap((seed) => TESTS.map((id) => ({ test: id, seed })));

@@ -2,7 +2,7 @@ import { engine as realEngine, type Engine } from '@lockstep/runs';
 import { ChildKeeper, type Job, type Row } from '@lockstep/test-harness/runner';
 import { setImmediate as later } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { LabQueue, runTogether, type LabOutcome } from '../src/testing/run-together.ts';
+import { LabQueue, runTogether, type LabOutcome } from '../src/testing/plan/run-together.ts';
 
 interface Settings {
   readonly children?: number;

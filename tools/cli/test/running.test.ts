@@ -9,8 +9,8 @@ import { loadImplementation } from '../src/code/load.ts';
 import { labsSchema } from '../src/commands/labs/labs.ts';
 import { findLab } from '../src/labs/choose.ts';
 import { showFailure } from '../src/failures/failure-view.ts';
-import { suiteReportSchema, type SuiteReport } from '../src/testing/suite-report.ts';
-import { listLines } from '../src/testing/unexecuted.ts';
+import { suiteReportSchema, type SuiteReport } from '../src/testing/report/suite-report.ts';
+import { listLines } from '../src/testing/explaining/unexecuted.ts';
 import { idleRaft, lockstep, makeFolder, quietIo, type Outcome, ROOT } from './run-cli.ts';
 
 const ELECTION = 'raft/A/initial-election';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findBegun } from '../src/code/begun.ts';
-import { suiteReportSchema } from '../src/testing/suite-report.ts';
+import { suiteReportSchema } from '../src/testing/report/suite-report.ts';
 import { idleRaft, lockstep, makeFolder } from './run-cli.ts';
 
 const hashesIn = (file: string): (string | undefined)[] =>

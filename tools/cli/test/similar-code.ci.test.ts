@@ -1,5 +1,5 @@
 import { engine } from '@lockstep/runs';
-import type { Files } from '@lockstep/site/formats';
+import type { Files } from '@lockstep/handouts/files';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReadConfig } from '@lockstep/grader';

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { suiteReportSchema, type SuiteReport } from '../src/testing/suite-report.ts';
+import { suiteReportSchema, type SuiteReport } from '../src/testing/report/suite-report.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 /** A short test of the store. */

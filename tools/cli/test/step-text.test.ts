@@ -1,4 +1,4 @@
-import type { Step } from '@lockstep/site/handout/steps';
+import type { Step } from '@lockstep/handouts/steps';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { displayWidth } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';

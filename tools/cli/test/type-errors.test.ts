@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { namesWhatIsMissing } from '../src/testing/typecheck.ts';
+import { namesWhatIsMissing } from '../src/testing/types/typecheck.ts';
 
 test('a type error about a name that is missing at run time is recognized', () => {
   expect(namesWhatIsMissing("raft.ts:9:5: Cannot find name 'URL': it isn’t available here.")).toBe(true);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { afterAll, describe, expect, test } from 'vitest';
-import { typeErrors } from '../src/testing/typecheck.ts';
+import { typeErrors } from '../src/testing/types/typecheck.ts';
 import { lockstep, ROOT } from './run-cli.ts';
 
 const COMPILER = join(ROOT, 'node_modules/typescript-native/bin/tsc');

@@ -1,33 +1,6 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 
-/** Writes a file atomically, creating its folders. Readers see either the old or the new contents. */
-export function writeWhole(path: string, contents: string | Uint8Array): void {
-  mkdirSync(dirname(path), { recursive: true });
-  ignoreInGit(path);
-  const temporary = `${path}.${process.pid}.part`;
-  try {
-    writeFileSync(temporary, contents);
-    renameSync(temporary, path);
-  } catch (error) {
-    // The next attempt has another process id, and would leave this file on a disk that may be full.
-    rmSync(temporary, { force: true });
-    throw error;
-  }
-}
-
-/** If a path is in a folder `.lockstep`, gives that folder a `.gitignore`, unless it has one. */
-export function ignoreInGit(path: string): void {
-  const [folder] = /^(?:.*[\\/])?\.lockstep(?=[\\/])/.exec(path) ?? [];
-  if (folder === undefined) return;
-  try {
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(join(folder, '.gitignore'), '*\n', { flag: 'wx' });
-  } catch {
-    // If the folder can't be written, the caller's own write reports that.
-  }
-}
+export { ignoreInGit, writeWhole } from '@lockstep/files';
 
 /** Formats JSON with indentation and a final newline. */
 export function toJson(value: unknown): string {

@@ -1,3 +1,5 @@
+import type { AssignmentSummary } from '@lockstep/handouts/course';
+import type { Files } from '@lockstep/handouts/files';
 import type { CourseTerms } from '@lockstep/runner';
 import type { CountedCode } from '@lockstep/runner/instrument';
 import type { FailureReport, Told } from '@lockstep/simulator/failure';
@@ -10,9 +12,6 @@ import type { Recording } from './released/raft-playground/recording.ts';
 export { LOOP_CHECK } from './released/loop-check.ts';
 
 /* The formats of the site's data files, and of the messages between its page, frames and workers. */
-
-/** Source files by path. */
-export type Files = Readonly<Record<string, string>>;
 
 /** A CommonJS module without async functions. */
 export interface Module {
@@ -110,9 +109,6 @@ export interface LabSummary {
   readonly questions?: readonly Question[];
 }
 
-/** The name of the document that lists the steps' questions, and the first piece of that list's address. */
-export const QUESTIONS = 'questions';
-
 /** A step that asks a question. */
 export interface Question {
   readonly step: string;
@@ -122,9 +118,6 @@ export interface Question {
   /** True if the site has our solution to the steps before it. */
   readonly canStart: boolean;
 }
-
-/** The name of the short course's document, and the first piece of its addresses. */
-export const SHORT_COURSE = 'short-course';
 
 /** A stop of the short course: one step of a lab, on our code. */
 export interface Stop {
@@ -136,14 +129,6 @@ export interface Stop {
 /** The name of a stop's content and of its saved work. */
 export function stopId(lab: string): string {
   return `short-${lab}`;
-}
-
-/** An assignment that a course has released. */
-export interface AssignmentSummary {
-  readonly name: string;
-  readonly parts: readonly string[];
-  readonly points: string;
-  readonly due: string;
 }
 
 /** A step of a handout, with the points of its tests. */
@@ -273,40 +258,19 @@ export interface EarlierStep {
   readonly tests: readonly TestSummary[];
 }
 
-/** The anchor of the section in which a reference's README argues that it's correct. */
-export const ARGUMENT_ANCHOR = 'why-its-correct';
-
-/** A step's mistake, or a bug from a lab's catalogue, without its patch. */
-export interface Mistake {
-  readonly title: string;
-  readonly why: string;
-  /** The step that warns of it. A bug from the catalogue has none. */
-  readonly step?: string;
-  /** The test that catches it most reliably. */
-  readonly test: string;
-}
-
 /** The settings and declarations that the compiler needs in addition to a student's files. */
 export interface Types {
   /** As in the `tsconfig.json` of a work folder. */
   readonly options: object;
-  /** TypeScript's built-in declarations in `/lib`, and the sources of `@lockstep/api` in {@link API_FOLDER}. */
+  /** TypeScript's built-in declarations in `/lib`, and the sources of `@lockstep/api` in `API_FOLDER`. */
   readonly files: Files;
 }
-
-/** The folder with the contracts, next to a student's files. It has the same name in a work folder. */
-export const API_FOLDER = '.lockstep-api';
 
 /** The folder with the sources behind the types of a student's own tests. */
 export const HARNESS_FOLDER = '.lockstep-tests';
 
 /** The simulator's `OWN_PART`. The page has its own copy, because importing the simulator would make it much larger. */
 export const OWN_TESTS = 'T';
-
-/** The simulator's `isOwnTest`; see {@link OWN_TESTS}. */
-export function isOwnTestFile(path: string): boolean {
-  return /\.lockstep\.ts$/i.test(path);
-}
 
 /** The folder in which the editor shows the files that a handout links to. */
 export const LINKED_FOLDER = '.handout';
@@ -317,7 +281,7 @@ export const SOLUTION_FOLDER = '.solution';
 /** An anchor of the page with a lab's limits, whatever its title. */
 export const LIMITS_ANCHOR = 'limits-page';
 
-/** The name of the asset with a lab's {@link Mistake}s, the sources of its reference, or its worked steps. */
+/** The name of the asset with a lab's mistakes, the sources of its reference, or its worked steps. */
 export function helpAsset(kind: 'mistakes' | 'solution' | 'steps', lab: string): string {
   return `${kind}-${lab}.json`;
 }

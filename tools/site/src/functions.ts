@@ -1,6 +1,6 @@
 /* Finds the functions of a solution by their layout. That works on code that doesn't compile, too. */
-import type { Files } from './formats.ts';
-import type { WorkedStep } from './worked-solution.ts';
+import type { Files } from '@lockstep/handouts/files';
+import type { WorkedStep } from '@lockstep/handouts/worked-solution';
 
 /** A function or a method. */
 export interface Declared {

@@ -11,8 +11,6 @@ export type { Setting } from './build/markdown.ts';
 export { labProgram, SITE_PROGRAMS } from './build/programs.ts';
 export { serveSite } from './build/serve.ts';
 export { readStops, stopContent } from './build/short-course.ts';
-export { diffOf, workedSteps } from './worked-solution.ts';
-export type { WorkedSolution, WorkedStep } from './worked-solution.ts';
 export { playgroundOf, type Playground } from './build/playgrounds.ts';
 export { recordedLessons } from './build/lessons.ts';
 export { lessonAsset } from './lesson/lesson.ts';

@@ -1,4 +1,4 @@
-import type { Files } from './formats.ts';
+import type { Files } from '@lockstep/handouts/files';
 
 /** The methods of a browser's `Storage` that we use. */
 export interface Store {

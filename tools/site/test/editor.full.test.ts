@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
-import type { Files, LabContent } from '../src/formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import type { LabContent } from '../src/formats.ts';
 import { chord, find, write } from './student.ts';
 import type { Tab } from './tab.ts';
 import { testIn, testWithFirefox } from './visit.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { archiveOf, readWork, withLayers } from '../src/archive.ts';
+import { archiveOf, readWork, withLayers } from '@lockstep/handouts/archive';
 import { linkTo, parseLink, parseSharedRun, type SharedRun } from '../src/shared-run.ts';
 
 const picked = (path: string, bytes: Uint8Array) => ({

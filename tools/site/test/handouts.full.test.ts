@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Document, LabContent } from '../src/formats.ts';
-import { siteText } from '../src/handout/site-text.ts';
+import { siteText } from '@lockstep/handouts/site-text';
 import { destinationOf, limitsPage } from '../src/page/lab/outline.ts';
 import { hostSite } from './visit.ts';
 

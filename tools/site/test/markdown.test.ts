@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { renderHandout } from '../src/build/handout.ts';
 import { renderDocument } from '../src/build/markdown.ts';
-import { lineOfDeclaration } from '../src/handout/design.ts';
+import { lineOfDeclaration } from '@lockstep/handouts/design';
 
 test.each(['md', 'zh-CN.md'])('the page of limits ends README.%s, and links to it lead there', (ending) => {
   const folder = mkdtempSync(join(tmpdir(), 'handout-'));

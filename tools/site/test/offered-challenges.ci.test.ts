@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { includesStep } from '../src/handout/steps.ts';
+import { includesStep } from '@lockstep/handouts/steps';
 import { solvedAt } from '../src/playground/take.ts';
 import { Player } from './player.ts';
 import { codeOfFiles, workedStepsOf } from './saved.ts';

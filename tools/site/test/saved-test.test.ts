@@ -1,9 +1,10 @@
 import { isOwnTest, OWN_PART } from '@lockstep/simulator/suite';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { archiveOf, readWork } from '../src/archive.ts';
+import { archiveOf, readWork } from '@lockstep/handouts/archive';
 import { compile, compileTests } from '../src/compiler/compile.ts';
-import { isOwnTestFile, OWN_TESTS } from '../src/formats.ts';
+import { isOwnTestFile } from '@lockstep/handouts/files';
+import { OWN_TESTS } from '../src/formats.ts';
 import { asTest } from '../src/playground/as-test.ts';
 import { codeOf, Player, type Click } from './player.ts';
 import { codeOfFiles, evaluate, outcomesOf, savedTest, workedCode, workedStepsOf } from './saved.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { asTest } from '../src/playground/as-test.ts';
-import { workedSteps, type WorkedStep } from '../src/worked-solution.ts';
+import { workedSteps, type WorkedStep } from '@lockstep/handouts/worked-solution';
 import { codeOf, labOf, optionsOf, Player } from './player.ts';
 import { SOLUTIONS } from './solutions.ts';
 

@@ -1,5 +1,5 @@
-import { diffOf } from '@lockstep/site';
-import type { Files } from '@lockstep/site/formats';
+import { diffOf } from '@lockstep/handouts/worked-solution';
+import type { Files } from '@lockstep/handouts/files';
 import ts from 'typescript';
 
 /** A line of a source file. */

@@ -1,7 +1,7 @@
 import { readCatalogue } from '@lockstep/cli/labs/catalogue';
 import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
 import { engine, homeSeed, ReferenceShelf, type Loaded } from '@lockstep/runs';
-import type { Files } from '@lockstep/site/formats';
+import type { Files } from '@lockstep/handouts/files';
 import { applyBug, type Bug } from '@lockstep/test-harness/load';
 import { readReference, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { everyTestOf } from '@lockstep/test-harness/vitest';

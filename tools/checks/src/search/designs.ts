@@ -3,7 +3,7 @@ import { loadImplementation, type ImplementationOptions } from '@lockstep/cli/co
 import { readSolution, storedSteps } from '@lockstep/cli/labs/stored';
 import { expectedSchema } from '@lockstep/grader';
 import { engine, ReferenceShelf, type Loaded } from '@lockstep/runs';
-import { workedSteps } from '@lockstep/site';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { parseBug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { buildPoint, type SweepPoint } from '@lockstep/test-harness/vitest-sweep';

@@ -1,8 +1,8 @@
 /* Maintainers edit a worked solution as whole folders, one for each step. */
 import { compareSteps, diffPath, readSolution, storedSteps } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
-import { diffOf, workedSteps } from '@lockstep/site';
-import type { Files } from '@lockstep/site/formats';
+import { diffOf, workedSteps } from '@lockstep/handouts/worked-solution';
+import type { Files } from '@lockstep/handouts/files';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

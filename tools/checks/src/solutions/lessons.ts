@@ -1,8 +1,8 @@
 import { readSolution, storedSteps } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
-import { diffOf, workedSteps, type WorkedStep } from '@lockstep/site';
-import type { Files } from '@lockstep/site/formats';
-import { HARDER_FAULTS, OPTIONAL, stepsOf } from '@lockstep/site/handout/steps';
+import { diffOf, workedSteps, type WorkedStep } from '@lockstep/handouts/worked-solution';
+import type { Files } from '@lockstep/handouts/files';
+import { HARDER_FAULTS, OPTIONAL, stepsOf } from '@lockstep/handouts/steps';
 import { applyBug, parseBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';

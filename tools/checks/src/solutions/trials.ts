@@ -8,7 +8,7 @@ import {
   type Loaded,
   type TestScore,
 } from '@lockstep/runs';
-import type { Files } from '@lockstep/site/formats';
+import type { Files } from '@lockstep/handouts/files';
 import { ChildKeeper, type LabInfo, type Row, type TestInfo } from '@lockstep/test-harness/runner';
 
 /** A void run is replaced by another seed this many times at most. */

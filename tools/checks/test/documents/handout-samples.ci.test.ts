@@ -1,6 +1,6 @@
 import { readSolution } from '@lockstep/cli/labs/stored';
-import { workedSteps } from '@lockstep/site';
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
+import { stepsOf } from '@lockstep/handouts/steps';
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

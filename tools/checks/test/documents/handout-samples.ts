@@ -3,7 +3,7 @@
  * in that step's worked solution. It passes if it fits one of those classes without an error.
  */
 import { submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
-import type { Files } from '@lockstep/site/formats';
+import type { Files } from '@lockstep/handouts/files';
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,7 +1,7 @@
 /* Writes the list in the guide's page of questions, from the handouts. */
 import { readStops } from '@lockstep/site';
-import { questionIn } from '@lockstep/site/handout/question';
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { questionIn } from '@lockstep/handouts/question';
+import { stepsOf } from '@lockstep/handouts/steps';
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { questionFolder } from '../../../cli/src/labs/question-path.ts';

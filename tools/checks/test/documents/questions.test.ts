@@ -1,6 +1,6 @@
-import { designIn, lineOfDeclaration } from '@lockstep/site/handout/design';
-import { questionIn } from '@lockstep/site/handout/question';
-import { stepsOf, type Step } from '@lockstep/site/handout/steps';
+import { designIn, lineOfDeclaration } from '@lockstep/handouts/design';
+import { questionIn } from '@lockstep/handouts/question';
+import { stepsOf, type Step } from '@lockstep/handouts/steps';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

@@ -18,7 +18,7 @@ import { checkSchema } from '../../../cli/src/commands/check/report.ts';
 import { COMPARISON_VERSION, comparisonSchema } from '../../../cli/src/commands/compare/figures.ts';
 import { LABS_VERSION, labsSchema } from '../../../cli/src/commands/labs/labs.ts';
 import { MUTANTS_VERSION, mutantsSchema } from '../../../cli/src/commands/mutants/mutants.ts';
-import { suiteReportSchema, TEST_VERSION } from '../../../cli/src/testing/suite-report.ts';
+import { suiteReportSchema, TEST_VERSION } from '../../../cli/src/testing/report/suite-report.ts';
 
 interface Format {
   readonly version: string;

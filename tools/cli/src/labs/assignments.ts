@@ -1,6 +1,6 @@
 /* The assignments of a course, as its students have them. */
 import { partOfTest, sum } from '@lockstep/runs';
-import type { AssignmentSummary } from '@lockstep/site/formats';
+import type { AssignmentSummary } from '@lockstep/handouts/course';
 import { withCourseTerms, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { formatPoints } from '../terminal/table.ts';
 

@@ -1,6 +1,6 @@
-import { workedSteps, type WorkedStep } from '@lockstep/site/worked-solution';
-import { designIn } from '@lockstep/site/handout/design';
-import { findSteps, type Step } from '@lockstep/site/handout/steps';
+import { workedSteps, type WorkedStep } from '@lockstep/handouts/worked-solution';
+import { designIn } from '@lockstep/handouts/design';
+import { findSteps, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';

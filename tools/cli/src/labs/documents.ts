@@ -1,5 +1,5 @@
-import { SHORT_COURSE } from '@lockstep/site/formats';
-import { sectionsOf } from '@lockstep/site/handout/steps';
+import { SHORT_COURSE } from '@lockstep/handouts/course';
+import { sectionsOf } from '@lockstep/handouts/steps';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';

@@ -1,5 +1,5 @@
 /* A teacher may edit only the English handout. Those edits must reach the readers of a translation too. */
-import type { Section, Step } from '@lockstep/site/handout/steps';
+import type { Section, Step } from '@lockstep/handouts/steps';
 
 /** Marks a passage that replaces its outdated translation. */
 export interface MaybeEnglish {

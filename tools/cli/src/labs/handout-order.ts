@@ -1,4 +1,4 @@
-import { sectionsOf, stepsOf, type Section, type Step } from '@lockstep/site/handout/steps';
+import { sectionsOf, stepsOf, type Section, type Step } from '@lockstep/handouts/steps';
 import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';

@@ -1,4 +1,4 @@
-import type { Mistake } from '@lockstep/site/formats';
+import type { Mistake } from '@lockstep/handouts/course';
 import { parseBug } from '@lockstep/test-harness/load';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';

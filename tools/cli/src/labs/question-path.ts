@@ -1,7 +1,7 @@
 /* The path through the labs' questions. Each question has its own folder, with our solution to the earlier steps. */
-import { QUESTIONS } from '@lockstep/site/formats';
-import { questionIn } from '@lockstep/site/handout/question';
-import type { Step } from '@lockstep/site/handout/steps';
+import { QUESTIONS } from '@lockstep/handouts/course';
+import { questionIn } from '@lockstep/handouts/question';
+import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { basename, dirname, join, resolve } from 'node:path';
 import { said, type Io } from '../terminal/io.ts';

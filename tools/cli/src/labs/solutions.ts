@@ -1,4 +1,4 @@
-import { stepsOf } from '@lockstep/site/handout/steps';
+import { stepsOf } from '@lockstep/handouts/steps';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-import type { Files } from '@lockstep/site/formats';
+import type { Files } from '@lockstep/handouts/files';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

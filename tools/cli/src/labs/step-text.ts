@@ -1,7 +1,7 @@
 /* Prints a step of a handout: its text, its hints and our answer. Each of them appears only when it's asked for. */
-import { designIn, lineOfDeclaration } from '@lockstep/site/handout/design';
-import { withoutWatchCommands } from '@lockstep/site/handout/site-text';
-import { WHEN_DONE, type Step } from '@lockstep/site/handout/steps';
+import { designIn, lineOfDeclaration } from '@lockstep/handouts/design';
+import { withoutWatchCommands } from '@lockstep/handouts/site-text';
+import { WHEN_DONE, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { displayWidth, wrap } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';

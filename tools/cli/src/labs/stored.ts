@@ -1,5 +1,5 @@
 /* A lab keeps its worked solution in the files `steps/STEP.diff`. */
-import type { WorkedSolution } from '@lockstep/site';
+import type { WorkedSolution } from '@lockstep/handouts/worked-solution';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readFiles, readText } from '../system/read-files.ts';

@@ -2,7 +2,7 @@
  * The two files that let vitest run a lab's graded tests in a work folder. They name only the lab.
  * The plugin in ../vitest does the work.
  */
-import { API_FOLDER, type Files } from '@lockstep/site/formats';
+import { API_FOLDER, type Files } from '@lockstep/handouts/files';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,5 +1,5 @@
 import { toJson } from '@lockstep/runs';
-import { API_FOLDER, type Files } from '@lockstep/site/formats';
+import { API_FOLDER, type Files } from '@lockstep/handouts/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,6 +1,6 @@
 /* Our worked solutions by part. Students pass on the solutions of past terms, so we keep those too. */
-import { workedSteps } from '@lockstep/site';
-import type { Files } from '@lockstep/site/formats';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
+import type { Files } from '@lockstep/handouts/files';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

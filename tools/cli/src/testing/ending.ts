@@ -1,5 +1,5 @@
 import { describeCeiling, describeDeduction, testsOf } from '@lockstep/runs';
-import { findSteps } from '@lockstep/site/handout/steps';
+import { findSteps } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
@@ -16,16 +16,16 @@ import { fitted } from '../terminal/fitted.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
-import { stepAndNext } from './advance.ts';
-import { suggestSearch } from './advice.ts';
-import { updatePassed } from './finished-steps.ts';
-import { showNextStep } from './next-step.ts';
-import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './prepare.ts';
-import { showRaceChecks } from './races.ts';
-import type { Tested } from './results.ts';
-import { sameSeedsAgain, type SeedRange } from './seeds.ts';
-import type { SuiteReport } from './suite-report.ts';
-import { summaryLine } from './suite-table.ts';
+import { stepAndNext } from './steps/advance.ts';
+import { suggestSearch } from './results/advice.ts';
+import { updatePassed } from './steps/finished-steps.ts';
+import { showNextStep } from './steps/next-step.ts';
+import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './plan/prepare.ts';
+import { showRaceChecks } from './results/races.ts';
+import type { Tested } from './results/results.ts';
+import { sameSeedsAgain, type SeedRange } from './plan/seeds.ts';
+import type { SuiteReport } from './report/suite-report.ts';
+import { summaryLine } from './report/suite-table.ts';
 
 /** Prints a lab's score. */
 export function showTotals(io: Io, { suite, status, report, isPartial, isExplained }: Tested): void {
@@ -90,7 +90,8 @@ export async function showEnd(
     // With `--part 0`, the loaded lab has only that part.
     const whole = loaded.lab.dialect === undefined ? lab : loaded.lab;
     const isFullScore = testsOf(whole).every(({ id }) => only.report.tests.some((one) => one.id === id));
-    if (isFullScore && options.impl !== undefined) (await import('./milestones.ts')).showAfterwards(io, lab);
+    if (isFullScore && options.impl !== undefined)
+      (await import('./steps/milestones.ts')).showAfterwards(io, lab);
     showNext(io, whole, only.report, options);
   }
 }
@@ -121,7 +122,7 @@ async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
   if (options.impl === undefined || done === undefined) return;
   const stop = findStop(io, options.impl, done.id);
   // A failing step doesn't need the Markdown parser.
-  const { explainPass } = await import('./milestones.ts');
+  const { explainPass } = await import('./steps/milestones.ts');
   explainPass(io, lab, findSteps(readSteps(lab, io.page?.tag), options.step), stop);
   if (next !== undefined && options.advance === true) return;
   if (stop !== undefined) return io.out(stop.onward);

@@ -11,18 +11,18 @@ import { fitted } from '../terminal/fitted.ts';
 import { CODE_CHANGED, interruptible } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
-import { advance, showWatchedStep, takeBackPass } from './advance.ts';
-import { showCauses } from './causes.ts';
-import { confirmPass, tryEarlierSteps } from './earlier-steps.ts';
+import { advance, showWatchedStep, takeBackPass } from './steps/advance.ts';
+import { showCauses } from './explaining/causes.ts';
+import { confirmPass, tryEarlierSteps } from './steps/earlier-steps.ts';
 import { showEnd, showTotals } from './ending.ts';
-import { explainFirst } from './failures.ts';
-import { LastFailures } from './last-failures.ts';
-import { prepareSuite, type SuiteRun, type TestRequest } from './prepare.ts';
-import { buildAhead } from './races.ts';
-import { withKnownFailures } from './repeat-known.ts';
-import { testOnce, withRaces } from './results.ts';
-import { runsOf, type AwaitRuns } from './run-suite.ts';
-import { startTypeCheck } from './type-advice.ts';
+import { explainFirst } from './explaining/failures.ts';
+import { LastFailures } from './explaining/last-failures.ts';
+import { prepareSuite, type SuiteRun, type TestRequest } from './plan/prepare.ts';
+import { buildAhead } from './results/races.ts';
+import { withKnownFailures } from './searching/repeat-known.ts';
+import { testOnce, withRaces } from './results/results.ts';
+import { runsOf, type AwaitRuns } from './running/run-suite.ts';
+import { startTypeCheck } from './types/type-advice.ts';
 
 /**
  * Runs a lab's suite on one implementation.
@@ -126,7 +126,7 @@ async function searchFurther(
   const known = knownFailures(passed.loaded).length;
   let status = await tryEarlierSteps(io, passed, doubted, signal);
   if (status === EXIT.ok)
-    status = await (await import('./keep-looking.ts')).keepLooking(io, passed, ms, signal);
+    status = await (await import('./searching/keep-looking.ts')).keepLooking(io, passed, ms, signal);
   // A rare failure counts even if a save has cut the search short.
   return { status, hasFailed: status === EXIT.failed || knownFailures(passed.loaded).length > known };
 }

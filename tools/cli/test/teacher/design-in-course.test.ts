@@ -23,7 +23,7 @@ afterAll(() => {
 
 const { readSteps } = await import('../../src/labs/handout-order.ts');
 const { printSteps } = await import('../../src/labs/step-text.ts');
-const { explainPass } = await import('../../src/testing/milestones.ts');
+const { explainPass } = await import('../../src/testing/steps/milestones.ts');
 
 const lab = { id: 'toy', folder: join(ROOT, 'labs/toy'), parts: [] } as unknown as LabInfo;
 const QUESTION = '**1. Ask.** How?\n\n';

@@ -1,17 +1,17 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import type { Files } from '@lockstep/handouts/files';
 import {
   LIMITS_ANCHOR,
   LINKED_FOLDER,
   type Action,
-  type Files,
   type HandoutPage,
   type LabContent,
   type Part,
 } from '../formats.ts';
 import { changedBy } from '../functions.ts';
-import { DESIGN_FOLD, lineOfDeclaration } from '../handout/design.ts';
-import { questionIn } from '../handout/question.ts';
+import { DESIGN_FOLD, lineOfDeclaration } from '@lockstep/handouts/design';
+import { questionIn } from '@lockstep/handouts/question';
 import {
   isRechecked,
   sectionsOf,
@@ -19,8 +19,8 @@ import {
   WHEN_DONE,
   type Section,
   type Step,
-} from '../handout/steps.ts';
-import type { WorkedStep } from '../worked-solution.ts';
+} from '@lockstep/handouts/steps';
+import type { WorkedStep } from '@lockstep/handouts/worked-solution';
 import {
   anchorOf,
   findLimits,

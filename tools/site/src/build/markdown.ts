@@ -2,17 +2,11 @@ import { markup } from '@lockstep/simulator/text';
 import { Marked, Renderer, type RendererObject } from 'marked';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import {
-  API_FOLDER,
-  ARGUMENT_ANCHOR,
-  helpAsset,
-  LIMITS_ANCHOR,
-  type Action,
-  type Document,
-  type Files,
-} from '../formats.ts';
-import { withoutLibraryLinks } from '../handout/design.ts';
-import { limitsPages, siteText, withRunnableCommands } from '../handout/site-text.ts';
+import { API_FOLDER, type Files } from '@lockstep/handouts/files';
+import { ARGUMENT_ANCHOR } from '@lockstep/handouts/course';
+import { helpAsset, LIMITS_ANCHOR, type Action, type Document } from '../formats.ts';
+import { withoutLibraryLinks } from '@lockstep/handouts/design';
+import { limitsPages, siteText, withRunnableCommands } from '@lockstep/handouts/site-text';
 import { pasteAfter } from './pastes.ts';
 
 /** The context that is needed to render a document for the site. */

@@ -1,4 +1,5 @@
-import type { Files, Paste } from '../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import type { Paste } from '../formats.ts';
 
 /** The end of "Paste this over the comment "…":" or "Paste this over the methods `a` and `b`:", in both languages. */
 const COMMENT = /(?:comment\s"|注释“)([^"”]+)["”][:：]\s*$/;

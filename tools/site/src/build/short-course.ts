@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { LIMITS_ANCHOR, type Files, type LabContent, type Stop } from '../formats.ts';
-import { siteText, withRunnableCommands } from '../handout/site-text.ts';
-import { sectionsOf, WHEN_DONE } from '../handout/steps.ts';
+import type { Files } from '@lockstep/handouts/files';
+import { LIMITS_ANCHOR, type LabContent, type Stop } from '../formats.ts';
+import { siteText, withRunnableCommands } from '@lockstep/handouts/site-text';
+import { sectionsOf, WHEN_DONE } from '@lockstep/handouts/steps';
 import { stepsNeededBy } from '../page/lab/outline.ts';
 import { renderText, type Setting } from './markdown.ts';
 

@@ -3,7 +3,8 @@ import { hasOldDecorators, resolveImport } from '@lockstep/runner/browser';
 import { instrumentLines, instrumentSteps, type LineAt } from '@lockstep/runner/instrument';
 import { LINES_PER_FILE, type SourceFile, type Statement } from '@lockstep/simulator/trace';
 import ts from 'typescript';
-import { isOwnTestFile, type Code, type Files, type Module } from '../formats.ts';
+import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
+import type { Code, Module } from '../formats.ts';
 
 /** Thrown if the code can't be compiled. The message begins with the file and the line. */
 export class CompileError extends Error {

@@ -1,5 +1,6 @@
 import ts from 'typescript';
-import { API_FOLDER, HARNESS_FOLDER, isOwnTestFile, type Files, type Types } from '../formats.ts';
+import { API_FOLDER, isOwnTestFile, type Files } from '@lockstep/handouts/files';
+import { HARNESS_FOLDER, type Types } from '../formats.ts';
 
 /** An error in a file, between two offsets. */
 export interface Problem {

@@ -1,7 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import { structuredPatch } from 'diff';
 import type { VNode } from 'preact';
-import type { Files } from '../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
 
 /** Comparing takes quadratic time, so we give up on files with more changed lines. */
 const OPTIONS = { context: 3, maxEditLength: 3_000, stripTrailingCr: true };

@@ -11,7 +11,7 @@ import { EditorView, hoverTooltip, keymap, showTooltip, type Tooltip } from '@co
 import type { Remote } from '../channel.ts';
 import type { Definition, Explanation, ParameterHelp, Place } from '../compiler/language-service.ts';
 import type { Compiler } from '../compiler/main.ts';
-import type { Files } from '../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
 
 /** What the features that need types ask of the page. */
 export interface TypesHost {

@@ -1,7 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Files } from '../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
 import { isSame } from '../versions.ts';
 import { Changes } from './changes.tsx';
 import { useSite } from './context.ts';

@@ -1,6 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { SHORT_COURSE } from '../formats.ts';
+import { SHORT_COURSE } from '@lockstep/handouts/course';
 import { playgroundAsset, type Guide } from '../playground/guide.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { useLoaded, useSite } from './context.ts';

@@ -1,6 +1,7 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { QUESTIONS, SHORT_COURSE, type Catalogue, type Document, type ShownRun } from '../formats.ts';
+import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
+import type { Catalogue, Document, ShownRun } from '../formats.ts';
 import { COURSE_LESSON } from '../lesson/lesson.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';

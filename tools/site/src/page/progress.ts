@@ -1,5 +1,5 @@
 import type { LabSummary } from '../formats.ts';
-import { findStep, includesStep } from '../handout/steps.ts';
+import { findStep, includesStep } from '@lockstep/handouts/steps';
 import { VERSIONS } from './work.ts';
 
 /** What a student has achieved in a lab. A later failure takes nothing away, except a deduction while it lasts. */

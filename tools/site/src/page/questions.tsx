@@ -1,7 +1,8 @@
 /* The path after the short course: every step that asks a question, by lab. */
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { QUESTIONS, type LabSummary, type Question } from '../formats.ts';
+import { QUESTIONS } from '@lockstep/handouts/course';
+import type { LabSummary, Question } from '../formats.ts';
 import { useSite } from './context.ts';
 import { achievedIn, lastPlaceIn, progressOf } from './progress.ts';
 import { hasPassed } from './stops.tsx';

@@ -1,11 +1,10 @@
 import { messageOf, remote, type Remote } from '../channel.ts';
 import type { Compiler } from '../compiler/main.ts';
+import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import {
-  isOwnTestFile,
   referenceAsset,
   type AskedRun,
   type Code,
-  type Files,
   type LabSummary,
   type Outcome,
   type Stack,

@@ -1,6 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { SHORT_COURSE, stopId, type LabContent, type Stop } from '../formats.ts';
+import { SHORT_COURSE } from '@lockstep/handouts/course';
+import { stopId, type LabContent, type Stop } from '../formats.ts';
 import { useSite } from './context.ts';
 import { lastPlaceIn, type Achieved } from './progress.ts';
 import { VERSIONS } from './work.ts';

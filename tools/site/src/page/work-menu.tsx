@@ -1,7 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { messageOf } from '../channel.ts';
-import type { Files, LabSummary } from '../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import type { LabSummary } from '../formats.ts';
 import { download, loadFormats } from './assets.ts';
 import { BackupReminder, postponeBackup } from './backup.tsx';
 import { History } from './history.tsx';

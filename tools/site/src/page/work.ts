@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Files } from '../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
 import { isSame, prefixAt, Versions, type Safety, type Store } from '../versions.ts';
 
 /** How often a tab looks for changes that another tab has saved. */

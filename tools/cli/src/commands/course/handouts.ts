@@ -1,6 +1,6 @@
 /* Makes a handout true for one course: its links, commands, parts and points. */
-import { withoutLibraryLinks } from '@lockstep/site/handout/design';
-import { withoutOurCode } from '@lockstep/site/handout/site-text';
+import { withoutLibraryLinks } from '@lockstep/handouts/design';
+import { withoutOurCode } from '@lockstep/handouts/site-text';
 import {
   withCourseTerms,
   type CourseTerms,

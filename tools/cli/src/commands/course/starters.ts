@@ -1,5 +1,5 @@
 import { toJson } from '@lockstep/runs';
-import type { Files } from '@lockstep/site/formats';
+import type { Files } from '@lockstep/handouts/files';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 import { workFolder } from '@lockstep/runs';
-import type { Step } from '@lockstep/site/handout/steps';
+import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';

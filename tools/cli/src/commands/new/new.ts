@@ -3,8 +3,8 @@ import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/run
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { Files } from '@lockstep/site/formats';
-import type { Step } from '@lockstep/site/handout/steps';
+import type { Files } from '@lockstep/handouts/files';
+import type { Step } from '@lockstep/handouts/steps';
 import { workAround } from '../../code/own-work.ts';
 import { notePassed } from '../../code/passed-tests.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';

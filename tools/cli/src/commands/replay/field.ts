@@ -18,7 +18,7 @@ import type { WantedRun } from '../../failures/wanted-run.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { whileRecording } from '../../testing/early-verdict.ts';
+import { whileRecording } from '../../testing/explaining/early-verdict.ts';
 
 /**
  * Repeats a run and prints a field's history. Returns `undefined` if interrupted.

@@ -24,7 +24,7 @@ import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { whileRecording } from '../../testing/early-verdict.ts';
+import { whileRecording } from '../../testing/explaining/early-verdict.ts';
 import { listField, listStoredField } from './field.ts';
 import { checkReplayed, rememberReplayed } from './replayed.ts';
 import { requestOf, type Listing, type ReplayOptions, type ReplayRequest } from './request.ts';

@@ -1,6 +1,6 @@
 import { engine, failureContext, toJson, writeWhole, type Loaded } from '@lockstep/runs';
 import { formerVersionsOf } from '@lockstep/runs/released';
-import type { Files } from '@lockstep/site/formats';
+import type { Files } from '@lockstep/handouts/files';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
 import { decodeText, digestSources } from '@lockstep/test-harness/load';
 import type { AskedRun, Row } from '@lockstep/test-harness/runner';

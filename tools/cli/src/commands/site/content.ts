@@ -1,16 +1,9 @@
-import {
-  readStops,
-  renderDocument,
-  renderHandout,
-  stopContent,
-  workedSteps,
-  type Setting,
-} from '@lockstep/site';
+import { workedSteps } from '@lockstep/handouts/worked-solution';
+import { readStops, renderDocument, renderHandout, stopContent, type Setting } from '@lockstep/site';
 import { readDocument, renderText } from '@lockstep/site/build/markdown';
+import { API_FOLDER } from '@lockstep/handouts/files';
+import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
 import {
-  API_FOLDER,
-  QUESTIONS,
-  SHORT_COURSE,
   stopId,
   type Catalogue,
   type Document,

@@ -1,4 +1,5 @@
-import { helpAsset, type Mistake } from '@lockstep/site/formats';
+import type { Mistake } from '@lockstep/handouts/course';
+import { helpAsset } from '@lockstep/site/formats';
 import { parseBug } from '@lockstep/test-harness/load';
 import { readReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-import { diffOf } from '@lockstep/site';
+import { diffOf } from '@lockstep/handouts/worked-solution';
 import { onlyLab } from '../../code/choose-code.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, solutionTo } from '../../labs/choose-step.ts';

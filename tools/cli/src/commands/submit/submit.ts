@@ -1,6 +1,6 @@
 import { otherVersions } from '@lockstep/grader/class/other-versions';
 import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
-import { archiveOf, submittedFiles, withLayers } from '@lockstep/site/archive';
+import { archiveOf, submittedFiles, withLayers } from '@lockstep/handouts/archive';
 import type { Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, readSubmission, type Bundle, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';

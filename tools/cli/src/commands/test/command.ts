@@ -13,8 +13,8 @@ import {
 } from '../../terminal/options.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom } from '../../terminal/seed-option.ts';
 import { nextCommand } from '../../terminal/shell.ts';
-import type { TestRequest } from '../../testing/prepare.ts';
-import { looksOnly, requestOf, type TestFlags } from '../../testing/request.ts';
+import type { TestRequest } from '../../testing/plan/prepare.ts';
+import { looksOnly, requestOf, type TestFlags } from '../../testing/plan/request.ts';
 
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch', 'step'] as const;
@@ -168,7 +168,7 @@ async function run(io: Io, given: readonly string[], options: TestRequest): Prom
   let early = named.length === 0 ? undefined : start(named, given.length > 1);
   try {
     const { chooseCode } = await import('../../code/choose-code.ts');
-    const { choiceOf } = await import('../../testing/prepare.ts');
+    const { choiceOf } = await import('../../testing/plan/prepare.ts');
     const labs = await labsFor(named, options);
     const chosen = await chooseCode(labs, given, options, { tests: choiceOf(options) });
     const [[{ isFound = false }], ids] = [chosen, chosen.map(({ lab }) => lab.id)];

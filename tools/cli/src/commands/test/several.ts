@@ -10,17 +10,17 @@ import { BrokenWork, EXIT } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
-import { showCauses } from '../../testing/causes.ts';
+import { showCauses } from '../../testing/explaining/causes.ts';
 import { showEnd, showTotals } from '../../testing/ending.ts';
-import { explainFirst } from '../../testing/failures.ts';
-import { keepLooking } from '../../testing/keep-looking.ts';
-import { prepareSuite, type SuiteRun, type TestRequest } from '../../testing/prepare.ts';
-import { withKnownFailures } from '../../testing/repeat-known.ts';
-import { testOnce, withRaces, type Tested } from '../../testing/results.ts';
-import { runsOf, type AwaitRuns } from '../../testing/run-suite.ts';
-import { LabQueue, runTogether } from '../../testing/run-together.ts';
-import type { SeedRange } from '../../testing/seeds.ts';
-import { startTypeCheck } from '../../testing/type-advice.ts';
+import { explainFirst } from '../../testing/explaining/failures.ts';
+import { keepLooking } from '../../testing/searching/keep-looking.ts';
+import { prepareSuite, type SuiteRun, type TestRequest } from '../../testing/plan/prepare.ts';
+import { withKnownFailures } from '../../testing/searching/repeat-known.ts';
+import { testOnce, withRaces, type Tested } from '../../testing/results/results.ts';
+import { runsOf, type AwaitRuns } from '../../testing/running/run-suite.ts';
+import { LabQueue, runTogether } from '../../testing/plan/run-together.ts';
+import type { SeedRange } from '../../testing/plan/seeds.ts';
+import { startTypeCheck } from '../../testing/types/type-advice.ts';
 
 /** A lab that is ready to run, or whose code doesn't build. */
 type Step = { readonly suite: SuiteRun; readonly awaitRuns: AwaitRuns } | { readonly error: BrokenWork };

@@ -2,7 +2,7 @@ import type { Chosen } from '../../code/choose-code.ts';
 import { chooseStep } from '../../labs/choose-step.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
-import type { TestRequest } from '../../testing/prepare.ts';
+import type { TestRequest } from '../../testing/plan/prepare.ts';
 
 /** Turns `test --step` into `--test` with the step's tests. */
 export function withTestsOfStep(

@@ -5,7 +5,7 @@ import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { DEFAULT_SEEDS } from '../../terminal/seed-option.ts';
 import { ownCommand } from '../../terminal/shell.ts';
-import { requestOf } from '../../testing/request.ts';
+import { requestOf } from '../../testing/plan/request.ts';
 import { test } from '../../testing/test.ts';
 
 /** Shows a newcomer a passing run and a failing one. The expected failure counts as success. */

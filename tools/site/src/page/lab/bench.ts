@@ -1,6 +1,7 @@
 import { createContext, type Context } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { AskedRun, Files, LabContent, LabSummary } from '../../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import type { AskedRun, LabContent, LabSummary } from '../../formats.ts';
 import type { Work } from '../work.ts';
 import type { StepPage } from './outline.ts';
 import type { Opened } from './places.ts';

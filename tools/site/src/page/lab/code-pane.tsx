@@ -1,7 +1,8 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { isOwnTestFile, SOLUTION_FOLDER, type Files, type Types } from '../../formats.ts';
+import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
+import { SOLUTION_FOLDER, type Types } from '../../formats.ts';
 import { loadFormats, loadJson, loadModule } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import type { Editor, Viewpoint } from '../editor.ts';

@@ -1,6 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { ARGUMENT_ANCHOR, QUESTIONS, SHORT_COURSE, type PageStep, type Part } from '../../formats.ts';
+import { ARGUMENT_ANCHOR, QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
+import type { PageStep, Part } from '../../formats.ts';
 import { useSite } from '../context.ts';
 import { sumOfPoints } from '../progress.ts';
 import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';

@@ -3,14 +3,9 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../../channel.ts';
-import {
-  API_FOLDER,
-  helpAsset,
-  SOLUTION_FOLDER,
-  type Files,
-  type Mistake,
-  type Types,
-} from '../../formats.ts';
+import { API_FOLDER, type Files } from '@lockstep/handouts/files';
+import type { Mistake } from '@lockstep/handouts/course';
+import { helpAsset, SOLUTION_FOLDER, type Types } from '../../formats.ts';
 import { hasAsset, loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';

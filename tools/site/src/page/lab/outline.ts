@@ -9,7 +9,7 @@ import {
   type Part,
   type TestSummary,
 } from '../../formats.ts';
-import { findStep } from '../../handout/steps.ts';
+import { findStep } from '@lockstep/handouts/steps';
 
 /** A page that is a step. */
 export type StepPage = HandoutPage & { readonly step: PageStep };

@@ -1,7 +1,8 @@
 import { say } from '@lockstep/viewer/page/words';
 import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../../channel.ts';
-import { isOwnTestFile, OWN_TESTS, type Files, type LabContent, type Part } from '../../formats.ts';
+import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
+import { OWN_TESTS, type LabContent, type Part } from '../../formats.ts';
 import { useSite } from '../context.ts';
 import { Runner, stackOf, type Subject } from '../runner.ts';
 import { partsIn, type Scope } from './outline.ts';

@@ -1,5 +1,6 @@
 /* Finds places in the student's code. */
-import type { Files, HandoutPage, Paste } from '../../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import type { HandoutPage, Paste } from '../../formats.ts';
 import { functionsIn, isSameFunction } from '../../functions.ts';
 
 /** A file for the editor to show, and the lines to jump to. */

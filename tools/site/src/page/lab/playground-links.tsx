@@ -1,6 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { includesStep } from '../../handout/steps.ts';
+import { includesStep } from '@lockstep/handouts/steps';
 import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { loadJson } from '../assets.ts';
 import { useLoaded } from '../context.ts';

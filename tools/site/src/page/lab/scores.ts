@@ -8,7 +8,8 @@ import {
 } from '@lockstep/runs/points/deductions';
 import type { BoundResult } from '@lockstep/simulator/suite';
 import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
-import type { Files, LabContent, Outcome, TestSummary } from '../../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import type { LabContent, Outcome, TestSummary } from '../../formats.ts';
 import type { Achieved } from '../progress.ts';
 import type { Subject } from '../runner.ts';
 import { runsLeft } from '../runs-left.ts';

@@ -1,7 +1,8 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { QUESTIONS, SHORT_COURSE, type HandoutPage } from '../../formats.ts';
+import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
+import type { HandoutPage } from '../../formats.ts';
 import { useBench } from './bench.ts';
 import { stateOfStep } from './contents.tsx';
 import { Confetti } from './finished.tsx';

@@ -1,9 +1,9 @@
 import { say } from '@lockstep/viewer/page/words';
 import { useMemo, useState } from 'preact/hooks';
+import type { Files } from '@lockstep/handouts/files';
 import {
   referenceAsset,
   type AskedRun,
-  type Files,
   type LabContent,
   type LabSummary,
   type PageStep,

@@ -1,6 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { isOwnTestFile, type Files } from '../../formats.ts';
+import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import { useLoaded, useSite } from '../context.ts';
 import { loadCompiler } from '../runner.ts';
 import { useBench } from './bench.ts';

@@ -1,14 +1,9 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import {
-  OWN_TESTS,
-  SHORT_COURSE,
-  stopId,
-  type Files,
-  type LabContent,
-  type LabSummary,
-} from '../../formats.ts';
+import { SHORT_COURSE } from '@lockstep/handouts/course';
+import type { Files } from '@lockstep/handouts/files';
+import { OWN_TESTS, stopId, type LabContent, type LabSummary } from '../../formats.ts';
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
 import { restartIfMoved } from '../stops.tsx';

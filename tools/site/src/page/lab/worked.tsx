@@ -2,9 +2,10 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { helpAsset, type Files } from '../../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import { helpAsset } from '../../formats.ts';
 import { isSame } from '../../versions.ts';
-import { workedSteps, type WorkedSolution, type WorkedStep } from '../../worked-solution.ts';
+import { workedSteps, type WorkedSolution, type WorkedStep } from '@lockstep/handouts/worked-solution';
 import { loadJson } from '../assets.ts';
 import { Changes } from '../changes.tsx';
 import { useLoaded } from '../context.ts';

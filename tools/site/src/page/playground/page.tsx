@@ -1,7 +1,8 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { referenceAsset, type Files, type LabContent, type LabSummary } from '../../formats.ts';
+import type { Files } from '@lockstep/handouts/files';
+import { referenceAsset, type LabContent, type LabSummary } from '../../formats.ts';
 import { playgroundAsset, type Challenge, type Guide } from '../../playground/guide.ts';
 import { scriptOf, type Take } from '../../playground/take.ts';
 import { hasAsset, loadJson } from '../assets.ts';

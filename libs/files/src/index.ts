@@ -1,0 +1,9 @@
+/**
+ * Writes a file or a folder whole or not at all. The contents go to a new temporary name beside the target, and a
+ * rename then puts them in place. So a reader, a crash or a full disk never meets half of them.
+ *
+ * @packageDocumentation
+ */
+export { appendText, copyWhole, writeStreamWhole, writeWhole } from './file.ts';
+export { writeFolder, writeFolderAsync, type FolderOptions } from './folder.ts';
+export { ignoreInGit, isTemporaryName, type WriteOptions } from './temporary.ts';

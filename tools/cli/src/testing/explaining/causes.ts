@@ -1,0 +1,65 @@
+import { describeFailure, textShape, wrap } from '@lockstep/test-harness/trace';
+import { replayCommand } from '../../failures/failure-view.ts';
+import type { WrittenFailure } from '../../failures/write-failures.ts';
+import { said, type Io } from '../../terminal/io.ts';
+
+/** The list's height, unless the names alone need more. */
+const ROWS = 13;
+const INDENT = '    ';
+
+/** The tests that failed in the same way. */
+interface Cause {
+  readonly first: WrittenFailure;
+  readonly others: number;
+}
+
+/**
+ * Lists the distinct causes of a run's failures. Every cause is named. The earlier ones also get a sentence and a
+ * command, as long as the list has room.
+ *
+ * @param failures beginning with the one to start with.
+ * @param isExplained whether that one gets its own report.
+ */
+export function showCauses(io: Io, failures: readonly WrittenFailure[], isExplained = true): void {
+  const causes = groupByCause(failures);
+  if (causes.length <= Number(isExplained)) return;
+  io.out('');
+  io.out(io.colors.bold(said(io, 'What went wrong:')));
+  const titles = causes.map((cause) => wrap(titleOf(io, cause), io.columns - INDENT.length));
+  let room = ROWS - titles.flat().length;
+  for (const [i, { first }] of causes.entries()) {
+    for (const [row, line] of (titles[i] ?? []).entries())
+      io.out(row === 0 ? `  ${io.colors.red(io.ascii ? '*' : '•')} ${line}` : `${INDENT}${line}`);
+    const details = i === 0 && isExplained ? [] : detailsOf(io, first);
+    // A command is never wrapped, because the user will copy it. The terminal may need two rows for it.
+    room -= details.reduce((rows, line) => rows + Math.ceil((INDENT.length + line.length) / io.columns), 0);
+    if (room >= 0) for (const line of details) io.out(`${INDENT}${io.colors.dim(line)}`);
+  }
+}
+
+function groupByCause(failures: readonly WrittenFailure[]): Cause[] {
+  const causes = new Map<string, Cause>();
+  for (const one of failures) {
+    const { name, summary } = describeFailure(one.failure);
+    const { kind, property } = one.failure.verdict;
+    // All exceptions have the same name, so only their messages tell them apart. So do all failed checks.
+    const key = kind === 'crash' || property === 'check' ? `${name} ${textShape(summary)}` : name;
+    const known = causes.get(key);
+    causes.set(key, known === undefined ? { first: one, others: 0 } : { ...known, others: known.others + 1 });
+  }
+  return [...causes.values()];
+}
+
+function titleOf(io: Io, { first: { failure }, others }: Cause): string {
+  const { name } = describeFailure(failure, (text) => said(io, text));
+  const { id } = failure.test;
+  return `${name}  ${others === 0 ? `(${id})` : said(io, `(${id} and ${others} more)`)}`;
+}
+
+function detailsOf(io: Io, { failure, file }: WrittenFailure): string[] {
+  const { summary } = describeFailure(failure, (text) => said(io, text));
+  return [
+    ...wrap(summary, io.columns - INDENT.length),
+    ...(file === undefined ? [] : [replayCommand(io, file)]),
+  ];
+}

@@ -1,0 +1,266 @@
+import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
+import { plainName } from '@lockstep/test-harness/text';
+import { displayWidth, headline, unbegunIn, visibleText, worded, wrap } from '@lockstep/test-harness/trace';
+import { stripVTControlCharacters } from 'node:util';
+import { said, type Io } from '../../terminal/io.ts';
+import { count, formatPoints, outOf, renderTable, type Column } from '../../terminal/table.ts';
+import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
+
+type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
+
+/** The gap between two columns. */
+const COLUMN_GAP = 2;
+/** The minimum width of the result column, even if the line then overflows the screen. */
+const MIN_RESULT_WIDTH = 15;
+
+const VOID =
+  'void: no property was violated, but the run never reached the situation that the test is about, so ' +
+  "it doesn't count as a pass. Find out what prevents that situation.";
+
+/**
+ * Prints a suite's results, grouped by part.
+ *
+ * @param failing the runs that have failure files. A test's other seeds may violate other properties, so its row must
+ *   describe the same run.
+ * @param isFolded counts the tests that pass or aren't implemented, instead of listing them.
+ * @param isNamed the user has chosen tests by name, so even a part that isn't begun lists them.
+ * @param named the tests of MIT's that the user chose. By default, a row names all that it stands for.
+ */
+export function showSuite(
+  io: Io,
+  lab: LabInfo,
+  results: readonly TestReport[],
+  failing: readonly Row[],
+  {
+    isFolded = false,
+    isNamed = true,
+    named = [],
+  }: { isFolded?: boolean; isNamed?: boolean; named?: readonly CourseTest[] } = {},
+): void {
+  const heads = ['test', 'seeds', 'points', 'result'].map((title) => said(io, title));
+  const lines = lab.parts.flatMap((part) =>
+    linesOf(
+      io,
+      part,
+      results.filter((one) => one.part === part.id),
+      isFolded,
+      isNamed,
+    ),
+  );
+  const taken = [0, 1, 2].map(
+    (i) =>
+      Math.max(...[heads, ...lines.map(({ cells }) => cells)].map((cells) => widthOf(cells[i] ?? ''))) +
+      COLUMN_GAP,
+  );
+  const room = Math.max(MIN_RESULT_WIDTH, io.columns - taken.reduce((sum, width) => sum + width, 0));
+  const unwritten = [...new Set(results.flatMap((one) => unwrittenIn(io, one) ?? []))];
+  const hasRoom =
+    !isFolded &&
+    lines.some(({ test }) => test && unwrittenIn(io, test)) &&
+    unwritten.every((text) => displayWidth(text) <= room);
+  const rows = lines.map(({ cells: [name, ...cells], test, result }) => {
+    const isUnwritten = test !== undefined && unwrittenIn(io, test) !== undefined;
+    const own = result ?? (test === undefined ? '' : resultOf(io, test, failing));
+    const text = wrap(isUnwritten && !hasRoom ? said(io, 'not implemented') : own, room).join('\n');
+    const isPass = test === undefined || (test.status === 'pass' && result === undefined);
+    return [name, ...[...cells, text].map((cell) => (isPass && cell !== '' ? io.colors.dim(cell) : cell))];
+  });
+  const columns = heads.map((title, i): Column => ({ title, align: i === 1 || i === 2 ? 'right' : 'left' }));
+  const known = named.length > 0 ? named : (lab.courseTests ?? []);
+  // MIT's names are too long for a column, so each gets a line below its counterpart.
+  const namesAfter = ({ test }: Line): string[] =>
+    known.flatMap(({ name, tests }) =>
+      tests.includes(test?.id ?? '') ? io.colors.dim(`      ${name}`) : [],
+    );
+  const table = renderTable(io, columns, rows).split('\n');
+  const heights = rows.map((cells) => cells.at(-1)?.split('\n').length ?? 1);
+  io.out(table.splice(0, 1).join());
+  for (const [i, line] of lines.entries())
+    io.out([...table.splice(0, heights[i]), ...new Set(namesAfter(line))].join('\n'));
+  const remarks = [
+    ...(hasRoom ? [] : unwritten),
+    ...remarksOnVoidRuns(io, results),
+    ...notesOnPoints(io, results),
+  ];
+  if (remarks.length > 0) io.out('');
+  for (const line of remarks.flatMap((text) => wrap(text, io.columns))) io.out(line);
+}
+
+/** Says why tests that have no failure's report didn't pass: their work isn't begun, or their runs are void. */
+export function describeUnexplained(io: Io, tests: readonly TestReport[]): string[] {
+  const unpassed = tests.filter(({ status }) => status !== 'pass');
+  return [...unpassed.map((test) => resultOf(io, test, [])), ...remarksOnVoidRuns(io, tests)];
+}
+
+function remarksOnVoidRuns(io: Io, tests: readonly TestReport[]): string[] {
+  const explanation = tests.some(({ status }) => status === 'void') ? [VOID] : [];
+  return [...explanation, ...tests.flatMap(noteOnVoidRun)].map((text) => said(io, text));
+}
+
+/** A row of the table. A test's result comes later, because it depends on the room that the other cells leave. */
+interface Line {
+  readonly cells: readonly [name: string, seeds: string, points: string];
+  readonly test?: TestReport;
+  readonly result?: string | undefined;
+}
+
+function linesOf(
+  io: Io,
+  part: LabInfo['parts'][number],
+  tests: readonly TestReport[],
+  isFolded: boolean,
+  isNamed: boolean,
+): Line[] {
+  const head = io.colors.bold(said(io, `Part ${part.id}: ${part.title}`));
+  const failed = tests.filter(({ status }) => status === 'fail');
+  // Some tests of a part pass without its work, and a few fail in ways that don't show what is missing.
+  if (!isNamed && 2 * failed.filter((test) => unbegunOf(test) !== undefined).length > tests.length) {
+    const result = `${mark(io, 'fail')} ${said(io, 'not implemented')}`;
+    return [{ cells: [head, '', pointsOf(io, tests)], result }];
+  }
+  const passed = isFolded ? tests.filter((test) => test.status === 'pass' && !avoidedIn(io, part, test)) : [];
+  const missing = tests.filter((test) => unwrittenIn(io, test) !== undefined);
+  // Folding one test would hide its name and save no line.
+  const unwritten = isFolded && missing.length > 1 ? missing : [];
+  // The summary line counts the tests that weren't run.
+  const listed = tests.filter(
+    (test) =>
+      (test.status !== 'not-run' || test.runs.length > 0) && ![...passed, ...unwritten].includes(test),
+  );
+  const folds = [
+    {
+      folded: unwritten,
+      name: mark(io, 'fail'),
+      result: `${count(unwritten.length, 'test')} not implemented`,
+    },
+    { folded: passed, name: mark(io, 'pass'), result: `${count(passed.length, 'test')} passed` },
+  ].filter(({ folded }) => folded.length > 0);
+  const isWhole = folds[0]?.folded.length === tests.length;
+  const sums = folds.map(({ folded, name, result }): Line => ({
+    cells: [isWhole ? head : `  ${name}`, '', pointsOf(io, folded)],
+    result: `${isWhole ? `${name} ` : ''}${said(io, result)}`,
+  }));
+  if (isWhole || listed.length + sums.length === 0) return sums;
+  return [
+    { cells: [head, '', ''] },
+    ...listed.map((test): Line => ({
+      cells: [
+        `  ${mark(io, test.status)} ${test.id}`,
+        outOf(io, test.passed, test.runs.filter((run) => test.status === 'void' || !run.void).length),
+        pointsOf(io, [test]),
+      ],
+      test,
+      result: avoidedIn(io, part, test),
+    })),
+    ...sums,
+  ];
+}
+
+/** Names a situation that no run of a passing test reached. Such a pass says little about the code. */
+function avoidedIn(
+  io: Io,
+  part: LabInfo['parts'][number],
+  { id, status, runs }: TestReport,
+): string | undefined {
+  const { avoidable = [] } = part.tests.find((test) => test.id === id) ?? {};
+  const name = avoidable.find((one) => !runs.some(({ reached }) => reached.includes(one)));
+  if (status !== 'pass' || name === undefined) return undefined;
+  return said(io, `never reached "${name}"; this costs no points`);
+}
+
+function pointsOf(io: Io, tests: readonly TestReport[]): string {
+  const earned = tests.reduce((sum, test) => sum + earnedBy(test), 0);
+  const possible = tests.reduce((sum, { points }) => sum + points, 0);
+  return possible === 0 ? '' : outOf(io, formatPoints(earned), formatPoints(possible));
+}
+
+function noteOnVoidRun({ id, status, runs, missing }: TestReport): string[] {
+  const seed = runs.find((run) => run.void)?.seed;
+  if (seed === undefined || status === 'fail') return [];
+  const what = `"${missing.join('", "')}"`;
+  return status === 'pass'
+    ? [`${id}: seed ${seed} never reached ${what}. Another seed replaced each void run, as in the grader.`]
+    : [`${id}: the first void run has seed ${seed}.`];
+}
+
+/** Explains why failed tests keep points. A student can't act on a note about a test that passes. */
+function notesOnPoints(io: Io, tests: readonly TestReport[]): string[] {
+  const failed = tests.filter(({ status }) => status !== 'pass');
+  return [...new Set(failed.flatMap(({ note }) => note ?? []))].map((note) => {
+    const ids = failed.flatMap((test) => (test.note === note ? test.id : []));
+    return `${ids.join(', ')}: ${said(io, note)}`;
+  });
+}
+
+function widthOf(cell: string): number {
+  return displayWidth(stripVTControlCharacters(cell));
+}
+
+function mark({ colors, ascii }: Io, status: TestReport['status']): string {
+  if (status === 'pass') return colors.green(ascii ? '+' : '✓');
+  if (status === 'fail') return colors.red(ascii ? 'x' : '✗');
+  return colors.yellow('?');
+}
+
+function resultOf(io: Io, test: TestReport, failing: readonly Row[]): string {
+  if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
+  if (test.status === 'not-run') return said(io, 'not run to the end');
+  const verdict = verdictOf(test);
+  if (verdict === undefined) return boundsOf(io, test);
+  const saved = failing.find((row) => row.test === test.id)?.verdict;
+  return unwrittenIn(io, test) ?? said(io, headline(saved?.status === 'fail' ? saved : verdict));
+}
+
+/** Returns a test's first failing verdict. */
+function verdictOf({ runs }: TestReport): Failed | undefined {
+  for (const { verdict } of runs) if (verdict.status === 'fail') return verdict;
+  return undefined;
+}
+
+/** Returns what a test's runs say about work that isn't begun. */
+function unbegunOf({ runs }: TestReport): Failed['explanation'] {
+  for (const { verdict } of runs)
+    if (verdict.status === 'fail' && unbegunIn(verdict)) return verdict.explanation;
+  return undefined;
+}
+
+/** Says what isn't implemented, if the test failed with a `NotImplemented` error or for lack of some work. */
+function unwrittenIn(io: Io, test: TestReport): string | undefined {
+  const verdict = test.status === 'fail' ? verdictOf(test) : undefined;
+  const unbegun = unbegunOf(test);
+  if (unbegun === undefined && verdict?.notImplemented !== true) return undefined;
+  const message = unbegun ? said(io, worded(unbegun.message, unbegun.phrase)) : (verdict?.message ?? '');
+  return said(io, `not implemented: ${visibleText(message)}`);
+}
+
+/** Returns the measured value that came closest to its bound, e.g. `24 of 30 messages`. */
+function boundsOf(io: Io, test: TestReport): string {
+  let tightest: { readonly text: string; readonly share: number } | undefined;
+  for (const { bounds } of test.runs) {
+    for (const { name, value, atMost } of bounds) {
+      if (atMost === undefined || atMost === 0) continue;
+      const share = value / atMost;
+      if (tightest === undefined || share > tightest.share) {
+        tightest = { text: outOf(io, formatPoints(value), formatPoints(atMost), plainName(name)), share };
+      }
+    }
+  }
+  return tightest?.text ?? '';
+}
+
+/** Returns the last line of the report: tests passed, points and seeds. */
+export function summaryLine(report: SuiteReport): string {
+  const passed = report.tests.filter(({ status }) => status === 'pass').length;
+  const { earned, possible } = report.points;
+  const total = `${passed} of ${count(report.tests.length, 'test')} passed`;
+  const unrun = report.tests.filter(({ status }) => status === 'not-run').length;
+  const rest = unrun === 0 ? '' : ` (${unrun} not run to the end)`;
+  const points = possible === 0 ? '' : `, ${formatPoints(earned)} of ${formatPoints(possible)} points`;
+  return `${total}${rest}${points}, with ${seedsText(report.seeds)}.`;
+}
+
+/** Describes the seeds: `seed 7`, or `5 seeds (1 to 5)`. */
+export function seedsText(seeds: readonly string[]): string {
+  const [first = '', last = ''] = [seeds[0], seeds.at(-1)];
+  return seeds.length === 1 ? `seed ${first}` : `${seeds.length} seeds (${first} to ${last})`;
+}

@@ -1,0 +1,112 @@
+import {
+  checkRaces,
+  describeRaceCheck,
+  engine,
+  oneRunEach,
+  raceCheckOf,
+  sampleForRaces,
+  type RaceCheck,
+} from '@lockstep/runs';
+import { RACE_VARIABLE, type Bundle, type ChildKeeper, type Row } from '@lockstep/test-harness/runner';
+import { visibleText } from '@lockstep/test-harness/text';
+import { wrap } from '@lockstep/test-harness/trace';
+import assert from 'node:assert/strict';
+import { loadOtherLanguage, withRaceVariable } from '../../code/other-language.ts';
+import { scoringOf } from '../../labs/course-scoring.ts';
+import { said, saidVerdict, type Io } from '../../terminal/io.ts';
+import { Progress } from '../../terminal/progress.ts';
+import { replayOfRun, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
+import type { Tested } from './results.ts';
+
+const TITLE = 'Data races ("go test -race" fails on these):';
+const MOST_SHOWN = 5;
+
+/** What a check can take over from the suite's runs, to save time. */
+export interface HeadStart {
+  readonly keepers?: readonly ChildKeeper[];
+  readonly built?: Promise<Bundle | undefined>;
+}
+
+/** Makes the second build while the tests run, if it's quick and may get a core of its own. */
+export async function buildAhead(suite: SuiteRun): Promise<Bundle | undefined> {
+  const { race, env = [], jobs } = suite.options;
+  const isNeeded = suite.loaded.lab.dialect !== undefined && race !== false && !env.includes(RACE_VARIABLE);
+  if (!isNeeded || jobs === 1) return undefined;
+  // A build that announces a slow step ends there. The check then builds again, and reports any error.
+  return buildForRaces(suite, assert.fail).catch(() => undefined);
+}
+
+async function buildForRaces(
+  { lab, loaded, options: { impl = '.', env = [] }, tests }: SuiteRun,
+  announceBuild: TestRequest['announce'],
+): Promise<Bundle> {
+  const built = await loadOtherLanguage(lab, lab, impl, {
+    env: withRaceVariable(env),
+    announceBuild,
+    edition: loaded.lab.dialect?.edition,
+    testsIn: () => tests.map(({ id }) => id),
+  });
+  assert(built !== undefined, `${impl} has no code in Go.`);
+  return built.bundle;
+}
+
+/** Checks code in Go for data races: all runs with `--race`, and otherwise a sample. */
+export async function findRaces(
+  io: Io,
+  suite: SuiteRun,
+  rows: readonly Row[],
+  signal: AbortSignal,
+  { keepers = [], built }: HeadStart = {},
+): Promise<RaceCheck | undefined> {
+  const { lab, loaded, options } = suite;
+  if (loaded.lab.dialect === undefined) return undefined;
+  const { race, env = [] } = options;
+  if (env.includes(RACE_VARIABLE)) return raceCheckOf(rows);
+  // If races cost points, the grader checks every test.
+  const sample = scoringOf(lab).raceCeiling === undefined ? sampleForRaces : oneRunEach;
+  const runs = race === undefined ? sample(rows) : rows;
+  if (race === false || signal.aborted || runs.length === 0) return raceCheckOf([]);
+  const build = async (): Promise<Bundle> => (await built) ?? buildForRaces(suite, options.announce);
+  const progress = new Progress(io, said(io, 'checking for data races'));
+  progress.planned(runs.length);
+  try {
+    const settings = { parallel: options.jobs, keepers, signal };
+    return await checkRaces(engine, loaded, build, runs, { ...settings, onRow: () => progress.tick() });
+  } finally {
+    progress.end();
+  }
+}
+
+/** Lists the races, each with the command that replays it. */
+export function showRaces(io: Io, suite: SuiteRun, { races }: RaceCheck): void {
+  if (races.length === 0) return;
+  io.out('');
+  io.out(io.colors.bold(io.colors.yellow(said(io, TITLE))));
+  for (const race of races.slice(0, MOST_SHOWN)) {
+    for (const line of wrap(visibleText(saidVerdict(io, race)), io.columns - 2)) io.out(`  ${line}`);
+    io.out(`    ${replayOfRun(io, suite, { test: race.test, seed: race.seed ?? '' })} --race`);
+  }
+  if (races.length > MOST_SHOWN) io.out(said(io, `  … and ${races.length - MOST_SHOWN} more`));
+}
+
+/** Says for each lab in Go whether races were checked. */
+export function showRaceChecks(io: Io, labs: readonly Tested[]): void {
+  for (const { suite, report } of labs) {
+    if (report.raceCheck === undefined) continue;
+    const sentences = [describeRaceCheck(report.raceCheck), ...nextStep(report.raceCheck, suite.options)];
+    const text = sentences.map((one) => said(io, one)).join(' ');
+    io.out(visibleText(labs.length > 1 ? `${suite.lab.id}: ${text}` : text));
+  }
+}
+
+function nextStep(
+  { runs, races, problem }: RaceCheck,
+  { race, failOnRace, env = [] }: TestRequest,
+): string[] {
+  if (problem !== undefined) return ['Run "go test -race" too.'];
+  // With -race, go test would have failed.
+  const hint = race === true && failOnRace !== true ? ['To exit with 1, add --fail-on-race.'] : [];
+  if (races.length > 0) return ['A run stops at its first race, so check again after a fix.', ...hint];
+  if (race === true || env.includes(RACE_VARIABLE)) return [];
+  return [runs === 0 ? 'Add --race to check them.' : 'Add --race to check all runs.'];
+}

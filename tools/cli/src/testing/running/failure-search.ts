@@ -1,0 +1,148 @@
+/*
+ * Chooses the failure that a step's report starts with: the shortest run of the first test that fails.
+ *
+ * One seed of a general test may fail after a million events, and another after a thousand. So the seeds run with a cap
+ * on their events, which rises until it reaches the shortest known failure. A run that ends within its cap is the same
+ * as without one. A run that doesn't is thrown away, and starts again later.
+ */
+import { keyOf, type RunRequest } from '@lockstep/runs';
+import type { AskedRun, Row, TestInfo } from '@lockstep/test-harness/runner';
+import { DEFAULT_SEEDS } from '../../terminal/seed-option.ts';
+import { isNotImplemented, lengthOf, shortestFailures } from '../report/pick-failure.ts';
+
+/** A script's runs are all alike. If one has this many events, the search for a shorter one isn't worth the wait. */
+const LONG_SCRIPT_EVENTS = 10_000;
+
+/** The cap of a run's first attempt. Correct code rarely has more events, so it rarely starts a run twice. */
+const LONG_RUN_EVENTS = 120_000;
+
+/** The search for a shorter failure starts with this cap, and multiplies it in each round. */
+const LOWEST_CAP = 30_000;
+const CAP_GROWTH = 4;
+
+/** What is known about the failure to start with. */
+export interface Choice {
+  /** The best candidate so far. It's final once `needs` is empty. */
+  readonly row?: Row;
+  /** The runs that could still change the choice, most urgent first. */
+  readonly needs: readonly AskedRun[];
+}
+
+/** Keeps track of a step's runs. The final choice depends on their order, but not on which of them ends first. */
+export class FailureSearch {
+  readonly #requests: readonly RunRequest[];
+  readonly #tests: readonly TestInfo[];
+  readonly #rivals = new Map<string, readonly RunRequest[]>();
+  /** A run that was skipped has no row. */
+  readonly #finished = new Map<string, Row | undefined>();
+  /** The highest cap that each unfinished run has exceeded. */
+  readonly #exceeded = new Map<string, number>();
+
+  constructor(requests: readonly RunRequest[], tests: readonly TestInfo[]) {
+    this.#requests = requests;
+    this.#tests = tests;
+    for (const { id } of tests)
+      this.#rivals.set(id, requests.filter(({ test }) => test === id).slice(0, DEFAULT_SEEDS));
+  }
+
+  get unfinished(): RunRequest[] {
+    return this.#requests.filter((run) => !this.#isFinished(run));
+  }
+
+  /** Notes the end of an attempt, and its row if it has one. */
+  note(run: AskedRun, row: Row | undefined): void {
+    if (row !== undefined && exceedsCap(run, row)) this.#exceeded.set(keyOf(run), run.maxEvents ?? 0);
+    else this.#finished.set(keyOf(run), row);
+  }
+
+  choose(): Choice {
+    const needs: AskedRun[] = [];
+    for (const run of this.#requests) {
+      const own = this.#chooseAt(run);
+      needs.push(...own.needs);
+      if (own.row !== undefined) return { row: own.row, needs };
+    }
+    return { needs };
+  }
+
+  /** Returns the choice as if no earlier run led to a failure. */
+  #chooseAt(run: RunRequest): Choice {
+    const row = this.#rowOf(run);
+    if (row?.verdict.status !== 'fail' || isNotImplemented(row)) return this.#chooseWithoutFailure(run);
+    // A run that killed its process has no length to compare.
+    if (row.traceHash === '') return { row, needs: [] };
+    const shortest = this.#shortestBeside(run);
+    if (shortest === undefined) return { needs: [] };
+    if (this.#isGeneral(run))
+      return { row: shortest, needs: this.#attemptsUpTo(shortest.counters.events, run) };
+    if (row.counters.events > LONG_SCRIPT_EVENTS) return { row, needs: [] };
+    return { row: shortest, needs: this.#rivalsOf(run).filter((rival) => !this.#isFinished(rival)) };
+  }
+
+  /** Before we wait for the end of a long run, its rivals get a chance to fail quickly. */
+  #chooseWithoutFailure(run: RunRequest): Choice {
+    const whole = this.#isFinished(run) ? [] : [run];
+    if (!this.#isGeneral(run)) return { needs: whole };
+    const isLong = this.#leastEventsOf(run) > LONG_RUN_EVENTS;
+    if (!isLong) return { needs: whole.map((one) => this.#firstAttemptOf(one)) };
+    const shortest = this.#shortestBeside(run);
+    if (shortest !== undefined && lengthOf(shortest) <= LOWEST_CAP)
+      return { row: shortest, needs: this.#attemptsUpTo(shortest.counters.events, run) };
+    return { needs: [...this.#attemptsUpTo(LOWEST_CAP, run), ...whole] };
+  }
+
+  /** A run needs no cap once its rivals have had their chance. */
+  #firstAttemptOf(run: RunRequest): AskedRun {
+    const others = this.#rivalsOf(run).filter((rival) => rival !== run);
+    const mayLose = others.some((rival) => this.#mayFailWithin(LOWEST_CAP, rival));
+    return mayLose ? { ...run, maxEvents: LONG_RUN_EVENTS } : run;
+  }
+
+  /** Returns the next attempt of each rival that could still fail within `events`, lowest cap first. */
+  #attemptsUpTo(events: number, run: RunRequest): AskedRun[] {
+    const open = this.#rivalsOf(run).filter((rival) => this.#mayFailWithin(events, rival));
+    const attempts = open.map((rival) => {
+      const raised = Math.max(LOWEST_CAP, CAP_GROWTH * (this.#exceeded.get(keyOf(rival)) ?? 0));
+      // So close to the end, one more round would cost more than it can save.
+      return { ...rival, maxEvents: CAP_GROWTH * raised >= events ? events : raised };
+    });
+    return attempts.sort((a, b) => a.maxEvents - b.maxEvents);
+  }
+
+  #mayFailWithin(events: number, run: RunRequest): boolean {
+    return !this.#isFinished(run) && this.#leastEventsOf(run) <= events;
+  }
+
+  /** Returns the shortest known failure among a run and its rivals. */
+  #shortestBeside(run: RunRequest): Row | undefined {
+    const rows = [run, ...this.#rivalsOf(run)].flatMap((one) => this.#rowOf(one) ?? []);
+    return shortestFailures(this.#tests, rows)[0];
+  }
+
+  /** Returns the runs that compete for the report: the test's first seeds, however many the user has asked for. */
+  #rivalsOf({ test }: RunRequest): readonly RunRequest[] {
+    return this.#rivals.get(test) ?? [];
+  }
+
+  /** Returns how many events a run has at least, as far as we know. */
+  #leastEventsOf(run: RunRequest): number {
+    return this.#rowOf(run)?.counters.events ?? (this.#exceeded.get(keyOf(run)) ?? 0) + 1;
+  }
+
+  #isGeneral({ test }: RunRequest): boolean {
+    return this.#tests.some(({ id, general }) => id === test && general === true);
+  }
+
+  #isFinished(run: RunRequest): boolean {
+    return this.#finished.has(keyOf(run));
+  }
+
+  #rowOf(run: RunRequest): Row | undefined {
+    return this.#finished.get(keyOf(run));
+  }
+}
+
+/** True if the run was stopped at its cap. Its verdict then says nothing about the code. */
+export function exceedsCap({ maxEvents = Infinity }: AskedRun, { counters }: Row): boolean {
+  return counters.events > maxEvents;
+}

@@ -1,0 +1,96 @@
+import { limitsPages } from '@lockstep/handouts/site-text';
+import type { Step } from '@lockstep/handouts/steps';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { unbegunIn } from '@lockstep/test-harness/trace';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { assignedLab, labOfLayer } from '../../code/layers.ts';
+import { passedBy } from '../../code/passed-tests.ts';
+import { usableLabs } from '../../labs/choose.ts';
+import { findHandout, readSteps, showStep } from '../../labs/handout-order.ts';
+import { findStop } from '../../labs/documents.ts';
+import { offerMistakes } from '../../labs/choose-step.ts';
+import { fitted } from '../../terminal/fitted.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { whileSaying } from '../../terminal/progress.ts';
+import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
+import { adviseStep, earlierTests, type Advice, type Run } from './advised-step.ts';
+import { describeSetback, recheckUnbegun, runUnchosen } from './earlier-steps.ts';
+import { replayOfRun, stepCommand, type SuiteRun } from '../plan/prepare.ts';
+import type { Tested } from '../results/results.ts';
+
+export { nextStep, stepOfFailure } from './advised-step.ts';
+
+/**
+ * Names the first unfinished step of the handout, and the help for its failures. Returns true if that step comes
+ * before the failure whose report was printed.
+ */
+export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<boolean> {
+  const { suite, rows, report, failing } = tested;
+  const { lab, loaded, options } = suite;
+  if (await showUnwrittenLayer(io, tested)) return true;
+  const shown = failing[0] && (await recheckUnbegun(tested, failing[0], signal));
+  const [steps, passed, hasChosenStep] = [readSteps(lab), passedBy(loaded), options.step !== undefined];
+  const progress = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
+  const checking = runUnchosen(tested, earlierTests(progress), signal);
+  const more = await whileSaying(io, 'checking earlier steps', checking);
+  if (signal.aborted) return false;
+  const advice = adviseStep({ ...progress, runs: [...rows, ...more] });
+  showDirections(io, suite, advice, shown);
+  if (!advice.isFirst && shown !== undefined) offerHelp(io, suite, advice.step, shown);
+  return advice.isFirst;
+}
+
+/** If the runs only failed at a stub in a lower layer, says to finish that lab first, and returns true. */
+export async function showUnwrittenLayer(io: Io, { suite, rows, failing }: Tested): Promise<boolean> {
+  const layer = failing.length === 0 ? rows.flatMap((row) => unwrittenLayers(suite, row))[0] : undefined;
+  if (layer === undefined) return false;
+  const labs = await usableLabs();
+  const { id } = labOfLayer(labs, assignedLab(labs, suite.lab, layer.lab), layer.path);
+  const command = nextCommand(io, `test ${id} --impl ${shellWord(layer.path)}`);
+  io.out(said(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
+  return true;
+}
+
+/** Lists the learner's layers that have the stub at which a run ended. */
+function unwrittenLayers({ loaded }: SuiteRun, { verdict }: Run): { lab: string; path: string }[] {
+  if (verdict.status === 'pass' || !verdict.notImplemented || loaded.bundle.js.includes(verdict.message))
+    return [];
+  return Object.entries(loaded.layers).flatMap(([id, { bundle, path }]) =>
+    path !== undefined && bundle.js.includes(verdict.message) ? { lab: id, path } : [],
+  );
+}
+
+function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Advice, shown?: Run): void {
+  const { lab, options } = suite;
+  if (setback !== undefined) {
+    io.out(fitted(io, describeSetback(io, setback)));
+    // The ending has one command, and an advised step brings its own.
+    const needsReport = step === undefined && setback.run.test !== shown?.test;
+    const replay = needsReport ? replayOfRun(io, suite, setback.run) : undefined;
+    if (replay !== undefined) io.out(`  ${replay}`);
+  }
+  // If the failing step has passed before, the learner is further along.
+  if (step === undefined || (step === setback?.step && !isFirst)) return;
+  showStep(io, lab, readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step, {
+    command: isFirst ? stepCommand(io, suite, step.id) : undefined,
+    isStop: findStop(io, options.impl ?? '', step.id) !== undefined,
+  });
+}
+
+function offerHelp(io: Io, { lab }: SuiteRun, step: Step | undefined, { verdict }: Run): void {
+  if (verdict.status === 'pass') return;
+  const limits = verdict.kind === 'budget' ? findLimits(io, lab) : undefined;
+  if (limits !== undefined) io.out(said(io, `The limits of this lab are in ${shortPath(limits)}.`));
+  // A student who hasn't written the step yet isn't stuck.
+  if (step === undefined || unbegunIn(verdict) !== undefined) return;
+  offerMistakes(io, lab, step.id, [step]);
+}
+
+function findLimits(io: Io, lab: LabInfo): string | undefined {
+  const handout = findHandout(lab, io.page?.tag);
+  if (handout === undefined) return undefined;
+  return limitsPages(basename(handout), readFileSync(handout, 'utf8'))
+    .map((page) => join(dirname(handout), page))
+    .find((path) => existsSync(path));
+}

@@ -1,0 +1,12 @@
+/* The files of a work folder, on disk and on the site. */
+
+/** Source files by path. */
+export type Files = Readonly<Record<string, string>>;
+
+/** The folder with the contracts, next to a student's files. It has the same name in a work folder. */
+export const API_FOLDER = '.lockstep-api';
+
+/** A copy of the simulator's `isOwnTest`, because importing the simulator would make the site's page much larger. */
+export function isOwnTestFile(path: string): boolean {
+  return /\.lockstep\.ts$/i.test(path);
+}
