@@ -94,25 +94,27 @@ const FLOORS = {
     'points|runs|similarity',
     'class|stored-runs',
     'config',
-    'released|time',
+    'time',
     'formats',
   ],
-  'tools/runs/src': ['failures', 'released', 'running', 'points|seeds|sources', 'count\\.ts|files\\.ts'],
+  'tools/runs/src': ['failures', 'running', 'points|seeds|sources', 'count\\.ts|files\\.ts'],
 };
 
-/** Entry points that keep released import paths working. Like an index, they stand above all floors. */
-const RELEASED_PATHS = '/released/paths/';
-
-const floors = Object.entries(FLOORS).flatMap(([folder, all]) =>
+const floors = Object.entries(FLOORS).flatMap(([folder, all]) => {
+  // A package's migrations belong to no floor: each is called where its format is read.
+  const migrations = `^${folder}/migrations/`;
   // A folder that isn't listed has nothing below it.
-  [...all, `(?!(?:${all.join('|')})/)[^/]+(?=/)`].map((floor, i) => ({
+  return [...all, `(?!(?:${all.join('|')})/)[^/]+(?=/)`].map((floor, i) => ({
     name: 'floors',
     comment: `Inside ${folder}, import only from a lower floor; see FLOORS. Move what both need down.`,
     severity: 'error',
-    from: { path: `^${folder}/(${floor})(?:/|$)`, pathNot: [TEST, RELEASED_PATHS] },
-    to: { path: `^${folder}/`, pathNot: `^${folder}/(?:${['$1', ...all.slice(i + 1)].join('|')})(?:/|$)` },
-  })),
-);
+    from: { path: `^${folder}/(${floor})(?:/|$)`, pathNot: [TEST, migrations] },
+    to: {
+      path: `^${folder}/`,
+      pathNot: [`^${folder}/(?:${['$1', ...all.slice(i + 1)].join('|')})(?:/|$)`, migrations],
+    },
+  }));
+});
 
 export default {
   forbidden: [
@@ -144,7 +146,7 @@ export default {
       comment:
         "Import another tool by its name. Add the file to that tool's exports, which promises nothing.",
       severity: 'error',
-      // The installed package's released paths are compiled from these files.
+      // The installed package's entry points are compiled from these files.
       from: { path: '^(tools/[^/]+)/src/', pathNot: '^tools/editions/src/exports/' },
       to: { path: '^tools/[^/]+/src/', pathNot: '^$1/', dependencyTypesNot: ['aliased-workspace'] },
     },
@@ -185,14 +187,14 @@ export default {
       name: 'suite-folders',
       comment: "A suite's file may import only its own folder and shared/. Move what both need into shared/.",
       severity: 'error',
-      from: { path: '^(labs/[^/]+/suite)/([^/]+)/', pathNot: [PART_INDEX, '/released/'] },
+      from: { path: '^(labs/[^/]+/suite)/([^/]+)/', pathNot: PART_INDEX },
       to: { path: '^$1/', pathNot: ['^$1/$2/', '^$1/shared/'] },
     },
     {
       name: 'test-file',
       comment: 'A test file is no library for other tests. Move what they share into shared/.',
       severity: 'error',
-      from: { pathNot: [TEST, '/released/index\\.ts$', ...TEST_LISTS] },
+      from: { pathNot: [TEST, ...TEST_LISTS] },
       to: { path: [PART, '^labs/[^/]+/suite/[^/]+/tests\\.ts$'] },
     },
     {

@@ -168,6 +168,33 @@ const exceptionReason = (/** @type {Context} */ { sourceCode, report }) => ({
   },
 });
 
+const WRITES = /^(?:writeFile|appendFile|copyFile|cp|truncate|createWriteStream)(?:Sync)?$/;
+const OPENS = /^open(?:Sync)?$/;
+
+/** Forbids Node's own writes to disk, which a kill or a full disk leaves half done. */
+const wholeWrites = (/** @type {Context} */ { report }) => {
+  const message = 'This can leave half a file: write through @lockstep/files.';
+  /** The names of Node's functions, keyed by this file's names for them. */
+  const functions = new Map();
+  const modules = new Set();
+  return {
+    'ImportDeclaration[source.value=/^node:fs/]'(/** @type {Node} */ { specifiers }) {
+      for (const { imported, local } of specifiers) {
+        if (imported === undefined || imported.name === 'promises') modules.add(local.name);
+        else functions.set(local.name, imported.name);
+      }
+    },
+    CallExpression(/** @type {Node} */ node) {
+      const { callee, arguments: args } = node;
+      let owner = callee.object;
+      while (owner?.object) owner = owner.object;
+      const name = modules.has(owner?.name) ? callee.property.name : functions.get(callee.name);
+      const opensToWrite = OPENS.test(name) && args.length > 1 && args[1].value !== 'r';
+      if (WRITES.test(name) || opensToWrite) report({ node, message });
+    },
+  };
+};
+
 const rules = {
   declaredImport,
   lineLength,
@@ -178,6 +205,7 @@ const rules = {
   computedImport,
   hidingOption,
   exceptionReason,
+  wholeWrites,
 };
 
 const kebab = (/** @type {string} */ name) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

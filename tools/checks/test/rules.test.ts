@@ -11,6 +11,7 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 const LIB = 'libs/raft/src';
 const SUITE = 'labs/raft/suite';
 const TEST = 'libs/raft/test';
+const TOOL = 'tools/cli/src';
 
 /** For each lint rule: a file, code that violates the rule, and similar code that doesn't. */
 const LINTED: readonly (readonly [rule: string, folder: string, breaks: string, keeps: string])[] = [
@@ -61,6 +62,15 @@ const LINTED: readonly (readonly [rule: string, folder: string, breaks: string, 
   ['no-restricted-properties', LIB, 'const { random } = Math;', 'const { floor } = Math;'],
   ['house/power', LIB, 'const x = 2 ** 3;', 'const x = 2 * 3;'],
   ['house/power', LIB, 'x **= 2;', 'x *= 2;'],
+  ...[
+    [
+      "{ writeFileSync } from 'node:fs';\nwriteFileSync(a, b);",
+      "{ readFileSync } from 'node:fs';\nreadFileSync(a);",
+    ],
+    ["{ cp as copy } from 'node:fs/promises';\ncopy(a, b);", "{ cp } from './x.ts';\ncp(a, b);"],
+    ["fs from 'node:fs';\nfs.promises.appendFile(a, b);", "fs from 'node:fs';\nstore.appendFile(a, b);"],
+    ["{ openSync } from 'node:fs';\nopenSync(a, 'w');", "{ openSync } from 'node:fs';\nopenSync(a, 'r');"],
+  ].map(([breaks, keeps]) => ['house/whole-writes', TOOL, `import ${breaks}`, `import ${keeps}`] as const),
 ];
 
 /** For each import rule: a file, one of its imports, and whether that is allowed. */
@@ -118,15 +128,10 @@ const IMPORTS: readonly (readonly [file: string, text: string, rule: string | un
   ['labs/raft/suite', `import '@lockstep/test-harness';`, 'simulated'],
   ['test-harness/simulator/src/world', `import '../node/engine.ts';`, 'simulated'],
   ['labs/raft/suite', `import '../test/helper.ts';`, 'simulated'],
-  ['labs/raft/src', `import '../suite/released/index.ts';`, 'released'],
-  ['labs/raft/suite/worlds', `import '../released/index.ts';`, 'released'],
-  ['labs/raft/test', `import '../suite/released/index.ts';`, undefined],
   ['labs/raft/suite/a', `import '../worlds/plan.ts';`, 'suite-folders'],
   ['labs/raft/suite/shared', `import '../worlds/plan.ts';`, 'suite-folders'],
   ['labs/raft/suite/worlds', `import './plan.ts';\nimport '../shared/limits.ts';`, undefined],
-  ['labs/raft/suite/released', `import '../worlds/plan.ts';`, undefined],
   ['labs/raft/suite/a', `import './election.ts';`, 'test-file'],
-  ['labs/raft/suite/released', `import '../a/election.ts';`, 'test-file'],
   ['labs/raft/suite/worlds', `import './tests.ts';`, 'test-file'],
   ['tools/cli/src', `import '@lockstep/nowhere';`, 'unknown'],
   ...(
@@ -141,6 +146,9 @@ const IMPORTS: readonly (readonly [file: string, text: string, rule: string | un
       ['runs/src/points', '../index.ts', 'floors'],
       ['runs/src/failures', '../running/engine.ts', undefined],
       ['cli/src/code', '../testing/test.ts', 'floors'],
+      ['cli/src/testing/plan', '../steps/advance.ts', 'floors'],
+      ['cli/src/code', '../migrations/notes.ts', undefined],
+      ['runs/src/migrations', '@lockstep/grader', 'floors'],
       ['cli/src/grading', '../testing/test.ts', 'floors'],
       ['cli/src/shared', '../testing/test.ts', 'floors'],
       ['cli/src/testing', '../commands/view/view.ts', 'floors'],
@@ -195,11 +203,12 @@ beforeAll(async () => {
   write('labs/raft/lab.ts', '');
   write('test-harness/simulator/src/node/engine.ts', '');
   write('labs/raft/test/helper.ts', '');
-  for (const file of ['a/election', 'released/index', 'shared/limits', 'worlds/plan', 'worlds/tests'])
+  for (const file of ['a/election', 'shared/limits', 'worlds/plan', 'worlds/tests'])
     write(`labs/raft/suite/${file}.ts`, '');
   for (const [index, [folder, text]] of IMPORTS.entries()) write(`${folder}/import${index}.ts`, text);
   for (const file of ['cli/src/commands/view/view', 'cli/src/testing/test', 'runs/src/running/engine'])
     write(`tools/${file}.ts`, '');
+  for (const file of ['testing/steps/advance', 'migrations/notes']) write(`tools/cli/src/${file}.ts`, '');
   write('tools/cli/src/code/outer.ts', "import type { Inner } from './deep/inner.ts';");
   write('tools/cli/src/code/deep/inner.ts', "import type { Outer } from '../outer.ts';");
   write('libs/rsm/src/one.ts', "import type { Two } from './two.ts';");
@@ -303,7 +312,7 @@ function add(found: Map<string, Set<string>>, file: string, rule: string): void 
 }
 
 async function lint(): Promise<void> {
-  const { diagnostics } = JSON.parse(await run('oxlint', '-f', 'json', 'libs', 'labs'));
+  const { diagnostics } = JSON.parse(await run('oxlint', '-f', 'json', 'libs', 'labs', 'tools'));
   for (const { code, filename } of diagnostics as readonly { code: string; filename: string }[]) {
     const [, plugin, rule] = /^([\w-]+)\((.*)\)$/.exec(code) ?? [];
     add(
