@@ -1,6 +1,5 @@
-import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
 import { shortKey } from './values.ts';
 
 const PROPERTIES = {
@@ -170,7 +169,7 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const DYNAMO = violations('dynamo', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS, PROPERTIES);
+export const DYNAMO = violations('dynamo', ENGLISH, PROPERTIES);
 
 export const { say } = DYNAMO;
 

@@ -1,5 +1,4 @@
-import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 
 const PROPERTIES = {
   'answers need a majority': {
@@ -103,6 +102,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const KV = violations('kv', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS, PROPERTIES);
+export const KV = violations('kv', ENGLISH, PROPERTIES);
 
 export const { broken, isAbout, say } = KV;

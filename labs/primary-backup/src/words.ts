@@ -1,5 +1,4 @@
-import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 
 const PROPERTIES = {
   availability: { headline: 'service unavailable', expected: 'the service keeps answering its clients' },
@@ -163,9 +162,6 @@ const ENGLISH = {
   'availability/fast again':
     "{before} is gone, but {server} hasn't gone live, although its machine is fast again",
   'availability/client': 'client {client} has been waiting {waited} ms for an answer: {destination}',
-  // Only stored failures use the next two sentences.
-  'address of': "the service's address points to {server}",
-  'address of one that is down': "the service's address points to {server}, which is down",
   'availability/packet': "the guest hasn't answered packet {number} after {waited} ms: {destination}",
   'availability/held while busy':
     "the guest's answer to its first request hasn't gone out after {waited} ms. The guest is busy with the second.",
@@ -339,11 +335,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const PRIMARY_BACKUP = violations(
-  'primary-backup',
-  withRetired(ENGLISH, RETIRED_WORDS),
-  HASHED_WORDS,
-  PROPERTIES,
-);
+export const PRIMARY_BACKUP = violations('primary-backup', ENGLISH, PROPERTIES);
 
 export const { broken, isAbout, say } = PRIMARY_BACKUP;

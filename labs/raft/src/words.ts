@@ -1,5 +1,4 @@
-import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 
 const PROPERTIES = {
   agreement: { headline: 'no agreement', expected: 'a majority commits and applies each command in time' },
@@ -418,6 +417,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. Translations use the same ids. */
-export const RAFT = violations('raft', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS, PROPERTIES);
+export const RAFT = violations('raft', ENGLISH, PROPERTIES);
 
 export const { broken, isAbout, say } = RAFT;

@@ -1,5 +1,4 @@
-import { violations, withRetired, type PropertyName } from '@lockstep/test-harness/suite';
-import { HASHED_WORDS, RETIRED_WORDS } from './released/index.ts';
+import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 
 const PROPERTIES = {
   'answers need a majority': {
@@ -137,6 +136,6 @@ const ENGLISH = {
 } as const;
 
 /** This lab's sentences for violations and timelines. */
-export const SHARDKV = violations('shardkv', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS, PROPERTIES);
+export const SHARDKV = violations('shardkv', ENGLISH, PROPERTIES);
 
 export const { broken, isAbout, say } = SHARDKV;

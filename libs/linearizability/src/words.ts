@@ -1,17 +1,9 @@
 import { sentences } from '@lockstep/sentences';
-import { HASHED_WORDS } from './released/hashed-words.ts';
-
-/** For a long text that was released as a string, and so can't become a list. The type keeps its placeholders. */
-function joined<Start extends string, End extends string>(start: Start, end: End): `${Start}${End}` {
-  return `${start}${end}`;
-}
 
 const ENGLISH = {
   // Operations.
-  text: '{text}',
   'with a version': '{operation} = {value} at version {version}',
   'made a version': '{operation} = version {version}',
-  'without reads': '{operation} = {outcome}',
   'by a client': '{operation} by client {client}',
   'by a client, in time': '{operation} by client {client} {span}',
   span: '({from} to {to} ms)',
@@ -48,10 +40,10 @@ const ENGLISH = {
   'dequeued twice': '{operation} and {other} took the same value.',
   'value skipped': '{operation} skipped the value of {other}, which was still in the queue.',
   // The longest prefix.
-  'first without order': joined(
+  'first without order': [
     'the first {count} operations to return are linearizable, but no valid order remains ',
     'once {operation} returns.{changes}',
-  ),
+  ],
   'without order': 'no valid order remains by the time {operation} returns.{changes}',
   'last change': ' The last write that returned before it started was {operation}.',
   'changes under way': ' Concurrent writes: {operations, }.',
@@ -92,10 +84,10 @@ const ENGLISH = {
     'transaction was running.',
   ],
   // More versions than writes.
-  surplus: joined(
+  surplus: [
     'An operation saw {key} at version {version}, but only {writes} had started by then. The operation was ',
     '{witness}. So {excess}',
-  ),
+  ],
   'surplus, or refused': [
     'An operation saw {key} at version {version}, but only {writes} had started by then, not counting rejected ',
     'writes. The operation was {witness}. So {excess}',
@@ -125,7 +117,7 @@ const ENGLISH = {
 } as const;
 
 /** The sentences about operations and their order. */
-export const HISTORY = sentences('history', ENGLISH, HASHED_WORDS);
+export const HISTORY = sentences('history', ENGLISH);
 
 /** Creates one of these sentences. */
 export const { say } = HISTORY;

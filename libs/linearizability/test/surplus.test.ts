@@ -92,11 +92,10 @@ test('a read that got only the beginning of a value is shown with both lengths',
   for (const value of ['abcde', 'xy', 'abcdef']) expect(explain(value)).toBeUndefined();
 });
 
-test('a transaction without reads has no empty list, except in the text that is hashed', () => {
+test('a transaction without reads has no empty list', () => {
   const input = { op: 'transact', reads: [], writes: [{ key: 'k', value: 'a' }] } as const;
   const said = transactions.describe?.(input, { hasCommitted: true, entries: [] });
   expect(String(said)).toBe('transact(reads nothing; k := "a") = committed');
-  expect(said).toHaveProperty('hashedText', 'transact(reads nothing; k := "a") = committed ()');
 });
 
 test('a long transaction is abbreviated if the sentence names the key that matters', () => {

@@ -38,12 +38,12 @@ export type Translation<Table extends { readonly english: object }> = Readonly<
 export class Sentence implements Phrase {
   readonly id: string;
   readonly values: Phrase['values'];
-  readonly #render: string | ((isForHash: boolean) => string);
+  readonly #render: string | (() => string);
   readonly #words: Words | undefined;
   #english: string | undefined = undefined;
 
   /** @param english the text, or a function that renders it on demand. Most sentences are never shown. */
-  constructor({ id, values }: Phrase, english: string | ((isForHash: boolean) => string), words?: Words) {
+  constructor({ id, values }: Phrase, english: string | (() => string), words?: Words) {
     this.id = id;
     this.values = values;
     this.#render = english;
@@ -56,18 +56,13 @@ export class Sentence implements Phrase {
     return #english in value;
   }
 
-  /** The text that a trace hash covers. It stays the same when the English is reworded. */
-  get hashedText(): string {
-    return typeof this.#render === 'string' ? this.#render : this.#render(true);
-  }
-
   /** The English text with its placeholders, if the sentence comes straight from a table. */
   get words(): Words | undefined {
     return this.#words;
   }
 
   toString(): string {
-    return (this.#english ??= typeof this.#render === 'string' ? this.#render : this.#render(false));
+    return (this.#english ??= typeof this.#render === 'string' ? this.#render : this.#render());
   }
 }
 Object.freeze(Sentence.prototype);
@@ -86,20 +81,13 @@ export function fill(
 ): string {
   // An empty key would be invisible, unless the sentence quotes it.
   const isKeyHidden = values['key'] === '' && ![words].flat().join('').includes('"{key}"');
-  return fillAsGiven(words, isKeyHidden ? { ...values, key: '""' } : values, say);
-}
-
-function fillAsGiven(
-  words: Words,
-  values: Phrase['values'],
-  say: (value: string | number | Phrase) => string,
-): string {
+  const shown = isKeyHidden ? { ...values, key: '""' } : values;
   const sayAll = (value: Value, between: string): string =>
     isSeveral(value) ? value.map((one) => sayAll(one, between)).join(between) : say(value);
   const parts = partsOf(words);
   let text = parts[0] ?? '';
   for (let i = 1; i < parts.length; i += 3)
-    text += sayAll(values[parts[i] ?? ''] ?? '', parts[i + 1] ?? '') + (parts[i + 2] ?? '');
+    text += sayAll(shown[parts[i] ?? ''] ?? '', parts[i + 1] ?? '') + (parts[i + 2] ?? '');
   return text;
 }
 
@@ -119,9 +107,6 @@ function isSeveral(value: Value): value is readonly Value[] {
   return Array.isArray(value);
 }
 
-/** The frozen wording of some of a table's sentences, for trace hashes. */
-export type HashedWords<English> = { readonly [Id in keyof English]?: Words };
-
 /** Creates a sentence from its id and the values for its placeholders. */
 export type Say<English extends Readonly<Record<string, Words>>> = <Id extends keyof English & string>(
   id: Id,
@@ -134,43 +119,23 @@ export interface Sentences<English extends Readonly<Record<string, Words>>> {
   readonly say: Say<English>;
 }
 
-/**
- * Makes a table of English sentences.
- *
- * @param hashed the wording that trace hashes use. A sentence that is missing here is hashed with its English wording.
- */
+/** Makes a table of English sentences. */
 export function sentences<const English extends Readonly<Record<string, Words>>>(
   table: string,
   english: English,
-  hashed: NoInfer<HashedWords<English>> = {},
 ): Sentences<English> {
   return {
     english,
     say: (id, values) =>
       new Sentence(
         { id: `${table}/${id}`, values },
-        (isForHash) =>
-          isForHash
-            ? fillAsGiven(hashed[id] ?? english[id] ?? '', values, hashedTextOf)
-            : fill(english[id] ?? unworded(id, values), values, String),
+        () => fill(english[id] ?? unworded(id, values), values, String),
         english[id],
       ),
   };
 }
 
-/** Lets a table say the sentences that only earlier releases used. They aren't listed among its own. */
-export function withRetired<English extends object, Retired extends object>(
-  english: English,
-  retired: Retired,
-): English & Retired {
-  return Object.setPrototypeOf({ ...english }, retired) as English & Retired;
-}
-
 /** A suite that wasn't type-checked may use an id that its table lacks. It still shows its facts. */
 function unworded(id: string, values: object): string {
   return [id, ...Object.keys(values).map((name) => `${name}: {${name}, }`)].join('; ');
-}
-
-function hashedTextOf(value: unknown): string {
-  return value instanceof Sentence ? value.hashedText : String(value);
 }

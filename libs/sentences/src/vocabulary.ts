@@ -42,7 +42,7 @@ export function reword(words: Words, replacements: Replacements): string {
     });
 }
 
-/** Returns a sentence in a lab's own words. Quoted data and the hashed text stay the same. */
+/** Returns a sentence in a lab's own words. Quoted data stays the same. */
 export function inVocabulary(sentence: Sentence, vocabulary: Vocabulary): Sentence {
   const { id, words } = sentence;
   if (words === undefined) return sentence;
@@ -56,7 +56,5 @@ export function inVocabulary(sentence: Sentence, vocabulary: Vocabulary): Senten
     Object.entries(sentence.values).map(([name, one]) => [name, convert(one)]),
   );
   if (text !== [words].flat().join('')) values['vocabulary'] = vocabulary.name;
-  return new Sentence({ id, values }, (isForHash) =>
-    isForHash ? sentence.hashedText : fill(text, values, String),
-  );
+  return new Sentence({ id, values }, () => fill(text, values, String));
 }

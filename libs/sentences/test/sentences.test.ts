@@ -7,3 +7,9 @@ test('a sentence that is missing from its table shows its id and its values', ()
     'output/differs; file: out-1; keys: a, b',
   );
 });
+
+test('an empty key prints as "", whether or not the sentence quotes it', () => {
+  const { say } = sentences('lab', { bare: 'lost {key}', quoted: 'lost "{key}"' });
+  expect(String(say('bare', { key: '' }))).toBe('lost ""');
+  expect(String(say('quoted', { key: '' }))).toBe('lost ""');
+});

@@ -1,7 +1,7 @@
 import { decideStore } from '../fast/store.ts';
 import type { Model, Versions } from '../model.ts';
 import type { Sentence } from '@lockstep/sentences';
-import { withKeys } from '../with-keys.ts';
+import { shownKey } from '../shown-key.ts';
 import { say } from '../words.ts';
 import { show } from './format.ts';
 import type { StoreInput, StoreOutput, Versioned } from './operations.ts';
@@ -42,16 +42,14 @@ function describe(input: StoreInput, output: StoreOutput | undefined): string | 
   if (input.op === 'get') return describeGet(input.key, output);
   const condition = input.op === 'put-if' ? `, version ${input.version}` : '';
   const suffix = output === false ? ' refused' : '';
-  const operation = withKeys(
-    (name) => `${input.op}(${name(input.key)}, ${show(input.value)}${condition})${suffix}`,
-  );
+  const operation = `${input.op}(${shownKey(input.key)}, ${show(input.value)}${condition})${suffix}`;
   if (output === undefined || output === false) return operation;
   return say('made a version', { operation, version: JSON.stringify(output) });
 }
 
 /** Formats a get with its value and version. */
 export function describeGet(key: string, output: StoreOutput | undefined): string | Sentence {
-  const operation = withKeys((name) => `get(${name(key)})`);
+  const operation = `get(${shownKey(key)})`;
   if (typeof output !== 'object') return operation;
   return say('with a version', { operation, value: show(output.value), version: output.version });
 }

@@ -12,8 +12,7 @@ import {
   type TransactionsOutput,
   type Versioned,
 } from './operations.ts';
-import { withKeys } from '../with-keys.ts';
-import { say } from '../words.ts';
+import { shownKey } from '../shown-key.ts';
 
 const NEVER_WRITTEN: Versioned = { value: '', version: 0 };
 
@@ -85,28 +84,23 @@ function describe(input: TransactionsInput, output: TransactionsOutput | undefin
   if (input.op !== 'transact') {
     return store.describe?.(input, isTransacted(output) ? undefined : output) ?? '';
   }
-  if (!isTransacted(output) || output.entries.length > 0)
-    return withKeys((name) => describeTransaction(input, output, name));
-  return say('without reads', { operation: describe(input, undefined), outcome: outcomeOf(output) });
-}
-
-function outcomeOf({ hasCommitted }: Transacted): string {
-  return hasCommitted ? 'committed' : 'refused';
+  return describeTransaction(input, output);
 }
 
 function describeTransaction(
   input: Extract<TransactionsInput, { op: 'transact' }>,
   output: TransactionsOutput | undefined,
-  name: (key: string) => string,
 ): string {
   const writes = input.writes.map(({ key, value, version }) => {
     const condition = version === undefined ? '' : ` at version ${version}`;
-    return `${name(key)}${condition} := ${show(value)}`;
+    return `${shownKey(key)}${condition} := ${show(value)}`;
   });
-  const asked = `transact(reads ${input.reads.map(name).join(' ') || 'nothing'}; ${writes.join(', ') || 'no writes'})`;
+  const asked = `transact(reads ${input.reads.map(shownKey).join(' ') || 'nothing'}; ${writes.join(', ') || 'no writes'})`;
   if (!isTransacted(output)) return asked;
+  const outcome = output.hasCommitted ? 'committed' : 'refused';
+  if (output.entries.length === 0) return `${asked} = ${outcome}`;
   const seen = output.entries.map(({ value, version }) => `${show(value)} at version ${version}`);
-  return `${asked} = ${outcomeOf(output)} (${seen.join(', ')})`;
+  return `${asked} = ${outcome} (${seen.join(', ')})`;
 }
 
 /**

@@ -95,7 +95,7 @@ const LINE = 160;
 
 function brief(said: string | Sentence): string | Sentence {
   if (typeof said === 'string') return shorten(said);
-  return new Sentence(said, (isForHash) => shorten(isForHash ? said.hashedText : String(said)));
+  return new Sentence(said, () => shorten(String(said)));
 }
 
 function shorten(text: string): string {

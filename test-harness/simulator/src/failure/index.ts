@@ -29,7 +29,6 @@ export type { FailureReport, Reported, ReportRow } from './report.ts';
 export type { Profile, ProfileRow } from './profile.ts';
 export { allWithShortNames, withShortNames } from './short-names.ts';
 export { labelOf, unbegunIn, type Told } from '../suite/verdict.ts';
-export { SHARED_DEVICE_SITES } from '../world/chooser.ts';
 export { filmSchema } from './film-schema.ts';
 export { textsOfFilm } from '../picture/film.ts';
 export { historySchema } from './history-schema.ts';

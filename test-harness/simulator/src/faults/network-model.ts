@@ -5,7 +5,7 @@
 export interface NetworkModel {
   /** A name with the model's parameters, such as `labrpc(unreliable, longDelays)`. */
   readonly name: string;
-  /** What the model does, as clauses for a timeline. Unlike the name, they aren't part of the trace hash. */
+  /** What the model does, as clauses for a timeline. */
   readonly effects?: readonly string[];
   /** Decides the fate of one request. */
   request(fate: MessageFate, draw: MessageDraw): void;

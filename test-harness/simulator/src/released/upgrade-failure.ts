@@ -3,7 +3,6 @@ import { cutPhrase, isPhrase } from '../trace/bounded.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { upgradeEvent } from './upgrade-event.ts';
 import type { PhraseOfText } from '../trace/phrases.ts';
-import { SHARED_DEVICE_SITES } from '../world/chooser.ts';
 
 /** The revision of the files that this version writes. */
 export const REVISION = 2;
@@ -17,7 +16,6 @@ export const MAX_OLD_DEPTH = 200;
 /** The parts of a failure file that differ between revisions. */
 interface Revised {
   readonly revision?: typeof REVISION;
-  readonly overrides: Readonly<Record<string, number>>;
   readonly phrases?: readonly PhraseOfText[];
   readonly trace: { readonly events: readonly TraceEvent[] } | null;
 }
@@ -27,12 +25,11 @@ interface Revised {
  */
 export function upgradeFailure<Failure extends Revised>(failure: Failure): Failure {
   if (failure.revision === REVISION) return failure;
-  const { overrides, trace } = failure;
+  const { trace } = failure;
   const phrases = new Map(failure.phrases?.map(([text, phrase]) => [text, flattened(phrase)]));
   return {
     ...failure,
     revision: REVISION,
-    overrides: { ...overrides, ...SHARED_DEVICE_SITES },
     ...(failure.phrases === undefined ? {} : { phrases: [...phrases] }),
     trace: trace && {
       ...trace,

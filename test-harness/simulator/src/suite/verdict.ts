@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { Sentence, type Phrase } from '@lockstep/sentences';
+import type { Phrase } from '@lockstep/sentences';
 import { cut, cutPhrase, MAX_NAME } from '../trace/bounded.ts';
 import { plainName } from '../released/plain-name.ts';
 import { labelOfBound } from './bound-labels.ts';
@@ -223,9 +223,7 @@ export class ViolationError extends Error {
   readonly #violation: Violation;
 
   constructor(violation: Violation) {
-    const { message, phrase } = violation;
-    // Code under test may log or send the message, which puts it into the trace hash.
-    super(phrase instanceof Sentence && String(phrase) === message ? phrase.hashedText : message);
+    super(violation.message);
     this.#violation = violation;
   }
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { sentences } from '@lockstep/sentences';
-import type { HashedWords, Sentences, Value, ValuesFor, Words } from '@lockstep/sentences';
+import type { Sentences, Value, ValuesFor, Words } from '@lockstep/sentences';
 import type { CommonProperty } from './properties.ts';
 import type { Properties, Violation } from './verdict.ts';
 
@@ -42,26 +42,28 @@ export interface Violations<
   readonly isAbout: (subject: Pick<Violation, 'property'>, ...properties: readonly Name[]) => boolean;
 }
 
-/** The names that a table of properties declares, and the common ones. */
-export type PropertyName<Declared> = Exclude<keyof Declared & string, `${string}/${string}`> | CommonProperty;
+/** The names that a table of properties declares, and the common ones. A union of tables gives the names of all. */
+export type PropertyName<Declared> = Declared extends unknown
+  ? Exclude<keyof Declared & string, `${string}/${string}`> | CommonProperty
+  : never;
 
 /**
  * Creates violations from a table of English sentences. Other languages have their own tables with the same ids.
  *
- * @param properties the lab's properties. `isAbout` then accepts only these and the common ones.
- * @example const { broken } = violations('counter', ENGLISH, {}, { durability: { headline: 'lost count' } });
+ * @param properties the lab's own properties, and those that it shares with another lab. A later table overrides an
+ *   earlier one. `isAbout` accepts only these properties and the common ones.
+ * @example const { broken } = violations('counter', ENGLISH, { durability: { headline: 'lost count' } });
  */
 export function violations<
   const English extends Readonly<Record<string, Words>>,
-  Declared extends Properties = Properties,
+  Declared extends readonly Properties[],
 >(
   table: string,
   english: English,
-  hashed: NoInfer<HashedWords<English>> = {},
-  properties?: Declared,
-): Violations<English, PropertyName<Declared>> {
-  const { say } = sentences(table, english, hashed);
-  const declarations = new Map(Object.entries<Properties[string]>(properties ?? {}));
+  ...properties: Declared
+): Violations<English, Declared extends readonly [] ? string : PropertyName<Declared[number]>> {
+  const { say } = sentences(table, english);
+  const declarations = new Map(properties.flatMap((declared) => Object.entries(declared)));
   return {
     english,
     say,

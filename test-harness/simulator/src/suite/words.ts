@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Violation } from './verdict.ts';
 import { violations } from './violations.ts';
-import { HASHED_WORDS } from '../released/hashed-suite-words.ts';
 
 const ENGLISH = {
   text: '{text}',
@@ -72,10 +71,6 @@ const ENGLISH = {
   'bound/minimum': 'The test measured {value}. The minimum is {limit}.',
   'bound/maximum': 'The test measured {value}. The limit is {limit}.',
   'bound/exact': 'The test measured {value}, but expected {limit}.',
-  // The next three are no longer produced, but stored failures contain them.
-  'bound/at least': '{value}, but at least {limit} expected',
-  'bound/at most': '{value}, but at most {limit} expected',
-  'bound/explained': '{what}. {why}',
   'progress/time': 'the test did not finish within {limit} s of virtual time',
   'progress/nothing left': 'the test is still waiting, but no timers or messages are pending',
   'progress/still booting':
@@ -136,7 +131,7 @@ const ENGLISH = {
 } as const;
 
 /** The harness's messages about a run that all labs share. */
-export const WORLD = violations('world', ENGLISH, HASHED_WORDS);
+export const WORLD = violations('world', ENGLISH);
 
 export const { broken, say } = WORLD;
 

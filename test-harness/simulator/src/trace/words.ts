@@ -1,6 +1,4 @@
-import { sentences, withRetired } from '@lockstep/sentences';
-import { HASHED_WORDS } from '../released/hashed-trace-words.ts';
-import { RETIRED_WORDS } from '../released/retired-trace-words.ts';
+import { sentences } from '@lockstep/sentences';
 
 const ENGLISH = {
   // Servers.
@@ -152,6 +150,6 @@ const ENGLISH = {
 } as const;
 
 /** The sentences for trace events and timeline rows. */
-export const TRACE = sentences('trace', withRetired(ENGLISH, RETIRED_WORDS), HASHED_WORDS);
+export const TRACE = sentences('trace', ENGLISH);
 
 export const { say } = TRACE;

@@ -34,17 +34,6 @@ export const SITE = {
 
 const SITE_NAMES = ['tie', 'message', 'disk', 'random', 'plan', 'script', 'device', 'cut', 'aim'] as const;
 
-/**
- * The override for replaying a run from one of the first three releases. In those releases, a device's choices didn't
- * depend on the caller. So the nth call drew the same values on every node and in every boot.
- */
-export const SHARED_DEVICE_SITES = { 'legacy:shared-device-sites': 1 } as const;
-
-/** Reports whether a run's overrides include {@link SHARED_DEVICE_SITES}. */
-export function sharesDeviceSites(overrides: Readonly<Record<string, number>> = {}): boolean {
-  return Object.keys(SHARED_DEVICE_SITES).every((name) => name in overrides);
-}
-
 /** See {@link SITE}. */
 export type SiteKind = (typeof SITE)[keyof typeof SITE];
 

@@ -1,5 +1,6 @@
 import { copyOf, encode, MAX_VALUE_DEPTH, NotPlainData } from '@lockstep/api';
-import { Sentence } from '@lockstep/sentences';
+import { Sentence, type Phrase } from '@lockstep/sentences';
+import { isPhrase } from '../trace/bounded.ts';
 
 /**
  * A copy of a value that passes between nodes, devices and the script. Every message needs one, so a single pass
@@ -235,9 +236,25 @@ function intoThisRealm(value: object): unknown {
 
 function walkOther(value: object, depth: number): unknown {
   if (!Sentence.isOne(value)) return walk(intoThisRealm(value), depth);
-  // Hash a sentence by its original wording, so that rewording a message doesn't change any hash.
-  walk(value.hashedText, 0);
+  addPhrase(value);
   return value;
+}
+
+/** A sentence counts with its id and its values, so rewording it changes no hash. */
+function addPhrase({ id, values }: Phrase): void {
+  mixIn(11);
+  addText(id);
+  for (const name in values) addPhraseValue(values[name]);
+}
+
+/** Labs aren't always type-checked, so a value may be anything. */
+function addPhraseValue(value: unknown): void {
+  if (typeof value === 'number') addNumber(value);
+  else if (Array.isArray(value)) {
+    addLength(value.length);
+    for (const item of value) addPhraseValue(item);
+  } else if (isPhrase(value)) addPhrase(value);
+  else addText(String(value));
 }
 
 function walkArray(value: readonly unknown[], depth: number): unknown[] {

@@ -66,15 +66,12 @@ export function startDevices(
 /**
  * Makes a node's device objects, with one method for each handler. A call is an event on the device, and the answer
  * is an event on the node. Arguments and answers are copied.
- *
- * @param areSitesShared see `SHARED_DEVICE_SITES`.
  */
 export function makeDevicePorts(
   incarnation: Incarnation,
   devices: Readonly<Record<string, Device>>,
-  areSitesShared: boolean,
 ): Record<string, unknown> {
-  const stream = areSitesShared ? 0 : (incarnation.boot - 1) * MAX_NODES + incarnation.node.index;
+  const stream = (incarnation.boot - 1) * MAX_NODES + incarnation.node.index;
   const ports: Record<string, unknown> = {};
   for (const to of named(devices)) {
     const methods: Record<string, unknown> = {};

@@ -15,7 +15,7 @@ export const MIN_DELAY_US = 50;
 /** The maximum number of nodes. A link's number is `from * MAX_NODES + to`. */
 export const MAX_NODES = 64;
 
-/** These numbers are part of choice sites, so never change them. */
+/** These numbers are part of choice sites, which stored overrides name. */
 export const PURPOSES: Readonly<Record<DrawPurpose, number>> = {
   latency: 0,
   jitter: 1,

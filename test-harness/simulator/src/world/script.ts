@@ -401,15 +401,11 @@ function invoke<R>(
   });
 }
 
-/** Describes a model by its effects if it lists them. The trace hash always covers its name. */
+/** Describes a model by its effects if it lists them, or else by its name. */
 function describeNetwork({ name, effects }: NetworkModel): Sentence {
-  const named = say('network', { model: name.split(' + ').map(textOf) });
-  if (effects === undefined) return named;
-  const shown =
-    effects.length === 0
-      ? say('reliable network', {})
-      : say('network effects', { effects: effects.map(textOf) });
-  return new Sentence(shown, (isForHash) => (isForHash ? named.hashedText : String(shown)));
+  if (effects === undefined) return say('network', { model: name.split(' + ').map(textOf) });
+  if (effects.length === 0) return say('reliable network', {});
+  return say('network effects', { effects: effects.map(textOf) });
 }
 
 function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
@@ -434,9 +430,9 @@ function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
     partition: (...groups) => {
       world.countFault('partitions');
       fault(
-        say(groups.length === 0 ? 'isolate all' : 'partition', {
-          groups: groups.map((group) => `{${group.join(' ')}}`),
-        }),
+        groups.length === 0
+          ? say('isolate all', {})
+          : say('partition', { groups: groups.map((group) => `{${group.join(' ')}}`) }),
       );
       network.setGroups(
         new Map(groups.flatMap((group, number) => group.map((id) => [index(id), number] as const))),

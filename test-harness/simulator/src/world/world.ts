@@ -56,7 +56,7 @@ export abstract class Scheduled {
   abstract fire(world: World): void;
 }
 
-/** The event codes in the trace hash. Never renumber them, because we compare hashes across versions. */
+/** The event codes in the trace hash. */
 export const CODE = {
   boot: 1,
   request: 2,

@@ -9,7 +9,6 @@ import { compose, disk, labrpc, silentLoss, slowDirection, uniformDelay } from '
 import { runSimulation } from '../../src/node/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
 import { whyPath } from '../../src/explain/path/path.ts';
-import { say } from '../../src/trace/words.ts';
 import { toyRun, type ToyNode, type ToyProgram } from '../world/toy.ts';
 
 type World = ScriptWorld<ToyNode>;
@@ -95,10 +94,6 @@ it.each<readonly [string, (network: World['network']) => void]>([
 ])('describes a fault as "%s"', async (text, cause) => {
   const { trace } = await run(async (world) => cause(world.network));
   expect(trace?.find(({ kind }) => kind === 'fault')?.text).toBe(text);
-});
-
-it('hashes the isolation of all nodes as an empty partition', () => {
-  expect(say('isolate all', { groups: [] }).hashedText).toBe(say('partition', { groups: [] }).hashedText);
 });
 
 describe('a lost value', () => {

@@ -19,9 +19,10 @@ const { broken, isAbout } = violations(
     'unique tickets/twice': '{node} issued a ticket twice',
     'unique tickets/old': '{node} reissued a ticket',
     'durability/lost': '{node} lost a ticket',
+    'fairness/starved': '{node} got no ticket',
     'progress/none': '{node} issued no ticket',
   },
-  {},
+  { durability: { headline: 'lost write' }, fairness: { headline: 'starved client' } },
   TICKETS,
 );
 
@@ -53,6 +54,10 @@ describe('a stored failure', () => {
     expect(headline(stored(broken('durability/lost', { node: 'n1' })))).toBe('lost ticket');
   });
 
+  test('has the declaration from any table of its lab', () => {
+    expect(headline(stored(broken('fairness/starved', { node: 'n1' })))).toBe('starved client');
+  });
+
   test('has the common headline of a common property', () => {
     expect(headline(stored(broken('progress/none', { node: 'n1' })))).toBe('no progress');
   });
@@ -68,7 +73,7 @@ describe('a stored failure', () => {
 
 test('only declared and common properties have a type that a lab accepts', () => {
   type Name = Parameters<typeof isAbout>[1];
-  expectTypeOf<'unique tickets' | 'progress'>().toExtend<Name>();
+  expectTypeOf<'unique tickets' | 'fairness' | 'progress'>().toExtend<Name>();
   expectTypeOf<'election safety'>().not.toExtend<Name>();
   expect(isAbout({ property: 'durability' }, 'progress', 'durability')).toBe(true);
 });

@@ -2,13 +2,7 @@ import { readFileSync } from 'node:fs';
 import { sentences, type Phrase } from '@lockstep/sentences';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  parseFailure,
-  phraseSchema,
-  quickPhraseSchema,
-  SHARED_DEVICE_SITES,
-  type Failure,
-} from '../../src/failure/index.ts';
+import { parseFailure, phraseSchema, quickPhraseSchema, type Failure } from '../../src/failure/index.ts';
 import { cutPhrase, readMessage, withMessageText, withoutMessageText } from '../../src/trace/index.ts';
 import { upgradeEvent } from '../../src/released/upgrade-event.ts';
 import { describeMessage } from '../../src/trace/message-event.ts';
@@ -18,16 +12,14 @@ const TEXT = readFileSync(new URL('./samples/first-version.json', import.meta.ur
 const STORED = JSON.parse(TEXT) as Failure;
 
 describe('a failure file of an earlier release', () => {
-  test('keeps all its data, and replays with the device sites of that release', () => {
+  test('keeps all its data', () => {
     const failure = parseFailure(TEXT);
     expect(failure).toMatchObject(STORED);
-    expect(failure.overrides).toEqual(SHARED_DEVICE_SITES);
   });
 
   test('is upgraded only once', () => {
     const upgraded = parseFailure(TEXT);
     expect(parseFailure(JSON.stringify(upgraded))).toEqual(upgraded);
-    expect(parseFailure(JSON.stringify({ ...upgraded, overrides: {} })).overrides).toEqual({});
   });
 
   test('opens even if a phrase was wrapped in a list for each step that repeats it', () => {

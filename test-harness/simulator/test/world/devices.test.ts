@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { SHARED_DEVICE_SITES } from '../../src/failure/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import type { DeviceContext } from '../../src/suite/index.ts';
 import { toyRun } from './toy.ts';
 
 /** Has three nodes call a device once in each of two boots. Returns the delay and the random draw of each call. */
-async function firstCalls(overrides: Readonly<Record<string, number>>): Promise<(readonly number[])[]> {
+async function firstCalls(): Promise<(readonly number[])[]> {
   const calls: (readonly number[])[] = [];
   const roll = (_args: unknown, { draw }: DeviceContext): number => draw.integer(0, 1e9);
   const options = toyRun(
@@ -18,7 +17,6 @@ async function firstCalls(overrides: Readonly<Record<string, number>>): Promise<
     },
     {
       devices: () => ({ die: { hopUs: [1, 1_000_000], handlers: { roll } } }),
-      options: { overrides },
       lab: {
         boot: ({ deps, host: { clock } }) => {
           const startMs = clock.now();
@@ -35,11 +33,7 @@ async function firstCalls(overrides: Readonly<Record<string, number>>): Promise<
 }
 
 test('every node and boot draws its own delays and values for its device calls', async () => {
-  const calls = await firstCalls({});
+  const calls = await firstCalls();
   expect(new Set(calls.map(([delayMs]) => delayMs)).size).toBe(6);
   expect(new Set(calls.map(([, value]) => value)).size).toBe(6);
-});
-
-test('a run of an earlier release draws the same for all of them, as it did then', async () => {
-  expect(new Set((await firstCalls(SHARED_DEVICE_SITES)).map(String)).size).toBe(1);
 });

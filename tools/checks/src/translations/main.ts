@@ -39,7 +39,7 @@ async function checkDictionaries(): Promise<string[]> {
     return translate(text, LANGUAGE) !== text || CHINESE.sentences.some(([key]) => canProduce(text, key));
   });
   const leftOver = filesIn(DICTIONARIES)
-    .filter((path) => path.endsWith('.json') && !nameOf(path).includes('/released/'))
+    .filter((path) => path.endsWith('.json'))
     .flatMap((path) =>
       unusedKeys(Object.keys(JSON.parse(read(path)) as object), english).map(
         (key) => `left over  ${nameOf(path)}  ${JSON.stringify(key)}`,

@@ -1,5 +1,4 @@
 import { engine, failureContext, findLayer, RUN_ID, type Loaded } from '@lockstep/runs';
-import { releaseOfReferences, withFormerReferences } from '@lockstep/runs/released';
 import { hasReference, type AskedRun, type LabInfo } from '@lockstep/test-harness/runner';
 import {
   failureFileName,
@@ -81,9 +80,8 @@ export async function runOfFile(
       io,
     });
   };
-  const code = options.recorded === true ? await loadRecorded(labs, lab, failure, file) : await loadCurrent();
-  const release = releaseOfReferences(failure, await failureContext(engine, code));
-  const loaded = withFormerReferences(code, release);
+  const loaded =
+    options.recorded === true ? await loadRecorded(labs, lab, failure, file) : await loadCurrent();
   chooseTests(loaded.lab, { pattern: failure.test.id });
   const now = await failureContext(engine, loaded);
   for (const line of whatChanged(failure, now, loaded.bundle))

@@ -90,8 +90,7 @@ export function placeholdersIn(words: Words): string[] {
 }
 
 /** Ids come from files, so inherited properties such as `constructor` must not match. */
-function wordsOf(id: string, { tables, retired }: Translations): Words | undefined {
-  if (Object.hasOwn(retired, id)) return retired[id];
+function wordsOf(id: string, { tables }: Translations): Words | undefined {
   const [table = ''] = id.split('/');
   const name = id.slice(table.length + 1);
   const words = Object.hasOwn(tables, table) ? tables[table] : undefined;

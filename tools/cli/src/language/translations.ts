@@ -10,8 +10,6 @@ export type Pattern = readonly [english: string, translated: string];
 export interface Translations {
   /** The sentences about runs, keyed by table and then by id. */
   readonly tables: Readonly<Record<string, Readonly<Record<string, Words>>>>;
-  /** The sentences that occur only in failures stored by earlier releases, keyed by their full ids. */
-  readonly retired: Readonly<Record<string, string>>;
   /** Replacement terms for those sentences, keyed by the name of a lab's `Vocabulary`. */
   readonly vocabularies: Readonly<Record<string, Replacements>>;
   /** Titles, properties, help and other texts without values, keyed by the English text. */

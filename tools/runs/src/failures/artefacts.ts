@@ -2,14 +2,12 @@ import { canBeRetraced, ChildKeeper } from '@lockstep/test-harness/runner';
 import type { AskedRun, Job, Row, RunJobOptions, TestInfo } from '@lockstep/test-harness/runner';
 import {
   makeFailure,
-  SHARED_DEVICE_SITES,
   thinningFor,
   type Failure,
   type FailureContext,
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
 import { RUNAWAY } from '../points/shares.ts';
-import { formerVersionsOf, isOfRelease, withFormerReferences } from '../released/former-references.ts';
 import type { Engine } from '../running/engine.ts';
 import { failureContext, jobBase, type Loaded } from '../running/implementation.ts';
 import { keyOf } from '../running/run-many.ts';
@@ -91,7 +89,7 @@ export async function recordFailures(
   const lost: FailingRow[] = [];
   for (const row of failing) {
     const before = row.traceHash === '' ? undefined : known(row);
-    if (before !== undefined) failures.push(isOfRelease(row) ? before : { ...before, ...about(row) });
+    if (before !== undefined) failures.push({ ...before, ...about(row) });
     else if (!isRecorded || isTooLarge(row, loaded.lab)) add(row, row);
     else if (canBeRetraced(row) || isOutOfMemory(row)) lost.push(row);
     else if (row.traceHash === '') add(row, row);
@@ -107,40 +105,12 @@ export async function recordFailures(
       add(again === undefined || isTooCostly(again) ? row : again, row);
       continue;
     }
-    if (isOfRelease(row)) {
-      failures.push(...(await recordAsReleased(engine, loaded, row, about(row), signal)));
-      continue;
-    }
     const [unseen] = await record(engine, loaded, [row], { signal }, { inspect: false });
     if (unseen?.traceHash !== row.traceHash)
       return { failures, defect: await describeDifference(engine, loaded, row, again, signal) };
     add(changedByLooks(unseen), row);
   }
   return { failures };
-}
-
-/**
- * Repeats a run with the references of earlier releases, and then also with the device delays of the first ones. If the
- * trace still differs, the failure counts but has no file.
- */
-async function recordAsReleased(
-  engine: Engine,
-  loaded: Loaded,
-  row: FailingRow,
-  context: FailureContext,
-  signal: AbortSignal | undefined,
-): Promise<Failure[]> {
-  const attempts = [
-    ...formerVersionsOf(loaded).map((former) => ({ former, overrides: { ...row.overrides } })),
-    { former: withFormerReferences(loaded), overrides: { ...row.overrides, ...SHARED_DEVICE_SITES } },
-  ];
-  for (const { former, overrides } of attempts) {
-    const { layers } = await failureContext(engine, former);
-    const [old] = await record(engine, former, [{ ...row, overrides }], { signal });
-    const failure = old?.traceHash === row.traceHash && makeFailure(old, { ...context, layers, overrides });
-    if (failure) return [failure];
-  }
-  return [];
 }
 
 /**

@@ -1,9 +1,7 @@
-import { engine, failureContext, toJson, writeWhole, type Loaded } from '@lockstep/runs';
-import { formerVersionsOf } from '@lockstep/runs/released';
 import type { Files } from '@lockstep/handouts/files';
+import { engine, failureContext, toJson, writeWhole } from '@lockstep/runs';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
 import { decodeText, digestSources } from '@lockstep/test-harness/load';
-import type { AskedRun, Row } from '@lockstep/test-harness/runner';
 import { failureFileName, makeFailure, visibleText } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -54,14 +52,13 @@ export async function failureOfShared(
     suite: run.test.startsWith(`${lab.id}/Z/`) ? [join(lab.folder, 'src', 'demos.ts')] : [],
   };
   const [{ options }] = await chooseCode(labs, lab.id, named, { code: 'ours' });
-  const code = await loadImplementation(labs, lab, options);
-  const [{ id, title, about } = { id: run.test, title: '', about: '' }] = chooseTests(code.lab, {
+  const loaded = await loadImplementation(labs, lab, options);
+  const [{ id, title, about } = { id: run.test, title: '', about: '' }] = chooseTests(loaded.lab, {
     pattern: run.test,
   });
   const { seed, overrides = {}, plan } = run;
   const asked = { test: id, seed, ...(Object.keys(overrides).length === 0 ? {} : { overrides }), plan };
-  const sharedHash = impl === undefined ? run.traceHash : undefined;
-  const [loaded, row] = await interruptible((signal) => runAsShared(code, asked, sharedHash, signal));
+  const row = await interruptible((signal) => runRecorded(loaded, asked, signal));
   if (row === undefined) return EXIT.interrupted;
   if (own !== undefined && impl === undefined) io.out(said(io, `The code of this run is in ${own}.`));
   if (row.traceHash === run.traceHash)
@@ -86,22 +83,6 @@ export async function failureOfShared(
   writeWhole(resolve(file), toJson(failure));
   keepCode(FOLDER, loaded);
   return file;
-}
-
-/** A link doesn't say which release made it. So if the hash differs, this tries the earlier references. */
-async function runAsShared(
-  code: Loaded,
-  asked: AskedRun,
-  sharedHash: string | undefined,
-  signal: AbortSignal,
-): Promise<[Loaded, Row | undefined]> {
-  const row = await runRecorded(code, asked, signal);
-  if (row === undefined || sharedHash === undefined || row.traceHash === sharedHash) return [code, row];
-  for (const former of formerVersionsOf(code)) {
-    const old = await runRecorded(former, asked, signal);
-    if (old?.traceHash === sharedHash) return [former, old];
-  }
-  return [code, row];
 }
 
 /** Writes the sources to a folder named after their content, so that they can't overwrite anyone's work. */

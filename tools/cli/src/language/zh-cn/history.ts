@@ -3,10 +3,8 @@ import type { Translation } from '@lockstep/sentences';
 
 /** The sentences about operations and their order. */
 export const HISTORY: Translation<typeof ENGLISH> = {
-  text: '{text}',
   'with a version': '{operation} 得到版本 {version} 的 {value}',
   'made a version': '{operation} 产生版本 {version}',
-  'without reads': '{operation} = {outcome}',
   'by a client': '{operation}（客户端 {client}）',
   'by a client, in time': '{operation}（客户端 {client}，{span}）',
   span: '{from} 到 {to} ms',

@@ -49,8 +49,6 @@ import properties from './properties.json';
 import { RAFT } from './raft.ts';
 import { RAFT_EXPLAIN } from './raft-explain.ts';
 import { RAFT_PICTURE } from './raft-picture.ts';
-import retiredAbouts from './released/abouts.json';
-import retired from './released/sentences.json';
 import report from './report.json';
 import { RUNNER } from './runner.ts';
 import sentences from './sentences.json';
@@ -121,11 +119,9 @@ const ABOUTS = {
 /** Chinese in simplified characters. */
 export const CHINESE: Translations = {
   tables: TABLES,
-  retired,
   vocabularies: VOCABULARIES,
   texts: new Map([
     ...Object.entries({
-      ...retiredAbouts,
       ...ABOUTS,
       ...MISTAKES,
       ...titles,

@@ -80,8 +80,6 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
     '{server} 没有赢得纪元 {epoch}，却自认为是它的主节点，所以没有服务器接管服务（§2.3）',
   'availability/fast again': '{before} 已失联，{server} 的虚拟机也已恢复正常速度，却没有接管服务',
   'availability/client': '客户端 {client} 等了 {waited} ms 仍未收到回复：{destination}',
-  'address of': '服务地址指向 {server}',
-  'address of one that is down': '服务地址指向已停机的 {server}',
   'availability/packet': '过了 {waited} ms，虚拟机程序仍未响应数据包 {number}：{destination}',
   'availability/held while the log grows':
     '虚拟机程序的 {made} 个回复中发出了 {sent} 个，有一个已经等了 {waited} ms，其间日志一直在增长。输出不能等待排在它后面的条目。',

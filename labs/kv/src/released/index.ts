@@ -1,3 +1,0 @@
-/** What exists only for earlier releases. */
-export { HASHED_WORDS } from './hashed-words.ts';
-export { RETIRED_WORDS } from './retired-words.ts';
