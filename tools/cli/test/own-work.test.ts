@@ -158,6 +158,14 @@ test.each([
   expect(lookFor('mine', join(root, 'project', file))).toBe(join(root, 'mine'));
 });
 
+test("a failure's code and suites aren't looked for outside its repository", () => {
+  const root = makeFolder({ 'mine/raft.ts': '', 'hidden.ts': '', 'project/.git/HEAD': '' });
+  const file = join(root, 'project/results/failures/a.json');
+  const failure = { suites: ['hidden.ts'], test: { id: 'raft/H/one', title: '', about: '' } };
+  expect(lookFor('mine', file)).toBeUndefined();
+  expect(() => findSuites(failure, file, [])).toThrow("hidden.ts, which wasn't found");
+});
+
 test('a failure that was replayed in a subfolder still finds its suite higher up', () => {
   const root = makeFolder({ 'hidden.ts': '' });
   const failure = { suites: ['hidden.ts'], test: { id: 'raft/H/one', title: '', about: '' } };

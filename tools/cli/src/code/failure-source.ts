@@ -9,6 +9,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../terminal/exit.ts';
 import type { ImplementationOptions } from './load.ts';
+import { foldersInProject } from './project.ts';
 
 /** Reads a failure file. Throws a {@link UsageError} if the file is missing or isn't a failure file. */
 export function readFailure(file: string): Failure {
@@ -79,7 +80,7 @@ export function whatToLoad(
 }
 
 /**
- * Finds the suite files that a failure needs. A built-in test needs none, although older failure files list them.
+ * Finds the suite files that a failure needs. A built-in test needs none.
  *
  * @param tests the ids of the lab's own tests.
  */
@@ -123,10 +124,9 @@ export function lookFor(path: string, file: string): string | undefined {
 }
 
 function lookAbove(path: string, file: string): string | undefined {
-  for (let folder = dirname(resolve(file)); ; folder = dirname(folder)) {
-    if (existsSync(resolve(folder, path))) return resolve(folder, path);
-    if (dirname(folder) === folder) return undefined;
-  }
+  return foldersInProject(dirname(file))
+    .map((folder) => resolve(folder, path))
+    .find((candidate) => existsSync(candidate));
 }
 
 function hasSameEnv(failure: Failure, now: Context): boolean {

@@ -3,9 +3,10 @@ import type { Loaded } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { isInside } from '../terminal/shell.ts';
 import { placeAmong, rootOf, withModule } from './own-work.ts';
+import { foldersInProject } from './project.ts';
 
 /** Returns the folder for a command's own files. That is never inside a submission in another language. */
 export function outputFolder({ lab, source }: Pick<Loaded, 'lab' | 'source'>): string {
@@ -19,9 +20,8 @@ export function outputFoldersOf({ lab, source: { path = '.' } }: Pick<Loaded, 'l
   const folders = [
     resolve('.lockstep'),
     ...(lab.dialect === undefined ? [] : pathsIn(cacheFolderHere(), 'work-')),
+    ...foldersInProject(rootOf(path)).map((folder) => join(folder, '.lockstep')),
   ];
-  for (let folder = rootOf(path); folder !== dirname(folder); folder = dirname(folder))
-    folders.push(join(folder, '.lockstep'));
   return [...new Set(folders)];
 }
 

@@ -8,12 +8,13 @@ import {
   type LabInfo,
 } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isLabInGo } from '../labs/go-course.ts';
 import { readFiles, readText } from '../system/read-files.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { ownCommand } from '../terminal/shell.ts';
+import { foldersInProject } from './project.ts';
 
 type LabNames = Pick<LabInfo, 'id' | 'entry' | 'folder'>;
 
@@ -88,14 +89,12 @@ export function placeAmong(labs: readonly LabNames[]): Place | undefined {
 /** Lists the current folder and those above it, up to the root of its project. */
 function foldersAround(): string[] {
   if (OURS.test(relative(REPO_ROOT, '.').replaceAll(sep, '/'))) return [];
-  const folders: string[] = [];
-  for (let folder = '.'; resolve(folder) !== REPO_ROOT; folder = join(folder, '..')) {
-    folders.push(folder);
-    // A stray file in one of these doesn't make a solution of everything below it.
-    const above = dirname(resolve(folder));
-    if (existsSync(join(folder, '.git')) || [homedir(), tmpdir(), dirname(above)].includes(above)) break;
-  }
-  return folders;
+  return (
+    foldersInProject('.')
+      // A stray file in the user's home doesn't make a solution of everything below it.
+      .filter((folder, i) => folder !== REPO_ROOT && (i === 0 || folder !== homedir()))
+      .map((folder) => relative('.', folder) || '.')
+  );
 }
 
 /** Ignores the letter case, as the grader does. A teacher's suite may have an entry's name too. */
