@@ -57,7 +57,6 @@ test.each([
     'en',
     /One design for step 8b.*The price\..*stale reads +0 +\d+.*last stop/s,
   ],
-  ['shardkv', 'short/shardkv', '2', 'en', /--watch\n.*next stop is "Faults/s],
   ['raft', 'short/raft', '5a', 'en', /--advance.*Work on step 5b/s],
   ['raft', 'work/raft', '5b', 'en', /--advance.*One design for step 5b.*Work on step 6/s],
 ])(

@@ -31,7 +31,7 @@ describe('the package for the students of a course', () => {
     'labs/raft/bugs/votes-twice.json',
     'labs/raft/mutants.json',
     'labs/raft/steps/1.diff',
-    'labs/raft/steps/released.json.br',
+    'labs/raft/steps/past-solutions.json.br',
     'labs/paxos/lab.ts',
     'CHANGELOG.md',
   ])('contains no solution, such as %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(false));
@@ -70,7 +70,7 @@ describe('the package for the students of a course', () => {
       'dist/programs/reference-raft.json',
       'libs/raft/src/index.ts',
       'labs/raft/steps/1.diff',
-      'labs/raft/steps/released.json.br',
+      'labs/raft/steps/past-solutions.json.br',
       'labs/raft/bugs/votes-twice.json',
       'labs/raft/mutants.json',
       'dist/programs/log-1d8531b14b8da52a.json',

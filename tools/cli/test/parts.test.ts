@@ -48,7 +48,6 @@ describe('choosing tests', () => {
       { id: 'A', title: '', tests: ['raft/A/election', 'raft/A/re-election'].map(make) },
       { id: 'B', title: '', tests: ['raft/B/figure-8', 'raft/B/figure-8-unreliable'].map(make) },
     ],
-    replaced: ['raft/A/old-re-election', 'raft/B/duplicates'].map(make),
   };
   const chosen = (pattern?: string, part?: string): string[] =>
     chooseTests(lab, {
@@ -63,20 +62,12 @@ describe('choosing tests', () => {
   test('takes the start of an id if no test has exactly that id', () => {
     expect(chosen('raft/B/fig')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
     expect(chosen('raft/a/re-')).toEqual(['raft/A/re-election']);
-    expect(chosen('raft/B/dupl')).toEqual(['raft/B/duplicates']);
     expect(() => chosen('raft/A/lection')).toThrow('has no test');
   });
 
   test('matches every id that contains the text, with * as a wildcard', () => {
     expect(chosen('figure')).toEqual(['raft/B/figure-8', 'raft/B/figure-8-unreliable']);
     expect(chosen('raft/*/*election')).toEqual(['raft/A/election', 'raft/A/re-election']);
-  });
-
-  test('finds a replaced test by id, name or pattern, but not as a member of a whole part', () => {
-    for (const pattern of ['raft/B/duplicates', 'duplicates', 'raft/*/dup*'])
-      expect(chosen(pattern)).toEqual(['raft/B/duplicates']);
-    expect(chosen('re-election', 'A')).toEqual(['raft/A/re-election', 'raft/A/old-re-election']);
-    expect(chosen('raft/A/*')).toEqual(['raft/A/election', 'raft/A/re-election']);
   });
 
   test('selects parts by their letters, in either case', () => {

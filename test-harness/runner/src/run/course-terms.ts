@@ -21,17 +21,11 @@ export function withCourseTerms<Lab extends LabDescription>(
   course: CourseTerms,
   stock: LabDescription = lab,
 ): Lab & { readonly course: CourseTerms } {
-  const { replaced = [] } = lab;
-  const isGraded = ({ id }: { readonly id: string }): boolean => id in course.points;
   const known = new Set(stock.parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
-  const whole = lab.parts.map((part) => {
-    const restored = replaced.filter((test) => isGraded(test) && test.id.startsWith(`${lab.id}/${part.id}/`));
-    return { ...part, tests: [...part.tests, ...restored] };
-  });
-  const parts = withPoints(whole, withUngraded(course.points, course), (id) => !known.has(id));
+  const parts = withPoints(lab.parts, withUngraded(course.points, course), (id) => !known.has(id));
   const searches = searchesWithin(stock, Object.keys(course.points));
   const own = { course, ...(course.standIns && { standIns: course.standIns }) };
-  return { ...lab, ...searches, parts, replaced: replaced.filter((test) => !isGraded(test)), ...own };
+  return { ...lab, ...searches, parts, ...own };
 }
 
 /** Keeps the scenarios and searched tests that need no later part than the graded tests do. */

@@ -32,7 +32,7 @@ export async function findBegun(
   return new Map((chosen.length > 0 ? chosen : begun).map((lab) => [lab.id, inFolders.get(lab) ?? impl]));
 }
 
-/** Finds the lab that has one of MIT's parts, such as 3A, in the edition of this code in Go. */
+/** Finds the lab that has one of MIT's parts, such as 3A, in the year of this code in Go. */
 export async function labWithPart(
   labs: readonly LabInfo[],
   impl: string,

@@ -8,6 +8,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { testIds } from '../labs/choose.ts';
+import { upgradeNote } from './migrations/known-failure.ts';
 import { outputFolder, outputFoldersOf, pathsIn } from './output-folder.ts';
 import { rootOf } from './own-work.ts';
 
@@ -24,7 +25,7 @@ const noteSchema = z.object({
   implementation: code,
   layers: z.record(z.string(), code.extend({ path: z.string().exactOptional() })),
   /** The {@link folderId} of the code, and of each layer. */
-  folders: z.array(z.string()).default([]),
+  folders: z.array(z.string()),
   foundAt: z.number(),
   /** The versions of the code on which the failure was too rare to check. */
   checked: z.array(z.string()),
@@ -194,10 +195,9 @@ function notesIn(folder: string): KnownFailure[] {
   });
 }
 
-/** A note of version 1.4.0 has no plan and no source, so those come from the failure's file. */
 function readNote(path: string, file: string): z.infer<typeof noteSchema> {
   const note = JSON.parse(readFileSync(path, 'utf8')) as object;
-  return noteSchema.parse('source' in note ? note : { ...readSaved(file)[0], ...note });
+  return noteSchema.parse(upgradeNote(note, file));
 }
 
 function readSaved(file: string): KnownFailure[] {

@@ -1,5 +1,4 @@
 import { describeSkipped, engine, testsOf } from '@lockstep/runs';
-import { replacedTestsMatching, restoreTests } from '@lockstep/runs/released';
 import { PACKAGE_LABS, type CoursePackage, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
@@ -63,26 +62,10 @@ export function labFor(lab: LabInfo, { part, pattern }: TestChoice): LabInfo {
   return { ...lab, parts: [firstSteps, ...(areFirst.includes(false) ? lab.parts : [])] };
 }
 
-/** Returns the lab, including any replaced tests that the user named with `--test`. */
-export function withNamedTests(lab: LabInfo, { pattern }: TestChoice): LabInfo {
-  const named = pattern?.split(',').flatMap((one) => {
-    const isKnown =
-      testIds(lab).some((id) => matches(id, one)) || testsOf(lab).some(({ id }) => startsWith(id, one));
-    return replacedTestsMatching(lab, (id) => (isKnown ? matches(id, one) : startsWith(id, one)));
-  });
-  return restoreTests(lab, named ?? []);
-}
-
 /** Lists all tests and scenarios that the lab can run without extra suites. */
-export function allTests({
-  parts,
-  firstSteps,
-  scenarios,
-  searched = [],
-  replaced = [],
-}: LabInfo): TestInfo[] {
+export function allTests({ parts, firstSteps, scenarios, searched = [] }: LabInfo): TestInfo[] {
   const tests = [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].flatMap((part) => part.tests);
-  return [...tests, ...replaced, ...scenarios, ...searched];
+  return [...tests, ...scenarios, ...searched];
 }
 
 /** Lists the ids of {@link allTests}. */
@@ -102,10 +85,9 @@ export interface TestChoice {
 }
 
 /** Returns the chosen tests, in the lab's order. */
-export function chooseTests(given: LabInfo, typed: TestChoice): TestInfo[] {
-  const { choice } = inOurNames(given, typed);
+export function chooseTests(lab: LabInfo, typed: TestChoice): TestInfo[] {
+  const { choice } = inOurNames(lab, typed);
   const { part, pattern } = choice;
-  const lab = withNamedTests(given, choice);
   const skipped = skippedOf(lab, choice);
   const wanted = part?.split(',').flatMap((id) => partOf(lab, id));
   const inParts = testsOf(

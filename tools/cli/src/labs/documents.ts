@@ -33,7 +33,7 @@ export function stopFolder({ id }: LabInfo): string {
   return join('short', id);
 }
 
-/** Finds the stop with this folder and step. A stop that has moved keeps its former command in a comment. */
+/** Finds the stop with this folder and step. */
 export function findStop(io: Io, folder: string, step: string): FoundStop | undefined {
   const document = findDocument(SHORT_COURSE, io.page?.tag);
   if (document === undefined) return undefined;

@@ -4,7 +4,7 @@ import type { CourseTerms } from '@lockstep/test-harness/runner';
 /** A lab's terms. Only their record has `goEdition: any`, and courses up to 1.7.0 have no record. */
 type LabTerms = CourseTerms & { readonly record?: { readonly goEdition?: string | null | undefined } };
 
-/** The packages that students edit in MIT's skeleton. A lab's first row that isn't newer than the edition applies. */
+/** The packages that students edit in MIT's skeleton. A lab's first row that isn't newer than the year applies. */
 const PACKAGES: readonly (readonly [lab: string, fromYear: number, packages: readonly string[]])[] = [
   ['mapreduce', 2020, ['mr']],
   ['raft', 2025, ['raft1']],
@@ -18,17 +18,17 @@ const PACKAGES: readonly (readonly [lab: string, fromYear: number, packages: rea
 ];
 
 /** Returns a course's `goEdition`, given the terms of its labs. */
-export function goEditionOf(terms: Iterable<LabTerms>): string | undefined {
+export function goYearOf(terms: Iterable<LabTerms>): string | undefined {
   return [...terms]
     .flatMap((lab): readonly LabTerms[] => lab.assignments ?? [lab])
     .map(({ record, scoring }) => record?.goEdition ?? scoring?.goEdition)
-    .find((edition) => edition !== undefined);
+    .find((year) => year !== undefined);
 }
 
-/** Lists the folders with a student's Go code for a lab. There are none if the edition lacks that lab. */
-export function goFolders(lab: string, edition: string): string[] {
-  const year = Number.parseInt(edition, 10);
-  // With `any`, the packages' names depend on the student's own edition.
+/** Lists the folders with a student's Go code for a lab. There are none if that year lacks the lab. */
+export function goFolders(lab: string, goYear: string): string[] {
+  const year = Number.parseInt(goYear, 10);
+  // With `any`, the packages' names depend on the year of the student's own skeleton.
   if (Number.isNaN(year)) return PACKAGES.some(([id]) => id === lab) ? ['src'] : [];
   const [, , packages = []] = PACKAGES.find(([id, fromYear]) => id === lab && fromYear <= year) ?? [];
   return packages.map((name) => `src/${name}`);
@@ -36,6 +36,6 @@ export function goFolders(lab: string, edition: string): string[] {
 
 /** Reports whether the students of a course with these terms write a lab in Go. */
 export function isLabInGo(lab: string, terms: Iterable<CourseTerms>): boolean {
-  const edition = goEditionOf(terms);
-  return edition !== undefined && goFolders(lab, edition).length > 0;
+  const year = goYearOf(terms);
+  return year !== undefined && goFolders(lab, year).length > 0;
 }

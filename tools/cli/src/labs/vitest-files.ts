@@ -29,29 +29,6 @@ const LAB_TEST = `// This file stands for the lab's tests. The plugin in ${SETTI
 // If vitest finds no tests in this file, run "npx vitest" in this folder.
 `;
 
-/** What 1.8.0 wrote. In an editor, it looks like the cause of every failure. */
-const OUTDATED_LAB_TEST = `// Run "npx vitest" in this folder.
-// The plugin in ${SETTINGS_FILE} then replaces this text with the lab's graded tests.
-throw new Error(
-  "vitest ran without Lockstep's plugin. Run it in the folder of ${LAB_TEST_FILE}. " +
-    'If that is where you are, delete ${SETTINGS_FILE}, and let "lockstep new" write it again.',
-);
-`;
-
-/** What releases up to 1.7.0 wrote. It lacks the plugin. */
-const OUTDATED_SETTINGS = `import { fileURLToPath } from 'node:url';
-
-const api = fileURLToPath(new URL('${API_FOLDER}/index.ts', import.meta.url));
-
-export default { resolve: { alias: { '@lockstep/api': api } } };
-`;
-
-/** The texts that earlier releases wrote, and that `lockstep new` replaces. */
-export const OUTDATED_VITEST_FILES: Files = {
-  [SETTINGS_FILE]: OUTDATED_SETTINGS,
-  [LAB_TEST_FILE]: OUTDATED_LAB_TEST,
-};
-
 /**
  * Returns the files for a work folder.
  *

@@ -1,12 +1,11 @@
 import { toJson } from '@lockstep/runs';
 import { API_FOLDER, type Files } from '@lockstep/handouts/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Io, Speech } from '../terminal/io.ts';
 import { translatedFiles } from './starter.ts';
 import { submissionCompilerOptions } from './submission-types.ts';
-import { OUTDATED_VITEST_FILES } from './vitest-files.ts';
 
 /** Adds the settings for editors to the code of a work folder. */
 export function withSettings(code: Files): Files {
@@ -35,21 +34,6 @@ const SETTINGS = {
   // These tests import the lab, so they have settings of their own.
   exclude: ['**/*.lockstep.ts'],
 };
-
-/** The texts that earlier releases wrote. Up to 1.8.0, an editor found no types in a unit test. */
-const OUTDATED: Files = {
-  ...OUTDATED_VITEST_FILES,
-  'tsconfig.json': toJson({ ...SETTINGS, exclude: ['**/*.lockstep.ts', '**/*.test.ts'] }),
-};
-
-/** True if an existing file in a work folder holds the text of an earlier release, unchanged by the user. */
-export function isOutdatedSettings(folder: string, path: string): boolean {
-  const outdated = OUTDATED[path];
-  // Git may have changed the line endings.
-  return (
-    outdated !== undefined && readFileSync(join(folder, path), 'utf8').replaceAll('\r\n', '\n') === outdated
-  );
-}
 
 /** A VS Code configuration that attaches to `lockstep replay --inspect-brk`. */
 function launchSettings(): object {

@@ -23,7 +23,7 @@ const HANDOUT = /^labs\/[^/]+\/README\./;
 interface GoCourse {
   readonly labs: readonly LabInfo[];
   readonly terms: ReadonlyMap<string, CourseTerms>;
-  readonly edition: string;
+  readonly year: string;
   readonly language: Language;
 }
 
@@ -31,14 +31,14 @@ interface GoCourse {
 export function goTexts(
   labs: readonly LabInfo[],
   terms: ReadonlyMap<string, CourseTerms>,
-  edition: string,
+  year: string,
 ): Texts {
   const texts = new Map<string, string>();
   for (const language of LANGUAGES.filter((one) => existsSync(join(REPO_ROOT, docsPath('go-course', one))))) {
-    const course = { labs, terms, edition, language };
+    const course = { labs, terms, year, language };
     texts.set(fileName('README', language), readme(course));
     texts.set(docsPath('go', language), referencePage(language));
-    for (const lab of labs.filter(({ id }) => goFolders(id, edition).length > 0))
+    for (const lab of labs.filter(({ id }) => goFolders(id, year).length > 0))
       texts.set(`labs/${lab.id}/${fileName('go', language)}`, labPage(lab, course));
   }
   return texts;
@@ -68,14 +68,14 @@ export function withLinksToGo(texts: Texts): Texts {
   return marked;
 }
 
-function readme({ labs, terms, edition, language }: GoCourse): string {
+function readme({ labs, terms, year, language }: GoCourse): string {
   const say = (text: string): string => translate(text, language);
   const namesOf = (lab: string): string[] =>
     terms.get(lab)?.assignments?.map(({ assignment = lab }) => assignment) ?? [lab];
-  const inGo = labs.filter(({ id }) => goFolders(id, edition).length > 0);
+  const inGo = labs.filter(({ id }) => goFolders(id, year).length > 0);
   const rows = labs.map((lab) => {
     const [page, code] = inGo.includes(lab)
-      ? [fileName('go', language), goFolders(lab.id, edition)]
+      ? [fileName('go', language), goFolders(lab.id, year)]
       : [fileName('README', language), [`work/${lab.id}/${lab.entry}`]];
     const commands = namesOf(lab.id).map((name) => `npx lockstep test ${name}`);
     return `| [${say(lab.title)}](labs/${lab.id}/${page}) | ${codeList(code)} | ${codeList(commands)} |`;
@@ -99,15 +99,15 @@ function referencePage(language: Language): string {
 }
 
 /** MIT's handout describes the work, so this page has only what the course adds to it. */
-function labPage({ id, title, layers }: LabInfo, { terms, edition, language }: GoCourse): string {
+function labPage({ id, title, layers }: LabInfo, { terms, year, language }: GoCourse): string {
   const say = (text: string): string => translate(text, language);
   const stated = terms.get(id);
   const own = stated && withoutLayerRules(stated);
-  const [folders, readmeFile] = [codeList(goFolders(id, edition)), fileName('README', language)];
+  const [folders, readmeFile] = [codeList(goFolders(id, year)), fileName('README', language)];
   const facts = [
-    edition === ANY_EDITION
+    year === ANY_EDITION
       ? `Use the skeleton and handout of [MIT's labs](${MIT}), from any year.`
-      : `Use the skeleton and handout of [MIT's labs](${MIT}), from the year ${edition}.`,
+      : `Use the skeleton and handout of [MIT's labs](${MIT}), from the year ${year}.`,
     `Your code goes into ${folders}. [The README](../../${readmeFile}) shows how to test it and hand it in.`,
     ...(own?.assignments === undefined ? (own?.summary ?? []) : []),
     ...(own?.rules ?? []),

@@ -1,6 +1,6 @@
 import { toJson } from '@lockstep/runs';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
-import { goEditionOf, goFolders } from '../../labs/go-course.ts';
+import { goYearOf, goFolders } from '../../labs/go-course.ts';
 import { goTexts, withLinksToGo } from './go-texts.ts';
 import type { Texts } from './merge.ts';
 
@@ -29,10 +29,10 @@ export function projectTexts(
   labs: readonly LabInfo[],
   terms: ReadonlyMap<string, CourseTerms> = new Map(),
 ): Map<string, string> {
-  const edition = goEditionOf(terms.values());
-  const isInGo = edition !== undefined && labs.some(({ id }) => goFolders(id, edition).length > 0);
+  const year = goYearOf(terms.values());
+  const isInGo = year !== undefined && labs.some(({ id }) => goFolders(id, year).length > 0);
   return new Map([
-    ...(isInGo ? goTexts(labs, terms, edition) : [['README.md', readmeText(labs, terms)] as const]),
+    ...(isInGo ? goTexts(labs, terms, year) : [['README.md', readmeText(labs, terms)] as const]),
     ['.gitignore', GIT_IGNORE],
     ['.github/workflows/labs.yml', workflowText(labs, isInGo)],
     [SITE_WORKFLOW_PATH, SITE_WORKFLOW],

@@ -15,11 +15,12 @@ import { isOnPath } from '../../labs/question-path.ts';
 import { printSteps } from '../../labs/step-text.ts';
 import { editedStarter, starterFiles } from '../../labs/starter.ts';
 import { showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
-import { isOutdatedSettings, refreshTypes, withSettings } from '../../labs/work-settings.ts';
+import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io, type Speech } from '../../terminal/io.ts';
 import { isInside, nextCommand, ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
+import { isOutdatedSettings } from './migrations/work-folder.ts';
 import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
 
 /** Creates a work folder for a lab. */
@@ -167,7 +168,7 @@ function workRoot(): string {
 /** What happened to each file that a folder needs. */
 export interface Written {
   readonly added: readonly string[];
-  /** Files that an earlier release wrote, and that the user hadn't edited. */
+  /** Generated settings that were outdated, and that the user hadn't edited. */
   readonly updated: readonly string[];
   readonly kept: readonly string[];
 }

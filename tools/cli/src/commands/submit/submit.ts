@@ -44,7 +44,7 @@ interface Packed {
   readonly doubts: readonly string[];
   /** The lab's own code, without lower layers. */
   readonly bundle: Bundle | undefined;
-  /** For code in Go, the lab with its edition's tests. */
+  /** For code in Go, the lab with the tests of its year. */
   readonly adapted?: LabInfo;
 }
 

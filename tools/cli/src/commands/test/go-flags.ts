@@ -64,7 +64,7 @@ function moduleOf(folder: string): string | undefined {
   return dirname(folder) === folder ? undefined : moduleOf(dirname(folder));
 }
 
-/** True for a repository of MIT's labs, or its module. The first editions have no go.mod. */
+/** True for a repository of MIT's labs, or its module. The first years have no go.mod. */
 function isRoot(folder: string): boolean {
   return ['go.mod', 'labrpc', 'src/labrpc'].some((name) => existsSync(join(folder, name)));
 }

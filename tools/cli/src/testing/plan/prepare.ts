@@ -6,7 +6,7 @@ import { loadImplementation, type ImplementationOptions } from '../../code/load.
 import { loadOwnTests } from '../../code/own-tests.ts';
 import { unlessAround } from '../../code/own-work.ts';
 import { commandName } from '../../labs/assignments.ts';
-import { chooseTests, labFor, testIds, withNamedTests, type TestChoice } from '../../labs/choose.ts';
+import { chooseTests, labFor, testIds, type TestChoice } from '../../labs/choose.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
 import { inHandoutOrder, readHandout } from '../../labs/handout-order.ts';
 import { UsageError } from '../../terminal/exit.ts';
@@ -102,18 +102,18 @@ export async function prepareSuite(
   for (const file of [options.json, options.junit])
     if (file !== undefined && lstatSync(file, { throwIfNoEntry: false })?.isFile() === true) rmSync(file);
   const choice = choiceOf(options);
-  const testsIn = (adapted: LabInfo): string[] => chooseTests(adapted, choice).map(({ id }) => id);
+  const testsIn = (one: LabInfo): string[] => chooseTests(one, choice).map(({ id }) => id);
   const implementation = await loadImplementation(labs, labFor(lab, choice), { ...options, testsIn });
-  const named = withNamedTests(implementation.lab, choice);
+  const { lab: adapted } = implementation;
   // The user may have passed the same files with --suite.
-  const hasOwnPart = named.parts.some(({ id }) => id === OWN_PART);
+  const hasOwnPart = adapted.parts.some(({ id }) => id === OWN_PART);
   const own =
     options.impl === undefined || hasOwnPart || options.run !== undefined
       ? undefined
       : await loadOwnTests(lab, options.impl, choice, options.announce);
   const loaded = {
     ...implementation,
-    lab: own === undefined ? named : { ...named, parts: [...named.parts, own.part] },
+    lab: own === undefined ? adapted : { ...adapted, parts: [...adapted.parts, own.part] },
   };
   const tests = chooseTests(loaded.lab, choice);
   if (tests.length === 0)
