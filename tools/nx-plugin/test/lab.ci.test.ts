@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { copyWorkspace, type CopiedWorkspace, type Ended } from '../../editions/test/copied-workspace.ts';
@@ -10,16 +10,54 @@ const REPLAYED = 'instead of running the command';
 const FOLDERS = [`labs/${LAB}`, `libs/${LAB}`];
 
 const FULL = { tags: 'full' };
+const TEACHERS_CODE = 'tools/nx-plugin/test/fixtures/written-for-1.9.0';
+const TEACHERS_LAB = 'teachers-lab';
+const CONTRACTS = 'libs/api/src/index.ts';
 
 let workspace: CopiedWorkspace;
 
 beforeAll(async () => {
   workspace = copyWorkspace();
   expectSuccess(await workspace.run('nx', 'g', '@lockstep/nx-plugin:lab', LAB));
+  addTeachersLab(workspace.root);
   workspace.link();
 });
 
 afterAll(() => workspace.delete());
+
+describe("a teacher's code that follows the docs of 1.9.0", () => {
+  test("compiles, as does today's generated lab", async () => {
+    const labs = [LAB, TEACHERS_LAB].flatMap((lab) => [`labs/${lab}`, `libs/${lab}`]);
+    const include = [...labs, `${TEACHERS_CODE}/hidden`];
+    const settings = { extends: './tsconfig.json', include, exclude: ['labs/*/starter'] };
+    writeFileSync(join(workspace.root, 'teacher.json'), JSON.stringify(settings));
+    const options = ['--noImplicitOverride', '--checkers', '1'];
+    expectSuccess(await workspace.run('../typescript-native/bin/tsc', ...options, '-p', 'teacher.json'));
+  });
+
+  test('has a lab that passes its reference', async () => {
+    const { stdout } = expectSuccess(await workspace.run('lockstep', 'test', TEACHERS_LAB, '--seeds', '1'));
+    expect(stdout).toContain(`${TEACHERS_LAB}/A/survives-crashes`);
+  });
+
+  test("has a lab that reports its bug in the lab's own words", async () => {
+    const bug = ['--patch', `labs/${TEACHERS_LAB}/bugs/confirms-too-early.json`];
+    const { status, stdout } = await workspace.run('lockstep', 'test', TEACHERS_LAB, ...bug);
+    expect(stdout).toContain('lost step');
+    expect(stdout).toMatch(/n1 boots with count \d+, but it had confirmed \d+/);
+    expect(status).toBe(1);
+  });
+
+  test.each([
+    ['sample.ts', 'a-new-leader-keeps-what-the-old-one-committed'],
+    ['options.ts', 'a-snapshot-is-durable-before-its-reply'],
+    ['part.ts', 'leader-restarts'],
+  ])('has a hidden suite, %s, that passes the reference', async (file, name) => {
+    const suite = ['--suite', `${TEACHERS_CODE}/hidden/${file}`, '--part', 'H', '--seeds', '1'];
+    const { stdout } = expectSuccess(await workspace.run('lockstep', 'test', 'raft', ...suite));
+    expect(stdout).toContain(`raft/H/${name}`);
+  });
+});
 
 /** These tests fail if a lab has to be registered anywhere outside its own folders. */
 describe('a lab made by the generator', () => {
@@ -38,16 +76,14 @@ describe('a lab made by the generator', () => {
     ]) {
       expect(existsSync(join(workspace.root, path)), path).toBe(true);
     }
-    expect(readFileSync(join(workspace.root, 'libs/api/src/index.ts'), 'utf8')).toContain(
-      'THROW_AWAY_CONTRACT',
-    );
+    expect(readFileSync(join(workspace.root, CONTRACTS), 'utf8')).toContain('THROW_AWAY_CONTRACT');
   });
 
   test('passes the static checks', async () => {
     const boundaries = ['--config', 'tools/checks/src/boundaries.mjs'];
     expectSuccess(await workspace.run('depcruise', ...boundaries, ...FOLDERS));
     expectSuccess(await workspace.run('oxlint', ...FOLDERS));
-    expectSuccess(await workspace.run('oxfmt', '--check', ...FOLDERS, 'libs/api/src/index.ts'));
+    expectSuccess(await workspace.run('oxfmt', '--check', ...FOLDERS, CONTRACTS));
   });
 
   test('compiles, as a project with its tag', FULL, async () => {
@@ -134,6 +170,13 @@ describe('a lab made by the generator', () => {
     expect(expectSuccess(await workspace.run('nx', 'test', LAB)).stdout).toContain(REPLAYED);
   });
 });
+
+/** Copies the stored lab into the workspace, and appends its contract to the list, as the generator did. */
+function addTeachersLab(root: string): void {
+  const lab = join(root, TEACHERS_CODE, 'lab');
+  cpSync(lab, root, { recursive: true, filter: (path) => path !== join(lab, CONTRACTS) });
+  appendFileSync(join(root, CONTRACTS), readFileSync(join(lab, CONTRACTS)));
+}
 
 function expectSuccess(ended: Ended): Ended {
   expect(ended.status, `${ended.stdout}\n${ended.stderr}`).toBe(0);
