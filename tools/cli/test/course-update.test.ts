@@ -141,7 +141,7 @@ test("the starter is the teacher's once it has been edited in a course", () => {
 test("finishing an interrupted update removes its temporary files, but not the teacher's", () => {
   const course = makeFolder({
     'lockstep/unfinished-update.json': JSON.stringify([{ path: 'work/a.ts', after: 'whole' }]),
-    'work/a.ts.123.part': 'wh',
+    'work/.unfinished-123-abc': 'wh',
     'work/notes.1.part': 'mine',
   });
   finishWrites(course);

@@ -9,10 +9,6 @@ export const RUNNER = violations('runner', {
   'yields control/run':
     "the code is too slow: the run didn't finish within {steps} steps or {seconds} s of CPU time",
   'bounded time/cpu': 'all runs together took more than {limit} s of CPU time',
-  // Only results from earlier releases use the next three sentences.
-  'yields control/node': 'the code on {node} kept running for {limit} s of real time without returning',
-  'yields control/code': 'the code kept running for {limit} s of real time without returning',
-  'bounded time/all': 'all runs together took more than {limit} s of real time',
   'bounded output/flood': 'the process produced too much output',
   'bounded memory/killed':
     'the process was killed from outside, probably because the machine ran out of memory',

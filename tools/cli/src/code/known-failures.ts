@@ -1,5 +1,6 @@
 /* The failures that a solution has had. Each has its own small file, so commands that run at once lose none. */
-import { DATA_RACE, toJson, writeWhole, type Loaded, type LoadedLayer } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { DATA_RACE, toJson, type Loaded, type LoadedLayer } from '@lockstep/runs';
 import { RACE_VARIABLE, type AskedRun } from '@lockstep/test-harness/runner';
 import { failureFileName, failureSchema, parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';

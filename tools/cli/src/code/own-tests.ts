@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
 import { ARCHIVE_NAME, digestSources, isIgnored, SOURCE_OR_TEST } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
@@ -58,7 +58,7 @@ async function unpackIfTested(lab: LabInfo, archive: string): Promise<string | u
   const files = [...read.sources.files];
   if (!files.some(([path]) => isOwnTest(path))) return undefined;
   const folder = resolve('.lockstep', 'unpacked', digestSources(files).slice(0, 12));
-  for (const [path, text] of files) writeWhole(join(folder, path), text);
+  for (const [path, text] of files) writeWhole(join(folder, path), text, { isScratch: true });
   return folder;
 }
 

@@ -1,5 +1,6 @@
 /* The tests that a solution has passed. They tell a step that an edit broke from one that isn't written yet. */
-import { writeWhole, type Loaded } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import type { Loaded } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -12,7 +13,8 @@ type Solution = Pick<Loaded, 'lab' | 'layers'> & { readonly source: Pick<Loaded[
 export function notePassed(solution: Solution, tests: readonly string[]): void {
   const [file, text] = [fileOf(solution), tests.join('\n')];
   try {
-    if (file !== undefined && text !== passedBy(solution).join('\n')) writeWhole(file, text);
+    if (file !== undefined && text !== passedBy(solution).join('\n'))
+      writeWhole(file, text, { isScratch: true });
   } catch {
     // Only advice depends on this, so a cache that isn't writable must not fail the command.
   }

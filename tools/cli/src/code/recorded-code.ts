@@ -1,4 +1,5 @@
-import { engine, otherLanguage, ReferenceShelf, writeWhole, type Loaded } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { engine, otherLanguage, ReferenceShelf, type Loaded } from '@lockstep/runs';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimes } from 'node:fs';

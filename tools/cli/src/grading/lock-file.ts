@@ -1,7 +1,8 @@
 /* The record of what students were told. `lockstep course` keeps it beside the settings, for the grader. */
+import { writeWhole } from '@lockstep/files';
 import { BadGrading, type ReadConfig } from '@lockstep/grader';
 import { termsSchema, type KnownTerms } from '@lockstep/grader/terms';
-import { sum, toJson, writeWhole } from '@lockstep/runs';
+import { sum, toJson } from '@lockstep/runs';
 import type { CourseTerms } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,8 +1,8 @@
+import { writeFolder, writeWhole } from '@lockstep/files';
 import { toJson } from '@lockstep/runs';
 import { API_FOLDER, type Files } from '@lockstep/handouts/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { Io, Speech } from '../terminal/io.ts';
 import { translatedFiles } from './starter.ts';
 import { submissionCompilerOptions } from './submission-types.ts';
@@ -19,12 +19,11 @@ export function contractFiles(io: Speech): Files {
 
 /** Copies the sources of `@lockstep/api` into a work folder, so that an editor finds them wherever the folder is. */
 export function refreshTypes(io: Io, work: string): void {
-  const folder = join(work, API_FOLDER);
-  rmSync(folder, { recursive: true, force: true });
-  for (const [path, text] of Object.entries(contractFiles(io))) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
+  const fill = (folder: string): void => {
+    for (const [path, text] of Object.entries(contractFiles(io)))
+      writeWhole(join(folder, path), text, { isScratch: true });
+  };
+  writeFolder(join(work, API_FOLDER), fill, { replaces: true, isScratch: true });
 }
 
 /** The tsconfig.json for editors. It doesn't affect how the code runs. */

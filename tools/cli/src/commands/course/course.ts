@@ -1,3 +1,4 @@
+import { isTemporaryName } from '@lockstep/files';
 import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
 import { engine, ownLayersOf, toJson } from '@lockstep/runs';
 import {
@@ -253,7 +254,9 @@ function checkFolder(target: string, isUpdate: boolean): void {
   // An interrupted command may have left only its tarball.
   const isStarted =
     names.join() === 'lockstep' &&
-    readdirSync(join(target, 'lockstep')).every((name) => /^(lockstep-students-|unfinished-)/.test(name));
+    readdirSync(join(target, 'lockstep')).every(
+      (name) => /^(lockstep-students-|unfinished-)/.test(name) || isTemporaryName(name),
+    );
   if (!isUpdate && names.length > 0 && !isStarted) {
     throw new UsageError(`${shortPath(target)} is not empty. Choose a new or empty folder for the course.`);
   }

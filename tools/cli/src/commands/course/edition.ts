@@ -1,15 +1,7 @@
-import { writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
 import { prebuiltReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { create } from 'tar';
@@ -133,7 +125,7 @@ function mendLinks(page: string): void {
     const target = given.replace(/work\/[^/]+\/\.lockstep-api/, 'libs/api/src');
     return existsSync(join(dirname(page), target.replace(/#.*/, ''))) ? `[${label}](${target})` : label;
   });
-  writeFileSync(page, text);
+  place(page, text);
 }
 
 /** A path doesn't show what a bundle contains, and a teacher's lab may import its reference or keep it anywhere. */
@@ -201,8 +193,7 @@ function filesBelow(root: string, folder: string): string[] {
   });
 }
 
-/** Writes a file, creating its folders if needed. */
+/** Writes a file of the package into the temporary folder. */
 function place(path: string, content: string | Uint8Array): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content);
+  writeWhole(path, content, { isScratch: true });
 }

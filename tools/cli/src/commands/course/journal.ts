@@ -1,7 +1,7 @@
 /* A write-ahead log for a course's files. Half an update would look like the teacher's edits to the next one. */
-import { writeWhole } from '@lockstep/runs';
+import { isTemporaryName, writeWhole } from '@lockstep/files';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { BYTES, mergeLines } from './merge-lines.ts';
 import { readIfThere } from './merge.ts';
 
@@ -29,9 +29,11 @@ export function writeTogether(course: string, files: ReadonlyMap<string, Buffer>
 export function finishWrites(course: string): string[] | undefined {
   const journal = readIfThere(join(course, JOURNAL));
   if (journal === undefined) return undefined;
+  const entries = JSON.parse(String(journal)) as Entry[];
+  const folders = [JOURNAL, ...entries.map(({ path }) => path)].map((path) => dirname(join(course, path)));
+  for (const folder of new Set(folders)) removeDrafts(folder);
   const written: string[] = [];
-  for (const { path, before, after } of JSON.parse(String(journal)) as Entry[]) {
-    removeDrafts(join(course, path));
+  for (const { path, before, after } of entries) {
     const [file, next] = [readIfThere(join(course, path)), Buffer.from(after, BYTES)];
     const base = before === undefined ? before : Buffer.from(before, BYTES);
     const content = file?.toString(BYTES) === before ? next : file && mergeLines(file, base, next).kept;
@@ -44,8 +46,7 @@ export function finishWrites(course: string): string[] | undefined {
 }
 
 /** An interrupted {@link writeWhole} leaves its temporary file, which the teacher would commit. */
-function removeDrafts(file: string): void {
-  const folder = dirname(file);
+function removeDrafts(folder: string): void {
   for (const name of existsSync(folder) ? readdirSync(folder) : [])
-    if (/^(.*)\.\d+\.part$/.exec(name)?.[1] === basename(file)) rmSync(join(folder, name));
+    if (isTemporaryName(name)) rmSync(join(folder, name), { recursive: true });
 }

@@ -1,8 +1,9 @@
+import { writeWhole } from '@lockstep/files';
 import { workFolder } from '@lockstep/runs';
 import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
-import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import type { Files } from '@lockstep/handouts/files';
 import type { Step } from '@lockstep/handouts/steps';
 import { workAround } from '../../code/own-work.ts';
@@ -199,8 +200,7 @@ function addFiles(target: string, files: Files): Written {
         continue;
       }
       (isThere ? updated : added).push(path);
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, text);
+      writeWhole(file, text);
     }
   } catch (error) {
     throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);

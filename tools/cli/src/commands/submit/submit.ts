@@ -5,7 +5,7 @@ import type { Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, readSubmission, type Bundle, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { basename, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
 import { failuresOfCode, knownFailures } from '../../code/known-failures.ts';
@@ -17,6 +17,7 @@ import { commandName } from '../../labs/assignments.ts';
 import { chooseTests, usableLabs } from '../../labs/choose.ts';
 import { suggestLooking } from '../../labs/course-scoring.ts';
 import { outdatedInstallation } from '../../system/installation.ts';
+import { writeOutput } from '../../system/write-output.ts';
 import { BrokenWork, EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { LOOK_MINUTES } from '../../terminal/seed-option.ts';
@@ -64,7 +65,7 @@ export async function submit(
     const packed =
       (await packGo(lab, path)) ??
       (await packTypeScript([[lab, path], ...layersToHandIn(labs, lab, { ...options, impl: path })]));
-    writeArchive(target, archiveOf(packed.files));
+    writeOutput(target, archiveOf(packed.files));
     const read = await readSubmission({ name: basename(target), path: target });
     if (!read.ok) rmSync(target);
     if (!read.ok) throw new BrokenWork(read.message);
@@ -193,12 +194,4 @@ async function showFailures(
   );
   if (open !== undefined)
     warn(said(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`));
-}
-
-function writeArchive(target: string, archive: Uint8Array): void {
-  try {
-    writeFileSync(target, archive);
-  } catch (error) {
-    throw new UsageError(`Can't write ${shortPath(target)}: ${(error as Error).message}`);
-  }
 }

@@ -1,5 +1,6 @@
 /* A pass on another layer proves nothing, because that layer changes all the timing. So we examine the layer itself. */
-import { engine, jobBase, recordFailures, runMany, testsOf, writeWhole, type Loaded } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { engine, jobBase, recordFailures, runMany, testsOf, type Loaded } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { BROKEN_LOG, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
@@ -89,5 +90,5 @@ async function testLayer(io: Io, layer: Loaded, parallel: number, signal: AbortS
     isRecorded: false,
   });
   await writeFailures(io, failures, layer, { hasPages: false, isRare: () => false });
-  if (failures.length === 0) writeWhole(passed, '');
+  if (failures.length === 0) writeWhole(passed, '', { isScratch: true });
 }

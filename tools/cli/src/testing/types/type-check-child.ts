@@ -41,6 +41,7 @@ const read = new Map<string, ts.SourceFile>();
 async function main(): Promise<void> {
   for await (const line of createInterface({ input: process.stdin })) {
     const errors = await errorsOf(JSON.parse(line) as TypeCheckRequest);
+    // oxlint-disable-next-line house/whole-writes -- descriptor 3 is a pipe to the parent
     writeFileSync(3, `${JSON.stringify(errors)}\n`);
   }
 }
