@@ -41,9 +41,7 @@ export interface Write {
 export interface DynamoSettings extends DynamoOptions {
   /** The minimum length of values. */
   readonly valueBytes?: number;
-  /**
-   * Turns on the judges that track what each server could know. Older tests leave them off to keep their verdicts.
-   */
+  /** Turns on the judges that track what each server could know: those of quorums, and of inserts that it hasn't seen. */
   readonly tracesCausality?: boolean;
 }
 

@@ -54,7 +54,7 @@ const indexer = (): Application<string> => ({
   },
 });
 
-/** Sorts words that start with a vowel first, and longer words before shorter ones. Partitions by first letter. */
+/** Sorts longer words before shorter ones, and partitions them by their first letter. */
 const ordered = (): Application<number> => ({
   ...wordCount(),
   partition: (key, reduceTasks) => (key.charCodeAt(0) | 32) % reduceTasks,

@@ -21,7 +21,6 @@ import type { Driver } from './driver.ts';
 import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
 import type { Posting } from './job-board.ts';
-import { JobFacts } from './job-facts.ts';
 import { asLabDevices } from './lab-devices.ts';
 import type { LabDevices } from './lab-devices.ts';
 import * as N from './numbers.ts';
@@ -118,10 +117,8 @@ export class Cluster extends BaseCluster<Driver> {
     for (const { path, text } of inputs) this.devices.shared.put(path, text);
     const application = makeApp(app, { draw: () => 0, failures: 0 });
     const sequential = runSequentially(application, job, inputs, isBad);
-    this.watch.facts = new JobFacts(application, job, inputs, isBad);
     const { outputs, counters, mapTasks } = sequential;
     const { memoryBytes, pace, longCalls, blockBytes } = options;
-    this.watch.reduceInput.expect(sequential.valueCounts);
     this.devices.shared.limitBlocks(blockBytes?.shared ?? BLOCK_BYTES);
     this.devices.local.limitBlocks(blockBytes?.local ?? BLOCK_BYTES);
     this.devices.board.post(
@@ -365,9 +362,7 @@ export class Cluster extends BaseCluster<Driver> {
     if (this.world.isUp(node)) this.world.crash(node);
     this.watch.mapping.delete(node);
     this.watch.reducing.delete(node);
-    if (disk === 'kept') return;
-    this.devices.local.lose(node);
-    if (this.watch.mappers.has(node)) this.watch.wiped ??= node;
+    if (disk === 'lost') this.devices.local.lose(node);
   }
 
   override restart(node: NodeId): void {

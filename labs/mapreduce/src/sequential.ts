@@ -13,8 +13,6 @@ export interface Sequential {
   readonly outputs: readonly string[];
   /** The keys in each output file. */
   readonly keys: readonly (readonly string[])[];
-  /** How many values reduce gets for each key. It's empty if the application has a combiner. */
-  readonly valueCounts: ReadonlyMap<string, number>;
   readonly counters: Readonly<Record<string, number>>;
   readonly records: number;
   readonly mapTasks: number;
@@ -96,7 +94,6 @@ export function runSequentially(
   return {
     outputs,
     keys: keysOf,
-    valueCounts: new Map(app.combine === undefined ? [...groups].map(([key, all]) => [key, all.length]) : []),
     counters: Object.fromEntries(counters),
     records,
     mapTasks: sizes.reduce((total, size) => total + Math.ceil(size / splitBytes), 0),

@@ -1,12 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 import { BaseCluster, crashAtWork, invokeWhenBooted, type Milestone } from '@lockstep/test-harness/services';
-import type { ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
 import { KvClients } from './kv-clients.ts';
 import { FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
-import { EXPLAINED_LATER, type DeviceCauses, type MachineCauses } from './released/causes.ts';
 import type { Storage } from './storage.ts';
 import { describeSuccessors } from './successors.ts';
 import type { Switch } from './switch.ts';
@@ -30,12 +29,8 @@ export class Cluster extends BaseCluster<Driver> {
   /** Set once a link has been cut. A correct primary may then hold a reply that a faulty one sends. */
   mayHoldReplies = false;
 
-  /** @deprecated Reports explain a lagging backup and a stale write by themselves. */
-  readonly causes: MachineCauses;
-
-  constructor(world: ScriptWorld<Driver>, causes = EXPLAINED_LATER) {
+  constructor(world: ScriptWorld<Driver>) {
     super(world);
-    this.causes = causes;
     this.network = world.devices['switch'] as Switch;
     this.storage = world.devices['storage'] as Storage;
     this.kv = new KvClients(world, this.network, () => awaitedByClients(this));
@@ -48,14 +43,6 @@ export class Cluster extends BaseCluster<Driver> {
     return this.storage.holder;
   }
 
-  /** @deprecated Reports show the failed calls by themselves. */
-  get deviceCauses(): DeviceCauses {
-    return {
-      describeSends: (caller, number) => this.network.describeSends(caller, number),
-      describeClaim: ({ node, boot }, epoch) => this.storage.describeClaim(node, epoch, boot),
-    };
-  }
-
   /** Returns the instruction count of a server's machine, or -1 while the server is down. */
   countOf(server: NodeId): number {
     return this.world.driver(server)?.machine.count ?? -1;
@@ -64,11 +51,6 @@ export class Cluster extends BaseCluster<Driver> {
   /** Returns how many packets the guest has sent, according to a server's machine. */
   outputsOf(server: NodeId): number {
     return this.world.driver(server)?.machine.outputs ?? 0;
-  }
-
-  /** @deprecated Reports say by themselves what became of a disk request. */
-  diskFates(server: NodeId): Sentence[] {
-    return this.storage.describeRequests(server, this.world.driver(server)?.machine.pendingDisk ?? []);
   }
 
   /**

@@ -10,10 +10,6 @@ const ROLES: readonly ReplicaStatus['role'][] = ['primary', 'backup', 'spare'];
 /** The lab's handle on one boot of a server: the replica and its virtual machine. */
 export class Driver {
   readonly machine: MachineBoundary;
-  /** When the server booted, in ms. */
-  readonly bootedMs: number;
-  /** When the server last handled an event, in ms. */
-  activeMs = 0;
   readonly #replica: Replica;
   readonly #context: BootContext<Seen>;
   #role = '';
@@ -24,7 +20,6 @@ export class Driver {
     this.#replica = replica;
     this.machine = machine;
     this.#context = context;
-    this.bootedMs = context.worldMs?.() ?? 0;
   }
 
   /** The epoch in which the server believes it's the primary, if any. */
@@ -39,7 +34,6 @@ export class Driver {
 
   /** Samples the server after each of its events. No judge checks the result. */
   sample(): void {
-    this.activeMs = this.#context.worldMs?.() ?? 0;
     this.#reportPause();
     this.#showLog();
     const status: unknown = this.#replica.status();

@@ -30,11 +30,8 @@ export class MachineBoundary {
   readonly #host: Host;
   /** The factor by which the machine is slowed down. */
   slowness = 1;
-  /**
-   * The number of restored snapshots, and the size, time and state hash of the latest. `repeats` counts the snapshots
-   * that were the same as the one before.
-   */
-  readonly restored = { times: 0, repeats: 0, bytes: 0, atMs: -1, hash: '' };
+  /** The number of restored snapshots, and the size of the latest. */
+  readonly restored = { times: 0, bytes: 0 };
   /** The delays of all timers that the guest has had on this machine, in ms. */
   readonly timersMs = new Set<number>();
   #finish: Finish | undefined;
@@ -251,10 +248,7 @@ export class MachineBoundary {
     this.#outputs = new DataView(bytes.buffer, bytes.byteOffset).getFloat64(0);
     this.restored.times++;
     this.restored.bytes = bytes.length;
-    this.restored.atMs = this.#context.worldMs?.() ?? 0;
-    const hash = this.#showState('restored');
-    if (hash === this.restored.hash) this.restored.repeats++;
-    this.restored.hash = hash;
+    this.#showState('restored');
     this.#noteTimer();
   }
 
@@ -269,12 +263,11 @@ export class MachineBoundary {
   }
 
   /** Reports the machine's state to the judges, and returns its hash. */
-  #showState(kind: StateSeen['kind']): string {
+  #showState(kind: StateSeen['kind']): void {
     const { count } = this;
     const text = kind === 'checkpoint' ? {} : { text: say(kind, { count }) };
     const hash = this.#core.stateHash();
     this.#context.observe({ kind, ...text, count, outputs: this.#outputs, hash });
-    return hash;
   }
 
   /** If the core rejects an input, that's the implementation's mistake, so it gets an ordinary error. */

@@ -1,9 +1,7 @@
 import type { DiskCompletion, DiskRequest, NodeId, TestAndSetAnswer } from '@lockstep/api';
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
-import type { Sentence } from '@lockstep/sentences';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
-import { CallLog } from './call-log.ts';
 import { HELD_UP_MS } from './numbers.ts';
 import { Refusals } from './refusals.ts';
 import { say } from './words.ts';
@@ -38,11 +36,6 @@ export class Storage implements Device {
   times: DiskTimes;
   /** No read takes longer than this, in ms. */
   longestReadMs = Infinity;
-  /**
-   * True if judges also observe the start of a write. Older tests leave this off, so that their trace hashes don't
-   * change.
-   */
-  tellsWrites = false;
   /** If set, every nth request fails: it has no effect, and its completion reports the error. */
   failsEvery: number | undefined;
   /** How long the answer to a test-and-set takes, in ms. The call itself takes effect at once. */
@@ -50,8 +43,8 @@ export class Storage implements Device {
   /** If set, it is asked at each call, and fails that one call by returning what is lost. */
   losesCall: ((request?: DiskRequest, node?: NodeId) => Cut | undefined) | undefined;
   readonly refusals = new Refusals('the shared storage cannot be reached');
-  readonly #requests = new CallLog(true);
-  readonly #claims = new CallLog();
+  /** When each boot last repeated its claim of an epoch, in ms. A claim that was made once has `undefined`. */
+  readonly #repeatedClaimsMs = new Map<string, number | undefined>();
   #completions = 0;
   readonly #disk: Uint8Array;
   readonly #pending = new Set<Pending>();
@@ -109,36 +102,10 @@ export class Storage implements Device {
     return this.#wonMs[epoch - 1];
   }
 
-  /** Says what became of each of these requests on a server. */
-  describeRequests(node: NodeId, requests: readonly Pick<DiskRequest, 'id' | 'operation'>[]): Sentence[] {
-    const caller = { node, boot: this.#world?.bootOf(node) ?? 1 };
-    // Requests usually get stuck together, so one sentence covers all those with the same fate.
-    const groups = new Map<string, { readonly fate: Sentence; readonly requests: Sentence[] }>();
-    for (const { id, operation } of requests) {
-      const fate = this.#requests.describe(caller, id, 'storage.execute');
-      const group = groups.get(fate.id) ?? { fate, requests: [] };
-      group.requests.push(say(operation, { id }));
-      groups.set(fate.id, group);
-    }
-    return [...groups.values()].map(({ fate, requests: [first = '', ...others] }) =>
-      others.length === 0
-        ? say('fate of a request', { first, fate })
-        : say('fate of requests', { first, fate, others }),
-    );
-  }
-
-  /** Says what became of a server's claim of an epoch. */
-  describeClaim(node: NodeId, epoch: number, boot = this.#world?.bootOf(node) ?? 1): Sentence {
-    const { count = 0 } = this.#claims.attempts({ node, boot }, epoch) ?? {};
-    if (count > 1 && this.claimMs > 0 && this.winnerOf(epoch) === node)
-      return say('slow claims', { node, count, ms: this.claimMs });
-    return this.#claims.describe({ node, boot }, epoch, 'storage.testAndSet');
-  }
-
   /** True if the winner of the newest epoch has claimed it again since `sinceMs`. */
   isStillClaiming(sinceMs: number): boolean {
-    const { count = 0, atMs = 0 } = this.#claims.attempts(this.#holder, this.epoch) ?? {};
-    return count > 1 && atMs > sinceMs;
+    const repeatedMs = this.#repeatedClaimsMs.get(claimKey(this.#holder, this.epoch));
+    return repeatedMs !== undefined && repeatedMs > sinceMs;
   }
 
   /** Reports to the judges that the live server has one of these servers as its backup. */
@@ -166,20 +133,14 @@ export class Storage implements Device {
     const answer = this.#unlessLost(context, lost, () =>
       this.#testAndSet(epoch, context, context.atMs - sinceMs),
     );
-    const isWon = this.winnerOf(epoch) === context.from && this.#winners[epoch - 1]?.boot === context.boot;
-    const error = isWon && lost === 'answers' ? 'lost' : 'failed';
-    const outcome = answer === undefined ? error : isWon ? 'done' : 'refused';
-    this.#claims.called({ node: context.from, boot: context.boot }, epoch, outcome, context.atMs);
+    const key = claimKey({ node: context.from, boot: context.boot }, epoch);
+    this.#repeatedClaimsMs.set(key, this.#repeatedClaimsMs.has(key) ? context.atMs : undefined);
     return this.#slowly(context, answer);
   }
 
   #request(request: DiskRequest, context: DeviceContext): unknown {
-    const { from: node, boot, atMs } = context;
-    const lost = this.#cut.get(node) ?? this.losesCall?.(request, node);
-    const result = this.#unlessLost(context, lost, () => this.#execute(request, context));
-    const outcome = lost !== undefined ? 'failed' : result === 'fenced' ? 'fenced' : 'pending';
-    this.#requests.called({ node, boot }, request.id, outcome, atMs);
-    return result;
+    const lost = this.#cut.get(context.from) ?? this.losesCall?.(request, context.from);
+    return this.#unlessLost(context, lost, () => this.#execute(request, context));
   }
 
   #testAndSet(epoch: number, context: DeviceContext, waitedMs: number): TestAndSetAnswer {
@@ -224,8 +185,7 @@ export class Storage implements Device {
     const pending: Pending = { request, by: { node, boot }, answer: context.defer() };
     this.#pending.add(pending);
     const { id, operation } = request;
-    if (this.tellsWrites && operation === 'write')
-      this.#world?.observe({ kind: 'write-begun', server: node, boot, id });
+    if (operation === 'write') this.#world?.observe({ kind: 'write-begun', server: node, boot, id });
     const [lo, hi] = this.times;
     const drawnMs = context.draw.integer(Math.round(lo * 1000), Math.round(hi * 1000)) / 1000;
     const ms = operation === 'read' ? Math.min(drawnMs, this.longestReadMs) : drawnMs;
@@ -242,9 +202,7 @@ export class Storage implements Device {
     this.#answer(pending, completion);
   }
 
-  #answer({ by, answer, request }: Pending, value: DiskCompletion | 'fenced'): void {
-    const outcome = this.#cut.has(by.node) ? 'lost' : value === 'fenced' ? value : 'completed';
-    this.#requests.ended(by, request.id, outcome, this.#world?.atMs ?? 0);
+  #answer({ by, answer }: Pending, value: DiskCompletion | 'fenced'): void {
     if (!this.#cut.has(by.node)) return answer.answer(value);
     this.refusals.refuse(this.#world, by.node, by.boot, answer);
   }
@@ -274,6 +232,10 @@ export class Storage implements Device {
     this.refusals.refuse(this.#world, context.from, context.boot, context.defer());
     return undefined;
   }
+}
+
+function claimKey({ node, boot }: Holder, epoch: number): string {
+  return `${node}.${boot} ${epoch}`;
 }
 
 function failureOf({ id }: DiskRequest): DiskCompletion {

@@ -1,10 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { TRACE } from '@lockstep/test-harness/services';
-import { formatMs } from '@lockstep/test-harness/suite';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
-import { CallLog } from './call-log.ts';
-import type { Caller } from './call-log.ts';
 import { shortHex, toHex } from './hex.ts';
 import { Refusals } from './refusals.ts';
 import type { ClientSeen } from './seen.ts';
@@ -49,11 +46,6 @@ export class Switch implements Device {
   rejectedPacket: number | undefined;
   readonly refusals = new Refusals('the switch cannot be reached');
   readonly #sent = new Set<number>();
-  /** All packets below this number have gone out. */
-  #firstUnsent = 1;
-  /** The failed calls of `send`. Successful calls need no explanation, so they aren't recorded. */
-  readonly #sends = new CallLog();
-  readonly #announcements = new CallLog();
   #world: DeviceWorld | undefined;
   #address: NodeId;
   /** The epoch of the latest announcement. */
@@ -104,39 +96,6 @@ export class Switch implements Device {
   /** The server that currently receives the service's packets. */
   get address(): NodeId {
     return this.#address;
-  }
-
-  /** Says what a server has done with the first packet that hasn't gone out. */
-  describeUnsent(node: NodeId): Sentence {
-    const number = this.#nextUnsent();
-    const fate = this.#sends.describe({ node, boot: this.#world?.bootOf(node) ?? 1 }, number, 'network.send');
-    return say('fate of a packet', { number, fate });
-  }
-
-  /** True if a server has tried to send the first packet that hasn't gone out. */
-  hasTriedUnsent(node: NodeId): boolean {
-    return (
-      this.#sends.attempts({ node, boot: this.#world?.bootOf(node) ?? 1 }, this.#nextUnsent()) !== undefined
-    );
-  }
-
-  #nextUnsent(): number {
-    while (this.#sent.has(this.#firstUnsent)) this.#firstUnsent++;
-    return this.#firstUnsent;
-  }
-
-  /** Says how often a server tried to send a packet that never went out. */
-  describeSends(caller: Caller, number: number): Sentence {
-    const { node } = caller;
-    const { count = 0, atMs = 0 } = this.#sends.attempts(caller, number) ?? {};
-    if (count === 0) return say('never tried', { node });
-    return say(count === 1 ? 'tried once' : 'tried often', { node, count, at: formatMs(atMs) });
-  }
-
-  /** Says why a server doesn't have the service's address. */
-  describeAnnouncement(node: NodeId): Sentence {
-    const caller = { node, boot: this.#world?.bootOf(node) ?? 1 };
-    return this.#announcements.describe(caller, 0, 'network.announce');
   }
 
   /** Cuts a server off from the clients' network. */
@@ -200,8 +159,7 @@ export class Switch implements Device {
 
   #send({ number, packet }: { number: number; packet: Uint8Array }, context: DeviceContext): void {
     const { from, boot } = context;
-    if (this.#isCut(context, number === this.rejectedPacket))
-      return this.#sends.called({ node: from, boot }, number, 'failed', context.atMs);
+    if (this.#isCut(context, number === this.rejectedPacket)) return;
     context.passedOn?.();
     const hex = toHex(packet);
     const text = TRACE.say('of a node', {
@@ -219,9 +177,7 @@ export class Switch implements Device {
 
   #announce(epoch: number, context: DeviceContext): void {
     const { from, boot } = context;
-    const isCut = this.#isCut(context);
-    this.#announcements.called({ node: from, boot }, 0, isCut ? 'failed' : 'done', context.atMs);
-    if (isCut || epoch < this.#epoch) return;
+    if (this.#isCut(context) || epoch < this.#epoch) return;
     this.#world?.show(this.#address, 'switch/address', undefined);
     this.#address = from;
     this.#epoch = epoch;

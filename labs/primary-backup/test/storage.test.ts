@@ -42,4 +42,12 @@ describe('the shared storage', () => {
       expect(() => execute({ operation, sector, sectors })).toThrow('the shared disk has 128 sectors');
     }
   });
+
+  it('knows whether the winner of an epoch has repeated its claim since some time', () => {
+    const storage = new Storage('n1', SECTORS, [1, 1]);
+    storage.handlers.testAndSet(2, { ...context, atMs: 5 });
+    expect(storage.isStillClaiming(0)).toBe(false);
+    storage.handlers.testAndSet(2, { ...context, atMs: 1_005 });
+    expect([storage.isStillClaiming(1_000), storage.isStillClaiming(1_005)]).toEqual([true, false]);
+  });
 });

@@ -65,11 +65,6 @@ export class Driver {
     return this.#accepted;
   }
 
-  /** The server's latest move to a later term, in this boot. */
-  get lastTermChange(): TermChange | undefined {
-    return this.#termChanges.at(-1);
-  }
-
   /** Returns the first time in this boot that the server moved past this term. */
   leftTerm(term: number): TermChange | undefined {
     return this.#termChanges.find((change) => change.term > term);

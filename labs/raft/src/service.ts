@@ -75,7 +75,7 @@ export interface ServiceSettings {
   readonly keepsLog?: boolean;
   /**
    * Turns on the commands in `payloads.ts`, reads, and the judges for the contract's finer points. With `changesData`,
-   * the service also mutates what `apply` delivers. Older tests leave this off to keep their verdicts.
+   * the service also mutates what `apply` delivers. Without it, a test uses plain commands and checks less.
    */
   readonly isStrict?: boolean;
   /** Fail if `start` rejects a command while `status` claims leadership. The default is `isStrict`. */

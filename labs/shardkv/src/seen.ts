@@ -11,13 +11,6 @@ export type ShardSeen =
   | Told
   | StatusChanged;
 
-/** @deprecated Explainers find the fields of `inspect()` in `FailedRun.states`. */
-export interface Inspected {
-  readonly kind: 'inspected';
-  readonly name: string;
-  readonly shown: string | undefined;
-}
-
 /** An administrator's request to a controller. */
 export type Administration =
   | { readonly op: 'join'; readonly groups: Readonly<Record<string, readonly NodeId[]>> }

@@ -19,8 +19,6 @@ export interface Mutant {
   readonly occurrence: number;
   /** The replacement text and the offsets that it replaces. */
   readonly edit: Edit;
-  /** @deprecated It's never set. */
-  readonly functionBody?: number;
 }
 
 /** See {@link Mutant.edit}. */

@@ -156,7 +156,7 @@ export interface Plan extends Drawn<typeof WORLD> {
   readonly servers: number;
   readonly options: DynamoOptions;
   readonly changesMembers: boolean;
-  /** The steps. Stored failures have them under this name. */
+  /** The steps, in order. */
   readonly rounds: readonly Step[];
 }
 

@@ -11,7 +11,7 @@ export const ROUNDS = 3;
 /** Uses many concurrent operations, so that some clerk asks the right server at the right moment. */
 const MANY = { width: 5, restMs: 20 };
 /** Longer than any lease. A lease is shorter than an election timeout, and several of those fit into 5 s. */
-export const LEASE_MS = 1200;
+const LEASE_MS = 1200;
 
 /** The clock error that leases have to allow for. It is large, so that mistakes show. */
 export const DRIFT_BOUND = 0.2;
@@ -33,7 +33,7 @@ interface Scene {
 }
 
 /** Sets up a scene. From now on reads go to the leader, and puts wait for a new one. */
-export async function beginScene(cluster: Cluster, round: number): Promise<Scene> {
+async function beginScene(cluster: Cluster, round: number): Promise<Scene> {
   const key = keyOf(round);
   const [reader, writer] = [cluster.client(0), cluster.client(1)];
   await cluster.run(writer, 'a put', async (client) => {
@@ -61,7 +61,7 @@ export const READ = 'the leader answered reads under its lease';
 export const REPLACED = 'another leader took writes while the old one was cut off';
 
 /** Waits until a new leader has taken writes for a while, then heals everything and stops the clients. */
-export async function endScene(cluster: Cluster, { begun, written }: Scene): Promise<void> {
+async function endScene(cluster: Cluster, { begun, written }: Scene): Promise<void> {
   for (let waited = 0; waited < LEADER_MS && written() === 0; waited += 10) await cluster.sleep(10);
   if (written() > 0) cluster.reached(REPLACED);
   await cluster.sleep(LEASE_MS / 3);

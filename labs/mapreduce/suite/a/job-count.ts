@@ -31,10 +31,7 @@ export const jobCount = defineTest<Cluster, Input[]>({
     const tookMs = await cluster.succeed(mapMs + SLACK_MS);
     const { calls } = cluster.world.counters();
     // A skipped record must not make up for a repeated one.
-    const extra = Math.max(
-      cluster.watch.mapCalls - records,
-      cluster.watch.again === undefined ? -Infinity : 1,
-    );
+    const extra = Math.max(cluster.watch.mapCalls - records, cluster.watch.hasMappedAgain ? 1 : -Infinity);
     cluster.world.bound('map calls beyond one for each record', extra, { atMost: 0 });
     cluster.world.bound('reduce calls beyond one for each key', cluster.watch.reduceCalls - 2, { atMost: 0 });
     // Allow for 12 tasks, 8 x 4 fetches, and ten heartbeats per second from each worker.

@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import type { Cluster, JobOptions } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
-import { hasHeldSeveralTasks } from '../../src/watch.ts';
 import { broken } from '../../src/words.ts';
 import { COMBINED_PERCENT } from './limits.ts';
 
@@ -42,7 +41,7 @@ export function checkTries(
  */
 export function checkMapBackups({ world, watch, progress }: Cluster, stuck: NodeId | undefined): void {
   const needed = stuck === undefined ? 0 : (watch.mappers.get(stuck) ?? 0);
-  const more = hasHeldSeveralTasks(watch) ? 0 : (progress?.map.backups ?? 0) - needed;
+  const more = watch.hasHeldSeveralTasks ? 0 : (progress?.map.backups ?? 0) - needed;
   world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
 }
 

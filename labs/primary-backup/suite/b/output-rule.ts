@@ -107,7 +107,6 @@ export const heldWrites = defineTest<Cluster>({
   network: () => compose(labrpc(), slowDirection('n2', 'n1', 10)),
   settings: { guest: 'disk' },
   async run(cluster) {
-    cluster.storage.tellsWrites = true;
     for (let pass = 1; pass <= 2; pass++) await cluster.disk.pass(1, pass);
     cluster.checkNobodyWentLive();
   },

@@ -374,7 +374,7 @@ export interface Plan extends Setup, Drawn<typeof CLUSTER> {
   readonly servers: number;
   /** The size of the requests whose cost is measured. */
   readonly bytes: number;
-  /** The steps. Stored failures contain the plan, so this field keeps its released name. */
+  /** The steps, in order. */
   readonly episodes: readonly Step[];
 }
 

@@ -37,7 +37,6 @@ function scaleTest({ play, ...test }: Variety): Test<Cluster> {
     world: worldOf,
     async run(cluster, plan) {
       const stage = new Stage(cluster, plan);
-      cluster.storage.tellsWrites = true;
       // A pass of the disk guest writes and then reads. Slow writes are enough to test long waits, so cap the read
       // time.
       cluster.storage.longestReadMs = 12_000;

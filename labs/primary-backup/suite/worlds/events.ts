@@ -28,7 +28,6 @@ export interface EventsPlan {
 export async function playEvents(cluster: Cluster, { world: drawn, strikes }: EventsPlan): Promise<void> {
   const { world, storage } = cluster;
   const clients = new Clients(cluster, drawn);
-  storage.tellsWrites = true;
   storage.times = [drawn.diskMs / 2, drawn.diskMs];
   // The faults may hit the last server that has the machine's state, so the service may be lost.
   clients.mayBeLost(true);

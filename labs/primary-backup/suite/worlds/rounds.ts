@@ -195,12 +195,11 @@ async function disturb(cluster: Cluster, pair: Pair, clients: Clients, round: Ro
 
 /** Plays the first round, and restarts no server, so it needs nothing from part D. */
 export async function playFirstPair(cluster: Cluster, { world: drawn, rounds }: Plan): Promise<void> {
-  const { world, storage } = cluster;
+  const { world } = cluster;
   const [round] = rounds;
   if (round === undefined) return;
   const clients = new Clients(cluster, drawn);
   const pair = new Pair(cluster, clients);
-  storage.tellsWrites = true;
   await disturb(cluster, pair, clients, round);
   if (world.servers.every((server) => world.isUp(server))) pair.heal();
   pair.useLinks(calmLinks(round.around));
@@ -214,7 +213,6 @@ export async function playRounds(cluster: Cluster, plan: Plan, isMeasured: boole
   const { world: drawn, around, rounds, successions } = plan;
   const clients = new Clients(cluster, drawn);
   const pair = new Pair(cluster, clients);
-  storage.tellsWrites = true;
   for (const round of rounds) {
     await disturb(cluster, pair, clients, round);
     pair.heal();

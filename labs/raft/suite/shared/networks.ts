@@ -1,11 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import {
-  compose,
-  duplication,
-  labrpc,
-  reordering as shuffling,
-  uniformDelay,
-} from '@lockstep/test-harness/faults';
+import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 
 /*
@@ -138,7 +132,3 @@ export function noRequestsAcross(nodes: readonly NodeId[]): NetworkModel {
     unreachable: () => undefined,
   };
 }
-
-/** Duplicates 30% of the messages, some much later, and reorders 20%. */
-export const duplicating = (): NetworkModel =>
-  compose(labrpc({ longDelays: true }), duplication(0.3, 1500), shuffling(0.2, 40));

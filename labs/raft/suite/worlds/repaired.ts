@@ -21,7 +21,7 @@ import type { Burst } from './bursts.ts';
 
 const IN_A_ROW = 6;
 const LARGE_CHARACTERS = 10_000;
-/** Like `raft/E/rival-candidates`, with fewer rounds. */
+/** How often all servers boot at once, so that rival candidates meet. */
 const BOOTS = 2;
 
 /** By this time, every delayed or duplicated message has arrived. */
@@ -118,7 +118,7 @@ async function checkBoots(cluster: Cluster, patience: Repaired['patience']): Pro
   await cluster.agree('all are back', cluster.size, patience);
 }
 
-/** Nothing has failed, so no server may be in a higher term. See `raft/E/rival-candidates`. */
+/** Nothing has failed, so no server may be in a higher term. */
 function checkUndisturbed(cluster: Cluster, term: number): void {
   const { isRaft = true } = cluster.world.settings as ServiceSettings;
   if (isRaft) cluster.checkTermLasts(term);

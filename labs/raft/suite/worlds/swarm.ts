@@ -1,11 +1,9 @@
 import { disk } from '@lockstep/test-harness/faults';
-import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
-import type { Draw, Test } from '@lockstep/test-harness/suite';
+import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
-import type { ServiceSettings } from '../../src/service.ts';
-import { reliable } from '../shared/networks.ts';
+import { reliable, unreliable } from '../shared/networks.ts';
 
 /** The actions that the swarm test applies to a random server. */
 const ACTS = [
@@ -64,42 +62,22 @@ function perform(cluster: Cluster, { what, place }: Act): void {
     );
 }
 
-interface SwarmTest {
-  readonly name: string;
-  readonly title: string;
-  readonly twist: string;
-  readonly points: number;
-  readonly network: () => NetworkModel;
-  readonly settings: ServiceSettings;
-}
-
-export function swarmTest({
-  name,
-  title,
-  twist,
-  points,
-  network,
-  settings,
-  ...rest
-}: SwarmTest): Test<Cluster> {
-  return defineGeneralTest<Cluster, Swarm>({
-    id: `raft/E/${name}`,
-    title,
-    about:
-      'The seed picks forty faults: crashes in the middle of an event, partitions, one-way links, pauses ' +
-      `and slow disks${twist}. Then a majority of the servers recovers. The other servers stay down, can't send ` +
-      'messages, or keep disconnecting. The majority must elect a leader, commit new commands and lose ' +
-      'nothing (Raft §5.4; §5.6: availability needs a majority).',
-    points,
-    ...rest,
-    servers: 5,
-    network,
-    settings: { ...settings },
-    situations: { 'a majority agreed while the others were away': 'always' },
-    plan: drawSwarm,
-    run: runSwarm,
-  });
-}
+/** Mixes all kinds of faults, and then repairs only a majority. */
+export const swarm = defineGeneralTest<Cluster, Swarm>({
+  id: 'raft/E/swarm',
+  title: 'All faults at once, then a healthy majority',
+  about:
+    'The seed picks forty faults: crashes in the middle of an event, partitions, one-way links, pauses ' +
+    "and slow disks. Then a majority of the servers recovers. The other servers stay down, can't send " +
+    'messages, or keep disconnecting. The majority must elect a leader, commit new commands and lose ' +
+    'nothing (Raft §5.4; §5.6: availability needs a majority).',
+  points: 0.5,
+  servers: 5,
+  network: unreliable,
+  situations: { 'a majority agreed while the others were away': 'always' },
+  plan: drawSwarm,
+  run: runSwarm,
+});
 
 async function runSwarm(cluster: Cluster, { acts, absent, absence }: Swarm): Promise<void> {
   await cluster.agree('first', cluster.size, { retry: true });

@@ -12,7 +12,6 @@ import type { Plan, WorldsTest } from './plan.ts';
 import * as questions from './questions.ts';
 import { shortRoundWorlds } from './rounds.ts';
 import { play } from './steps.ts';
-import { swarmTest } from './swarm.ts';
 import { drawTransitions, playTransitions, RESTARTED } from './transitions.ts';
 import type { TransitionPlan } from './transitions.ts';
 
@@ -114,15 +113,6 @@ export const searched = [
   worldsTest({ id: 'raft/search/disk-worlds', title: SLOW, rounds: 2, slowDisks: true, isSearched: true }),
   transitionsTest('raft/search/repair-worlds', 0, 2),
 ];
-
-export const swarm = swarmTest({
-  name: 'swarm',
-  title: 'All faults at once, then a healthy majority',
-  twist: '',
-  points: 0.5,
-  network: unreliable,
-  settings: {},
-});
 
 /** The tests for the steps that ask a question. */
 export const questionWorlds = {

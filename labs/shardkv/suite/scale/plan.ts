@@ -100,7 +100,7 @@ export interface Plan {
   readonly groups: number;
   readonly groupSize: number;
   readonly maxLogBytes?: number;
-  /** The steps. Stored failures contain this field, so it keeps its name. */
+  /** The steps, in order. */
   readonly rounds: readonly Step[];
 }
 
