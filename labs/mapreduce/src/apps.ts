@@ -61,6 +61,18 @@ const ordered = (): Application<number> => ({
   compare: (a, b) => b.length - a.length || (a < b ? 1 : a > b ? -1 : 0),
 });
 
+/** Like {@link ordered}, but also counts the records under the empty key. */
+const orderedWithEmptyKey = (): Application<number> => {
+  const app = ordered();
+  return {
+    ...app,
+    map(line, context) {
+      context.emit('', 1);
+      return app.map(line, context);
+    },
+  };
+};
+
 /** Throws on records that contain the word `poison`, and on the key `venom`. */
 const poisoned = (): Application<number> => {
   const app = wordCount();
@@ -158,6 +170,7 @@ const APPS = {
   'combined-sum': () => combined(sumOfRecords()),
   indexer,
   ordered,
+  'ordered-with-empty-key': orderedWithEmptyKey,
   poisoned,
   corners,
   'ordered-corners': orderedCorners,

@@ -17,7 +17,7 @@ export const partitionAndOrder = defineTest<Cluster, Input[]>({
   situations: { 'the job was done': 'always' },
   plan: (draw) => drawInputs(draw, { files: 4, lines: 40, vocabulary: 80 }),
   async run(cluster, inputs) {
-    cluster.post({ app: 'ordered', inputs, memoryBytes: 4_096, job: { reduceTasks: 5 } });
+    cluster.post({ app: 'ordered-with-empty-key', inputs, memoryBytes: 4_096, job: { reduceTasks: 5 } });
     await cluster.succeed(30_000);
     cluster.reached('the job was done');
   },
