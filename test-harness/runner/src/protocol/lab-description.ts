@@ -3,7 +3,6 @@ import type { LabDescription, PartInfo, TestInfo } from '../lab-info.ts';
 
 /** Extracts the data from a lab's definition. */
 export function describeLab(lab: Lab): LabDescription {
-  const replaced = lab.parts.flatMap(({ tests }) => tests.filter(isReplaced));
   return {
     id: lab.id,
     title: lab.title,
@@ -13,7 +12,6 @@ export function describeLab(lab: Lab): LabDescription {
     libraries: lab.libraries ?? {},
     layers: lab.layers,
     parts: lab.parts.map(describePart),
-    ...(replaced.length === 0 ? {} : { replaced: replaced.map(describeTest) }),
     ...(lab.place === undefined ? {} : { place: lab.place }),
     ...(lab.firstSteps === undefined ? {} : { firstSteps: describePart(lab.firstSteps) }),
     ...(lab.costs === undefined ? {} : { costs: lab.costs }),
@@ -24,11 +22,7 @@ export function describeLab(lab: Lab): LabDescription {
 }
 
 function describePart({ id, title, tests }: Part<unknown>): PartInfo {
-  return { id, title, tests: tests.filter((test) => !isReplaced(test)).map(describeTest) };
-}
-
-function isReplaced({ replacedBy }: Test<unknown>): boolean {
-  return replacedBy !== undefined;
+  return { id, title, tests: tests.map(describeTest) };
 }
 
 function describeTest(test: Test<unknown>): TestInfo {
@@ -40,7 +34,6 @@ function describeTest(test: Test<unknown>): TestInfo {
     servers: test.servers,
     ...(test.general === true ? { general: true as const } : {}),
     ...(test.safety === true ? { safety: true as const } : {}),
-    ...(test.replacedBy === undefined ? {} : { replacedBy: test.replacedBy }),
     course: test.course ?? [],
     situations: test.situations ?? {},
     ...(test.avoidable === undefined ? {} : { avoidable: avoidableSituations(test) }),

@@ -35,10 +35,8 @@ export interface SuiteTestsOptions {
   readonly isSample?: boolean;
 }
 
-/** A full run's seeds for a released test, and for one that is new since the last release. */
-const FULL_SEEDS = { released: 25, fresh: 200 };
-/** Replaced tests don't change, so a full run gives them only as many seeds as a grading usually does. */
-const REPLACED_SEEDS = 20;
+/** How many seeds a full run gives each test. */
+const FULL_SEEDS = 25;
 /** Only a stuck test takes this long, even on a busy machine. It doesn't affect verdicts. */
 export const STUCK_MS = 900_000;
 /** Each seed adds this to the timeout. */
@@ -47,11 +45,11 @@ const SEED_TIMEOUT_MS = 60_000;
 /**
  * Defines a vitest test for each test in a lab's suite, under its id. They run in a child process, as always.
  * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets the number of seeds, and
- * LOCKSTEP_FULL=1 uses 25, or 200 for the tests in LOCKSTEP_NEW_TESTS. They start at LOCKSTEP_FIRST_SEED.
+ * LOCKSTEP_FULL=1 uses 25. They start at LOCKSTEP_FIRST_SEED.
  * With LOCKSTEP_TURN, only the tests of that turn get them, and the others get seed 1.
  *
  * With the reference, each run of seed 1 must have the trace hash in the lab's `test/trace-hashes.tsv`. A full run
- * adds the replaced tests, and compares the hashes of the tests that are never graded.
+ * also compares the hashes of the tests that are never graded.
  *
  * @example await suiteTests('raft', { afterAll, describe, test });
  */
@@ -65,7 +63,7 @@ export async function suiteTests(
   const repeated = new Set(inThisTurn(everyTestOf(lab)).map(({ id }) => id));
   const seedsOf = (one: TestInfo): string[] => {
     if (process.env['LOCKSTEP_TURN'] && !repeated.has(one.id)) return [PINNED_SEED];
-    const seeds = seedsFrom(process.env, one.id);
+    const seeds = seedsFrom(process.env);
     return process.env['LOCKSTEP_FIRST_SEED'] ? [...new Set([...fixedSeedsOf(one), ...seeds])] : seeds;
   };
   const bundles = await bundlesOf(labs, lab, impl);
@@ -101,17 +99,15 @@ export async function suiteTests(
   if (pinned === undefined || !(isChosenByName || process.env['LOCKSTEP_FULL'] === '1')) return;
   const graded = new Set(lab.parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
   describe('the tests outside the parts', () => {
-    for (const one of everyTestOf(lab).filter(({ id }) => !graded.has(id)))
-      define(one, one.replacedBy === undefined ? [PINNED_SEED] : seedsOf(one).slice(0, REPLACED_SEEDS));
+    for (const one of everyTestOf(lab).filter(({ id }) => !graded.has(id))) define(one, [PINNED_SEED]);
   });
 }
 
 /** Returns the seeds that the environment asks for. */
-export function seedsFrom(env: Readonly<Record<string, string | undefined>>, test = ''): string[] {
+export function seedsFrom(env: Readonly<Record<string, string | undefined>>): string[] {
   const { LOCKSTEP_SEED: seed, LOCKSTEP_SEEDS: count, LOCKSTEP_FULL: full } = env;
   if (seed !== undefined && seed !== '') return [seed];
-  const isNew = test !== '' && env['LOCKSTEP_NEW_TESTS']?.split(',').includes(test) === true;
-  const wanted = Number(count || (full === '1' ? FULL_SEEDS[isNew ? 'fresh' : 'released'] : 1));
+  const wanted = Number(count || (full === '1' ? FULL_SEEDS : 1));
   const first = Number(env['LOCKSTEP_FIRST_SEED'] || 1);
   if (!Number.isSafeInteger(first)) throw new Error('LOCKSTEP_FIRST_SEED must be a whole number');
   if (!Number.isSafeInteger(wanted) || wanted < 1)

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { writeWhole } from '@lockstep/files';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { buildReference } from '../bundle/build.ts';
 import { builtOrThrow, layerBundles } from '../bundle/reference-bundles.ts';
 import type { LabInfo, TestInfo } from '../lab-info.ts';
@@ -15,19 +16,14 @@ export type TraceHashes = ReadonlyMap<string, string>;
 /** Lists every test that a failure file can name, whether or not it's graded today. */
 export function everyTestOf(lab: LabInfo): TestInfo[] {
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
-  return [
-    ...parts.flatMap(({ tests }) => tests),
-    ...(lab.replaced ?? []),
-    ...lab.scenarios,
-    ...(lab.searched ?? []),
-  ];
+  return [...parts.flatMap(({ tests }) => tests), ...lab.scenarios, ...(lab.searched ?? [])];
 }
 
 function tableOf(lab: LabInfo): string {
   return join(lab.folder, 'test', 'trace-hashes.tsv');
 }
 
-/** Reads a lab's table. A lab that has never been released needs none. */
+/** Reads a lab's table. A lab doesn't need to have one. */
 export function readTraceHashes(lab: LabInfo): TraceHashes | undefined {
   if (!existsSync(tableOf(lab))) return undefined;
   const lines = readFileSync(tableOf(lab), 'utf8').trimEnd().split('\n');
@@ -43,8 +39,7 @@ export async function pinTraceHashes(labs: readonly LabInfo[], lab: LabInfo): Pr
   const { rows, internalError } = await runJob({ lab, implementation, layers, runs }, () => undefined);
   if (internalError !== undefined) throw new Error(internalError);
   const hashes = new Map(rows.map(({ test, traceHash }) => [test, traceHash]));
-  mkdirSync(dirname(tableOf(lab)), { recursive: true });
-  writeFileSync(tableOf(lab), ids.map((id) => `${id}\t${hashes.get(id)}\n`).join(''));
+  writeWhole(tableOf(lab), ids.map((id) => `${id}\t${hashes.get(id)}\n`).join(''));
   return hashes;
 }
 
@@ -55,7 +50,7 @@ export function changedHash(lab: LabInfo, pinned: TraceHashes, rows: readonly Ro
   const command = `npm run hashes -- ${lab.id}`;
   if (!pinned.has(row.test)) return `${row.test} has no pinned trace hash. Run \`${command}\`.`;
   return (
-    `The trace hash of ${row.test} changed from ${pinned.get(row.test)} to ${row.traceHash}, so its stored ` +
-    `failures won't replay. If you corrected the test or changed the reference, run \`${command}\`.`
+    `The trace hash of ${row.test} changed from ${pinned.get(row.test)} to ${row.traceHash}. ` +
+    `If you meant to change the test, the reference or the simulator, run \`${command}\`.`
   );
 }

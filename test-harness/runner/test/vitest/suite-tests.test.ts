@@ -21,9 +21,9 @@ describe('suites as vitest tests', () => {
     expect(seedsFrom({})).toEqual(['1']);
     expect(seedsFrom({ LOCKSTEP_SEEDS: '3' })).toEqual(['1', '2', '3']);
     expect(seedsFrom({ LOCKSTEP_SEED: 'abc', LOCKSTEP_SEEDS: '3' })).toEqual(['abc']);
-    const full = { LOCKSTEP_FULL: '1', LOCKSTEP_FIRST_SEED: '70', LOCKSTEP_NEW_TESTS: 'a/A/b,a/A/new' };
-    expect([seedsFrom(full, 'a/A/old').length, seedsFrom(full, 'a/A/new').length]).toEqual([25, 200]);
-    expect(seedsFrom({ ...full, LOCKSTEP_SEEDS: '2' }, 'a/A/new')).toEqual(['70', '71']);
+    const full = { LOCKSTEP_FULL: '1', LOCKSTEP_FIRST_SEED: '70' };
+    expect(seedsFrom(full)).toHaveLength(25);
+    expect(seedsFrom({ ...full, LOCKSTEP_SEEDS: '2' })).toEqual(['70', '71']);
     expect(() => seedsFrom({ LOCKSTEP_SEEDS: 'many' })).toThrow(/must be a whole number/);
   });
 

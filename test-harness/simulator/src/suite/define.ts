@@ -1,12 +1,42 @@
+import type { DeclaredTest } from './declared.ts';
 import type { Draw, DrawnWorld, Lab, Observation, Part, Test } from './types.ts';
+
+/** Every field that a test may have. The compiler keeps this list complete. */
+const TEST_FIELDS: Readonly<Record<keyof DeclaredTest, true>> = {
+  id: true,
+  title: true,
+  about: true,
+  points: true,
+  servers: true,
+  general: true,
+  safety: true,
+  course: true,
+  network: true,
+  disk: true,
+  resetsClocks: true,
+  settings: true,
+  asksOfLayers: true,
+  devices: true,
+  situations: true,
+  avoidable: true,
+  timeLimitMs: true,
+  budget: true,
+  plan: true,
+  world: true,
+  run: true,
+  hasChecks: true,
+};
 
 /** Declares a lab. A folder `labs/<id>` becomes a lab when the result is the default export of its `lab.ts`. */
 export function defineLab<Driver, Script, Seen extends Observation>(
   lab: Lab<Driver, Script, Seen>,
 ): Lab<Driver, Script, Seen> {
   const { common = {}, firstSteps, searched } = lab;
+  const parts = [...lab.parts, ...firstStepsOf(lab)];
+  for (const test of [...parts.flatMap(({ tests }) => tests), ...(lab.scenarios ?? []), ...(searched ?? [])])
+    checkFields(test);
   const ids = new Set<string>();
-  for (const part of [...lab.parts, ...firstStepsOf(lab)]) {
+  for (const part of parts) {
     for (const test of part.tests) {
       if (!test.id.startsWith(`${lab.id}/${part.id}/`)) {
         throw new TypeError(`test "${test.id}" must be named ${lab.id}/${part.id}/<name>`);
@@ -39,6 +69,12 @@ export function defineLab<Driver, Script, Seen extends Observation>(
     ...(firstSteps === undefined ? {} : { firstSteps: whole(firstSteps) }),
     ...(searched === undefined ? {} : { searched: searched.map(complete) }),
   };
+}
+
+/** Nothing checks a suite's types before it runs, and a field that we ignored could change grades unnoticed. */
+function checkFields(test: Test<never>): void {
+  const unknown = Object.keys(test).find((name) => !Object.hasOwn(TEST_FIELDS, name));
+  if (unknown !== undefined) throw new TypeError(`test "${test.id}" has the unknown field "${unknown}"`);
 }
 
 /** Returns the names of a test's situations that a correct design may never reach. */

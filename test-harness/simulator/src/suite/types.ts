@@ -238,11 +238,6 @@ export interface Test<Script> {
   readonly general?: true;
   /** Makes a failed `expect` in this test a safety violation, which costs a point and triggers `safetyCeiling`. */
   readonly safety?: boolean;
-  /**
-   * The general test that replaces this one and takes over its points. A replaced test runs only if you name it, or
-   * if the class was first graded with a release that still included it.
-   */
-  readonly replacedBy?: string;
   /** The course's tests that this one corresponds to, such as `TestBackup3B`. */
   readonly course?: readonly string[];
   readonly network?: () => NetworkModel;
