@@ -16,7 +16,7 @@ import {
   TRACE,
   whenMade,
 } from '@lockstep/test-harness/services';
-import { withKeys } from '@lockstep/test-harness/suite';
+import { shownKey } from '@lockstep/test-harness/suite';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { showData } from './seen.ts';
 import type { DynamoSeen, Updating, Writing } from './seen.ts';
@@ -232,8 +232,8 @@ function readStore(made: unknown): Dynamo {
   return store as Dynamo;
 }
 
-function call(operation: string, key: string, ...rest: readonly string[]): string | Sentence {
-  return withKeys((name) => `${operation}(${[name(key), ...rest].join(', ')})`, shortKey);
+function call(operation: string, key: string, ...rest: readonly string[]): string {
+  return `${operation}(${[shownKey(shortKey(key)), ...rest].join(', ')})`;
 }
 
 /** Formats values without their padding. */

@@ -2,7 +2,7 @@ import { OutcomeUnknown } from '@lockstep/api';
 import type { Host, KvClerk, KvImplementation } from '@lockstep/api';
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
-import { withKeys } from '@lockstep/test-harness/suite';
+import { shownKey } from '@lockstep/test-harness/suite';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { ClientMachine, RecordedClerk, Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { Task as TaskOf } from '@lockstep/test-harness/services';
@@ -118,8 +118,8 @@ export function describe(input: StoreInput, output?: StoreOutput): string | Sent
   const condition = op === 'put-if' ? `, version ${input.version}` : '';
   const asked =
     typeof value === 'string'
-      ? withKeys((name) => `${op}(${name(key)}${value && `, ${value}`}${condition})`)
-      : say('padded write', { op, key: withKeys((name) => name(key)), value, condition });
+      ? `${op}(${shownKey(key)}${value && `, ${value}`}${condition})`
+      : say('padded write', { op, key: shownKey(key), value, condition });
   return output === undefined ? asked : TRACE.say('gives', { operation: asked, answer: show(output) });
 }
 

@@ -3,10 +3,9 @@ import { describe } from '../src/client.ts';
 import { Locker } from '../src/locker.ts';
 import type { Locked } from '../src/seen.ts';
 
-test('a padded value is shown by its token, and hashed by its end', () => {
+test('a padded value is shown by its token', () => {
   const said = describe({ op: 'put-if', key: 'k', value: `<abc>${'.'.repeat(99)}`, version: 2 });
   expect(String(said)).toBe(`put-if(k, "<abc>${'.'.repeat(19)}…", version 2)`);
-  expect(said).toHaveProperty('hashedText', `put-if(k, "…${'.'.repeat(38)}", version 2)`);
 });
 
 test('a series of tokens is shown by its end', () => {
@@ -20,6 +19,4 @@ test("a lock's events are shown without their holder, and hashed with it", async
   await locker.acquire();
   await locker.release();
   expect(texts.map(String)).toEqual(['acquires the lock l', 'releases the lock l']);
-  expect(texts[0]).toHaveProperty('hashedText', 'c1.1.2 has acquired the lock l');
-  expect(texts[1]).toHaveProperty('hashedText', 'c1.1.2 releases the lock l');
 });

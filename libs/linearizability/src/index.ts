@@ -26,7 +26,7 @@ export type { PictureOptions } from './picture/picture.ts';
 export { HistoryReader, MalformedLine } from './jsonl.ts';
 export type { Limit, LimitReached } from './limit.ts';
 export { describeOperation } from './model.ts';
-export { shownKey, withKeys } from './shown-key.ts';
+export { shownKey } from './shown-key.ts';
 export { HISTORY } from './words.ts';
 export type {
   Conflict,

@@ -6,7 +6,7 @@ import {
 } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { reliable, unreliable } from '../shared/networks.ts';
+import { reliable } from '../shared/networks.ts';
 import { drawPlan, worldOf } from './plan.ts';
 import type { Plan, WorldsTest } from './plan.ts';
 import * as questions from './questions.ts';

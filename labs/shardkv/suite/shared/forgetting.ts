@@ -4,10 +4,7 @@ import { QUIET_MS } from '../../src/numbers.ts';
 import { Kept } from '../../src/tasks.ts';
 import { DELETION_MS, GROWTH_BYTES } from './limits.ts';
 
-/**
- * How many warm-up requests precede the first measurement, and how many requests come between the two measurements by
- * default.
- */
+/** How many warm-up requests precede the first measurement, and how many come between the two measurements. */
 const FIRST = 20;
 const FURTHER = 100;
 
@@ -18,7 +15,6 @@ const FURTHER = 100;
 export async function forgetting(
   cluster: Cluster,
   request: (clerk: ShardClerk, number: number) => Promise<unknown>,
-  further = FURTHER,
 ): Promise<void> {
   const kept = new Kept();
   const after = async (requests: number): Promise<number> => {
@@ -30,6 +26,6 @@ export async function forgetting(
     return cluster.groupBytes();
   };
   const few = await after(FIRST);
-  const many = await after(further);
+  const many = await after(FURTHER);
   cluster.world.bound('bytes kept of what is over', many - few, { atMost: GROWTH_BYTES, of: 'disk' });
 }

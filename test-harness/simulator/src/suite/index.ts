@@ -17,7 +17,7 @@ export type { Limits, Only } from './limited.ts';
 export { EXCUSED, noteHeadroom, withHeadroom } from './headroom.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
-export { shownKey, withKeys } from '@lockstep/linearizability';
+export { shownKey } from '@lockstep/linearizability';
 export type { Sentence, Value, Vocabulary } from '@lockstep/sentences';
 export { misused, textOf } from './words.ts';
 export { formatMs } from '../text/index.ts';

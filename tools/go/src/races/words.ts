@@ -19,7 +19,6 @@ export const GO_RACES = violations(
     'no lock': 'without a lock',
     holding: 'while holding {locks and }',
   },
-  {},
   {
     'data race': {
       headline: 'data race',

@@ -103,6 +103,6 @@ const ENGLISH = {
 } as const;
 
 /** The sentences for failures that only Go solutions have. */
-export const GO = violations('go', ENGLISH, {}, PROPERTIES);
+export const GO = violations('go', ENGLISH, PROPERTIES);
 
 export const { broken, say } = GO;

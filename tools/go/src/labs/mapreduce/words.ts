@@ -109,6 +109,6 @@ const ENGLISH = {
 } as const;
 
 /** The sentences about a MapReduce job in Go. */
-export const GO_MAPREDUCE = violations('go-mapreduce', ENGLISH, {}, PROPERTIES);
+export const GO_MAPREDUCE = violations('go-mapreduce', ENGLISH, PROPERTIES);
 
 export const { broken, isAbout, say } = GO_MAPREDUCE;

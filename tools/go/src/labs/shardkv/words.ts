@@ -82,6 +82,6 @@ const ENGLISH = {
 } as const;
 
 /** The sentences for failures of the sharded stores in Go. */
-export const GO_SHARDS = violations('go-shards', ENGLISH, {}, PROPERTIES);
+export const GO_SHARDS = violations('go-shards', ENGLISH, PROPERTIES);
 
 export const { broken, say } = GO_SHARDS;

@@ -44,6 +44,6 @@ const ENGLISH = {
 } as const;
 
 /** The sentences for failures of `rsm`. */
-export const RSM = violations('go-rsm', ENGLISH, {}, { 'wrong result': { headline: 'wrong result' } });
+export const RSM = violations('go-rsm', ENGLISH, { 'wrong result': { headline: 'wrong result' } });
 
 export const { broken, say } = RSM;

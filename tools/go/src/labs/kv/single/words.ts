@@ -48,6 +48,6 @@ const ENGLISH = {
 } as const;
 
 /** The sentences for failures of `kvsrv` and its lock. */
-export const KVSRV = violations('kvsrv', ENGLISH, {}, PROPERTIES);
+export const KVSRV = violations('kvsrv', ENGLISH, PROPERTIES);
 
 export const { broken, say } = KVSRV;
