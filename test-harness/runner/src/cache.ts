@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
-import { digest, replaceFile } from './bundle/kept-output.mjs';
+import { writeWhole } from '@lockstep/files';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { digest } from './bundle/kept-output.mjs';
 import { cacheFolderHere } from './repo.ts';
 
 /*
@@ -24,8 +25,7 @@ export function readCached(file: string): Buffer | undefined {
 /** Writes a cache file. Does nothing if the folder isn't writable. */
 export function writeCached(file: string, content: Uint8Array): void {
   try {
-    mkdirSync(dirname(file), { recursive: true });
-    replaceFile(file, Buffer.concat([Buffer.from(`${digest(content)}\n`), content]));
+    writeWhole(file, Buffer.concat([Buffer.from(`${digest(content)}\n`), content]), { isScratch: true });
   } catch {
     // The value will be computed again next time.
   }

@@ -14,7 +14,6 @@ export {
   hasReference,
   prebuiltReference,
   readReference,
-  replaceFile,
   toNodeModule,
 } from './bundle/index.ts';
 export type { BuildFolderOptions, BuildOutcome, Bundle, Program, ReferenceSources } from './bundle/index.ts';

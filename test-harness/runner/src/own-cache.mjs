@@ -35,7 +35,7 @@ export function isOurs(folder) {
     accessSync(folder, constants.W_OK | constants.X_OK);
     if (!uid) return true;
     const { uid: owner, mode } = statSync(folder);
-    // Earlier versions made it world-readable.
+    // `mkdir` leaves an existing folder's mode alone, and a `chmod -R` that shares the clone opens the cache too.
     if (owner === uid && (mode & 0o077) !== 0) chmodSync(folder, 0o700);
     return owner === uid;
   } catch {

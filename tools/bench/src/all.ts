@@ -4,7 +4,8 @@
  * installed there. `--rounds N` sets the number of rounds (default 3), and `--only WORD` selects the lines that
  * contain WORD.
  */
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeWhole } from '@lockstep/files';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -51,7 +52,9 @@ function lockstep(root: string, ...args: readonly string[]): string {
 /** Returns the benchmarks that compare this version of Lockstep with another version. */
 function besideOther(other: string): Pair[] {
   const history = join(folder, 'history.jsonl');
-  writeFileSync(history, historyOf({ operations: 100_000, clients: 50, keys: 10, values: Infinity }));
+  writeWhole(history, historyOf({ operations: 100_000, clients: 50, keys: 10, values: Infinity }), {
+    isScratch: true,
+  });
   const both = (title: string, ...args: readonly string[]): Pair => ({
     title,
     ours: () => lockstep(REPO_ROOT, ...args),

@@ -3,8 +3,8 @@
  * take turns. `--rounds N` sets the number of rounds (default 3). To measure a failure of your own, in any language,
  * name its file and a field.
  */
+import { writeWhole } from '@lockstep/files';
 import { readSolution } from '@lockstep/cli/labs/stored';
-import { writeWhole } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { applyBug, parseBug } from '@lockstep/test-harness/load';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';

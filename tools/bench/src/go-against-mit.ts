@@ -1,4 +1,5 @@
-import { appendFileSync, existsSync } from 'node:fs';
+import { appendText } from '@lockstep/files';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { print, quoted, type Cost } from './measure.ts';
@@ -74,7 +75,7 @@ export async function againstMit(
   const edit = (): void => {
     for (const path of packages)
       for (const file of filesIn(path).filter((one) => /^(?:raft|worker|client)\.go$/.test(one)))
-        appendFileSync(join(path, file), `\nvar _ int64 = ${Date.now()}\n`);
+        appendText(join(path, file), `\nvar _ int64 = ${Date.now()}\n`, { isScratch: true });
   };
   await lockstep(...first);
   edit();

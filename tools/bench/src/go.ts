@@ -6,12 +6,14 @@
  *
  * `nx run bench:go --agreement FOLDER[=PATTERN]...` compares verdicts with MIT's tests; see go-agreement.ts.
  */
+import { writeWhole } from '@lockstep/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { execFileSync, spawn } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { copyFolder } from './copy-folder.ts';
 import { againstMit } from './go-against-mit.ts';
 import { compareWithMit } from './go-agreement.ts';
 import { print, quoted, type Cost } from './measure.ts';
@@ -51,9 +53,11 @@ async function unfinished(folder: string): Promise<void> {
   if (!code.includes(APPLY)) throw new Error(`The example has no "${APPLY}".`);
   await linesOf([...TEST, ...ONE_TEST], folder);
   // The compiler's cache is warm, but it has never seen this file.
-  writeFileSync(file, `${code.replace(APPLY, '_ = message')}\nvar _ int64 = ${Date.now()}\n`);
+  writeWhole(file, `${code.replace(APPLY, '_ = message')}\nvar _ int64 = ${Date.now()}\n`, {
+    isScratch: true,
+  });
   const lines = await linesOf(TEST, folder);
-  writeFileSync(file, code);
+  writeWhole(file, code, { isScratch: true });
   const first = (pattern: RegExp): Line => {
     const line = lines.find(({ text }) => pattern.test(text));
     if (line === undefined)
@@ -77,11 +81,8 @@ async function unfinished(folder: string): Promise<void> {
 /** Returns the CPU time in seconds. */
 async function finished(folder: string, root: string, name: string): Promise<number> {
   const command = `cd ${quoted(folder)} && ${quoted(process.execPath, join(root, COMMAND), ...TEST)}`;
-  // Earlier versions have no check for races.
-  const help = execFileSync(process.execPath, [join(root, COMMAND), 'test', '--help'], { encoding: 'utf8' });
-  const plain = help.includes('--no-race') ? ['--no-race'] : [];
-  await sampled(`${command} ${quoted(...ONE_TEST, ...plain)}`);
-  const { wall, cpu } = await sampled(`${command} ${quoted(...MITS_PARTS, ...plain)}`);
+  await sampled(`${command} ${quoted(...ONE_TEST, '--no-race')}`);
+  const { wall, cpu } = await sampled(`${command} ${quoted(...MITS_PARTS, '--no-race')}`);
   print(`finished, ${name}: ${wall.toFixed(1)} s (${cpu.toFixed(1)} s of CPU time)`);
   return cpu;
 }
@@ -111,7 +112,7 @@ try {
       .map(([path = '', run]) => [typed(path), run ?? values.run ?? '.'] as const);
     await compareWithMit(folders, folder, { jobs, count, seeds, race: values.race });
   } else if (given === undefined) {
-    cpSync(join(REPO_ROOT, 'tools/go/example'), join(folder, 'own'), { recursive: true });
+    copyFolder(join(REPO_ROOT, 'tools/go/example'), join(folder, 'own'));
     await unfinished(folder);
     const ours = await finished(folder, REPO_ROOT, 'this version');
     const other = values.beside && (await finished(folder, typed(values.beside), 'the other version'));

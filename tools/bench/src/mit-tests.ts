@@ -1,7 +1,8 @@
 /* Builds and runs MIT's own tests, in a copy of a solution. They run without a sandbox, as `go test` does. */
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { copyFolder } from './copy-folder.ts';
 import { quoted, timed } from './measure.ts';
 
 /** Returns a command that runs in a folder. */
@@ -14,7 +15,7 @@ const MOST_OUTPUT = 100_000;
 /** Copies a repository's `src` into a folder, and returns the copy. */
 export function copySources(repository: string, folder: string): string {
   if (!existsSync(join(repository, 'src'))) throw new Error(`${repository} must have MIT's folder src.`);
-  cpSync(join(repository, 'src'), join(folder, 'src'), { recursive: true });
+  copyFolder(join(repository, 'src'), join(folder, 'src'));
   // The editions before 2021 have no go.mod. Plugins and -race need cgo.
   Object.assign(process.env, { GO111MODULE: 'auto', CGO_ENABLED: '1' });
   return join(folder, 'src');

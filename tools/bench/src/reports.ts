@@ -5,15 +5,15 @@
  * `LAB/ID`. A command is stopped after `--limit` seconds, or with `--report` at its report. On a busy
  * Linux machine, add `--cpu`: it runs one job, and counts the CPU time of the command's processes instead.
  */
+import { appendText, writeWhole } from '@lockstep/files';
 import { compareSteps, readSolution } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
-import { writeWhole } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { applyBug, parseBug } from '@lockstep/test-harness/load';
 import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -54,7 +54,9 @@ async function measure(root: string, lab: LabInfo, name: string): Promise<Waits>
   const sampler = values.cpu === true ? new ProcessSampler() : undefined;
   const clock = (): number => sampler?.sample() ?? performance.now() / 1000;
   const edit = (): number => {
-    appendFileSync(join(work, lab.entry), `export const edit${randomUUID().slice(0, 8)} = 1;\n`);
+    appendText(join(work, lab.entry), `export const edit${randomUUID().slice(0, 8)} = 1;\n`, {
+      isScratch: true,
+    });
     return clock();
   };
   const isWatching = values.watch === true;

@@ -1,6 +1,7 @@
 /* The parts of the release gate, `npm run test:full`, and their records. */
+import { writeWhole } from '@lockstep/files';
 import type { Counts } from '@lockstep/nx-plugin/executors/test/counts';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './files.ts';
 
@@ -45,7 +46,7 @@ export function record(ran: readonly string[], outcomes: readonly Outcome[], roo
       .filter(({ path }) => partOf(path) === part)
       .sort((a, b) => Number(a.isOk) - Number(b.isOk) || b.seconds - a.seconds);
     const rows = own.map(({ isOk, seconds, path }) => `${isOk ? 'passed' : 'failed'}\t${seconds}\t${path}\n`);
-    writeFileSync(file, rows.join(''));
+    writeWhole(file, rows.join(''));
     const minutes = own.reduce((sum, { seconds }) => sum + seconds, 0) / 60;
     return `${own[0]?.isOk === true ? '✓' : '✗'} ${part.padEnd(12)} ${minutes.toFixed(1).padStart(4)} min`;
   });

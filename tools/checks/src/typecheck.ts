@@ -1,7 +1,8 @@
 /** Checks the types of the packages whose folders are the arguments, or else of the whole workspace. */
+import { writeWhole } from '@lockstep/files';
 import { Command } from 'commander';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -28,7 +29,9 @@ function exists(path: string): boolean {
 /** Writes a configuration with the settings of another, for one folder only. */
 function narrowed(configuration: string, folder: string): string {
   const path = cached(`${folder}.json`);
-  writeFileSync(path, JSON.stringify({ extends: join(ROOT, configuration), include: [join(ROOT, folder)] }));
+  writeWhole(path, JSON.stringify({ extends: join(ROOT, configuration), include: [join(ROOT, folder)] }), {
+    isScratch: true,
+  });
   return path;
 }
 

@@ -1,8 +1,8 @@
 // In a checkout, the command line is bundled from the sources, and rebuilt whenever one of them changes.
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { digest, keepOutput, keptOutput } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
+import { digest, keptOutput } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
 import { ownCache } from '../../../test-harness/runner/src/own-cache.mjs';
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
@@ -19,7 +19,9 @@ export async function commandLineOfCheckout() {
     ownCache(root) ?? (await import('../../../test-harness/runner/src/places.mjs')).cacheFolder(root);
   // A bundle refers to its checkout by absolute path, so a copied checkout needs its own.
   const index = join(folder, `cli-${digest(root).slice(0, 16)}.json`);
-  return pathToFileURL(join(keptOutput(root, index) ?? (await make(index)), 'main.mjs')).href;
+  const kept = keptOutput(root, index);
+  if (kept?.renewed !== undefined) (await cacheWriter()).renewIndex(index, kept.renewed);
+  return pathToFileURL(join(kept?.path ?? (await make(index)), 'main.mjs')).href;
 }
 
 /** Bundles the command line. Returns the bundle's files, including `main.mjs`, and the list of source files. */
@@ -50,14 +52,18 @@ export async function bundleCommandLine(options = {}) {
     tsconfigRaw: {
       compilerOptions: { useDefineForClassFields: true, jsx: 'react-jsx', jsxImportSource: 'preact' },
     },
-    // CommonJS packages load Node's modules with `require`.
-    banner: {
-      js: "import { createRequire as requireFrom } from 'node:module';\nconst require = requireFrom(import.meta.url);",
-    },
+    banner: requireBanner('import.meta.url'),
     ...options,
   });
   const files = outputFiles.map(({ path, text }) => [path.split(/[\\/]/).at(-1), text]);
   return { files, inputs: Object.keys(metafile.inputs) };
+}
+
+/** CommonJS packages load Node's modules with `require`. `url` is an expression for the URL of a file. */
+function requireBanner(url) {
+  return {
+    js: `import { createRequire as requireFrom } from 'node:module';\nconst require = requireFrom(${url});`,
+  };
 }
 
 async function make(index) {
@@ -69,14 +75,21 @@ async function make(index) {
     plugins: [installedHere],
   });
   const path = `${index.replace(/\.json$/, '')}-${digest(JSON.stringify(files)).slice(0, 16)}`;
-  // Rename the folder into place, since another process may be building or reading it.
-  const temporary = `${path}.${process.pid}.tmp`;
-  mkdirSync(temporary, { recursive: true });
-  for (const [name, text] of files) writeFileSync(join(temporary, name), text);
-  if (existsSync(path)) rmSync(temporary, { recursive: true });
-  else renameSync(temporary, path);
+  const { keepOutput, writeOutputFolder } = await cacheWriter();
+  writeOutputFolder(path, files);
   keepOutput(root, index, { inputs: [...OWN_INPUTS, ...inputs], output: basename(path), began });
   return path;
+}
+
+/** The code that writes the cache is TypeScript. Nothing is on disk before it runs, so it's compiled in memory. */
+async function cacheWriter() {
+  const { files } = await bundleCommandLine({
+    entryPoints: ['./test-harness/runner/src/bundle/keep-output.ts'],
+    splitting: false,
+    banner: requireBanner(JSON.stringify(import.meta.url)),
+  });
+  const [[, code]] = files;
+  return import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`);
 }
 
 /** Imports external packages by absolute path, so that the bundle works from any folder. */

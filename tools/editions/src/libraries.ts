@@ -1,7 +1,9 @@
+import { writeWhole } from '@lockstep/files';
 import { ownModule } from '../../../test-harness/runner/src/repo.ts';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
 
@@ -13,6 +15,22 @@ const sharedApi: Plugin = {
   name: 'shared-api',
   setup: (bundler) =>
     bundler.onResolve({ filter: /^@lockstep\/api$/ }, () => ({ path: '../api.js', external: true })),
+};
+
+/**
+ * An ES module has no `require`, so a bundled CommonJS package gets Node's modules through an import. A banner that
+ * defines `require` would tie every library to Node.
+ */
+const requiredBuiltins: Plugin = {
+  name: 'required-builtins',
+  setup(bundler) {
+    bundler.onResolve({ filter: /^[^./]/ }, ({ path, kind }) =>
+      kind === 'require-call' && isBuiltin(path) ? { path, namespace: 'builtin' } : undefined,
+    );
+    bundler.onLoad({ filter: /./, namespace: 'builtin' }, ({ path }) => ({
+      contents: `export * from '${path}';`,
+    }));
+  },
 };
 
 /** Writes the libraries that a project can import into a folder, as JavaScript with types. */
@@ -30,7 +48,7 @@ export async function compileLibraries(root: string, target: string): Promise<vo
     external: ['esbuild', 'typescript'],
     tsconfigRaw: { compilerOptions: { useDefineForClassFields: false } },
   };
-  await build({ ...options, entryPoints: common, outdir: target });
+  await build({ ...options, entryPoints: common, outdir: target, plugins: [requiredBuiltins] });
   // The systems are solutions. They share no chunk with the rest, so that a course can leave their folder out.
   await build({ ...options, entryPoints: systems, outdir: join(target, 'systems'), plugins: [sharedApi] });
   const emitted = mkdtempSync(join(tmpdir(), 'lockstep-types-'));
@@ -58,7 +76,7 @@ function emitTypes(root: string, outDir: string): void {
     include: folders.map((folder) => join(root, folder, '**/*')),
     exclude: [join(root, 'libs/api/src/globals.d.ts')],
   };
-  writeFileSync(join(outDir, 'tsconfig.json'), JSON.stringify(settings));
+  writeWhole(join(outDir, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
   const compiler = join(root, 'node_modules/typescript-native/bin/tsc');
   execFileSync(process.execPath, [compiler, '--checkers', '1', '-p', outDir], { stdio: ['ignore', 2, 2] });
 }
@@ -80,7 +98,6 @@ function copyTypes(root: string, emitted: string, entries: readonly string[], ta
       },
     );
     const header = /from ['"]node:/.test(text) ? '/// <reference types="node" />\n' : '';
-    mkdirSync(dirname(join(target, place)), { recursive: true });
-    writeFileSync(join(target, place.replace(/ts$/, 'd.ts')), header + text);
+    writeWhole(join(target, place.replace(/ts$/, 'd.ts')), header + text, { isScratch: true });
   }
 }

@@ -1,6 +1,7 @@
+import { copyWhole, writeWhole } from '@lockstep/files';
 import { tarballManifest } from '@lockstep/cli/system/manifest';
 import { execFile, execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -12,10 +13,12 @@ export async function packLockstep(root: string, target: string): Promise<string
   await promisify(execFile)(process.execPath, ['--import', 'tsx', script], { cwd: root });
   const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));
   try {
-    for (const { path } of npmPack(root, ['--dry-run']).files) cpSync(join(root, path), join(stage, path));
-    writeFileSync(
+    for (const { path } of npmPack(root, ['--dry-run']).files)
+      copyWhole(join(root, path), join(stage, path), { isScratch: true });
+    writeWhole(
       join(stage, 'package.json'),
       `${JSON.stringify(tarballManifest(readManifest(root)), undefined, 2)}\n`,
+      { isScratch: true },
     );
     return pack(stage, target);
   } finally {
@@ -40,7 +43,6 @@ export function packLinearizability(root: string, target: string): string {
 /** Writes a library of `libs` into a folder, as a package with JavaScript and types. */
 function compileLibrary(root: string, name: string, stage: string, fields: object = {}): void {
   const source = join(root, 'libs', name);
-  mkdirSync(stage, { recursive: true });
   const settings = {
     extends: join(root, 'tsconfig.base.json'),
     compilerOptions: {
@@ -56,7 +58,7 @@ function compileLibrary(root: string, name: string, stage: string, fields: objec
     },
     files: [join(source, 'src/index.ts')],
   };
-  writeFileSync(join(stage, 'tsconfig.json'), JSON.stringify(settings));
+  writeWhole(join(stage, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
   const compiler = join(root, 'node_modules/typescript/lib/tsc.js');
   execFileSync(process.execPath, [compiler, '-p', stage], { stdio: ['ignore', 'inherit', 'inherit'] });
   rmSync(join(stage, 'tsconfig.json'));
@@ -70,9 +72,9 @@ function compileLibrary(root: string, name: string, stage: string, fields: objec
     sideEffects: false,
     engines: readManifest(root)['engines'],
   };
-  writeFileSync(join(stage, 'package.json'), `${JSON.stringify(own, undefined, 2)}\n`);
-  cpSync(join(source, 'README.md'), join(stage, 'README.md'));
-  cpSync(join(root, 'LICENSE'), join(stage, 'LICENSE'));
+  writeWhole(join(stage, 'package.json'), `${JSON.stringify(own, undefined, 2)}\n`, { isScratch: true });
+  copyWhole(join(source, 'README.md'), join(stage, 'README.md'), { isScratch: true });
+  copyWhole(join(root, 'LICENSE'), join(stage, 'LICENSE'), { isScratch: true });
 }
 
 function readManifest(folder: string): Record<string, unknown> {

@@ -1,27 +1,13 @@
+import { copyWhole, isTemporaryName, writeWhole } from '@lockstep/files';
 import { sitePrograms } from '@lockstep/cli/labs/site-programs';
 import { TYPES_PROGRAM } from '@lockstep/cli/testing/typecheck';
 import { lessonAsset, recordedLessons } from '@lockstep/site';
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { CLUSTER_PROGRAM, LOG_PROGRAM } from '@lockstep/cluster';
 import { MR_PROGRAM } from '@lockstep/mr';
-import {
-  buildReference,
-  bundleOf,
-  discoverLabs,
-  prebuiltReference,
-  replaceFile,
-} from '@lockstep/test-harness/runner';
+import { buildReference, bundleOf, discoverLabs, prebuiltReference } from '@lockstep/test-harness/runner';
 import { PAGE_PROGRAM } from '@lockstep/viewer';
 import { readIndex } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
 import { BUILD_PROGRAM, labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
@@ -45,8 +31,7 @@ export async function makePrograms(root: string, ids?: readonly string[]): Promi
   try {
     await collect(made, ids);
     const { files } = await bundleCommandLine({ minifyWhitespace: true, legalComments: 'none' });
-    mkdirSync(join(made, 'cli'));
-    for (const [name, text] of files) writeFileSync(join(made, 'cli', name), text);
+    for (const [name, text] of files) writeWhole(join(made, 'cli', name), text, { isScratch: true });
     putInPlace(made, join(root, PROGRAMS));
   } finally {
     rmSync(made, { recursive: true, force: true });
@@ -67,17 +52,13 @@ export async function makeLibraries(root: string): Promise<void> {
 /** Replaces the files one by one, because another process may be packing the folder. */
 function putInPlace(made: string, folder: string): void {
   const names = new Set(filesBelow(made));
-  for (const name of names) {
-    const target = join(folder, name);
-    mkdirSync(dirname(target), { recursive: true });
-    replaceFile(target, readFileSync(join(made, name), 'utf8'));
-  }
+  for (const name of names) copyWhole(join(made, name), join(folder, name), { isScratch: true });
   for (const name of filesBelow(folder)) if (!names.has(name)) rmSync(join(folder, name), { force: true });
 }
 
 function filesBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((item) => item.isFile() && !item.name.endsWith('.tmp'))
+    .filter((item) => item.isFile() && !isTemporaryName(item.name))
     .map((item) => relative(folder, join(item.parentPath, item.name)));
 }
 
@@ -92,11 +73,11 @@ async function collect(folder: string, ids: readonly string[] | undefined): Prom
   ];
   for (const bundle of await Promise.all(programs.map(bundleOf))) copyProgram(bundle, folder);
   for (const lesson of await recordedLessons(all, labs))
-    writeFileSync(join(folder, lessonAsset(lesson.id)), JSON.stringify(lesson));
+    writeWhole(join(folder, lessonAsset(lesson.id)), JSON.stringify(lesson), { isScratch: true });
   for (const lab of labs) {
     const built = await buildReference(lab);
     if (!built.ok) throw new Error(`can't build the reference of ${lab.id}: ${built.message}`);
-    writeFileSync(prebuiltReference(lab, folder), JSON.stringify(built.bundle));
+    writeWhole(prebuiltReference(lab, folder), JSON.stringify(built.bundle), { isScratch: true });
   }
 }
 
@@ -111,7 +92,9 @@ function copyProgram(bundle: string, folder: string): void {
   const sources = Object.keys(index.inputs)
     .map((input) => input.replaceAll('\\', '/'))
     .filter((input) => !/^(test-harness|tools)\/|node_modules\//.test(input));
-  writeFileSync(join(folder, basename(indexFile)), JSON.stringify({ inputs: {}, output, sources }));
+  writeWhole(join(folder, basename(indexFile)), JSON.stringify({ inputs: {}, output, sources }), {
+    isScratch: true,
+  });
   for (const file of [bundle, bundle.replace(/cjs$/, 'lab.json')].filter(existsSync))
-    copyFileSync(file, join(folder, basename(file)));
+    copyWhole(file, join(folder, basename(file)), { isScratch: true });
 }

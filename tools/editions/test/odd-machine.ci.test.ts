@@ -9,12 +9,13 @@ const SAMPLE = {
   linkedTemporaryFolder: 'tools/cli/test/own-work.test.ts',
   quotedCommands: 'tools/cli/test/suggested-commands.test.ts',
   compilerSettings: 'tools/cli/test/hostile-text.test.ts',
+  foldersAbove: 'tools/site/test/playground.test.ts',
 };
 
 test('Nx runs a sample of the tests on a machine unlike ours', async () => {
   const { clone, link, env } = oddMachine();
   copyWorkspace(undefined, clone);
-  const args = ['test', 'cli', ...Object.values(SAMPLE)];
+  const args = ['run-many', '-t', 'test', '-p', 'cli', 'site', '--', ...Object.values(SAMPLE)];
   const { status, output } = await run(link, 'node_modules/.bin/nx', args, { ...env, NO_COLOR: '1' });
   expect(status, output).toBe(0);
   expect(output).toContain(`${Object.keys(SAMPLE).length} passed (${Object.keys(SAMPLE).length})`);

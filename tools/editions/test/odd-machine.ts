@@ -4,13 +4,16 @@ import { onTestFinished } from 'vitest';
 
 /** An ordinary machine that differs from ours in every way that has broken a test. */
 export interface OddMachine {
-  /** An empty folder for the clone. Its path has a space, Chinese, a quote and brackets. */
+  /** An empty folder for the clone. Its path has a space, Chinese, a quote, brackets and our folders' names. */
   readonly clone: string;
   /** The link through which the user reaches the clone. */
   readonly link: string;
   /** The user's variables. */
   readonly env: Readonly<Record<string, string>>;
 }
+
+/** Folder names that mean something inside the clone. Above it, they must mean nothing. */
+const OUR_NAMES = 'dist/starter/fixtures/test/tools/libs/raft/src/work/labs';
 
 /** Sets up an odd machine, until the test ends. */
 export function oddMachine(): OddMachine {
@@ -20,7 +23,7 @@ export function oddMachine(): OddMachine {
   // Sandboxed children may run as another user.
   chmodSync(top, 0o755);
 
-  const clone = join(top, "my labs/实验 (Ann's) [1]/lockstep");
+  const clone = join(top, OUR_NAMES, "my labs/实验 (Ann's) [1]/lockstep");
   mkdirSync(clone, { recursive: true });
   const link = join(top, 'course');
   symlinkSync(clone, link);

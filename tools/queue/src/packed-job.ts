@@ -1,8 +1,8 @@
+import { writeWhole } from '@lockstep/files';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, dirname } from 'node:path';
 import { entryFile } from '@lockstep/test-harness/programs';
 import {
-  replaceFile,
   type Bundle,
   type Job,
   type LabInfo,
@@ -135,7 +135,7 @@ async function writeSuite(store: Store, hash: string, folder: string): Promise<s
   const text = await store.get(hash);
   if (text === undefined) return undefined;
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  replaceFile(path, text);
+  writeWhole(path, text, { isScratch: true });
   return path;
 }
 

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { applyBug, parseBug, PatchError } from '../submission/patch.ts';
 import { bundleOwnSources, bundleSources, type BundleOptions } from './bundle.ts';
 import { ingestFolder, readSubmission } from '../submission/ingest.ts';
@@ -156,12 +156,9 @@ function readPrebuilt(file: string): Bundle | undefined {
   }
 }
 
-/** Splits a reference's path into the library's `src` folder and the entry file. */
+/** A reference's sources are the files in its entry's folder and below it. */
 function splitReference(reference: string): { folder: string; entry: string } {
-  let folder = dirname(reference);
-  while (basename(folder) !== 'src' && dirname(folder) !== folder) folder = dirname(folder);
-  if (basename(folder) !== 'src') folder = dirname(reference);
-  return { folder, entry: relative(folder, reference).split(sep).join('/') };
+  return { folder: dirname(reference), entry: basename(reference) };
 }
 
 function readPatch(file: string): string {

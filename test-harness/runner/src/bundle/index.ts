@@ -11,7 +11,6 @@ export type { BuildFolderOptions, ReferenceSources } from './build.ts';
 export { bundleSources } from './bundle.ts';
 export { toNodeModule } from './bundle.ts';
 export type { BuildOutcome, Bundle } from './build-request.ts';
-export { replaceFile } from './kept-output.mjs';
 export { bundleOf } from './program-cache.ts';
 export type { Program } from './program-cache.ts';
 export { mapWithSources } from './map-sources.ts';

@@ -8,27 +8,25 @@ export interface Index {
   readonly output: string;
 }
 
-/** Returns the path of the cached output if it's still up to date. */
-export declare function keptOutput(root: string, indexFile: string): string | undefined;
+/** An output that is up to date. */
+export interface Kept {
+  readonly path: string;
+  /** A better index to store, if only the inputs' metadata has changed, as in a copied checkout. */
+  readonly renewed?: Index;
+}
 
-/** Writes the index for a finished output, and removes outdated outputs. */
-export declare function keepOutput(
+/** Finds the cached output, if it's still up to date. */
+export declare function keptOutput(root: string, indexFile: string): Kept | undefined;
+
+/** Returns what an index records about the files that a build read, or `undefined` if one changed after `began`. */
+export declare function describeInputs(
   root: string,
-  indexFile: string,
-  made: {
-    /** The files that were read. The output may depend only on these and on the index's name. */
-    readonly inputs: readonly string[];
-    readonly output: string;
-    /** The time before the first file was read. */
-    readonly began: number;
-  },
-): void;
+  read: readonly string[],
+  began: number,
+): Omit<Index, 'output'> | undefined;
 
 /** Reads an index. Returns `undefined` if the file is missing or invalid. */
 export declare function readIndex(file: string): Index | undefined;
-
-/** Writes a file atomically. */
-export declare function replaceFile(path: string, content: string | Uint8Array): void;
 
 /** Returns the SHA-256 in hex. */
 export declare function digest(content: string | Uint8Array): string;

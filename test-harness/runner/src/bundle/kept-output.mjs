@@ -1,40 +1,31 @@
-// A cache of build outputs, each valid until one of its sources changes. It's plain JavaScript because the launcher
-// uses it before anything is compiled.
+// Reads a cache of build outputs, each valid until one of its sources changes. It's plain JavaScript because the
+// launcher uses it before anything is compiled. keep-output.ts writes the cache.
 import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
-import { basename, dirname, isAbsolute, join } from 'node:path';
+import { existsSync, readFileSync, statSync, utimesSync } from 'node:fs';
+import { dirname, isAbsolute, join } from 'node:path';
 
 /** File timestamps are coarse, so a file this new could change again and keep the same metadata. */
 const SETTLED_MS = 2000;
 const DAY_MS = 24 * 3_600_000;
-/** Another process may still be using an outdated output, but not a day later. */
-const KEEP_SUPERSEDED_MS = DAY_MS;
-/** Outputs that go unused for this long are deleted. */
-const KEEP_MS = 30 * DAY_MS;
-
-/** An output's name ends with a hash of its settings and a hash of its content. */
-const OUTPUT = /-[0-9a-f]{16}-[0-9a-f]{16}(\.\d+\.tmp)?$/;
 
 /** Matches a file of an installed package, and captures the package's folder. */
 const INSTALLED = /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\/.*$/;
 
-/** Returns the path of the cached output if it's still up to date. */
+/** Finds the cached output, if it's still up to date. */
 export function keptOutput(root, indexFile) {
   const index = readIndex(indexFile);
   if (index === undefined) return undefined;
   const path = join(dirname(indexFile), index.output);
-  if (!existsSync(path) || !isFresh(root, index, indexFile)) return undefined;
+  if (!existsSync(path)) return undefined;
+  const stamp = stampOf(root, Object.keys(index.inputs));
+  const hasSameStamp = stamp !== undefined && stamp === index.stamp;
+  if (!hasSameStamp && !hasSameContents(root, index.inputs)) return undefined;
   for (const used of [path, indexFile]) noteUse(used);
-  return path;
+  return hasSameStamp || stamp === undefined ? { path } : { path, renewed: { ...index, stamp } };
+}
+
+function hasSameContents(root, inputs) {
+  return Object.entries(inputs).every(([path, hash]) => digestFile(root, path) === hash);
 }
 
 /** Records the last use in the modification time, at most once a day. */
@@ -47,15 +38,21 @@ function noteUse(path) {
   }
 }
 
-/** Writes the index for a finished output, and removes outdated outputs. */
-export function keepOutput(root, indexFile, { inputs: read, output, began }) {
-  // A package is installed as a whole, so its package.json stands for all its files. That halves the check's time.
-  const inputs = [...new Set(read.map((input) => input.replace(INSTALLED, '$1/package.json')))];
+/** Returns what an index records about the files that a build read. */
+export function describeInputs(root, read, began) {
+  const inputs = [...new Set(read.map(representativeOf))];
   // If an input changed during the build, the output could contain either version.
-  if (inputs.some((input) => changedSince(lookAt(root, input), began))) return;
+  if (inputs.some((input) => changedSince(lookAt(root, input), began))) return undefined;
   const digests = Object.fromEntries(inputs.map((input) => [input, digestFile(root, input) ?? '']));
-  replaceFile(indexFile, JSON.stringify({ inputs: digests, stamp: stampOf(root, inputs), output }));
-  sweep(indexFile, output);
+  return { inputs: digests, stamp: stampOf(root, inputs) };
+}
+
+/**
+ * Our dependencies are installed as a whole, so a package.json stands for all its files. That halves the check's time.
+ * An absolute path may be a user's file, whatever the folders above it are called.
+ */
+function representativeOf(input) {
+  return isAbsolute(input) ? input : input.replace(INSTALLED, '$1/package.json');
 }
 
 /** Reads an index. Returns `undefined` if the file is missing or invalid. */
@@ -68,34 +65,9 @@ export function readIndex(file) {
   }
 }
 
-/** Writes a file atomically. */
-export function replaceFile(path, content) {
-  const temporary = `${path}.${process.pid}.tmp`;
-  writeFileSync(temporary, content);
-  renameSync(temporary, path);
-}
-
 /** Returns the SHA-256 in hex. */
 export function digest(content) {
   return createHash('sha256').update(content).digest('hex');
-}
-
-/** Reports whether the inputs are unchanged. */
-function isFresh(root, { inputs, stamp: before, output }, indexFile) {
-  const stamp = stampOf(root, Object.keys(inputs));
-  if (stamp !== undefined && stamp === before) return true;
-  if (!Object.entries(inputs).every(([path, hash]) => digestFile(root, path) === hash)) return false;
-  // The contents match but the metadata doesn't, as in a copied checkout.
-  if (stamp !== undefined) renew(indexFile, { inputs, stamp, output });
-  return true;
-}
-
-function renew(indexFile, index) {
-  try {
-    replaceFile(indexFile, JSON.stringify(index));
-  } catch {
-    // The cache may be read-only. The inputs are then read again next time.
-  }
 }
 
 /** Caches file metadata until the next microtask, since outputs share sources and are often checked together. */
@@ -145,18 +117,5 @@ function digestFile(root, input) {
     return hash;
   } catch {
     return undefined;
-  }
-}
-
-/** Removes outputs that are outdated or long unused. */
-function sweep(indexFile, keep) {
-  const folder = dirname(indexFile);
-  const prefix = `${basename(indexFile, '.json')}-`;
-  for (const item of readdirSync(folder, { withFileTypes: true })) {
-    const isSuperseded = item.name.startsWith(prefix);
-    if (item.name === keep || (item.isDirectory() && !OUTPUT.test(item.name))) continue;
-    const path = join(folder, item.name);
-    const age = Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Infinity);
-    if (age > (isSuperseded ? KEEP_SUPERSEDED_MS : KEEP_MS)) rmSync(path, { recursive: true, force: true });
   }
 }

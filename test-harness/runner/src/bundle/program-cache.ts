@@ -1,4 +1,5 @@
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { writeWhole } from '@lockstep/files';
+import { existsSync, readFileSync } from 'node:fs';
 import nodePath, { basename, join, relative, resolve } from 'node:path';
 import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
 import {
@@ -10,7 +11,8 @@ import {
   REPO_ROOT,
 } from '../repo.ts';
 import { literalImports } from './entry-file.ts';
-import { digest, keepOutput, keptOutput, readIndex, replaceFile } from './kept-output.mjs';
+import { keepOutput, renewIndex } from './keep-output.ts';
+import { digest, keptOutput, readIndex } from './kept-output.mjs';
 
 /** One of Lockstep's own programs, bundled from this repository into a single file. */
 export interface Program {
@@ -56,13 +58,13 @@ export async function cachedBuild(name: string, make: () => Promise<Built>): Pro
   const folder = cacheFolderHere();
   const indexFile = join(folder, `${name}.json`);
   const known = keptOutput(REPO_ROOT, indexFile);
-  if (known !== undefined) return known;
-  mkdirSync(folder, { recursive: true });
+  if (known?.renewed !== undefined) renewIndex(indexFile, known.renewed);
+  if (known !== undefined) return known.path;
   const began = Date.now();
   const { code, inputs } = await make();
   const output = `${name}-${digest(code).slice(0, 16)}.cjs`;
   const path = join(folder, output);
-  if (!existsSync(path)) replaceFile(path, code);
+  if (!existsSync(path)) writeWhole(path, code, { isScratch: true });
   keepOutput(REPO_ROOT, indexFile, { inputs, output, began });
   return path;
 }

@@ -1,6 +1,5 @@
 /** Builds and caches Lockstep's own programs, without loading the code that runs suites. */
 export { entryFile } from '../bundle/entry-file.ts';
-export { replaceFile } from '../bundle/kept-output.mjs';
 export { bundleOf, bundlerVersion, cachedBuild } from '../bundle/program-cache.ts';
 export type { Built, Program } from '../bundle/program-cache.ts';
 export { keepNote, readNote } from '../cache.ts';

@@ -3,10 +3,12 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
+import { readReference } from '../../src/bundle/build.ts';
 import { bundlerFolders } from '../../src/bundle/bundle-request.ts';
 import { entryFile } from '../../src/bundle/entry-file.ts';
 import { isBelow, optionsFor } from '../../src/bundle/program-cache.ts';
 import { readFlags } from '../../src/process/node-version.ts';
+import { folderOf } from '../run/echo.ts';
 
 test.each(['a*b/app.ts', 'ab/a*.ts', '**/app.ts', '[a]{b,c}?!/app.ts'])(
   '%s names one file, not a pattern',
@@ -43,6 +45,12 @@ test('a suite or an alias may lie in a folder with a * in its name', async () =>
     const { outputFiles } = await build({ ...options, bundle: true, write: false });
     expect(outputFiles[0]?.text).toContain('"meant"');
   }
+});
+
+test("a reference has only its own folder's files, even below a folder named src", () => {
+  const top = folderOf({ 'src/other/main.ts': '', 'src/ours/index.ts': '', 'src/ours/log/log.ts': '' });
+  const { files } = readReference({ reference: join(top, 'src/ours/index.ts'), libraries: {} });
+  expect([...files.keys()].sort()).toEqual(['index.ts', 'log/log.ts']);
 });
 
 test('paths that share a * become one permission, since Node 20 crashes on two', () => {

@@ -37,6 +37,18 @@ describe('bundles of our own programs', () => {
     expect(readFileSync(second, 'utf8')).toContain('"second"');
   });
 
+  it("notice an edit to a user's file that lies below a folder named node_modules", async () => {
+    const top = folderOf({
+      'node_modules/course/package.json': '{}',
+      'node_modules/course/a.ts': `console.log('first');`,
+    });
+    const folder = join(top, 'node_modules/course');
+    const program = { name: 'test-program', source: `import ${quotedFile(folder)};` };
+    await bundleOf(program);
+    writeFileSync(join(folder, 'a.ts'), `console.log('second');`);
+    expect(readFileSync(await bundleOf(program), 'utf8')).toContain('"second"');
+  });
+
   it('are also cached for browsers if a package disables a module there', async () => {
     const source = `import './test-harness/runner/src/submission/sources.ts';`;
     const bundle = await bundleOf({ name: 'test-program', source, isForBrowsers: true });

@@ -5,6 +5,7 @@ const TIMES = 50;
 
 /** Measures how long this folder's disk takes to sync 4 KiB, in ms. */
 export function syncMs(folder: string): number {
+  // oxlint-disable-next-line house/whole-writes -- This measures how a store appends to its log.
   const file = openSync(join(folder, 'sync'), 'w');
   const page = new Uint8Array(4_096);
   const began = performance.now();

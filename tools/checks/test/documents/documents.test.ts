@@ -122,8 +122,7 @@ describe('documents', () => {
 
   test('give the right points for each part of a lab', async () => {
     for (const { id, parts } of await labs) {
-      const [handout = ''] = documents.filter((path) => path.endsWith(`labs/${id}/README.md`));
-      const said = handoutPoints(handout);
+      const said = handoutPoints(join(ROOT, 'labs', id, 'README.md'));
       if (said.size === 0) continue;
       const points = parts.map((part) => [part.id, part.tests.reduce((sum, one) => sum + one.points, 0)]);
       expect([id, ...said]).toEqual([id, ...points]);

@@ -1,8 +1,9 @@
 /* Our worked solutions by part. Students pass on the solutions of past terms, so we keep those too. */
+import { writeWhole } from '@lockstep/files';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import type { Files } from '@lockstep/handouts/files';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
@@ -60,7 +61,7 @@ export function recordSolution(lab: LabInfo, version: string): void {
     sources: Object.fromEntries(partsOf(lab).map((part) => [part, sourcesUpTo(lab, part)])),
     stages: stagesOf(lab).map((stage) => ({ version, ...stage })),
   };
-  writeFileSync(join(lab.folder, RECORD), brotliCompressSync(JSON.stringify(record)));
+  writeWhole(join(lab.folder, RECORD), brotliCompressSync(JSON.stringify(record)));
 }
 
 function readRecord(lab: LabInfo): SolutionRecord {

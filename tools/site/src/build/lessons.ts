@@ -1,9 +1,9 @@
+import { writeWhole } from '@lockstep/files';
 import {
   buildReference,
   bundleOf,
   cacheFolderHere,
   IS_CHECKOUT,
-  replaceFile,
   REPO_ROOT,
   toNodeModule,
   type LabInfo,
@@ -116,7 +116,7 @@ export async function recordLesson(
   const cached = join(cacheFolderHere(), `recorded-${id}-${key.slice(0, 16)}.json`);
   if (!existsSync(cached)) {
     const recorder = createRequire(program)(program) as { play(given: Production): Promise<Clip[]> };
-    replaceFile(cached, JSON.stringify(await recorder.play(production)));
+    writeWhole(cached, JSON.stringify(await recorder.play(production)), { isScratch: true });
   }
   const clips = readJson(cached) as Clip[];
   return {

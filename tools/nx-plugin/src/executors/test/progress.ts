@@ -11,6 +11,7 @@ export function progressReporter(root: string): Reporter {
   const write = (): void => {
     const lines = [...running].map((path) => `\n    ${relative(root, path)}`);
     mkdirSync(dirname(file), { recursive: true });
+    // oxlint-disable-next-line house/whole-writes -- Nx loads this as CommonJS, which can't load @lockstep/files.
     writeFileSync(file, `${done} of ${all} test files are done.${lines.join('')}`);
   };
   return {

@@ -88,6 +88,7 @@ async function runVitest(
     };
     const file = join(root, countsFile(name));
     mkdirSync(dirname(file), { recursive: true });
+    // oxlint-disable-next-line house/whole-writes -- Nx loads this as CommonJS, which can't load @lockstep/files.
     writeFileSync(file, JSON.stringify(counts));
     const notes = isEmpty ? [...skipped, 'No test ran.'] : skipped;
     const terminalOutput = [...notes, `${counts.passed} passed, ${counts.failed} failed\n`].join('\n');
