@@ -25,4 +25,5 @@ export { describeEnding, startChild } from './processes/parent.ts';
 export type { ChildOptions, Ending, RunningChild } from './processes/parent.ts';
 export { Supervisor } from './processes/supervisor.ts';
 export type { SupervisorOptions } from './processes/supervisor.ts';
+export { syncFolder } from './files/folders.ts';
 export { SocketFolder } from './rpc/socket-folder.ts';

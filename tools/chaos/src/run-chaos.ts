@@ -1,5 +1,6 @@
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isTemporaryName, writeWhole } from '@lockstep/files';
 import type { Random } from '@lockstep/api';
 import { makeRandom } from '@lockstep/host';
 import { check, kv } from '@lockstep/linearizability';
@@ -130,7 +131,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
     run.end();
     await cluster?.stop();
     await history.close();
-    await writeFile(join(folder, 'faults.txt'), notes.map((line) => `${line}\n`).join(''));
+    writeWhole(join(folder, 'faults.txt'), notes.map((line) => `${line}\n`).join(''));
   }
 }
 
@@ -139,7 +140,7 @@ async function emptyFolder(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true });
   const names = await readdir(folder);
   const isOurs = names.length === 0 || names.includes(HISTORY);
-  if (!isOurs || names.some((name) => !OUTPUT_FILES.has(name)))
+  if (!isOurs || names.some((name) => !OUTPUT_FILES.has(name) && !isTemporaryName(name)))
     throw new ChaosRefused(`${folder} contains other files: choose a separate folder for chaos runs`);
   // If that run was just killed, its servers may still be writing.
   for (const name of names) await rm(join(folder, name), { recursive: true, force: true, maxRetries: 10 });

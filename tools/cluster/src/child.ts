@@ -14,6 +14,7 @@ import { fence } from './disks/fence.ts';
 import { identityOf } from './disks/identity.ts';
 import { joinGroup } from './disks/join.ts';
 import { isReplacement, markReplacement } from './disks/lost.ts';
+import { refuseIncompletePeers } from './disks/required-rpcs.ts';
 import { Roster } from './disks/roster.ts';
 import type { TakenFaults } from './faults/faulty-files.ts';
 import {
@@ -64,6 +65,7 @@ async function startNode(parent: Starter, settings: Settings): Promise<RunningHo
   const address = addresses[id];
   if (address === undefined) throw new RangeError(`there is no address for ${id}`);
   await mkdir(folder, { recursive: true });
+  // oxlint-disable-next-line house/whole-writes -- a log, which the user can follow while the server runs
   const log = createWriteStream(join(folder, 'log.jsonl'), { flags: 'a' });
   const start = async (directory: string): Promise<RunningHost> => {
     const running = await startHost({
@@ -99,8 +101,16 @@ async function enroll(
   const roster = new Roster(host, `${runs} (${servers.length} servers, ${entries} restored entries)`);
   // On one machine, the cluster's folder shows whether this is the server's first disk.
   await roster.open(randomUUID(), isReplacement(directory) ? 'lost' : isSpread ? 'new' : 'member');
+  const peers = place.group.servers.filter((server) => server !== id);
+  // On one machine, all servers run the same Lockstep.
+  if (isSpread)
+    void refuseIncompletePeers(roster, {
+      peers,
+      pollingLog: settings.logPolls ? host.scope('raft') : undefined,
+      refused: (refused) => parent.send(newsOfRefused(settings, refused)),
+    });
   await joinGroup(roster, {
-    peers: place.group.servers.filter((server) => server !== id),
+    peers,
     isRestored: restored.length > 0,
     report: (recovery) => parent.send({ kind: 'recovery', ...recovery }),
     shutOut: (by) => {
@@ -113,6 +123,15 @@ async function enroll(
   });
   markReplacement(directory, false);
   return roster;
+}
+
+/** The node stops only if the refused peers leave it no majority. Otherwise one of them could stop the cluster. */
+function newsOfRefused({ id, place }: ServerSettings, servers: readonly NodeId[]): News {
+  if (2 * servers.length < place.group.servers.length) return { kind: 'recovery', step: 'upgrade', servers };
+  const reason =
+    `${id} can't join ${servers.join(', ')}, whose Lockstep is older than 1.9.0. Stop all nodes, upgrade them, ` +
+    'and start them again. To keep serving, first upgrade one node after another to 1.9.0.';
+  return { kind: 'refused', reason };
 }
 
 async function serve(settings: ServerSettings, parent: Starter): Promise<void> {

@@ -1,13 +1,15 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { DiskError, type NodeId } from '@lockstep/api';
+import { writeWhole } from '@lockstep/files';
 import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
-import { keepFile } from './backup/file.ts';
 import { findParts } from './backup/parts.ts';
 import { checkRestored, type Restored } from './backup/restore.ts';
-import { logsIn } from './disks/written-by.ts';
+import { isReference, logThatWrote } from './disks/written-by.ts';
 import { founding, readMembership, type Membership } from './groups/membership.ts';
 import { ClusterRefused, OtherCode, type BackupKind } from './messages.ts';
+import { withNamedLog, type StoredManifest } from './migrations/manifest-without-log.ts';
 
 /** The format version of the manifest. */
 const VERSION = 'lockstep-cluster/1';
@@ -27,15 +29,11 @@ export interface ClusterIdentity {
   readonly nodes?: readonly string[];
 }
 
-/** Returns true if the source of some code is one of our libraries, and not a user's folder. */
-export function isReference(source: string): boolean {
-  return /^reference( of \w+)?$/.test(source);
-}
-
-interface Manifest extends ClusterIdentity {
+/** The content of {@link MANIFEST}. */
+export interface Manifest extends ClusterIdentity {
   readonly version: string;
-  /** Absent up to 1.5.0, which called each of our logs `reference` if a store ran on it. */
-  readonly namesLog?: true;
+  /** Marks the format in which `code` tells our logs apart. */
+  readonly namesLog: true;
   /** The number of restored backup files. The disks hold only what came after them. */
   readonly backups?: number;
 }
@@ -93,11 +91,9 @@ export class DataFolder {
   }
 
   /** Writes a module where the processes can load it. */
-  async placeCode(name: string, text: string): Promise<string> {
-    const folder = join(this.path, 'code');
-    await mkdir(folder, { recursive: true });
-    const path = join(folder, `${name}.cjs`);
-    await writeFile(path, text);
+  placeCode(name: string, text: string): string {
+    const path = join(this.path, 'code', `${name}.cjs`);
+    writeWhole(path, text, { isScratch: true });
     return path;
   }
 
@@ -140,18 +136,13 @@ async function checkManifest(
   const file = join(path, MANIFEST);
   const wanted: Manifest = { version: VERSION, ...identity, namesLog: true, ...(backups > 0 && { backups }) };
   const stored = await readManifest(file);
-  let found = stored ?? wanted;
   const elsewhere = 'For an empty cluster, choose another folder with --data.';
-  if (found.version !== VERSION)
+  if (stored !== undefined && stored.version !== VERSION)
     throw new ClusterRefused(`${join(folder, MANIFEST)} was written by another version. ${elsewhere}`);
-  const given = identity.code['raft'] ?? '';
-  const isOurs = isReference(given);
-  const isVague =
-    stored === undefined ? isOurs : stored.namesLog !== true && stored.code['raft'] === 'reference';
-  const logs = isVague ? await logsIn(path) : [];
-  // Those releases let two logs write in one folder. Either may open it, since we can't tell which data matters.
-  const log = logs.includes(given) ? given : (logs[0] ?? (isOurs ? given : 'reference'));
-  if (isVague) found = { ...found, code: { ...found.code, raft: log } };
+  const { manifest: found, isGuess } =
+    stored === undefined
+      ? { manifest: await inferManifest(path, wanted), isGuess: false }
+      : await withNamedLog(stored, path, identity.code['raft'] ?? '');
   const [before, now] = [describe(found), describe(wanted)];
   const differing = (Object.keys(before) as (keyof typeof before)[]).find((key) => before[key] !== now[key]);
   if (differing !== undefined) {
@@ -166,9 +157,16 @@ async function checkManifest(
       `${folder} lacks a restored-….backup file that holds part of its data. Put the file back, or restore a ` +
         'backup into a new folder.',
     );
-  if (stored !== undefined && (isVague ? logs.length !== 1 : backups === needed)) return;
-  await writeFile(`${file}.new`, `${JSON.stringify(wanted, null, 2)}\n`);
-  await keepFile(`${file}.new`, file);
+  if (isGuess || isDeepStrictEqual(stored, wanted)) return;
+  writeWhole(file, `${JSON.stringify(wanted, null, 2)}\n`);
+}
+
+/** A folder without a manifest is new, or the user has removed a damaged one. Its disks may still show its log. */
+async function inferManifest(path: string, wanted: Manifest): Promise<Manifest> {
+  const given = wanted.code['raft'] ?? '';
+  if (!isReference(given)) return wanted;
+  const { source } = await logThatWrote(path, given);
+  return { ...wanted, code: { ...wanted.code, raft: source } };
 }
 
 function describe({
@@ -201,7 +199,7 @@ function adviceOn(change: keyof ClusterIdentity, { system, nodes }: ClusterIdent
   return `To ${what}, stop the clients, take a backup, and restore it into new folders. `;
 }
 
-async function readManifest(file: string): Promise<Manifest | undefined> {
+async function readManifest(file: string): Promise<StoredManifest | undefined> {
   let text: string;
   try {
     text = await readFile(file, 'utf8');
@@ -209,7 +207,7 @@ async function readManifest(file: string): Promise<Manifest | undefined> {
     return undefined;
   }
   try {
-    return JSON.parse(text) as Manifest;
+    return JSON.parse(text) as StoredManifest;
   } catch {
     throw new ClusterRefused(
       `${file} is damaged. Remove it if the data belongs to the cluster that you are starting.`,

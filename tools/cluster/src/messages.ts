@@ -55,6 +55,8 @@ export interface ServerSettings extends ProcessSettings {
   readonly reads: Reads;
   /** True if the log is one of ours. Only those get the option `preVote`, which isn't part of the contract. */
   readonly isOurLog: boolean;
+  /** True if the log polls its peers with the RPC `preVote`. Zab's PreVote needs no RPC of its own. */
+  readonly logPolls: boolean;
   /** The system and its log, as text for the user. */
   readonly runs: string;
   /** The server marks the replacement itself, so that an unusable folder stops no other server. */
@@ -102,12 +104,14 @@ export interface FrontEndSettings extends ProcessSettings {
 /** The settings of a process. */
 export type Settings = ServerSettings | FrontEndSettings;
 
-/** A step of a server whose disk is damaged, lost or new. */
+/** A step of a server whose disk is damaged, lost or new, or that refuses a peer. */
 export type Recovery =
   | { readonly step: 'damaged'; readonly reason: string }
   | { readonly step: 'set-aside'; readonly path: string }
-  /** It waits, because these servers don't answer, need an upgrade, or leave no majority with data. */
-  | { readonly step: 'answer' | 'upgrade' | 'majority'; readonly servers: readonly NodeId[] }
+  /** It waits, because these servers don't answer, or leave no majority with data. */
+  | { readonly step: 'answer' | 'majority'; readonly servers: readonly NodeId[] }
+  /** It treats these servers as down until their Lockstep is upgraded. */
+  | { readonly step: 'upgrade'; readonly servers: readonly NodeId[] }
   | { readonly step: 'lost' | 'agreement' | 'election' | 'rejoined' };
 
 /** The messages that a process sends to its parent. */

@@ -8,8 +8,9 @@ import {
   type Bundle,
   type Program,
 } from '@lockstep/test-harness/runner';
-import { DataFolder, isReference } from './data-folder.ts';
+import { DataFolder } from './data-folder.ts';
 import { LostDisks } from './disks/lost.ts';
+import { isReference } from './disks/written-by.ts';
 import { Embedded } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
 import { runningGroups } from './groups/membership.ts';
@@ -173,7 +174,7 @@ export async function runCluster(options: RunClusterOptions): Promise<ClusterOut
   try {
     const placed: Record<string, string> = {};
     for (const [name, { bundle }] of Object.entries(code))
-      placed[name] = await folder.placeCode(name, toNodeModule(bundle));
+      placed[name] = folder.placeCode(name, toNodeModule(bundle));
     if (system === 'raft') placed['log'] = await logProgram();
     const { founded, highest } = folder.membership;
     const spare = machines === undefined ? SPARE_GROUPS : 0;
@@ -223,6 +224,7 @@ function settingsOf(
   const log = /^reference.*/.exec(kind.code['raft'] ?? '')?.[0] ?? 'your own code';
   const runs = `${system} with raft from ${log}`;
   const isOurLog = isReference(kind.code['raft'] ?? '');
+  const logPolls = isOurLog && log !== 'reference of zab';
   const all: Settings[] = [
     ...groups.flatMap((group) => {
       const place = { group, ...(controllers === undefined ? {} : { controllers }) };
@@ -230,7 +232,7 @@ function settingsOf(
       return group.servers.map((id, n): Settings => {
         const port = listenAt.port === 0 ? 0 : listenAt.port + n;
         const door = isOpen ? { listenAt: { ...listenAt, port } } : {};
-        return { role: 'server', ...common(id), runs, isOurLog, ...rest, ...door };
+        return { role: 'server', ...common(id), runs, isOurLog, logPolls, ...rest, ...door };
       });
     }),
     ...doors.map((id, n): Settings => ({

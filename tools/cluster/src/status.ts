@@ -1,4 +1,4 @@
-import type { Host, NodeId } from '@lockstep/api';
+import type { Host, NodeId, RaftStatus } from '@lockstep/api';
 import { REQUEST_TIMEOUT_MS } from './redis/clerks.ts';
 import { REDIS_VERSION } from './redis/connection.ts';
 import type { Usage, UsageMeter } from './size/usage.ts';
@@ -7,10 +7,9 @@ import type { Usage, UsageMeter } from './size/usage.ts';
 export interface ServerStatus {
   readonly term: number;
   readonly isLeader: boolean;
-  /** Absent if the server still runs 1.4.0 or earlier. */
-  readonly usage?: Usage;
+  readonly usage: Usage;
   /** True while the server waits for a snapshot to measure. */
-  readonly isMeasuring?: boolean;
+  readonly isMeasuring: boolean;
 }
 
 /** What a caller can ask for along with a status. */
@@ -34,7 +33,7 @@ const ANSWER_WITHIN_MS = 200;
 /** Lets other processes of the cluster ask for this server's status. */
 export function serveStatus(
   host: Host,
-  status: () => ServerStatus,
+  status: () => RaftStatus,
   meter: UsageMeter,
   announce: (movingBytes: number) => void,
 ): void {
@@ -50,14 +49,16 @@ export function serveStatus(
 }
 
 /** Returns a server's status, or undefined if it doesn't respond. */
-export function askStatus(
+export async function askStatus(
   host: Host,
   id: NodeId,
   timeoutMs: number,
   request?: StatusRequest,
 ): Promise<ServerStatus | undefined> {
   const peer = host.scope(CLUSTER).peer<StatusRpc>(id);
-  return peer.status(request, { timeoutMs }).catch(() => undefined);
+  const status = await peer.status(request, { timeoutMs }).catch(() => undefined);
+  // A peer that the servers refuse may send another shape. That must not crash the processes that ask it.
+  return status?.usage === undefined ? undefined : status;
 }
 
 /** Returns the status of a group's leader, or undefined if it has none. */
@@ -76,8 +77,8 @@ export function askLeader(
 }
 
 /** Returns an upper estimate of the size of a server's state. */
-export function usedBy(status: ServerStatus | undefined): number {
-  return (status?.usage?.measured ?? 0) + (status?.usage?.logged ?? 0);
+export function usedBy(status: Pick<ServerStatus, 'usage'> | undefined): number {
+  return status === undefined ? 0 : status.usage.measured + status.usage.logged;
 }
 
 /** Builds the reply to INFO: the fields that Redis clients expect, plus each server's role. */

@@ -19,7 +19,12 @@ test.each([
   const peer = { status: async (): Promise<unknown> => LEADER };
   const scope = { peer: () => peer, disk: { usedBytes: 0 } };
   const host = { clock: { now: Date.now, sleep }, scope: () => scope } as unknown as Host;
-  const graceMs = watchPeers(host, ['n1'], () => ({ term: 1, isLeader: false, leaderHint: 'n1' }), { ms: 0 });
+  const graceMs = watchPeers(
+    host,
+    ['n1'],
+    () => ({ term: 1, isLeader: false, leaderHint: 'n1', usage: { measured: 0, logged: 0 } }),
+    { ms: 0 },
+  );
   peer.status = later;
   await vi.advanceTimersByTimeAsync(1_000);
   expect(graceMs()).toBe(expected);
@@ -27,7 +32,12 @@ test.each([
 
 test('an empty group waits for its leader while large shards arrive', () => {
   const host = { scope: () => ({ disk: { usedBytes: 0 } }) } as unknown as Host;
-  const graceMs = watchPeers(host, [], () => ({ term: 1, isLeader: false, leaderHint: 'n1' }), { ms: 8_000 });
+  const graceMs = watchPeers(
+    host,
+    [],
+    () => ({ term: 1, isLeader: false, leaderHint: 'n1', usage: { measured: 0, logged: 0 } }),
+    { ms: 8_000 },
+  );
   expect(graceMs()).toBe(8_000);
 });
 
@@ -38,7 +48,7 @@ test.each([
 ])(
   'if all servers of a store with %i MiB pause for %i ms, a request is %s',
   async (mib, pauseMs, expected) => {
-    const peer = { status: async (): Promise<unknown> => ({ usage: { measured: mib * MIB } }) };
+    const peer = { status: async (): Promise<unknown> => ({ usage: { measured: mib * MIB, logged: 0 } }) };
     const host = { clock: { sleep }, scope: () => ({ peer: () => peer }) } as unknown as Host;
     const graceMs = watchSizes(host, () => ['n1']);
     const clerks = new Clerks(() => ({ clerk: {}, end: () => undefined }), 10_000, graceMs);

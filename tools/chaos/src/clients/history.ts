@@ -22,6 +22,7 @@ export class History {
    */
   constructor(path: string, now: () => number) {
     this.#now = now;
+    // oxlint-disable-next-line house/whole-writes -- a log, which must outlast a run that is killed
     this.#file = createWriteStream(path);
     this.#file.on('error', (error) => (this.#error = error));
   }

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { open, rename, rm, type FileHandle } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { open, type FileHandle } from 'node:fs/promises';
+import { writeStreamWhole } from '@lockstep/files';
 import type { Membership } from '../groups/membership.ts';
 import { ClusterRefused, type BackupKind } from '../messages.ts';
+import { withMembership } from '../migrations/backup-without-groups.ts';
 import { splitEntries } from './entries.ts';
 
 /** The header of a backup. */
@@ -15,7 +16,7 @@ export interface BackupHeader {
    * extends.
    */
   readonly history: string;
-  /** The groups of a sharded store. Backups from 1.4.0 and earlier don't have it. */
+  /** The groups, if this is a sharded store. */
   readonly membership?: Membership;
   /** The parts that follow, in this order. */
   readonly groups: readonly BackupPart[];
@@ -41,46 +42,27 @@ const SUM_BYTES = 65;
 const MAX_HEADER_BYTES = 1_048_576;
 const CHUNK_BYTES = 1_048_576;
 
-/** Writes a backup atomically and durably. */
-export async function writeBackup(
+/** Writes a backup atomically and durably. Only its owner can read it. */
+export function writeBackup(
   file: string,
   header: BackupHeader,
   content: AsyncIterable<Uint8Array>,
 ): Promise<void> {
-  const unfinished = `${file}.unfinished`;
-  const output = await open(unfinished, 'w', 0o600);
-  try {
-    const hash = createHash('sha256');
-    const write = async (bytes: Uint8Array): Promise<void> => {
-      hash.update(bytes);
-      await output.writeFile(bytes);
-    };
-    await write(Buffer.from(`${FIRST_LINE}${JSON.stringify(header)}\n`));
-    for await (const bytes of content) await write(bytes);
-    await output.writeFile(`${hash.digest('hex')}\n`);
-    await output.close();
-    await keepFile(unfinished, file);
-  } catch (error) {
-    await output.close().catch(() => undefined);
-    await rm(unfinished, { force: true });
-    throw error;
-  }
+  return writeStreamWhole(file, piecesOf(header, content), { isPrivate: true });
 }
 
-/** Renames a finished file, so that it is either complete or absent after a crash. */
-export async function keepFile(unfinished: string, file: string): Promise<void> {
-  await sync(unfinished);
-  await rename(unfinished, file);
-  await sync(dirname(file));
-}
-
-async function sync(path: string): Promise<void> {
-  const handle = await open(path, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
+async function* piecesOf(
+  header: BackupHeader,
+  content: AsyncIterable<Uint8Array>,
+): AsyncGenerator<string | Uint8Array> {
+  const head = `${FIRST_LINE}${JSON.stringify(header)}\n`;
+  const hash = createHash('sha256').update(head);
+  yield head;
+  for await (const bytes of content) {
+    hash.update(bytes);
+    yield bytes;
   }
+  yield `${hash.digest('hex')}\n`;
 }
 
 /** A backup whose checksum matches. */
@@ -128,7 +110,7 @@ async function readVerified(
     const sum = (await readAt(input, end, SUM_BYTES)).toString('latin1');
     if (sum !== `${hash.digest('hex')}\n`)
       throw new ClusterRefused(`${file} is damaged: its checksum does not match.`);
-    return { header, data };
+    return { header: withMembership(header), data };
   });
 }
 

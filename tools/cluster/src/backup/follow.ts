@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { isTemporaryName } from '@lockstep/files';
 import { lockFolder, MANIFEST } from '../data-folder.ts';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
 import type { BackupHeader } from './file.ts';
@@ -18,7 +19,7 @@ export interface FollowOptions {
   /** Stops following. A cluster that starts in the folder then takes over. */
   readonly signal: AbortSignal;
   /** Called once the folder contains every write that was acknowledged before the last poll. */
-  readonly followed?: (header: BackupHeader, polledAt?: Date) => void;
+  readonly followed?: (header: BackupHeader, polledAt: Date) => void;
   /** Called when a poll fails. Polling continues. */
   readonly lost?: (reason: string) => void;
 }
@@ -41,6 +42,8 @@ export async function followCluster(options: FollowOptions): Promise<void> {
   try {
     if (existsSync(join(data, MANIFEST)))
       throw new ClusterRefused(`A cluster has already run in ${data}: choose another folder with --data.`);
+    // A standby that was killed during a download has left that part behind.
+    for (const name of (await readdir(data)).filter(isTemporaryName)) await rm(join(data, name));
     let parts = await findParts(data);
     while (!signal.aborted) {
       try {

@@ -1,7 +1,8 @@
-import { constants } from 'node:fs';
-import { copyFile, mkdir, readdir } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
+import { mkdir, readdir, rm } from 'node:fs/promises';
+import { isTemporaryName, writeStreamWhole } from '@lockstep/files';
 import { ClusterRefused, type BackupKind } from '../messages.ts';
-import { checkBackup, keepFile, type BackupHeader } from './file.ts';
+import { checkBackup, type BackupHeader } from './file.ts';
 import { isWhole, partFile, type Parts } from './parts.ts';
 
 /**
@@ -14,15 +15,17 @@ export async function restoreBackup(file: string, data: string): Promise<BackupH
   if (!isWhole(given.header))
     throw new ClusterRefused(`${file} is an incremental backup: use the folder that it came from.`);
   await mkdir(data, { recursive: true });
-  if ((await readdir(data)).length > 0)
+  if (!(await readdir(data)).every(isTemporaryName))
     throw new ClusterRefused(`${data} is not empty: remove it, or choose another folder with --data.`);
   const target = partFile(data, 1);
-  const copy = `${target}.unfinished`;
-  await copyFile(file, copy, constants.COPYFILE_EXCL);
-  // Verify the copy, since that is what the servers will read.
-  const { header } = await checkBackup(copy);
-  await keepFile(copy, target);
-  return header;
+  await writeStreamWhole(target, createReadStream(file), { isPrivate: true });
+  try {
+    // Verify the copy, since that is what the servers will read.
+    return (await checkBackup(target)).header;
+  } catch (error) {
+    await rm(target);
+    throw error;
+  }
 }
 
 /** The backup that a folder was restored from. */

@@ -1,6 +1,6 @@
-import { join } from 'node:path';
-import { CorruptDiskError, type RunningHost } from '@lockstep/host';
-import { keepFile } from '../backup/file.ts';
+import { rename } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { CorruptDiskError, syncFolder, type RunningHost } from '@lockstep/host';
 import type { Recovery, Settings } from '../messages.ts';
 import { askStatus } from '../status.ts';
 import { markReplacement } from './lost.ts';
@@ -39,9 +39,16 @@ export async function startOnSoundDisk(
     }
     await close();
     const path = join(folder, `damaged-${new Date().toISOString().replaceAll(':', '-')}`);
-    await keepFile(directory, path);
-    await keepFile(fresh, directory);
+    await moveDisk(directory, path);
+    await moveDisk(fresh, directory);
     report({ step: 'set-aside', path });
     return start(directory);
   }
+}
+
+/** Renames a disk's directory, so that it's whole under one of the two names after a power cut. */
+async function moveDisk(from: string, to: string): Promise<void> {
+  await syncFolder(from);
+  await rename(from, to);
+  await syncFolder(dirname(to));
 }

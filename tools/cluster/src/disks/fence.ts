@@ -4,28 +4,26 @@ import type { Roster } from './roster.ts';
 
 type Methods = Record<string, ((argument: unknown, second: unknown) => unknown) | undefined>;
 
-/** Fenced calls have their own method names, so an outdated server rejects them instead of misreading them. */
-const FENCED = 'fenced ';
+/** A fenced call's method name starts with this, because its argument isn't the one that the log's handler takes. */
+export const FENCED = 'fenced ';
 
 /** Returns the host for a log. Each call names the disks at both ends, so a replaced disk can't take part. */
 export function fence(host: Host, roster: Roster): Host {
-  const { disks, outdated } = roster;
+  const { disks, refused } = roster;
   const call = (to: NodeId, name: string) => (argument: unknown, options?: CallOptions) => {
+    const isSilent = roster.wantsElection && roster.log()?.isLeader === true;
+    if (!disks.has(to) || refused.has(to) || isSilent) return failCall(host, to);
     const peer = host.peer(to) as Methods;
-    if (!disks.has(to) || (roster.wantsElection && roster.log()?.isLeader === true))
-      return failCall(host, to);
-    if (outdated.has(to)) return peer[name]?.(argument, options);
     return peer[FENCED + name]?.([roster.own, disks.get(to), argument], options);
   };
   const handle = (service: Methods, sentName: string): unknown => {
-    const isFenced = sentName.startsWith(FENCED);
-    const handler = service[isFenced ? sentName.slice(FENCED.length) : sentName];
+    const handler = sentName.startsWith(FENCED) ? service[sentName.slice(FENCED.length)] : undefined;
     if (typeof handler !== 'function') return undefined;
-    return (sent: unknown, context: CallContext) => {
-      const [caller, callee, argument] = isFenced ? (sent as unknown[]) : [undefined, undefined, sent];
+    return ([caller, callee, argument]: readonly unknown[], context: CallContext) => {
       const { from } = context;
-      const isAccepted = isFenced ? caller === disks.get(from) && callee === roster.own : outdated.has(from);
-      if (!isAccepted) throw new Error(`${from} and ${host.id} don't agree on their disks`);
+      if (refused.has(from)) throw new Error(`${host.id} refuses ${from} until its Lockstep is upgraded`);
+      if (caller !== disks.get(from) || callee !== roster.own)
+        throw new Error(`${from} and ${host.id} don't agree on their disks`);
       return handler.call(service, argument, context);
     };
   };

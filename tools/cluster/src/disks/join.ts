@@ -91,8 +91,6 @@ function obstacleIn({ host, setup }: Roster, answers: Answers): Recovery | undef
     [...answers].filter(([, answer]) => is(answer)).map(([peer]) => peer);
   const empty = [host.id, ...those((answer) => answer?.state === 'lost' || answer?.state === 'new')];
   if (2 * empty.length > answers.size) return { step: 'majority', servers: empty };
-  const outdated = those((answer) => answer?.state === 'outdated');
-  if (outdated.length > 0) return { step: 'upgrade', servers: outdated };
   const silent = those((answer) => answer?.log === undefined && answer?.state !== 'lost');
   return silent.length > 0 ? { step: 'answer', servers: silent } : undefined;
 }
@@ -103,7 +101,7 @@ async function introduce(roster: Roster, peer: NodeId, { shutOut }: JoinOptions)
     const answer = await roster.greet(peer);
     if (answer === undefined || answer.disks[peer] !== roster.disks.get(peer)) continue;
     if (answer.disks[roster.host.id] === roster.own) return;
-    if (answer.state === 'member' || answer.state === 'outdated') return shutOut(peer);
+    if (answer.state === 'member') return shutOut(peer);
   }
 }
 

@@ -1,9 +1,11 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '@lockstep/api';
+import { appendText, writeWhole } from '@lockstep/files';
 import { ClusterRefused, type ReplicaGroup } from '../messages.ts';
+import { removeEmptyDynamoList } from '../migrations/empty-list-of-disks.ts';
 
-/** This file lists the servers that have had a disk. */
+/** This file lists the servers that have had a disk. It starts with a line break. */
 const DISKS_MADE = 'disks-made';
 
 /** A disk's directory has this file while it replaces a lost one. */
@@ -17,8 +19,7 @@ export function isReplacement(directory: string): boolean {
 /** Sets the result of {@link isReplacement}. */
 export function markReplacement(directory: string, isMarked: boolean): void {
   if (!isMarked) return rmSync(join(directory, REPLACEMENT), { force: true });
-  mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, REPLACEMENT), '', { flush: true });
+  writeWhole(join(directory, REPLACEMENT), '');
 }
 
 /** Notices missing disks in a cluster's folder, even if no other server is left to remember them. */
@@ -31,9 +32,8 @@ export class LostDisks {
     this.#data = data;
     const list = join(data, DISKS_MADE);
     const used = groups.flatMap(({ servers }) => (servers.some((id) => this.#hasDisk(id)) ? servers : []));
-    // Up to 1.6.0, Dynamo's list stayed empty. The line break keeps a new list from looking like that.
-    if (!existsSync(list) || (isDynamo && readFileSync(list).length === 0))
-      writeFileSync(list, `\n${used.join('\n')}`, { flush: true });
+    if (isDynamo) removeEmptyDynamoList(list);
+    if (!existsSync(list)) writeWhole(list, `\n${used.join('\n')}`);
     this.#made = new Set(readFileSync(list, 'utf8').split('\n'));
   }
 
@@ -42,7 +42,7 @@ export class LostDisks {
   }
 
   noteStarted(id: NodeId): void {
-    if (!this.#made.has(id)) appendFileSync(join(this.#data, DISKS_MADE), `\n${id}`, { flush: true });
+    if (!this.#made.has(id)) appendText(join(this.#data, DISKS_MADE), `\n${id}`);
     this.#made.add(id);
   }
 

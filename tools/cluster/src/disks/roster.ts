@@ -1,4 +1,4 @@
-import { RpcError, type CallContext, type Host, type NodeId } from '@lockstep/api';
+import type { CallContext, Host, NodeId } from '@lockstep/api';
 
 /** A `new` disk doesn't know yet whether it replaces a `lost` one. Only a `member` runs its log. */
 export type DiskState = 'new' | 'lost' | 'member';
@@ -23,9 +23,8 @@ export interface Demand {
 export interface Answer {
   /** The disk that it accepts for each server, including its own. */
   readonly disks: Readonly<Record<NodeId, string | undefined>>;
-  /** An `outdated` server runs 1.5.0 or earlier. */
-  readonly state: DiskState | 'outdated';
-  readonly setup?: string;
+  readonly state: DiskState;
+  readonly setup: string;
   /** Absent until its log runs. */
   readonly log?: LogStatus | undefined;
 }
@@ -33,8 +32,6 @@ export interface Answer {
 /** The RPCs that the servers of a group use to track each other's disks. */
 export interface DisksRpc {
   greet(request: Demand & { readonly disk: string }): Answer;
-  /** The greeting of an outdated server. True if this is the caller's first disk, or the same one as before. */
-  isYours(disk: string): boolean;
   /** The id of a server's disk, if this server knows it. */
   diskOf(server: NodeId): string | undefined;
   /** Returns the cluster's unique id. If the server has no id yet, it adopts the proposed one. */
@@ -60,8 +57,8 @@ export class Roster {
   /** The options that all servers must share, as text for the user. */
   readonly setup: string;
   readonly disks = new Map<NodeId, string>();
-  /** The accepted peers that run 1.5.0 or earlier. */
-  readonly outdated = new Set<NodeId>();
+  /** The peers that lack an RPC that this server needs. Its log treats them as down. */
+  readonly refused = new Set<NodeId>();
   #state: DiskState = 'new';
   #stored = Promise.resolve();
   #silence = { lastTerm: -1, since: -Infinity };
@@ -82,13 +79,6 @@ export class Roster {
     else this.#state = own.isLost === true ? 'lost' : own.isKnown ? 'member' : 'new';
     serve({
       greet: (request: Demand & { disk: string }, { from }: CallContext) => this.#answer(from, request),
-      isYours: async (theirs: string, { from }: CallContext): Promise<boolean> => {
-        if (this.#state === 'lost')
-          throw new Error("a server that has lost its disk can't vouch for another");
-        const isAccepted = (await this.#answer(from, { disk: theirs })).disks[from] === theirs;
-        if (isAccepted) this.outdated.add(from);
-        return isAccepted;
-      },
       identity: async (proposal?: string): Promise<string | undefined> => {
         const known = await disk.read<string>(IDENTITY);
         if (known === undefined && proposal !== undefined) await disk.write({ [IDENTITY]: proposal });
@@ -121,24 +111,15 @@ export class Roster {
   async greet(id: NodeId, demand: Demand = {}): Promise<Answer | undefined> {
     const peer = this.host.peer<DisksRpc>(id);
     const before = this.disks.get(id);
-    const greetOutdated = async (error: unknown): Promise<Answer | undefined> => {
-      if (!(error instanceof RpcError && error.code === 'unknown-method')) return undefined;
-      const own = (await peer.isYours(this.own)) ? this.own : undefined;
-      return { state: 'outdated', disks: { [this.host.id]: own, [id]: await peer.diskOf(id) } };
-    };
-    const greeted = peer.greet({ ...demand, disk: this.own }).catch(greetOutdated);
-    const answer = await greeted.catch(() => undefined);
+    const answer = await peer.greet({ ...demand, disk: this.own }).catch(() => undefined);
     const disk = answer?.disks[id];
     if (answer === undefined || disk === undefined) return undefined;
     // A lost server may have recorded a peer's replaced disk, so a later answer overwrites that record.
     this.#accept(id, disk, this.#state === 'lost' ? before : undefined);
-    const isMutual = this.disks.get(id) === disk && answer.disks[this.host.id] === this.own;
-    if (answer.state === 'outdated' && isMutual) this.outdated.add(id);
     return answer;
   }
 
   async #answer(from: NodeId, { disk, replaces, lastTerm }: Demand & { disk: string }): Promise<Answer> {
-    this.outdated.delete(from);
     this.#accept(from, disk, replaces);
     const now = this.host.clock.now();
     const isDue = now > this.#silence.since + SILENT_EVERY_MS;

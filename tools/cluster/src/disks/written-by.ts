@@ -2,8 +2,26 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { peekAtDisk } from '@lockstep/host';
 
-/** Returns the sources of our logs that have written in a cluster's folder. It changes nothing. */
-export async function logsIn(data: string): Promise<string[]> {
+/** Returns true if the source of some code is one of our libraries, and not a user's folder. */
+export function isReference(source: string): boolean {
+  return /^reference( of \w+)?$/.test(source);
+}
+
+/**
+ * Reads from the disks in a cluster's folder which of our logs has written there. It changes nothing.
+ *
+ * @param given the source of the log that is about to start. It's preferred if none or several have written.
+ */
+export async function logThatWrote(
+  data: string,
+  given: string,
+): Promise<{ readonly source: string; readonly isCertain: boolean }> {
+  const logs = await logsIn(data);
+  const [first = isReference(given) ? given : 'reference'] = logs;
+  return { source: logs.includes(given) ? given : first, isCertain: logs.length === 1 };
+}
+
+async function logsIn(data: string): Promise<string[]> {
   const sources = new Set<string>();
   for (const id of await readdir(data)) {
     const peeked = peekAtDisk(join(data, id, 'disk'), id, 'raft', ['vote', 'head']);

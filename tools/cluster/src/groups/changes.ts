@@ -96,7 +96,7 @@ export class GroupChanges {
       throw new RedisError('ERR another group is joining or leaving: try again when it has finished');
     this.#isBusy = true;
     try {
-      await this.#store(await plan(this.#membership));
+      this.#store(await plan(this.#membership));
     } finally {
       this.#isBusy = false;
     }
@@ -119,7 +119,7 @@ export class GroupChanges {
     const leaving = isJoining ? [] : this.#select([changing]).flatMap(({ servers }) => servers);
     await shards.followMoves(leaving, (move) => send({ kind: 'shard', ...move }));
     if (!isJoining) await this.#untilLed(LINGER_MS);
-    await this.#store(after);
+    this.#store(after);
     return `group ${changing} has ${isJoining ? 'joined' : 'left'}`;
   }
 
@@ -158,8 +158,8 @@ export class GroupChanges {
     return configure(host, controller, this.#select(members), leaving);
   }
 
-  async #store(membership: Membership): Promise<void> {
-    await writeMembership(this.#parts.sharding.data, membership);
+  #store(membership: Membership): void {
+    writeMembership(this.#parts.sharding.data, membership);
     this.#membership = membership;
     this.#parts.send({ kind: 'groups', numbers: runningGroups(membership) });
   }

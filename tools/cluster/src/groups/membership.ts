@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { keepFile } from '../backup/file.ts';
+import { writeWhole } from '@lockstep/files';
 import { ClusterRefused } from '../messages.ts';
+import { withChecksum } from '../migrations/groups-without-checksum.ts';
 
 /** The groups that a sharded store should have. A change is stored before it starts, so a restart finishes it. */
 export interface Membership {
@@ -34,9 +35,8 @@ export async function readMembership(data: string): Promise<Membership | undefin
   const file = join(data, FILE);
   if (!existsSync(file)) return undefined;
   try {
-    const { checksum, ...membership } = JSON.parse(await readFile(file, 'utf8'));
-    // Up to 1.6.0, the file had no checksum.
-    if (checksum === undefined || checksum === crc32(JSON.stringify(membership))) return membership;
+    const { checksum, ...membership } = withChecksum(JSON.parse(await readFile(file, 'utf8')));
+    if (checksum === crc32(JSON.stringify(membership))) return membership;
     throw new Error('its checksum does not match');
   } catch (error) {
     throw new ClusterRefused(`${file} can't be read: ${(error as Error).message}.`);
@@ -44,9 +44,7 @@ export async function readMembership(data: string): Promise<Membership | undefin
 }
 
 /** Stores the groups atomically and durably. */
-export async function writeMembership(data: string, membership: Membership): Promise<void> {
-  const file = join(data, FILE);
+export function writeMembership(data: string, membership: Membership): void {
   const checksum = crc32(JSON.stringify(membership));
-  await writeFile(`${file}.new`, `${JSON.stringify({ ...membership, checksum })}\n`);
-  await keepFile(`${file}.new`, file);
+  writeWhole(join(data, FILE), `${JSON.stringify({ ...membership, checksum })}\n`);
 }

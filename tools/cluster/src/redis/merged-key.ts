@@ -1,4 +1,5 @@
 import type { Dynamo, DynamoData } from '@lockstep/api';
+import { headOfBareRegister } from '../migrations/register-without-head.ts';
 import { RedisError } from './reply.ts';
 import { readInteger } from './string-commands.ts';
 
@@ -14,7 +15,7 @@ import { readInteger } from './string-commands.ts';
  * SET and DEL reset a body by moving on to the next generation. Generations are numbered consecutively. So if two
  * servers reset a counter concurrently, they pick the same generation, and their later increments add up.
  *
- * The body of generation 0 has the name of the Redis key. Earlier versions stored every type there, without a head.
+ * The body of generation 0 has the name of the Redis key.
  */
 
 /** The part of the Dynamo contract that has counters, sets and registers. */
@@ -23,7 +24,8 @@ export type MergingStore = Required<Pick<Dynamo, 'read' | 'update'>>;
 /** Client keys are Latin-1, so none of them contains this character. */
 const SEPARATOR = '\u0100';
 
-interface Head {
+/** The content of a key's head. */
+export interface Head {
   readonly generation: number;
   readonly value: string | undefined;
 }
@@ -110,11 +112,8 @@ export class MergedKey {
 
 async function readHead(store: MergingStore, name: string): Promise<Head> {
   const { value: text } = await store.read(headKey(name));
-  if (text === undefined) {
-    // Earlier versions stored a register in the body of generation 0.
-    const { value } = await store.read(name);
-    return { generation: value === undefined ? 0 : 1, value };
-  }
+  if (text === undefined)
+    return (await headOfBareRegister(store, name)) ?? { generation: 0, value: undefined };
   const at = text.indexOf('=');
   return { generation: Number.parseInt(text, 10), value: at < 0 ? undefined : text.slice(at + 1) };
 }

@@ -27,7 +27,7 @@ export function graceFor(bytes: number): number {
 export function watchPeers(
   host: Host,
   peers: readonly NodeId[],
-  own: () => RaftStatus & ServerStatus,
+  own: () => RaftStatus & Pick<ServerStatus, 'usage'>,
   move: { readonly ms: number },
 ): () => number {
   const sizes = new Map<NodeId, number>();

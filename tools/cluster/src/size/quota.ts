@@ -83,10 +83,10 @@ export class Quota {
     const unseen = this.#inFlight;
     const slack = maxBytes * SLACK;
     const status = await this.#status(
-      ({ usage: { measured = 0, logged = 0 } = {} }) =>
+      ({ usage: { measured, logged } }) =>
         measured + logged >= maxBytes && (this.#isRested || (measured < maxBytes && logged >= slack)),
     );
-    const measured = status?.usage?.measured ?? 0;
+    const measured = status?.usage.measured ?? 0;
     if (measured >= maxBytes) {
       const higher = maxBytes < HIGHEST_MAX_BYTES ? ' You can also restart with a higher --max-size.' : '';
       throw new OutOfMemory(`${measured} of ${maxBytes} bytes are used. ${advice}${higher}`);
@@ -107,7 +107,7 @@ export class Quota {
     status = await askLeader(host, servers, { measure: true });
     // Any entry will do, unless the service has copied `maxLogBytes`. Then the log must really grow that much.
     for (let entries = 0; status?.isMeasuring === true; entries++) {
-      const takesNoSnapshots = entries > (status.usage?.measured === 0 ? 0 : MAX_PADDED_ENTRIES);
+      const takesNoSnapshots = entries > (status.usage.measured === 0 ? 0 : MAX_PADDED_ENTRIES);
       if (takesNoSnapshots) return { ...status, usage: { measured: usedBy(status), logged: 0 } };
       await pad(' '.repeat(entries === 0 ? 0 : minLogBytes(maxBytes) / 16));
       status = await askLeader(host, servers);

@@ -2,6 +2,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import { expect, test } from 'vitest';
 import { simulate, type Cluster } from '../../../simulate/src/index.ts';
 import { fence } from '../../src/disks/fence.ts';
+import { refuseIncompletePeers } from '../../src/disks/required-rpcs.ts';
 import { DISKS, type DisksRpc, type LogStatus } from '../../src/disks/roster.ts';
 import { Drives } from './drives.ts';
 
@@ -14,7 +15,10 @@ interface Server {
 /** A group whose logs are played by the script. */
 class Group extends Drives {
   readonly logs = new Map<NodeId, LogStatus>();
-  readonly outdated = new Set<NodeId>();
+  /** The RPC that a server lacks from its next boot on. */
+  readonly lacks = new Map<NodeId, 'greet' | 'preVote'>();
+  /** The peers that each server has last reported as refused. */
+  readonly refusals = new Map<NodeId, readonly NodeId[]>();
   readonly cluster: Cluster<Server>;
 
   constructor(cluster: Cluster<Server>) {
@@ -43,27 +47,33 @@ class Group extends Drives {
   /** Returns the host of a server's log. */
   async start(machine: Host): Promise<Host> {
     const { id } = machine;
-    if (this.outdated.has(id)) {
-      machine.scope(DISKS).serve({ isYours: () => true, diskOf: () => `${id}-0` });
+    if (this.lacks.get(id) === 'greet') {
+      machine.scope(DISKS).serve({});
       return machine.scope('raft');
     }
-    const { host, roster } = await this.boot(
-      machine,
-      this.cluster.servers.filter((peer) => peer !== id),
-    );
+    const peers = this.cluster.servers.filter((peer) => peer !== id);
+    const { host, roster } = await this.boot(machine, peers);
+    const refused = (refusals: readonly NodeId[]): void => void this.refusals.set(id, refusals);
+    if (!this.lacks.has(id))
+      void refuseIncompletePeers(roster, { peers, pollingLog: host.scope('raft'), refused });
     roster.log = () => this.logs.get(id);
     return fence(host, roster).scope('raft');
   }
 }
 
 /** Runs a script on a group that has applied an entry of term 1. */
-async function play(servers: number, script: (group: Group) => Promise<void>): Promise<void> {
+async function play(
+  servers: number,
+  script: (group: Group) => Promise<void>,
+  intended: readonly string[] = [],
+): Promise<void> {
   let group: Group;
   const server = (machine: Host): Server => {
     let log = machine;
     const start = async (): Promise<void> => {
       log = await group.start(machine);
-      log.serve({ ping: () => true });
+      const poll = group.lacks.has(machine.id) ? {} : { preVote: () => true };
+      log.serve({ ping: () => true, ...poll });
     };
     machine.clock.after(
       5,
@@ -83,6 +93,7 @@ async function play(servers: number, script: (group: Group) => Promise<void>): P
     servers,
     seed: 1,
     shrink: false,
+    intended,
     script: async (cluster) => {
       group = new Group(cluster);
       await group.apply(1);
@@ -263,18 +274,33 @@ test('a replacement with other options is refused before it shuts the old disk o
     expect(await group.reaches('n3', 'n1')).toBe(true);
   }));
 
-test('a server of 1.5.0 takes part, but a replacement waits for its upgrade', () =>
+test.each([
+  // A server without `greet` has no fence either.
+  ['greet', ['unknown-method in raft.ping']],
+  ['preVote', []],
+] as const)('a peer without the RPC %s is refused until it is upgraded', (rpc, intended) =>
+  play(
+    3,
+    async (group) => {
+      const links = (): Promise<boolean[]> =>
+        Promise.all([group.reaches('n1', 'n2'), group.reaches('n2', 'n1'), group.reaches('n2', 'n3')]);
+      group.lacks.set('n1', rpc);
+      await group.insert(0, 'n1');
+      expect(await links()).toEqual([false, false, true]);
+      expect(Object.fromEntries(group.refusals)).toEqual({ n2: ['n1'], n3: ['n1'] });
+      group.lacks.clear();
+      await group.insert(0, 'n1');
+      expect(await links()).toEqual([true, true, true]);
+    },
+    intended,
+  ),
+);
+
+test('a peer that is down, or has a new disk, is not taken for one that needs an upgrade', () =>
   play(3, async (group) => {
-    group.outdated.add('n1');
-    await group.insert(0, 'n1', 'n2', 'n3');
-    expect([await group.reaches('n1', 'n2'), await group.reaches('n2', 'n1')]).toEqual([true, true]);
-    await group.insert(1, 'n3');
-    expect(group.steps.get('n3')).toBe('upgrade n1');
-    group.outdated.clear();
-    await group.insert(0, 'n1');
+    group.cluster.crash('n1');
+    await group.cluster.sleep(5_000);
+    await group.insert(1, 'n1');
     await group.apply(2);
-    expect([await group.reaches('n3', 'n1'), await group.reaches('n2', 'n1')]).toEqual([true, true]);
-    group.outdated.add('n3');
-    await group.insert(0, 'n3');
-    expect(await group.reaches('n3', 'n1')).toBe(false);
+    expect([group.refusals.size, await group.reaches('n1', 'n2')]).toEqual([0, true]);
   }));

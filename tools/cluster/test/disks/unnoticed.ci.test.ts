@@ -81,7 +81,7 @@ test("a server doesn't restart on a damaged backup, and the others go on", async
 test('a flipped bit never changes the groups', async () => {
   const data = clusters.in('groups');
   mkdirSync(data);
-  await writeMembership(data, founding(2));
+  writeMembership(data, founding(2));
   expect(await readMembership(data)).toEqual(founding(2));
   const bytes = readFileSync(`${data}/groups.json`);
   for (const position of bytes.keys()) {

@@ -17,6 +17,8 @@ export class RunningCluster {
   readonly up = new Set<string>();
   readonly moves: ShardMove[] = [];
   port = 0;
+  /** The port of each process that accepts clients. */
+  readonly ports = new Map<string, number>();
   leader: Leader | undefined;
   /** The groups that have had a leader. */
   readonly groups = new Set<string>();
@@ -42,7 +44,10 @@ export class RunningCluster {
       signal: this.#controller.signal,
       events: {
         started: changing((id, pid) => void this.pids.set(id, pid)),
-        listening: changing((at) => void (this.port = at)),
+        listening: changing((at, id) => {
+          this.port = at;
+          this.ports.set(id, at);
+        }),
         leader: changing((group, leader) => {
           this.leader = leader;
           if (leader !== undefined) this.groups.add(group);

@@ -1,5 +1,5 @@
 import { checkBackup, ClusterRefused, restoreBackup, takeBackup } from '@lockstep/cluster';
-import { ignoreInGit } from '@lockstep/runs';
+import { ignoreInGit } from '@lockstep/files';
 import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';

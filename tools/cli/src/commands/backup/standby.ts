@@ -1,5 +1,5 @@
 import { ClusterRefused, followCluster, type BackupHeader } from '@lockstep/cluster';
-import { ignoreInGit } from '@lockstep/runs';
+import { ignoreInGit } from '@lockstep/files';
 import { runCommand } from '../../code/run-command.ts';
 import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -38,7 +38,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
         at: { host, port, ...readPassword(options) },
         data,
         signal,
-        followed: ({ kind }, polledAt = new Date()) => {
+        followed: ({ kind }, polledAt) => {
           lag = said(io, `${folder} may lack the writes since ${polledAt.toISOString()}`);
           clearTimeout(warning);
           warning = setTimeout(warn, WARN_AFTER_MS);

@@ -1,6 +1,6 @@
 import { ChaosRefused, ClusterFailed, DEFAULT_FAULTS, FAULT_KINDS, runChaos } from '@lockstep/chaos';
 import type { ChaosOptions, ChaosOutcome, CountedFault, FaultKind, RedisAddress } from '@lockstep/chaos';
-import { ignoreInGit } from '@lockstep/runs';
+import { ignoreInGit } from '@lockstep/files';
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';

@@ -1,7 +1,7 @@
 import { ClusterRefused, OtherCode, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
-import { ignoreInGit } from '@lockstep/runs';
+import { ignoreInGit } from '@lockstep/files';
 import { existsSync } from 'node:fs';
 import { chooseCode } from '../../code/choose-code.ts';
 import { codeOf, describeCode, SYSTEMS } from '../../code/cluster-code.ts';

@@ -1,4 +1,5 @@
-import { engine, writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { engine } from '@lockstep/runs';
 import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';

@@ -1,0 +1,102 @@
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Redis } from 'ioredis';
+import { expect, test, vi } from 'vitest';
+import { checkBackup, referenceCode, restoreBackup, type Code, type Size } from '../src/index.ts';
+import { Clusters } from './support/clusters.ts';
+import { RunningCluster } from './support/running-cluster.ts';
+
+/*
+ * Each release's own `lockstep run` and `lockstep backup` wrote these samples. In the logs of 1.9.0, `deleted-early`
+ * was deleted before a snapshot, and `deleted-late` after it. Its shardkv added group 3 and removed group 1 in between.
+ */
+const SAMPLES = join(import.meta.dirname, 'samples');
+const CONTENTS = {
+  kept: 'first',
+  text: 'café 李婷',
+  count: '7',
+  reused: 'second',
+  'deleted-early': null,
+  'deleted-late': null,
+  brief: null,
+};
+
+const ONE = { system: 'kv', servers: 1 } as const;
+const SHARDED = { system: 'shardkv', servers: 1, groups: 2 } as const;
+const UNLESS_STUCK = { timeout: 600_000 };
+
+const clusters = new Clusters();
+
+async function contentsOf(redis: Redis): Promise<Record<string, string | null>> {
+  const keys = Object.keys(CONTENTS);
+  return Object.fromEntries(await Promise.all(keys.map(async (key) => [key, await redis.get(key)])));
+}
+
+/** Copies a folder, or restores a backup, and returns the new folder. */
+async function unpack(sample: string, name = sample): Promise<string> {
+  const data = clusters.in(name);
+  if (sample.endsWith('.backup')) await restoreBackup(join(SAMPLES, sample), data);
+  else cpSync(join(SAMPLES, sample), data, { recursive: true });
+  return data;
+}
+
+async function run(data: string, size: Size, log?: string): Promise<RunningCluster> {
+  const code: Record<string, Code> = await referenceCode(size.system);
+  if (log !== undefined)
+    for (const { bundle } of Object.values(await referenceCode(log)))
+      code['raft'] = { bundle, source: log === 'raft' ? 'reference' : `reference of ${log}` };
+  const cluster = new RunningCluster(data, code, 0, { ...size, isEmbedded: true });
+  clusters.opened(() => cluster.stop());
+  return cluster;
+}
+
+test.each([
+  ['1.9.0/kv', { system: 'kv', servers: 3 }, 'raft'],
+  ['1.9.0/kv-paxos', ONE, 'paxos'],
+  ['1.9.0/kv-zab', ONE, 'zab'],
+  ['1.9.0/shardkv', SHARDED, 'raft'],
+  ['1.9.0/kv.backup', ONE, 'raft'],
+  ['1.9.0/shardkv.backup', SHARDED, 'raft'],
+  ['1.4.0/kv-paxos', ONE, 'paxos'],
+  ['1.4.0/shardkv.backup', SHARDED, 'raft'],
+] as const)('%s keeps its keys, and its deleted keys stay deleted', async (sample, size, log) => {
+  const data = await unpack(sample);
+  // The second start reads what today's code has added to the folder.
+  for (const starts of [1, 2]) {
+    const cluster = await run(data, size, log);
+    const redis = clusters.connect((await cluster.ready()).port);
+    expect(await contentsOf(redis)).toEqual(CONTENTS);
+    expect([await redis.incr('starts'), cluster.steps]).toEqual([starts, []]);
+    redis.disconnect();
+    await cluster.stop();
+  }
+});
+
+test('1.9.0/dynamo keeps its keys, and deletes what only one of its servers had deleted', async () => {
+  // n2 was cut off before n1 deleted `deleted-late`, `deleted-set` and the member `b`, so its disk still has them.
+  const cluster = await run(await unpack('1.9.0/dynamo'), { system: 'dynamo', servers: 2 });
+  await cluster.until(() => cluster.ports.size === 2 || undefined);
+  for (const redis of [...cluster.ports.values()].map((port) => clusters.connect(port)))
+    await vi.waitFor(async () => {
+      expect(await contentsOf(redis)).toEqual(CONTENTS);
+      expect((await redis.smembers('set')).toSorted()).toEqual(['a', 'c']);
+      expect(await redis.exists('deleted-count', 'deleted-set')).toBe(0);
+    }, UNLESS_STUCK);
+});
+
+test("a manifest that doesn't name its log gets the one that wrote the disks, and refuses another", async () => {
+  const data = await unpack('1.4.0/kv-paxos', 'unnamed');
+  await expect((await run(data, ONE, 'raft')).ready()).rejects.toThrow(
+    'was created with kv from reference and raft from reference of paxos',
+  );
+  await (await run(data, ONE, 'paxos')).ready();
+  expect(JSON.parse(readFileSync(join(data, 'cluster.json'), 'utf8'))).toMatchObject({
+    code: { raft: 'reference of paxos' },
+    namesLog: true,
+  });
+});
+
+test("a sharded store's backup that doesn't list its groups has those of its first start", async () => {
+  const { header } = await checkBackup(join(SAMPLES, '1.4.0/shardkv.backup'));
+  expect(header.membership).toEqual({ founded: 2, members: [1, 2], highest: 2 });
+});
