@@ -1,3 +1,5 @@
+import { distance as editDistance } from 'fastest-levenshtein';
+
 /** Returns the names that are closest to `typed`, best first. May be empty. */
 export function nearest(typed: string, names: readonly string[], count = 3): string[] {
   // With only two letters, every short name would be close.
@@ -23,17 +25,4 @@ function distanceTo(typed: string, name: string): number {
   if (typed.length >= 3 && name.includes(typed)) return 0;
   const last = name.split('/').at(-1) ?? name;
   return Math.min(editDistance(typed, name), editDistance(typed.split('/').at(-1) ?? typed, last));
-}
-
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const replaced = (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(replaced, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
-    }
-    row = next;
-  }
-  return row[b.length] ?? 0;
 }
