@@ -39,24 +39,45 @@ const LEGAL = [
 const VIOLATED = [...LEGAL, '{"client":4,"key":"x","op":"get","out":"a","call":6,"ret":7}'];
 
 describe('lockstep check', () => {
-  test.each(['utf-8', 'utf-16le', 'utf-16be', 'latin1'])(
-    'reads %s, and keeps its names distinct',
-    async (encoding) => {
-      // If both letters were decoded as the same character, the second key would have the value of the first.
-      const lines = [
-        '{"client":"Zoë","key":"kö","op":"put","arg":"a","out":null,"call":0,"ret":1}',
-        '{"client":"Zoë","key":"kä","op":"get","out":"","call":2,"ret":3}',
-      ];
-      const marked = `${encoding.startsWith('utf') ? '\uFEFF' : ''}${lines.join('\r\n')}\r\n`;
-      const bytes = Buffer.from(marked, encoding === 'utf-16be' ? 'utf-16le' : (encoding as BufferEncoding));
-      const path = join(folder, `${encoding}.jsonl`);
-      writeFileSync(path, encoding === 'utf-16be' ? bytes.swap16() : bytes);
-      expect(await lockstep('check', path)).toMatchObject({
+  describe('decodes a history', () => {
+    // If both letters were decoded as the same character, the second key would have the value of the first.
+    const TEXT = [
+      '{"client":"Ann","key":"k","op":"get","out":"","call":0,"ret":1}',
+      '{"client":"Zoë","key":"kö","op":"put","arg":"a","out":null,"call":0,"ret":1}',
+      '{"client":"Zoë","key":"kä","op":"get","out":"","call":2,"ret":3}',
+    ].join('\r\n');
+    const check = (bytes: Uint8Array, ...flags: string[]): ReturnType<typeof lockstep> => {
+      writeFileSync(join(folder, 'saved.jsonl'), bytes);
+      return lockstep('check', join(folder, 'saved.jsonl'), ...flags);
+    };
+
+    test.each<[string, Uint8Array, string[]]>([
+      ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`), []],
+      ['UTF-8 that has a replacement character', Buffer.from(TEXT.replace('ö', '\ufffd')), []],
+      ["PowerShell's UTF-16", Buffer.from(`\ufeff${TEXT}`, 'utf16le'), []],
+      ['UTF-16 with the large byte first', Buffer.from(`\ufeff${TEXT}`, 'utf16le').swap16(), []],
+      ['named UTF-16', Buffer.from(TEXT, 'utf16le'), ['--encoding', 'utf-16le']],
+      ['a named code page', Buffer.from(TEXT, 'latin1'), ['--encoding', 'latin1']],
+    ])('in %s', async (_, bytes, flags) => {
+      expect(await check(bytes, ...flags)).toMatchObject({
         status: 0,
-        out: expect.stringContaining('2 operations'),
+        out: expect.stringContaining('3 operations'),
       });
-    },
-  );
+    });
+
+    test.each<[string, Uint8Array, string[], RegExp]>([
+      ['a code page', Buffer.from(TEXT, 'latin1'), [], /line 2, isn't valid UTF-8.*--encoding/s],
+      [
+        'UTF-16 without a mark',
+        Buffer.from(TEXT.slice(0, 63), 'utf16le'),
+        [],
+        /line 1, has a NUL.*utf-16le/s,
+      ],
+      ['an unknown encoding', Buffer.from(TEXT), ['--encoding', 'cp850'], /no encoding cp850/],
+    ])('but refuses %s, and says what to do', async (_, bytes, flags, advice) => {
+      expect(await check(bytes, ...flags)).toMatchObject({ status: 2, err: expect.stringMatching(advice) });
+    });
+  });
 
   test('0: linearizable', async () => {
     const { status, out } = await lockstep('check', file('legal.jsonl', LEGAL), '--model', 'kv');

@@ -250,11 +250,32 @@ submission_2:
     ]);
   });
 
+  test("is refused if the metadata file isn't UTF-8, because its students and times would be lost", async () => {
+    put('submission_1/toy.ts');
+    put('submission_metadata.yml', Buffer.from('submission_1:\n  :submitters:\n  - :name: Zoë\n', 'latin1'));
+    await expect(find()).rejects.toThrow("submission_metadata.yml, line 3, isn't valid UTF-8");
+  });
+
   test('is graded even if the metadata file is damaged', async () => {
     put('submission_1/toy.ts');
     put('submission_metadata.yml', 'a: [');
     expect(await contents()).toEqual({ '1': ['toy.ts'] });
   });
+});
+
+test("a stray byte in Blackboard's receipt costs nothing, and garbles no name", async () => {
+  for (const [id, name] of [
+    ['ann', 'Ann Li'],
+    ['zoe', 'Zoë Berg'],
+  ]) {
+    const receipt = `Name: ${name} (${id})\nAssignment: Lab\nDate Submitted: 2026-10-01 10:00:00\n\nGrüße`;
+    put(`Lab_${id}_attempt_2026-10-01-10-00-00.txt`, Buffer.from(receipt, 'latin1'));
+    put(`Lab_${id}_attempt_2026-10-01-10-00-00_toy.ts`);
+  }
+  expect((await find()).map(({ students }) => students)).toEqual([
+    [{ id: 'ann', name: 'Ann Li' }],
+    [{ id: 'zoe' }],
+  ]);
 });
 
 describe('other folders', () => {

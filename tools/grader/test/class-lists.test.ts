@@ -32,7 +32,6 @@ describe('a CSV list', () => {
     ['commas', table(',')],
     ['semicolons', table(';')],
     ['tabs and UTF-16, as "Unicode text"', Buffer.from(`\ufeff${table('\t', '\r\n')}`, 'utf16le')],
-    ['Windows-1252', Buffer.from(table(',', '\r\n'), 'latin1')],
     ['a line that names the separator', `sep=;\r\n${table(';', '\r\n')}`],
     [
       'a title and an empty row above the header',
@@ -49,10 +48,33 @@ describe('a CSV list', () => {
     expect(rows(content)).toEqual(clean);
   });
 
-  test.each(['utf8', 'latin1', 'utf16le'] as const)('may end with a million empty rows in %s', (encoding) => {
-    expect(rows(Buffer.from(`${table(';', '\r\n')}\r\n${';;\r\n'.repeat(2 ** 20)}`, encoding))).toEqual(
-      clean,
+  test.each(['utf8', 'utf16le'] as const)('may end with a million empty rows in %s', (encoding) => {
+    const text = `\ufeff${table(';', '\r\n')}\r\n${';;\r\n'.repeat(2 ** 20)}`;
+    expect(rows(Buffer.from(text, encoding))).toEqual(clean);
+  });
+
+  test.each([
+    ['gbk', '\xc0\xee\xe6\xc3', '李婷'],
+    ['windows-1252', '\x8aimon O\x92Brien', 'Šimon O’Brien'],
+    ['macintosh', 'Bj\x9arn', 'Björn'],
+  ])('is read in %s if that is named, and refused otherwise', (encoding, bytes, name) => {
+    const path = file(Buffer.from(`id,name\r1,Ann\r2,${bytes}\r`, 'latin1'));
+    expect(readRoster(path, {}, encoding).roster[1]?.name).toBe(name);
+    expect(() => readRoster(path)).toThrow(/line 3, isn't valid UTF-8.*"encoding: .*grading\.yaml/);
+    expect(() => readTable(path, { setting: '--encoding' })).toThrow(
+      /"--encoding windows-1252", for example\.$/,
     );
+  });
+
+  test("isn't garbled by an encoding that was named for another list", () => {
+    const overrides = 'student,test,points,reason\n1,total,5,Late\n2,total,5,口试\n';
+    expect(() => readOverrides(file(overrides), 'gbk')).toThrow('line 3, could be UTF-8 or gbk');
+    expect(readOverrides(file(`\ufeff${overrides}`), 'gbk')[1]?.reason).toBe('口试');
+    expect(readOverrides(file(overrides.replace('口试', 'Oral')), 'gbk')).toHaveLength(2);
+  });
+
+  test('is refused if the named encoding is unknown', () => {
+    expect(() => readRoster(file(table(',')), {}, 'cp850')).toThrow('There is no encoding cp850.');
   });
 
   test('keeps its line numbers and quoted cells when empty rows are skipped', () => {

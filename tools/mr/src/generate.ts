@@ -1,9 +1,6 @@
 import { createHash } from 'node:crypto';
-import { createWriteStream } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { once } from 'node:events';
-import { finished } from 'node:stream/promises';
+import { writeStreamWhole } from '@lockstep/files';
 
 /** The text to generate. */
 export interface TextOptions {
@@ -28,7 +25,6 @@ const TWO_32 = 0x1_0000_0000;
 
 /** Writes random text that looks a little like English, and returns the file paths. */
 export async function generateText(options: TextOptions): Promise<string[]> {
-  await mkdir(options.folder, { recursive: true });
   const text = new TextMaker(options);
   const width = String(options.files - 1).length;
   const paths: string[] = [];
@@ -36,21 +32,18 @@ export async function generateText(options: TextOptions): Promise<string[]> {
     const path = join(options.folder, `text-${String(n).padStart(Math.max(2, width), '0')}.txt`);
     const target =
       Math.floor((options.bytes * (n + 1)) / options.files) - Math.floor((options.bytes * n) / options.files);
-    await writeFile(path, text, target);
+    await writeStreamWhole(path, chunksOf(text, target), { isScratch: true });
     paths.push(path);
   }
   return paths;
 }
 
-async function writeFile(path: string, text: TextMaker, target: number): Promise<void> {
-  const file = createWriteStream(path);
+function* chunksOf(text: TextMaker, target: number): Generator<Buffer> {
   for (let written = 0; written < target;) {
     const chunk = text.lines(Math.min(CHUNK_BYTES, target - written));
     written += chunk.length;
-    if (!file.write(chunk)) await once(file, 'drain');
+    yield chunk;
   }
-  file.end();
-  await finished(file);
 }
 
 /** Draws words with the alias method, which takes constant time per word. */

@@ -1,8 +1,16 @@
 import { DEFAULT_SPLIT_BYTES, type Job, type JobProgress } from '@lockstep/api';
 import type { FileTree, PeerAddress } from '@lockstep/host';
 
+/** How a job's inputs are decoded. */
+export interface InputOptions {
+  /** The encoding of inputs without a byte order mark. The default is UTF-8. */
+  readonly encoding?: string;
+  /** Read invalid bytes as U+FFFD, instead of refusing the input. */
+  readonly replacesInvalid?: true;
+}
+
 /** A job as its user describes it. */
-export interface JobSpec {
+export interface JobSpec extends InputOptions {
   /** The application's bundle for `import()`, and its digest. */
   readonly app: { readonly path: string; readonly digest: string };
   /** The coordinator and workers for `loadCode`, and their digest. The default is the reference. */
@@ -14,8 +22,6 @@ export interface JobSpec {
   readonly inputs: readonly InputFile[];
   readonly reduceTasks: number;
   readonly splitBytes?: number;
-  /** The encoding of non-Unicode inputs, if the user gave one. */
-  readonly encoding?: string;
   /** The folder of the outputs. */
   readonly out: string;
 }
@@ -71,6 +77,7 @@ export function fingerprint(spec: JobSpec): string {
     splitBytes,
     ...code,
     ...encoding,
+    replacesInvalid: spec.replacesInvalid,
   });
 }
 

@@ -18,8 +18,6 @@ interface BuiltApp {
   readonly code: string;
   /** Identifies the application. It doesn't depend on comments or file paths. */
   readonly digest: string;
-  /** The digest that releases up to eecf59b6 would compute. */
-  readonly bareHash: string;
 }
 
 /**
@@ -44,7 +42,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
     const start = kept.indexOf('\n');
     const [hash, code] = [kept.slice(0, start), kept.slice(start + 1)];
     const name = isFile ? 'file' : nameOrFile;
-    return { code, digest: `${name}:${hash}`, bareHash: digestOf(code.replace(SOURCE_MAP, '')) };
+    return { code, digest: `${name}:${hash}` };
   } catch (error) {
     const [first = ''] = reasonOf(error).split('\n').slice(1);
     throw new JobRefused(
@@ -52,9 +50,6 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
     );
   }
 }
-
-/** The bundler's source map comment, which isn't part of a job's identity. */
-const SOURCE_MAP = /^\/\/# sourceMappingURL=.*\n?$/m;
 
 /**
  * Bundles the application. The result starts with a line that holds the bundle's hash, so that one cache entry stores

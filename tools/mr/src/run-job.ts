@@ -1,14 +1,23 @@
 import { resolve } from 'node:path';
 import type { JobProgress } from '@lockstep/api';
 import { describeEnding, Supervisor, type Ending } from '@lockstep/host';
+import { encodingNamed } from '@lockstep/test-harness/decode';
 import { bundleOf, type Program } from '@lockstep/test-harness/programs';
-import { fingerprint, COORDINATOR, JobRefused, type JobSpec, type News, type Settings } from './job-spec.ts';
+import {
+  fingerprint,
+  COORDINATOR,
+  JobRefused,
+  type InputOptions,
+  type JobSpec,
+  type News,
+  type Settings,
+} from './job-spec.ts';
 import { toPlainText } from './plain-text.ts';
 import { buildApp, digestOf, findInputs, sampleLines } from './prepare.ts';
 import { Workspace, type Found } from './workspace.ts';
 
 /** The options of `runJob`. */
-export interface RunJobOptions {
+export interface RunJobOptions extends InputOptions {
   /** The name of a shipped application, or a file. */
   readonly app: string;
   readonly inputs: readonly string[];
@@ -19,8 +28,6 @@ export interface RunJobOptions {
   /** The number of worker processes, or `sequential` to run the whole job in one process without a coordinator. */
   readonly workers: number | 'sequential';
   readonly splitBytes?: number;
-  /** The encoding of non-Unicode inputs, if it can't be detected. */
-  readonly encoding?: string;
   readonly options?: Readonly<Record<string, string>>;
   /** Stops the job early. Committed outputs are kept. */
   readonly signal?: AbortSignal;
@@ -64,7 +71,7 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     findInputs(options.inputs),
     bundleOf(MR_PROGRAM),
   ]);
-  const { reduceTasks, splitBytes, encoding, options: set = {} } = options;
+  const { reduceTasks, splitBytes, replacesInvalid, options: set = {} } = options;
   const out = resolve(options.out);
   const spec: JobSpec = {
     app: { path: '', digest: app.digest },
@@ -74,32 +81,29 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     inputs,
     reduceTasks,
     ...(splitBytes === undefined ? {} : { splitBytes }),
-    ...(encoding === undefined ? {} : { encoding }),
+    ...(options.encoding === undefined ? {} : { encoding: standardName(options.encoding) }),
+    ...(replacesInvalid === undefined ? {} : { replacesInvalid }),
     out,
   };
-  const workspace = await Workspace.open(out, {
-    fingerprint: fingerprint(spec),
-    bareHash: app.bareHash,
-    reduceTasks,
-  });
+  const workspace = await Workspace.open(out, { fingerprint: fingerprint(spec), reduceTasks });
   try {
     const committed = await workspace.committed();
     options.events?.started?.(workspace.found, committed);
     const { found, relation } = workspace;
-    if (found === 'finished' && relation !== 'unverified') return { end: 'finished-before', committed };
+    if (found === 'finished' && relation === 'same') return { end: 'finished-before', committed };
     if (relation !== 'same') options.events?.verifying?.();
-    const texts = await toPlainText(inputs, workspace.makeFolder('inputs'), encoding);
+    const texts = await toPlainText(inputs, workspace.makeFolder('inputs'), spec);
     const placed: JobSpec = {
       ...spec,
       out: relation === 'same' ? out : workspace.scratch(),
       inputs: texts,
       sample: sampleLines(texts),
-      app: { ...spec.app, path: await workspace.place('app.mjs', app.code) },
+      app: { ...spec.app, path: workspace.place('app.mjs', app.code) },
     };
     const code =
       spec.code === undefined || options.code === undefined
         ? {}
-        : { code: { ...spec.code, path: await workspace.place('mapreduce.cjs', options.code) } };
+        : { code: { ...spec.code, path: workspace.place('mapreduce.cjs', options.code) } };
     const outcome = await new JobRun({ ...placed, ...code }, options, workspace, program).run();
     if (relation !== 'same' && outcome.end === 'succeeded') {
       await workspace.adopt();
@@ -109,6 +113,15 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
   } finally {
     await workspace.close();
   }
+}
+
+/** `latin1` and `windows-1252` must describe the same job. */
+function standardName(encoding: string): string {
+  const name = encodingNamed(encoding);
+  if (name !== undefined) return name;
+  throw new JobRefused(
+    `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
+  );
 }
 
 /** The program that every job process runs. */

@@ -1,18 +1,16 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, mkdirSync, rmSync } from 'node:fs';
-import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DiskError, outputPath } from '@lockstep/api';
+import { isTemporaryName, writeWhole } from '@lockstep/files';
 import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
 import { JobRefused } from './job-spec.ts';
+import { readManifest, writeManifest } from './manifest.ts';
 import { relate, type Relation } from './same-job.ts';
-
-/** The format version of the manifest. */
-const VERSION = 'lockstep-mr/1';
 
 /** A hidden folder next to the outputs. The job's file store doesn't expose it. */
 export const CONTROL = '.mr';
-const MANIFEST = 'job.json';
 const NODES = 'nodes';
 const SCRATCH = 'outputs';
 /** The bundles of the application and of a custom implementation. */
@@ -22,16 +20,9 @@ const COMMITTED = /^part-\d+$/;
 /** A killed command's processes outlive it for a moment, and may still add files to a folder that is being removed. */
 const REMOVAL = { recursive: true, force: true, maxRetries: 10 } as const;
 
-interface Manifest {
-  readonly version: string;
-  readonly job: string;
-}
-
 /** The job that is about to use a folder. */
 interface Claim {
   readonly fingerprint: string;
-  /** See {@link relate}. */
-  readonly bareHash: string;
   readonly reduceTasks: number;
 }
 
@@ -83,15 +74,14 @@ export class Workspace {
     const lock = await lockFor(control, out);
     try {
       const stored = await readManifest(control);
-      const related = stored === undefined ? 'different' : relate(stored.job, job.fingerprint, job.bareHash);
+      const related = stored === undefined ? 'different' : relate(stored, job.fingerprint);
       // A different job may reuse the folder if no output has been committed yet. The earlier command may just have
       // had a typo.
       const isNew =
         stored === undefined || (related !== 'same' && !names.some((name) => COMMITTED.test(name)));
       const relation = isNew ? 'same' : related;
       if (relation === 'different') throw anotherJob(out);
-      if (relation === 'same' && stored?.job !== job.fingerprint)
-        await writeManifest(control, job.fingerprint);
+      if (relation === 'same' && stored !== job.fingerprint) writeManifest(control, job.fingerprint);
       const isComplete = (await committedIn(out, job.reduceTasks)) === job.reduceTasks;
       const found = isNew ? 'new' : isComplete ? 'finished' : 'unfinished';
       const sockets = await SocketFolder.open(control);
@@ -110,26 +100,24 @@ export class Workspace {
   }
 
   /**
-   * Moves the outputs from the scratch folder into place. Committed outputs with the same bytes stay untouched.
+   * Moves the missing outputs from the scratch folder into place.
    *
-   * @throws {@link JobRefused} if an output differs from the committed one, unless the same job is known to have
-   *   written both.
+   * @throws {@link JobRefused} if an output differs from the committed one.
    */
   async adopt(): Promise<void> {
     const scratch = join(this.#control, NODES, SCRATCH);
     const committed = new Set(await namesIn(this.#out));
-    const moved: string[] = [];
-    for (const name of (await namesIn(scratch)).filter((one) => COMMITTED.test(one))) {
-      if (committed.has(name)) {
-        if ((await hashOf(join(scratch, name))) === (await hashOf(join(this.#out, name)))) continue;
-        if (this.relation === 'unverified') throw anotherJob(this.#out);
-      }
-      moved.push(name);
+    const outputs = (await namesIn(scratch)).filter((name) => COMMITTED.test(name));
+    for (const name of outputs.filter((one) => committed.has(one))) {
+      if ((await hashOf(join(scratch, name))) === (await hashOf(join(this.#out, name)))) continue;
+      throw new JobRefused(
+        `${this.#out} holds outputs of another version of Lockstep, which differ from this job's: remove it, or ` +
+          'choose another --out.',
+      );
     }
-    // Replace the existing outputs first. If we crash partway, the missing outputs show that the job is unfinished.
-    moved.sort((a, b) => Number(committed.has(b)) - Number(committed.has(a)));
-    for (const name of moved) await rename(join(scratch, name), join(this.#out, name));
-    await writeManifest(this.#control, this.#job);
+    for (const name of outputs.filter((one) => !committed.has(one)))
+      await rename(join(scratch, name), join(this.#out, name));
+    writeManifest(this.#control, this.#job);
   }
 
   /** Counts the committed outputs. */
@@ -138,9 +126,9 @@ export class Workspace {
   }
 
   /** Writes a bundle where the nodes can load it. */
-  async place(name: (typeof CODE)[number], code: string): Promise<string> {
+  place(name: (typeof CODE)[number], code: string): string {
     const path = join(this.#control, name);
-    await writeFile(path, code);
+    writeWhole(path, code, { isScratch: true });
     return path;
   }
 
@@ -163,7 +151,12 @@ export class Workspace {
       if (name.startsWith('tmp-')) await rm(join(this.#out, name), { force: true });
     }
     for (const name of await namesIn(this.#control)) {
-      if (name === NODES || CODE.some((code) => code === name) || name.endsWith('.sock'))
+      if (
+        name === NODES ||
+        CODE.some((code) => code === name) ||
+        name.endsWith('.sock') ||
+        isTemporaryName(name)
+      )
         await rm(join(this.#control, name), REMOVAL);
     }
     this.#sockets.clean();
@@ -202,28 +195,6 @@ async function lockFor(control: string, out: string): Promise<DirectoryLock> {
       `${out} can't be created: ${error instanceof Error ? error.message : String(error)}.`,
     );
   }
-}
-
-async function readManifest(control: string): Promise<Manifest | undefined> {
-  let text: string;
-  try {
-    text = await readFile(join(control, MANIFEST), 'utf8');
-  } catch {
-    return undefined;
-  }
-  const { version, job } = JSON.parse(text) as Partial<Manifest>;
-  if (version === VERSION && job !== undefined) return { version, job };
-  throw new JobRefused(
-    `${join(control, MANIFEST)} was written by another version: remove its folder, or choose another ` +
-      '--out.',
-  );
-}
-
-async function writeManifest(control: string, job: string): Promise<void> {
-  const manifest: Manifest = { version: VERSION, job };
-  const temporary = join(control, `${MANIFEST}.new`);
-  await writeFile(temporary, `${JSON.stringify(manifest, null, 2)}\n`);
-  await rename(temporary, join(control, MANIFEST));
 }
 
 async function committedIn(out: string, reduceTasks: number): Promise<number> {

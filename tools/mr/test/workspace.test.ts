@@ -17,7 +17,7 @@ it("an output folder opens even if a killed command's worker is still writing to
     }
   };
   const [workspace] = await Promise.all([
-    Workspace.open(folder.in('out'), { fingerprint: 'job', bareHash: 'app', reduceTasks: 1 }),
+    Workspace.open(folder.in('out'), { fingerprint: 'job', reduceTasks: 1 }),
     writeDuringCleanup(),
   ]);
   await workspace.close();

@@ -1,119 +1,254 @@
-import { isUtf8 } from 'node:buffer';
-import { decodeAs, legacyReadings } from './legacy-text.ts';
-import type { Reading } from './legacy-text.ts';
+import { getBOMEncoding, legacyHookDecode, normalizeEncoding, TextDecoder } from '@exodus/bytes/encoding.js';
 
-/** A file's decoded text, or the reason why it can't be decoded. */
-export type DecodedText =
-  | { readonly ok: true; readonly text: string; readonly encoding: string }
-  | {
-      readonly ok: false;
-      /** The first line that can't be read, 1-based. */
-      readonly line: number;
-      /** The problem and its fix, worded to follow the file name and line: `is not UTF-8 …`. */
-      readonly reason: string;
-    };
+/*
+ * Bytes become text by the web's rule: the byte order mark decides, else the encoding that the user named, else UTF-8.
+ * Nothing is detected, because a short text is plausible in many code pages. Node 20's own decoder won't do: it reads
+ * windows-1252 as Latin-1.
+ */
 
-/** Byte order marks. */
-const MARKS = [
-  { encoding: 'utf-8', bytes: [0xef, 0xbb, 0xbf] },
-  { encoding: 'utf-16le', bytes: [0xff, 0xfe] },
-  { encoding: 'utf-16be', bytes: [0xfe, 0xff] },
-] as const;
+/** Why a file isn't text in its encoding. */
+export type TextProblem =
+  /** It has bytes that the encoding doesn't allow. */
+  | 'invalid'
+  /** The same, but a byte order mark gave the encoding, so naming another one won't help. */
+  | 'damaged'
+  /** It has a NUL character. UTF-16 without a byte order mark is valid in most other encodings. */
+  | 'nul'
+  /** The user named another encoding, but the file is also valid UTF-8, and the two readings differ. */
+  | 'ambiguous';
 
-const REMEDY = 'save the file as UTF-8 (in a spreadsheet: "CSV UTF-8")';
+/** Thrown for a file that can't be read without the risk of a wrong character. */
+export class UnreadableText extends Error {
+  override readonly name = 'UnreadableText';
+  readonly problem: TextProblem;
+  /** The first line with the problem, counted from 1. */
+  readonly line: number;
+  readonly encoding: string;
+
+  constructor(problem: TextProblem, line: number, encoding: string) {
+    super(`Line ${line} can't be read as ${encoding}.`);
+    this.problem = problem;
+    this.line = line;
+    this.encoding = encoding;
+  }
+
+  /**
+   * Describes the problem and its fix to the user.
+   *
+   * @param setting what the user writes before an encoding's name, such as `--encoding`, if there is such a setting.
+   */
+  describe(file: string, setting?: string): string {
+    const { problem, encoding } = this;
+    const place = `${file}, line ${this.line}`;
+    const named = `${setting} ${encoding}`;
+    if (problem === 'damaged')
+      return `${place}, isn't valid ${encoding}. Retype that line, and save the file.`;
+    if (problem === 'ambiguous')
+      return `${place}, could be UTF-8 or ${encoding}. Save all files as UTF-8, and remove "${named}".`;
+    if (problem === 'invalid' && encoding !== 'utf-8')
+      return `${place}, isn't valid ${encoding}. Correct "${named}", or remove it and save all files as UTF-8.`;
+    const found = problem === 'nul' ? 'has a NUL character' : "isn't valid UTF-8";
+    const message = `${place}, ${found}. Save the file as UTF-8.`;
+    if (setting === undefined) return message;
+    return problem === 'nul'
+      ? `${message} Or, if all of it is UTF-16, add "${setting} utf-16le" (or utf-16be).`
+      : `${message} Or, if all of it is in another encoding, name that: "${setting} windows-1252", for example.`;
+  }
+}
+
+/** Returns an encoding's standard name, such as `windows-1252` for `latin1`, or `undefined` if it is unknown. */
+export function encodingNamed(label: string): string | undefined {
+  const name = normalizeEncoding(label);
+  // The standard gives this name to the encodings that it refuses to decode.
+  return name === null || name === 'replacement' ? undefined : name;
+}
+
+/** Returns the encoding of a file that starts with these bytes. */
+export function encodingOf(start: Uint8Array, named = 'utf-8'): string {
+  return getBOMEncoding(start) ?? encodingNamed(named) ?? named;
+}
+
+/** Decodes a file in which a wrong character does no harm, such as source code. Invalid bytes become U+FFFD. */
+export function decodeLossy(bytes: Uint8Array): string {
+  return legacyHookDecode(bytes);
+}
+
+/** Decodes a whole file of data. Throws {@link UnreadableText}. */
+export function decodeText(bytes: Uint8Array, named?: string): string {
+  const decoder = new StrictDecoder(bytes, named);
+  return decoder.push(bytes) + decoder.end();
+}
+
+/** Options for {@link decodeStream}. */
+export interface StreamOptions {
+  /** The encoding that the user named. */
+  readonly encoding?: string | undefined;
+  /** Read invalid bytes as U+FFFD, and refuse nothing. */
+  readonly isLossy?: boolean | undefined;
+}
+
+/** The length of the longest byte order mark. */
+const MARK_BYTES = 3;
 
 /**
- * Decodes a text file in UTF-8, UTF-16 or a legacy code page. A code page is used only if no other one fits; this
- * never guesses.
- *
- * @param encoding the encoding that the user named, used if the file has no byte order mark.
+ * Decodes a file of data piece by piece. Throws {@link UnreadableText}, perhaps only at the end, so don't act on the
+ * text before then.
  */
-export function decodeText(bytes: Uint8Array, encoding?: string): DecodedText {
-  const mark = MARKS.find(({ bytes: start }) => start.every((byte, i) => bytes[i] === byte));
-  const known = mark?.encoding ?? (encoding === undefined ? unmarkedUnicode(bytes) : undefined) ?? encoding;
-  if (known === undefined) return decodeLegacy(bytes);
-  const text = decodeAs(known, bytes);
-  if (text !== undefined) return { ok: true, text, encoding: known };
-  const line = known.startsWith('utf-16') ? firstBadLineIn(known, bytes) : firstBadLine(bytes);
-  return { ok: false, line, reason: `is not in ${known}; ${REMEDY}` };
-}
-
-/** Detects UTF-8, and mostly-ASCII UTF-16, in which every other byte is 0. */
-function unmarkedUnicode(bytes: Uint8Array): string | undefined {
-  if (bytes.length >= 8 && bytes.length % 2 === 0 && bytes.includes(0)) {
-    const zeros = [0, 0];
-    bytes.forEach((byte, i) => (zeros[i % 2] = (zeros[i % 2] ?? 0) + (byte === 0 ? 1 : 0)));
-    const [even = 0, odd = 0] = zeros;
-    if (even === 0 && odd > bytes.length / 4) return 'utf-16le';
-    if (odd === 0 && even > bytes.length / 4) return 'utf-16be';
+export async function* decodeStream(
+  source: AsyncIterable<Uint8Array>,
+  { encoding, isLossy = false }: StreamOptions = {},
+): AsyncGenerator<string, void> {
+  const open = (start: Uint8Array): Decoder =>
+    isLossy ? lossyDecoder(encodingOf(start, encoding)) : new StrictDecoder(start, encoding);
+  let start = Buffer.alloc(0);
+  let decoder: Decoder | undefined;
+  for await (const piece of source) {
+    if (decoder !== undefined) {
+      yield decoder.push(piece);
+      continue;
+    }
+    // A pipe may deliver the byte order mark in parts.
+    start = Buffer.concat([start, piece]);
+    if (start.length < MARK_BYTES) continue;
+    decoder = open(start);
+    yield decoder.push(start);
   }
-  return isUtf8(bytes) ? 'utf-8' : undefined;
-}
-
-function decodeLegacy(bytes: Uint8Array): DecodedText {
-  const line = firstBadLine(bytes);
-  const hasUtf8 = linesOf(bytes).some((one) => isUtf8(one) && one.some((byte) => byte > 0x7f));
-  if (hasUtf8)
-    return { ok: false, line, reason: `is not in the encoding of the other lines, UTF-8; ${REMEDY}` };
-  if (isMostlyUtf8(bytes))
-    return { ok: false, line, reason: `has a byte that is not valid UTF-8; ${REMEDY}` };
-  const readings = legacyReadings(bytes);
-  const [only, ...others] = readings;
-  if (only !== undefined && others.length === 0) return { ok: true, ...only };
-  const choices = differingWords(readings.slice(0, 3));
-  const which = choices.length === 0 ? '' : `: it could say ${choices.join(' or ')}`;
-  return { ok: false, line, reason: `is not UTF-8 text${which}; ${REMEDY}` };
-}
-
-/** Finds the first word that the encodings decode differently, and quotes each version of it. */
-function differingWords(readings: readonly Reading[]): string[] {
-  const words = readings.map(({ text }) => text.split(/[\x00-\x20]+/));
-  const [first = []] = words;
-  const place = first.findIndex((word, i) => words.some((others) => others[i] !== word));
-  return readings.map(
-    ({ encoding }, i) => `${JSON.stringify((words[i]?.[place] ?? '').slice(0, 40))} (${encoding})`,
-  );
-}
-
-/** Detects a damaged UTF-8 file. Text in a code page rarely forms valid UTF-8 sequences. */
-function isMostlyUtf8(bytes: Uint8Array): boolean {
-  const beyondAscii = new TextDecoder().decode(bytes).match(/[^\x00-\x7f]/gu) ?? [];
-  const invalid = beyondAscii.filter((character) => character === '\ufffd').length;
-  return beyondAscii.length >= 3 * invalid;
-}
-
-function firstBadLineIn(encoding: string, bytes: Uint8Array): number {
-  const lines = new TextDecoder(encoding).decode(bytes).split('\n');
-  return lines.findIndex((line) => line.includes('\ufffd')) + 1 || 1;
-}
-
-function firstBadLine(bytes: Uint8Array): number {
-  return linesOf(bytes).findIndex((line) => !isUtf8(line)) + 1 || 1;
-}
-
-function linesOf(bytes: Uint8Array): Uint8Array[] {
-  const lines: Uint8Array[] = [];
-  let start = 0;
-  for (let end = bytes.indexOf(10); end !== -1; end = bytes.indexOf(10, start)) {
-    lines.push(bytes.subarray(start, end));
-    start = end + 1;
+  if (decoder === undefined) {
+    decoder = open(start);
+    yield decoder.push(start);
   }
-  return [...lines, bytes.subarray(start)];
+  yield decoder.end();
 }
 
-/** Decodes a source file. Undecodable characters are allowed in comments, where they become U+FFFD. */
-export function decodeCode(bytes: Uint8Array): DecodedText {
-  const decoded = decodeText(bytes);
-  if (decoded.ok) return decoded;
-  const text = new TextDecoder().decode(bytes);
-  if (text.split('\n').every(isHarmless)) return { ok: true, text, encoding: 'utf-8' };
-  return { ...decoded, reason: decoded.reason.replace(/ \(in a spreadsheet: .*\)$/, '') };
+interface Decoder {
+  push(bytes: Uint8Array): string;
+  end(): string;
 }
 
-/** Reports whether a line's undecodable characters are all in a comment, judging by that line alone. */
-function isHarmless(line: string): boolean {
-  const at = line.indexOf('\ufffd');
-  if (at === -1) return true;
-  const before = line.slice(0, at);
-  return /^\s*\/?\*(?!.*\*\/)/.test(before) || /^[^'"`/]*\/\//.test(before);
+function lossyDecoder(encoding: string): Decoder {
+  const decoder = new TextDecoder(encoding);
+  return { push: (bytes) => decoder.decode(bytes, { stream: true }), end: () => decoder.decode() };
+}
+
+/** Decodes a file, and refuses it if it has a {@link TextProblem}. */
+class StrictDecoder implements Decoder {
+  readonly #decoder: LineDecoder;
+  /**
+   * Reads the file as UTF-8 too, until that fails. One setting covers several files, and most code pages accept any
+   * bytes, so a UTF-8 file among them would be garbled without an error.
+   */
+  #asUtf8: LineDecoder | undefined;
+  #differingLine: number | undefined;
+
+  constructor(start: Uint8Array, named: string | undefined) {
+    const encoding = encodingOf(start, named);
+    const isMarked = getBOMEncoding(start) !== null;
+    this.#decoder = new LineDecoder(encoding, isMarked ? 'damaged' : 'invalid');
+    if (!isMarked && encoding !== 'utf-8') this.#asUtf8 = new LineDecoder('utf-8', 'invalid');
+  }
+
+  push(bytes: Uint8Array): string {
+    const { line } = this.#decoder;
+    const text = this.#decoder.push(bytes);
+    const other = this.#readAsUtf8((decoder) => decoder.push(bytes));
+    if (other !== undefined && other !== text)
+      this.#differingLine ??= line + lineEnds(commonStart(text, other));
+    return text;
+  }
+
+  end(): string {
+    const text = this.#decoder.end();
+    const isUtf8 = this.#readAsUtf8((decoder) => decoder.end()) !== undefined;
+    if (isUtf8 && this.#differingLine !== undefined)
+      throw new UnreadableText('ambiguous', this.#differingLine, this.#decoder.encoding);
+    return text;
+  }
+
+  #readAsUtf8(read: (decoder: Decoder) => string): string | undefined {
+    try {
+      return this.#asUtf8 && read(this.#asUtf8);
+    } catch {
+      this.#asUtf8 = undefined;
+      return undefined;
+    }
+  }
+}
+
+/** Decodes one encoding, and throws {@link UnreadableText} with the line of the first invalid byte or NUL. */
+class LineDecoder implements Decoder {
+  readonly encoding: string;
+  /** The line of the next character. */
+  line = 1;
+  #endsWithReturn = false;
+  readonly #problem: TextProblem;
+  readonly #decoder: InstanceType<typeof TextDecoder>;
+  /** A decoder doesn't report where it failed. This one stays a piece behind, so it can repeat that piece slowly. */
+  readonly #behind: InstanceType<typeof TextDecoder>;
+
+  constructor(encoding: string, problem: TextProblem) {
+    this.encoding = encoding;
+    this.#problem = problem;
+    this.#decoder = new TextDecoder(encoding, { fatal: true });
+    this.#behind = new TextDecoder(encoding, { fatal: true });
+  }
+
+  push(bytes: Uint8Array): string {
+    const text = unlessInvalid(() => this.#decoder.decode(bytes, { stream: true }));
+    if (text === undefined) {
+      this.#pass(this.#validStart(bytes));
+      throw new UnreadableText(this.#problem, this.line, this.encoding);
+    }
+    this.#behind.decode(bytes, { stream: true });
+    this.#pass(text);
+    return text;
+  }
+
+  end(): string {
+    const text = unlessInvalid(() => this.#decoder.decode());
+    if (text === undefined) throw new UnreadableText(this.#problem, this.line, this.encoding);
+    return text;
+  }
+
+  #validStart(bytes: Uint8Array): string {
+    let text = '';
+    for (let i = 0; i < bytes.length; i++) {
+      const more = unlessInvalid(() => this.#behind.decode(bytes.subarray(i, i + 1), { stream: true }));
+      if (more === undefined) break;
+      text += more;
+    }
+    return text;
+  }
+
+  /** Counts the text's lines, and stops at a NUL. */
+  #pass(text: string): void {
+    const nul = text.indexOf('\0');
+    const isSplitLineEnd = this.#endsWithReturn && text.startsWith('\n');
+    this.line += lineEnds(nul === -1 ? text : text.slice(0, nul)) - (isSplitLineEnd ? 1 : 0);
+    if (nul !== -1) throw new UnreadableText('nul', this.line, this.encoding);
+    if (text !== '') this.#endsWithReturn = text.endsWith('\r');
+  }
+}
+
+function unlessInvalid(decode: () => string): string | undefined {
+  try {
+    return decode();
+  } catch (error) {
+    if (error instanceof TypeError) return undefined;
+    throw error;
+  }
+}
+
+/** Counts the line ends of Unix, of Windows and of spreadsheets on a Mac. */
+function lineEnds(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) count++;
+  for (let at = text.indexOf('\r'); at !== -1; at = text.indexOf('\r', at + 1))
+    if (text[at + 1] !== '\n') count++;
+  return count;
+}
+
+function commonStart(one: string, other: string): string {
+  let length = 0;
+  while (length < one.length && one[length] === other[length]) length++;
+  return one.slice(0, length);
 }

@@ -1,7 +1,5 @@
 /** Reads submissions into memory. Nothing here evaluates untrusted code. */
 export { readArchive } from './archive.ts';
-export { decodeText } from './decode-text.ts';
-export type { DecodedText } from './decode-text.ts';
 export { digestSources } from './sources.ts';
 export { ingest, ingestFiles, ingestFolder } from './ingest.ts';
 export { hasOldDecorators } from './sources.ts';

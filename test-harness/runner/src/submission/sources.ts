@@ -1,7 +1,7 @@
-import { LANGUAGE_FILES } from '../language-files.ts';
+import { isOtherSource, LANGUAGE_FILES } from '../language-files.ts';
 import { isOwnTest } from '@lockstep/simulator/suite';
 import { visibleText } from '@lockstep/simulator/trace';
-import { decodeCode, decodeText } from './decode-text.ts';
+import { decodeLossy } from './decode-text.ts';
 import { createHash } from 'node:crypto';
 
 /** Why a submission could not be bundled. */
@@ -201,12 +201,17 @@ export class SourceCollector {
     return true;
   }
 
-  /** Adds the contents of a file that `open` accepted. */
+  /**
+   * Adds the contents of a file that `open` accepted. An invalid byte becomes U+FFFD, which is harmless in a comment or
+   * a string, and a syntax error anywhere else.
+   */
   take(path: string, bytes: Uint8Array): void {
     this.#spellings.add(path);
-    const decoded = /\.json$/i.test(path) ? decodeText(bytes) : decodeCode(bytes);
-    if (decoded.ok) this.#files.set(path.normalize('NFC'), decoded.text);
-    else this.leave(path, `${decoded.reason} (line ${decoded.line})`);
+    const text = decodeLossy(bytes);
+    // In UTF-16 without a byte order mark, the compiler would only complain about an invisible character.
+    if (text.slice(0, 2).includes('\0')) return this.leave(path, "isn't UTF-8 text; save the file as UTF-8");
+    // Go's compiler refuses a NUL even in a comment.
+    this.#files.set(path.normalize('NFC'), isOtherSource(path) ? text.replaceAll('\0', '\ufffd') : text);
   }
 
   /** Records a source file that wasn't read, with the reason. */

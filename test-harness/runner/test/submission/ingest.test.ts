@@ -2,7 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { linkSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { digestSources, INGEST_LIMITS, Refusal, SourceCollector } from '../../src/submission/sources.ts';
+import {
+  digestSources,
+  GO_SOURCE,
+  INGEST_LIMITS,
+  Refusal,
+  SourceCollector,
+} from '../../src/submission/sources.ts';
 import { ingestFiles, ingestFolder } from '../../src/submission/ingest.ts';
 import { folderOf } from '../run/echo.ts';
 
@@ -113,25 +119,29 @@ describe('reading a submission', () => {
     );
   });
 
-  it("doesn't read an oversized file, or one with an unknown encoding", () => {
+  it("doesn't read an oversized file, or UTF-16 without a byte order mark", () => {
     const folder = folderOf({ 'raft.ts': '', 'big.json': ' '.repeat(INGEST_LIMITS.fileBytes + 1) });
-    writeFileSync(join(folder, 'latin.ts'), Buffer.from('//\nlog("Pe\xf1a");', 'latin1'));
+    writeFileSync(join(folder, 'marked.ts'), Buffer.from('\ufeff// größer', 'utf16le'));
+    writeFileSync(join(folder, 'unmarked.ts'), Buffer.from('// größer', 'utf16le'));
     const { files, unread } = ingestFolder(folder);
-    expect([...files.keys()]).toEqual(['raft.ts']);
+    expect(Object.fromEntries(files)).toEqual({ 'marked.ts': '// größer', 'raft.ts': '' });
     expect([...unread]).toEqual([
       ['big.json', 'is larger than 1 MiB'],
-      [
-        'latin.ts',
-        expect.stringMatching(/^is not UTF-8 text.*save the file as UTF-8.*\(line 2\)$/) as string,
-      ],
+      ['unmarked.ts', "isn't UTF-8 text; save the file as UTF-8"],
     ]);
   });
 
-  it('accepts comments in an unknown encoding, because they have no effect', () => {
+  it.each(['raft.ts', 'tsconfig.json'])('accepts stray bytes in the comments and strings of %s', (name) => {
     const folder = folderOf({});
-    const code = '// \xa7 5.2\n/*\n * \xa7 5.3\n */\nexport default 1; // Pe\xf1a';
-    writeFileSync(join(folder, 'raft.ts'), Buffer.from(code, 'latin1'));
-    expect(ingestFolder(folder).files.get('raft.ts')).toBe(code.replaceAll(/[\xa7\xf1]/g, '\ufffd'));
+    const code = '// \xa7 5.2\n/*\n\xa7 5.3\n\xf1*/\nlog("a/b", "Pe\xf1a"); // Pe\xf1a';
+    writeFileSync(join(folder, name), Buffer.from(code, 'latin1'));
+    expect(ingestFolder(folder).files.get(name)).toBe(code.replaceAll(/[\xa7\xf1]/g, '\ufffd'));
+  });
+
+  it("replaces the stray bytes that Go's compiler would refuse in a comment", () => {
+    const collector = new SourceCollector('folder', GO_SOURCE);
+    collector.take('raft.go', Buffer.from('package raft // \xa7 5.2\0', 'latin1'));
+    expect(collector.finish('ann', '').files.get('raft.go')).toBe('package raft // \ufffd 5.2\ufffd');
   });
 
   it('refuses more than it would keep in memory', () => {

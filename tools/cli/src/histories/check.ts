@@ -1,3 +1,4 @@
+import { writeWhole } from '@lockstep/files';
 import {
   check,
   describeOperation,
@@ -12,20 +13,18 @@ import {
   type Verdict,
 } from '@lockstep/linearizability';
 import { visibleText } from '@lockstep/test-harness/text';
-import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { demandEvidence, gapsIn } from './coverage.ts';
-import { readHistory, type Recorded } from './read-history.ts';
+import { readHistory, type ReadOptions, type Recorded } from './read-history.ts';
 
 /** The format version of `lockstep check --json`. */
 export const CHECK_VERSION = 'lockstep-check/1';
 
 /** The options of `lockstep check`. */
-export interface CheckOptions {
-  readonly model?: string;
+export interface CheckOptions extends ReadOptions {
   readonly initial?: string;
   readonly limitMs?: number;
   readonly html?: string;
@@ -43,7 +42,7 @@ const STATUS = { linearizable: EXIT.ok, violated: EXIT.failed, unknown: EXIT.unk
 
 /** Checks a recorded history and prints the result. */
 export async function checkHistory(io: Io, file: string, options: CheckOptions): Promise<number> {
-  const recorded = await readHistory(file, options.model);
+  const recorded = await readHistory(file, options);
   const { reader, history } = recorded;
   const model = withInitial(recorded.model, options.initial);
   const skipped = reader.skippedFields.map((name) => JSON.stringify(name)).join(', ');
@@ -114,7 +113,7 @@ function draw(
 ): void {
   const page = renderPicture(model, history, { title: basename(file), verdict, explanation });
   try {
-    writeFileSync(html, page);
+    writeWhole(html, page);
   } catch (error) {
     throw new UsageError(
       `${html} cannot be written: ${error instanceof Error ? error.message : String(error)}.`,

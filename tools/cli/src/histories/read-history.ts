@@ -7,12 +7,12 @@ import {
   type SomeFormat,
   type SomeModel,
 } from '@lockstep/linearizability';
+import { decodeStream, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
 import { createReadStream } from 'node:fs';
 import { UsageError } from '../terminal/exit.ts';
 import { callsOf } from './jepsen/calls.ts';
 import { entriesOf, jepsenSyntax, UnusableEntry, type Syntax } from './jepsen/entries.ts';
 import { modelFor, operationsOf } from './jepsen/operations.ts';
-import { textPieces } from './text-pieces.ts';
 
 /** The operations of a file, without the failed ones, and the way back from them to the file. */
 export interface Recorded {
@@ -20,6 +20,13 @@ export interface Recorded {
   readonly history: readonly Operation<unknown, unknown>[];
   readonly isFromJepsen: boolean;
   readonly reader: Pick<HistoryReader, 'skippedFields' | 'failed' | 'placeOf' | 'timeOf'>;
+}
+
+/** How to read a history. */
+export interface ReadOptions {
+  readonly model?: string;
+  /** The encoding of a file without a byte order mark. The default is UTF-8. */
+  readonly encoding?: string;
 }
 
 /** How much of a file is read at once. */
@@ -30,11 +37,14 @@ const HEAD_CHARS = 1 << 16;
 const MAX_JEPSEN_MB = 100;
 
 /** Reads a history in our format or in Jepsen's. Without a model, ours uses `kv`, and Jepsen's the one that fits. */
-export async function readHistory(file: string, model: string | undefined): Promise<Recorded> {
+export async function readHistory(file: string, { model, encoding }: ReadOptions): Promise<Recorded> {
   const format = model === undefined ? undefined : findFormat(model);
-  const pieces = textPieces(
-    file === '-' ? process.stdin : createReadStream(file, { highWaterMark: PIECE_BYTES }),
-  );
+  if (encoding !== undefined && encodingNamed(encoding) === undefined)
+    throw new UsageError(
+      `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
+    );
+  const bytes = file === '-' ? process.stdin : createReadStream(file, { highWaterMark: PIECE_BYTES });
+  const pieces = decodeStream(bytes, { encoding });
   try {
     const head = await take(pieces, HEAD_CHARS);
     const syntax = jepsenSyntax(head);
@@ -43,6 +53,7 @@ export async function readHistory(file: string, model: string | undefined): Prom
     if (text.length < MAX_JEPSEN_MB * 1e6) return readJepsens(text, syntax, format);
     throw new UsageError(`${file} is larger than ${MAX_JEPSEN_MB} MB, the limit for a Jepsen history.`);
   } catch (error) {
+    if (error instanceof UnreadableText) throw new UsageError(error.describe(file, '--encoding'));
     if (error instanceof MalformedLine) throw new UsageError(`${file}, line ${error.line}: ${error.reason}.`);
     if (error instanceof UnusableEntry) throw new UsageError(`${file}, ${error.place}: ${error.message}.`);
     if (error instanceof Error && 'code' in error)

@@ -1,4 +1,5 @@
 import type { Files } from '@lockstep/handouts/files';
+import { decodeLossy } from '@lockstep/test-harness/decode';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
@@ -13,7 +14,5 @@ export function readFiles(folder: string): Files {
 
 /** Reads a file, and undoes what an editor or Git on Windows may have done to it. */
 export function readText(path: string): string {
-  return readFileSync(path, 'utf8')
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n');
+  return decodeLossy(readFileSync(path)).replaceAll('\r\n', '\n');
 }

@@ -106,15 +106,6 @@ export function defaultJobs(inherited: number = cgroupMemory()): number {
   return Math.max(1, Math.min(availableParallelism(), Math.round(memory / BYTES_PER_JOB)));
 }
 
-/** Parses an encoding name the way browsers do, so `latin1` means `windows-1252`. */
-export function parseEncoding(text: string): string {
-  try {
-    return new TextDecoder(text).encoding;
-  } catch {
-    throw new InvalidArgumentError('It must be an encoding such as windows-1252, gb18030 or shift_jis.');
-  }
-}
-
 /** Returns the option `--reference`, which asks for our code where the student's would be the default. */
 export function referenceOption(): Option {
   return new Option('--reference', "use our reference, even in a solution's folder").conflicts('impl');

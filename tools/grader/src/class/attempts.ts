@@ -1,5 +1,6 @@
 import { UNREADABLE_WORK } from '@lockstep/runs';
-import { ARCHIVE_NAME, decodeText, isIgnored } from '@lockstep/test-harness/load';
+import { decodeLossy } from '@lockstep/test-harness/decode';
+import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
@@ -128,19 +129,23 @@ function isSame({ known: one }: Upload, { known: other }: Upload): boolean {
 
 /**
  * Reads `Name: Jane Doe (jdoe)` and the time of submission from the top of a receipt. The labels depend on the site's
- * language. The student's own text comes after the first empty line.
+ * language. The student's own text comes after the first empty line. It may have any bytes, which must not stop the
+ * grading of the class.
  */
 function readReceipt(receipt: Upload | undefined): Pick<Chosen, 'person' | 'handedIn'> {
-  const decoded = receipt?.item.isFile() === true ? decodeText(readFileSync(receipt.path)) : undefined;
-  if (receipt === undefined || decoded?.ok !== true) return {};
-  const [top = ''] = decoded.text.slice(0, 2000).split(/\r?\n\r?\n/);
+  if (receipt?.item.isFile() !== true) return {};
+  const [top = ''] = decodeLossy(readFileSync(receipt.path))
+    .slice(0, 2000)
+    .split(/\r?\n\r?\n/);
   const [first = '', , time = ''] = top.split(/\r?\n/).map((line) => line.replace(/^[^:：]*[:：]\s*/, ''));
   const [, name, id] = /^(.+) \(([^()]+)\)$/.exec(first) ?? [];
   const isOwn = id !== undefined && receipt.item.name.includes(`_${id}_attempt_`);
   // An abbreviation such as CST stands for several zones.
   const local = time.replace(/( o'clock)?( (?![AP]M$|UTC$)[A-Z]{2,5})?$/, '');
+  // The roster can supply a name that the receipt has garbled.
+  const isReadable = name !== undefined && !name.includes('\ufffd');
   return {
-    ...(isOwn && name !== undefined ? { person: { id, name } } : {}),
+    ...(isOwn && isReadable ? { person: { id, name } } : {}),
     ...(parseMoment(local, 'Z') === undefined ? {} : { handedIn: local }),
   };
 }

@@ -1,9 +1,9 @@
-import { decodeText } from '@lockstep/test-harness/load';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, dirname } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import * as z from 'zod';
 import type { Person } from '../formats/submission.ts';
+import { readText } from '../formats/tables.ts';
 
 const text = z.union([z.string(), z.number()]).nullish();
 
@@ -28,13 +28,12 @@ export interface GradescopeEntry {
 
 /**
  * Reads the students and times in an export's `submission_metadata.yml`, keyed by folder name. Returns an empty map
- * if the file is missing or unreadable.
+ * if the file is missing or isn't YAML. Throws `BadGrading` if it isn't valid text.
  */
 export function readGradescope(folder: string): ReadonlyMap<string, GradescopeEntry> {
   const file = join(folder, METADATA);
   if (!existsSync(file)) return new Map();
-  const decoded = decodeText(readFileSync(file));
-  const entries = decoded.ok ? Object.entries(parseYaml(decoded.text.replace(/\r\n?/g, '\n'))) : [];
+  const entries = Object.entries(parseYaml(readText(file)));
   return new Map(
     entries.flatMap(([name, value]) => {
       const parsed = entrySchema.safeParse(value);
@@ -107,9 +106,12 @@ function datesIn({
  * other folder.
  */
 export function readAutograder(submission: string): GradescopeEntry | undefined {
+  const file = join(dirname(submission), ONE_METADATA);
+  if (!existsSync(file)) return undefined;
+  const source = readText(file);
   let data: unknown;
   try {
-    data = JSON.parse(readFileSync(join(dirname(submission), ONE_METADATA), 'utf8'));
+    data = JSON.parse(source);
   } catch {
     return undefined;
   }

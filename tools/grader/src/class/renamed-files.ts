@@ -1,5 +1,5 @@
 import { LANGUAGE_FILES } from '@lockstep/test-harness/runner';
-import { decodeText } from '@lockstep/test-harness/load';
+import { decodeLossy } from '@lockstep/test-harness/decode';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 
@@ -59,8 +59,7 @@ function importedNames(paths: readonly string[]): Set<string> {
   for (const path of paths) {
     if (!/\.m?ts$/i.test(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) > MOST_BYTES)
       continue;
-    const decoded = decodeText(readFileSync(path));
-    for (const [, , name = ''] of decoded.ok ? decoded.text.matchAll(IMPORT) : []) {
+    for (const [, , name = ''] of decodeLossy(readFileSync(path)).matchAll(IMPORT)) {
       names.add(name);
       names.add(name.replace(/\.js$/, '.ts'));
       names.add(`${name}.ts`);

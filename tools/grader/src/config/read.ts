@@ -105,7 +105,7 @@ export function readSecret(
   if (secret === undefined) return undefined;
   const isFile = 'file' in secret;
   const where = isFile ? resolve(folder, secret.file) : `the variable ${secret.env}`;
-  // Don't detect the encoding here: a different decoding would change the seeds.
+  // A secret is key material, so any bytes will do. Decoding it as a text file would change some courses' seeds.
   const text = (
     isFile ? readBytes(resolve(folder, secret.file)).toString('utf8') : (env[secret.env] ?? '')
   ).trim();

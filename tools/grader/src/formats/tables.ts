@@ -1,4 +1,4 @@
-import { decodeText } from '@lockstep/test-harness/load';
+import { decodeText, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
 import { parse } from 'csv-parse/sync';
 import { readFileSync } from 'node:fs';
 import { BadGrading } from './bad-grading.ts';
@@ -21,8 +21,10 @@ export interface Table {
 export interface TableOptions {
   /** Expected headers, in any spelling. The line with the most of them is the header line. */
   readonly known?: readonly string[];
-  /** The file's encoding, if it isn't Unicode. */
+  /** The encoding of a file without a byte order mark. The default is UTF-8. */
   readonly encoding?: string | undefined;
+  /** How the user names an encoding. The default is the setting in `grading.yaml`. */
+  readonly setting?: 'encoding:' | '--encoding';
 }
 
 /** How many lines to search for the header. A title or a few notes may come before it. */
@@ -32,8 +34,11 @@ const TITLE_LINES = 12;
  * Reads a CSV file with commas, semicolons, tabs or bars, any line endings, and an optional title above the header.
  * Throws {@link BadGrading}.
  */
-export function readTable(file: string, { known = [], encoding }: TableOptions = {}): Table {
-  const text = readList(file, encoding);
+export function readTable(
+  file: string,
+  { known = [], encoding, setting = 'encoding:' }: TableOptions = {},
+): Table {
+  const text = withoutEmptyRows(decoded(file, encoding, setting));
   // Excel may name the separator on the first line.
   const [, own] = /^sep=(.)\r?\n/.exec(text) ?? [];
   const body = own === undefined ? text : text.replace(/^.*/, '');
@@ -119,7 +124,7 @@ function knownIn(cells: readonly string[], known: ReadonlySet<string>): number {
  */
 function plainCell(cell: string): string {
   const text = cell
-    .replace(/[\0\u200b\u200e\u200f\u2060\ufeff]/g, '')
+    .replace(/[\u200b\u200e\u200f\u2060\ufeff]/g, '')
     .replace(/[\u00a0\u202f]/g, ' ')
     .trim();
   return /^="([^"]*)"$/.exec(text)?.[1] ?? text;
@@ -173,18 +178,9 @@ export function plainKey(key: string): string {
     .replace(/^([^,]+), *([^,]+)$/, '$2 $1');
 }
 
-/** Reads a text file in Unicode or a detectable code page. Throws {@link BadGrading}. */
+/** Reads YAML or JSON, which allow only Unicode. Throws {@link BadGrading}. */
 export function readText(file: string): string {
-  return decoded(file, readBytes(file), undefined, '').replace(/\r\n?/g, '\n');
-}
-
-/** Reads a class list, using the encoding from `grading.yaml` if there is one. */
-function readList(file: string, encoding: string | undefined): string {
-  const remedy = ', or name its encoding in grading.yaml, such as `encoding: windows-1252`';
-  const bytes = readBytes(file);
-  if (bytes.includes(0)) return withoutEmptyRows(decoded(file, bytes, encoding, remedy));
-  // Detecting a code page is slow too. Except in UTF-16, we can find the empty rows without knowing the encoding.
-  return decoded(file, Buffer.from(withoutEmptyRows(bytes.toString('latin1')), 'latin1'), encoding, remedy);
+  return decoded(file).replace(/\r\n?/g, '\n');
 }
 
 /** Matches a row of empty cells, or captures a quoted cell, whose lines aren't rows. */
@@ -201,14 +197,27 @@ const SPREADSHEET = [
   [0xd0, 0xcf, 0x11, 0xe0],
 ];
 
-function decoded(file: string, bytes: Buffer, encoding: string | undefined, remedy: string): string {
+function decoded(file: string, encoding?: string, setting?: string): string {
+  const bytes = readBytes(file);
   if (SPREADSHEET.some((start) => start.every((byte, i) => bytes[i] === byte)))
     throw new BadGrading(
       `${file} looks like a spreadsheet, not a text file. Open it and save it as "CSV UTF-8".`,
     );
-  const result = decodeText(bytes, encoding);
-  if (result.ok) return result.text;
-  throw new BadGrading(`${file}, line ${result.line}, ${result.reason}${remedy}.`);
+  if (encoding !== undefined && encodingNamed(encoding) === undefined)
+    throw new BadGrading(
+      `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
+    );
+  try {
+    return decodeText(bytes, encoding);
+  } catch (error) {
+    if (!(error instanceof UnreadableText)) throw error;
+    const message = error.describe(file, setting);
+    throw new BadGrading(
+      setting === 'encoding:'
+        ? `${message} A spreadsheet calls the format "CSV UTF-8". The setting belongs in grading.yaml.`
+        : message,
+    );
+  }
 }
 
 /** Reads one of the teacher's files. Throws {@link BadGrading}. */

@@ -5,14 +5,14 @@ import { spawnSync } from 'node:child_process';
 import { afterEach, beforeEach } from 'vitest';
 import { makeApplication } from '../../src/app-setup.ts';
 import { generateText, runJob, type JobOutcome, type RunJobOptions } from '../../src/index.ts';
+import type { InputOptions } from '../../src/job-spec.ts';
 import { toPlainText } from '../../src/plain-text.ts';
 import { findInputs, sampleLines, shippedApp } from '../../src/prepare.ts';
 import { runSequentialJob } from '../../src/sequential.ts';
 
 /** The options for a job that runs in the test's process. */
-export interface OwnProcess {
+export interface OwnProcess extends InputOptions {
   readonly options?: Readonly<Record<string, string>>;
-  readonly encoding?: string;
 }
 
 /** A fresh folder for each test's inputs and outputs. */
@@ -51,7 +51,7 @@ export class JobFolder {
   async runHere(app: string, typed: readonly string[], how: OwnProcess = {}): Promise<string[]> {
     const out = mkdtempSync(this.in('out-'));
     const folder = mkdtempSync(this.in('plain-'));
-    const inputs = await toPlainText(await findInputs(typed), folder, how.encoding);
+    const inputs = await toPlainText(await findInputs(typed), folder, how);
     const setup = { options: how.options ?? {}, sample: sampleLines(inputs) };
     const application = makeApplication(await import(shippedApp(app) ?? ''), setup);
     const spec = { ...setup, app: { path: '', digest: '' }, inputs, reduceTasks: 3, splitBytes: 50_000, out };

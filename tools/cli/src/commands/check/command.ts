@@ -14,6 +14,7 @@ export function addCheck(program: Command, io: Io, settle: (status: number) => v
       'the data type to check the history against (default: kv, or the one that fits a Jepsen history)',
     )
     .option('--initial <value>', 'the value that each register starts with (default: null)')
+    .option('--encoding <name>', "the file's encoding, if it isn't UTF-8, e.g. windows-1252")
     .option('--limit-ms <n>', 'give up after this many milliseconds and report "unknown"', parseCount)
     .option('--html <file>', 'draw the history in a self-contained HTML file')
     .option('--json', 'print JSON (lockstep-check/1, see docs/results-schema.md)')

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
-import { collect, parseBytes, parseCount, parseEncoding } from '../../terminal/options.ts';
+import { collect, parseBytes, parseCount } from '../../terminal/options.ts';
 import type { MrInputOptions } from './input.ts';
 import type { MrRunOptions } from './run.ts';
 
@@ -40,11 +40,8 @@ function addRun(mr: Command, io: Io, settle: Settle): void {
       new Option('--reduce <r>', 'number of reduce tasks and output files').default(4).argParser(parseCount),
     )
     .option('--split <bytes>', 'input size per map task, e.g. 16MB (default: 32 MiB)', parseBytes)
-    .option(
-      '--encoding <name>',
-      "the encoding of inputs that aren't Unicode, e.g. windows-1252; pass utf-8 to tolerate invalid bytes",
-      parseEncoding,
-    )
+    .option('--encoding <name>', "the inputs' encoding, if it isn't UTF-8, e.g. windows-1252")
+    .option('--replace-invalid', 'read invalid bytes as U+FFFD, instead of refusing the input')
     .addOption(
       new Option('--impl <folder>', 'your coordinator and workers (default: the reference)').conflicts(
         'sequential',

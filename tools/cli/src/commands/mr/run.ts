@@ -20,6 +20,7 @@ export interface MrRunOptions {
   readonly reduce: number;
   readonly split?: number;
   readonly encoding?: string;
+  readonly replaceInvalid?: true;
   readonly set?: readonly string[];
   readonly sequential?: true;
   readonly json?: true;
@@ -57,6 +58,7 @@ export async function mrRun(
         ...code,
         ...(options.split === undefined ? {} : { splitBytes: options.split }),
         ...(options.encoding === undefined ? {} : { encoding: options.encoding }),
+        ...(options.replaceInvalid === true ? { replacesInvalid: true } : {}),
         options: set,
         signal,
         events: {

@@ -1,7 +1,8 @@
 import type { Files } from '@lockstep/handouts/files';
 import { engine, failureContext, toJson, writeWhole } from '@lockstep/runs';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
-import { decodeText, digestSources } from '@lockstep/test-harness/load';
+import { decodeLossy } from '@lockstep/test-harness/decode';
+import { digestSources } from '@lockstep/test-harness/load';
 import { failureFileName, makeFailure, visibleText } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -23,8 +24,7 @@ export function readSharedRun(source: string): SharedRun | undefined {
   const isLink = source.includes('#/run/');
   try {
     if (isLink) return parseLink(source);
-    const decoded = decodeText(readFileSync(resolve(source)));
-    return decoded.ok ? parseSharedRun(decoded.text) : undefined;
+    return parseSharedRun(decodeLossy(readFileSync(resolve(source))));
   } catch (error) {
     if (!(error instanceof NotASharedRun)) return undefined;
     throw new UsageError(`${isLink ? 'The link' : source} ${visibleText(error.message)}.`);

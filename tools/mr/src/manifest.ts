@@ -1,0 +1,38 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeWhole } from '@lockstep/files';
+import { JobRefused } from './job-spec.ts';
+import { upgradeManifest } from './migrations/manifest-1.ts';
+
+const VERSION = 'lockstep-mr/2';
+const MANIFEST = 'job.json';
+
+interface Manifest {
+  readonly version: string;
+  /** The fingerprint of the job that the output folder belongs to. */
+  readonly job: string;
+}
+
+/**
+ * Returns the fingerprint in a folder's manifest, if it has one.
+ *
+ * @throws {@link JobRefused} if the format is unknown.
+ */
+export async function readManifest(folder: string): Promise<string | undefined> {
+  const file = join(folder, MANIFEST);
+  let text: string;
+  try {
+    text = await readFile(file, 'utf8');
+  } catch {
+    return undefined;
+  }
+  const { version, job } = upgradeManifest(JSON.parse(text) as Partial<Manifest>);
+  if (version === VERSION && job !== undefined) return job;
+  throw new JobRefused(`${file} was written by another version: remove its folder, or choose another --out.`);
+}
+
+/** Records a job's fingerprint in a folder. */
+export function writeManifest(folder: string, job: string): void {
+  const manifest: Manifest = { version: VERSION, job };
+  writeWhole(join(folder, MANIFEST), `${JSON.stringify(manifest, null, 2)}\n`);
+}
