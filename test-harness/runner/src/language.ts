@@ -1,4 +1,4 @@
-import type { BuildOutcome } from './bundle/build-request.ts';
+import type { BuildOutcome, Bundle } from './bundle/build-request.ts';
 import type { LabInfo, PartInfo } from './lab-info.ts';
 import type { Sources } from './submission/sources.ts';
 
@@ -6,7 +6,7 @@ import type { Sources } from './submission/sources.ts';
 export interface Dialect {
   /** The language's package is `tools/ID`. Its `src/labs/LAB/adapt.ts` adapts that lab in the run child. */
   readonly id: 'go';
-  /** Which version of its course's interface the submission has. */
+  /** The year of its course's interface, such as `2024` or `2016-2017`. Failure files and results store it. */
   readonly edition: string;
   /** The compiler's version. */
   readonly compiler: string;
@@ -34,18 +34,18 @@ export interface ExtraPart {
 
 /** What the commands need from a language other than TypeScript. */
 export interface Language {
-  /** Returns the name of the edition that a teacher means by a year or a name, if there is one. */
-  editionNamed(name: string): string | undefined;
+  /** Returns the name of the year that a teacher means, such as `2016-2017` for `2017`, if there is one. */
+  yearNamed(name: string): string | undefined;
   /** False if the submission has nothing for this lab, or only the course's skeleton. It needs no compiler. */
   hasBegun(lab: Pick<LabInfo, 'id'>, sources: Sources): boolean;
-  /** Lists the editions that a submission may have been written for, the most likely first. It needs no compiler. */
-  editionsOf(lab: Pick<LabInfo, 'id'>, sources: Sources): readonly string[];
+  /** Lists the years that a submission may have been written for, the most likely first. It needs no compiler. */
+  yearsOf(lab: Pick<LabInfo, 'id'>, sources: Sources): readonly string[];
   /**
    * Returns the submission's dialect, or a sentence that says why it has nothing for this lab.
    *
-   * @param edition the edition to use, if the submission can be built for it.
+   * @param year the year to use, if the submission can be built for it.
    */
-  recognize(lab: LabInfo, sources: Sources, edition?: string): Dialect | string;
+  recognize(lab: LabInfo, sources: Sources, year?: string): Dialect | string;
   /** Returns sentences about what was recognized. */
   describe(dialect: Dialect, sources: Sources): readonly string[];
   /**
@@ -57,14 +57,16 @@ export interface Language {
   ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the parts that replace all of the lab's tests, if the course's lab is too different to share any. */
   partsOf?(lab: Pick<LabInfo, 'id'>, dialect: Dialect): readonly PartInfo[] | undefined;
-  /** Returns each result that {@link partsOf} can have, the latest edition's first, or only that of one edition. */
-  suitesOf?(lab: Pick<LabInfo, 'id'>, edition?: string): readonly (readonly PartInfo[])[];
-  /** Returns the part that an edition, by default the latest, has besides the lab's own. */
-  extraPartOf?(lab: Pick<LabInfo, 'id'>, edition?: string): ExtraPart | undefined;
+  /** Returns each result that {@link partsOf} can have, the latest year's first, or only that of one year. */
+  suitesOf?(lab: Pick<LabInfo, 'id'>, year?: string): readonly (readonly PartInfo[])[];
+  /** Returns the part that a year, by default the latest, has besides the lab's own. */
+  extraPartOf?(lab: Pick<LabInfo, 'id'>, year?: string): ExtraPart | undefined;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
   whySkipped(test: string, dialect: Dialect): string | undefined;
   /** Describes a test that has another script in this language. */
   textOf?(test: string, dialect: Dialect): { readonly title: string; readonly about: string } | undefined;
+  /** False for a saved bundle that another version of Lockstep has compiled. Its run can't be repeated. */
+  canRun(bundle: Bundle): boolean;
   /** Adds the libraries that the code imports from the user's own cache, because a grader has no such cache. */
   vendored?(sources: Sources): Sources;
   /** Lists the tests of the language's own course. It needs no compiler. */

@@ -4,7 +4,7 @@ import { discoverLabs, PACKAGE_LABS, withCourseTerms } from '@lockstep/test-harn
 import { readFileSync, rmSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { EDITIONS } from '../../go/src/editions.ts';
+import { YEARS } from '../../go/src/years.ts';
 import { LABS as GO_LABS } from '../../go/src/labs/index.ts';
 import { ownWork } from '../src/code/own-work.ts';
 import { handoutsOf } from '../src/commands/course/course.ts';
@@ -125,7 +125,7 @@ describe('a course in Go', () => {
     );
   });
 
-  test.each(EDITIONS)(
+  test.each(YEARS)(
     'names folders for exactly the labs that the edition of $name has',
     ({ name, mapReduce }) => {
       for (const { id } of all) {

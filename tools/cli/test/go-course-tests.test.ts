@@ -2,15 +2,15 @@ import { inDialect } from '@lockstep/runs';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
 import { courseTests } from '../../go/src/course-tests.ts';
-import { editionNamed, EDITIONS } from '../../go/src/editions.ts';
+import { yearNamed, YEARS } from '../../go/src/years.ts';
 import { go } from '../../go/src/index.ts';
 
 const labs = (await discoverLabs()).filter(({ id }) => ['mapreduce', 'raft', 'kv', 'shardkv'].includes(id));
 const namesIn = (lab: string, year: number, files = new Map<string, string>()): string[] =>
-  courseTests(lab, editionNamed(year), files).map(({ name }) => name);
+  courseTests(lab, yearNamed(year), files).map(({ name }) => name);
 
 describe("MIT's tests", () => {
-  test.each(EDITIONS.flatMap((edition) => labs.map((lab) => [lab.id, edition.name, lab, edition] as const)))(
+  test.each(YEARS.flatMap((edition) => labs.map((lab) => [lab.id, edition.name, lab, edition] as const)))(
     'of %s in %s each have a counterpart that runs, or a reason',
     (id, name, lab, edition) => {
       const adapted = inDialect(lab, go, { id: 'go', edition: name, compiler: '' }, () => false);
@@ -52,12 +52,10 @@ describe("MIT's tests", () => {
     const declared = ['TestInitialElection', 'TestFollowerFailure2B', 'TestMine2A', 'TestMain'];
     const text = `package raft\n${declared.map((name) => `func ${name}(t *testing.T) {}\n`).join('')}`;
     const files = new Map([['raft/a_test.go', `${text}/*\nfunc TestBackup2B(t *testing.T) {}\n*/`]]);
-    expect(courseTests('raft', editionNamed(2022), files).map(({ name, tests }) => [name, ...tests])).toEqual(
-      [
-        ['TestInitialElection', 'raft/A/initial-election'],
-        ['TestFollowerFailure2B', 'raft/B/follower-failure'],
-        ['TestMine2A'],
-      ],
-    );
+    expect(courseTests('raft', yearNamed(2022), files).map(({ name, tests }) => [name, ...tests])).toEqual([
+      ['TestInitialElection', 'raft/A/initial-election'],
+      ['TestFollowerFailure2B', 'raft/B/follower-failure'],
+      ['TestMine2A'],
+    ]);
   });
 });

@@ -2,9 +2,9 @@ import { testsOf } from '@lockstep/grader';
 import { describeAdvice, inDialect, listAdvice, otherLanguage, usefulAdvice } from '@lockstep/runs';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
-import { EDITIONS } from '../../go/src/editions.ts';
+import { YEARS } from '../../go/src/years.ts';
 
-test.each(EDITIONS)(
+test.each(YEARS)(
   'the tests for Go in $name mention nothing that its interface lacks',
   async ({ name, hasVersions }) => {
     const go = await otherLanguage();

@@ -1,6 +1,6 @@
 /* MIT's tests by name, and our counterparts. MIT renumbers its labs, so the table has the names without their parts. */
 import type { CourseTest } from '@lockstep/test-harness/runner';
-import type { Edition } from './editions.ts';
+import type { Year } from './years.ts';
 import type { Files } from './source/solution.ts';
 
 /** The tests of one of MIT's packages. */
@@ -153,16 +153,16 @@ function testsOf({ lab, name, partOf, hasSuffix, rows }: Package, year: number):
  * Lists MIT's tests of a lab. If the submission has MIT's test files, these decide, as they do for `go test`: courses
  * add tests during the year, and so do students.
  */
-export function courseTests(lab: string, { name, years }: Edition, files: Files): CourseTest[] {
+export function courseTests(lab: string, { name, calendarYears }: Year, files: Files): CourseTest[] {
   // Without its test files, a Raft of 2024 looks like one of 2023.
-  const own = name === '2023-2024' && lab === 'raft' ? [2024, 2023] : years.slice(-1);
+  const own = name === '2023-2024' && lab === 'raft' ? [2024, 2023] : calendarYears.slice(-1);
   return PACKAGES.filter((one) => one.lab === lab).flatMap((one) => {
     const declared = declaredIn(files, one);
     const listed = own.flatMap((year) => testsOf(one, year));
     if (declared.length === 0) return listed.filter((test, i) => listed.findIndex(named(test.name)) === i);
     // The two sharded stores share no test, but other labs only change their numbers.
     const others = [2017, 2022, 2023, 2024, 2026].filter(
-      (year) => lab !== 'shardkv' || year >= 2025 === years.some((y) => y >= 2025),
+      (year) => lab !== 'shardkv' || year >= 2025 === calendarYears.some((y) => y >= 2025),
     );
     const known = [...listed, ...others.flatMap((year) => testsOf(one, year))];
     return declared.map((test) => {

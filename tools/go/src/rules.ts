@@ -1,4 +1,4 @@
-import type { Edition } from './editions.ts';
+import type { Year } from './years.ts';
 
 /** What a solution must be able to do before a test can tell anything about it. Each includes those before it. */
 export type Ability = 'elect' | 'commit' | 'persist' | 'snapshot';
@@ -26,7 +26,7 @@ export type Rule =
     };
 
 /** Returns the rule for one of a lab's own tests. */
-export type Rules = (test: string, edition: Edition) => Rule;
+export type Rules = (test: string, year: Year) => Rule;
 
 /** The rule for a test that isn't in its lab's table. */
 export const UNLISTED: Rule = { use: 'skipped', why: "This test hasn't been compared with MIT's rules." };
@@ -39,9 +39,9 @@ export function rulesFrom(lab: string, table: readonly (Rule & { readonly tests:
   const byTest = new Map<string, Rule>(
     table.flatMap(({ tests, ...rule }) => tests.split(/\s+/).map((id) => [`${lab}/${id}`, rule] as const)),
   );
-  return (test, { years }) => {
+  return (test, { calendarYears }) => {
     const rule = byTest.get(test) ?? UNLISTED;
-    const isTooEarly = rule.use === 'counts' && Math.min(...years) < (rule.since ?? 0);
+    const isTooEarly = rule.use === 'counts' && Math.min(...calendarYears) < (rule.since ?? 0);
     return isTooEarly ? { ...rule, use: 'safety' } : rule;
   };
 }

@@ -81,14 +81,14 @@ export async function codeFor(
   id: string,
   tests: readonly string[],
   edits: readonly Edit[],
-  edition?: string,
+  year?: string,
   env: readonly string[] = [],
 ): Promise<Omit<Job, 'runs'>> {
   const [lab, sources] = [
     (await discoverLabs(id)).find((one) => one.id === id),
     onlyFor(id, tests, await planted(edits)),
   ];
-  const dialect = lab && go.recognize(lab, sources, edition);
+  const dialect = lab && go.recognize(lab, sources, year);
   assert(lab !== undefined && typeof dialect === 'object', JSON.stringify(dialect));
   const outcome = await go.build(sources, { id, dialect }, { env });
   if (!outcome.ok) throw new Error(outcome.message);
@@ -100,14 +100,14 @@ export async function rowsIn(
   id: string,
   tests: readonly string[],
   edits: readonly Edit[],
-  edition?: string,
+  year?: string,
   options: Partial<Job> = {},
   env: readonly string[] = [],
 ): Promise<readonly Row[]> {
   const runs = tests
     .map((test) => test.split(' '))
     .map(([test, seed = '1']) => ({ test: `${id}/${test}`, seed }));
-  const job = { ...(await codeFor(id, tests, edits, edition, env)), runs, ...options };
+  const job = { ...(await codeFor(id, tests, edits, year, env)), runs, ...options };
   const { rows, internalError } = await runJob(job, () => undefined);
   assert.equal(internalError, undefined);
   return rows;

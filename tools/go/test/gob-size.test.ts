@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { savedBytes, sizeInGob } from '../src/run/gob-size.ts';
-import type { GoServer } from '../src/run/server.ts';
+import { sizeInGob } from '../src/run/gob-size.ts';
 
 const COMMAND = 'round 7#0123456789abcdef';
 const saved = (value: unknown): string => `term int=2\nvalue any=${JSON.stringify(value)}\n`;
@@ -27,9 +26,4 @@ it("a snapshot inside Raft's state counts with all its commands", () => {
 
 it("a solution's own format gets a low estimate", () => {
   expect([sizeInGob(''), sizeInGob('12345678'), sizeInGob('log=a bc\n')]).toEqual([0, 2, 2]);
-});
-
-it('a program of 1.4.0 keeps the size with which it was recorded', () => {
-  const server = { revision: 0, saved: { state: logOf(() => COMMAND) } } as GoServer;
-  expect(savedBytes(server, 'state')).toBe(1402);
 });

@@ -40,7 +40,7 @@ describe('a kvraft of 2025', () => {
     ['2026', 'no crash'],
   ])(
     'that numbers its commands with a global counter gets, by the rules of %s: %s',
-    async (edition, outcome) => {
+    async (year, outcome) => {
       const counter: Edit[] = [
         ['"math/rand"', '"sync/atomic"', RSM],
         ['rand.Int63()', 'serial.Add(1)', RSM],
@@ -54,21 +54,21 @@ describe('a kvraft of 2025', () => {
         ['waiting sync.Map', 'waiting sync.Map\nfirst int64', RSM],
         ['s.rsm.Raft()}', 's.rsm.Raft().(tester.IService)}', SERVER],
       ];
-      expect(outcomes(await rowsIn('kv', ['B/power-failure'], counter, edition))).toEqual([outcome]);
+      expect(outcomes(await rowsIn('kv', ['B/power-failure'], counter, year))).toEqual([outcome]);
     },
   );
 
   it.each([
     ['2025', 'pass'],
     ['2026', 'speed'],
-  ])('with one slow Put gets, by the rules of %s: %s', async (edition, outcome) => {
+  ])('with one slow Put gets, by the rules of %s: %s', async (year, outcome) => {
     const slow: Edit = [
       'args := rpc',
       'if version == 9 { time.Sleep(600 * time.Millisecond) }\nargs := rpc',
       CLERK,
     ];
-    const edits = [slow, ...(edition === '2026' ? AS_IN_2026 : [])];
-    expect(outcomes(await rowsIn('kv', ['B/speed'], edits, edition))).toEqual([outcome]);
+    const edits = [slow, ...(year === '2026' ? AS_IN_2026 : [])];
+    expect(outcomes(await rowsIn('kv', ['B/speed'], edits, year))).toEqual([outcome]);
   });
 
   it.each<Bug>([

@@ -92,15 +92,15 @@ export async function lineWith(piece: string): Promise<string> {
 export async function rowsWith(
   bugs: string,
   tests: readonly string[],
-  { edition = '2025', record = false } = {},
+  { year = '2025', record = false } = {},
 ): Promise<readonly Row[]> {
   const [bundle, labs] = [await (built ??= build()), await discoverLabs('mapreduce')];
   const lab = labs.find(({ id }) => id === 'mapreduce');
   assert(lab !== undefined);
-  const js = bundle.js.replace('HAS=?', `HAS=${bugs}`).replace('"2025"', `"${edition}"`);
+  const js = bundle.js.replace('HAS=?', `HAS=${bugs}`).replace('"2025"', `"${year}"`);
   const { rows, internalError } = await runJob(
     {
-      lab: { ...lab, dialect: { id: 'go', edition, compiler: '' } },
+      lab: { ...lab, dialect: { id: 'go', edition: year, compiler: '' } },
       implementation: { ...bundle, js, hash: createHash('sha256').update(js).digest('hex') },
       layers: {},
       runs: tests.map((test) => ({ test: `mapreduce/${test}`, seed: '1' })),

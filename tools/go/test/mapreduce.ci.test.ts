@@ -9,11 +9,11 @@ beforeEach(needGo);
 const ALL = PARTS.flatMap(({ tests }) => tests.map(({ id }) => id.replace('mapreduce/', '')));
 const WITH_FAULTS = ALL.slice(ALL.indexOf('A/crash'));
 
-/** The bug, the outcome or advice of each test, and the edition. */
-type Case = [bug: string, expected: Record<string, string>, edition?: string];
+/** The bug, the outcome or advice of each test, and the year. */
+type Case = [bug: string, expected: Record<string, string>, year?: string];
 
-async function check(...[bug, expected, edition = '2025']: Case): Promise<void> {
-  const rows = await rowsWith(bug, Object.keys(expected), { edition });
+async function check(...[bug, expected, year = '2025']: Case): Promise<void> {
+  const rows = await rowsWith(bug, Object.keys(expected), { year });
   const advice = ({ bounds, verdict }: Row) => (verdict.status === 'pass' ? bounds[0]?.name : undefined);
   expect(rows.map((row) => advice(row) ?? outcomes([row])[0])).toEqual(Object.values(expected));
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { editionNamed } from '../src/editions.ts';
+import { yearNamed } from '../src/years.ts';
 import { wordCount } from '../src/labs/mapreduce/applications.ts';
 import { Folder } from '../src/labs/mapreduce/folder.ts';
 import { findMapReduce } from '../src/labs/mapreduce/solution.ts';
 
 function folderWith(year: number, outputs: Readonly<Record<string, string>>): Folder {
-  const tester = editionNamed(year).mapReduce ?? expect.unreachable();
+  const tester = yearNamed(year).mapReduce ?? expect.unreachable();
   const folder = new Folder(tester, new Map([['pg-a.txt', 'a b b c d d d e']]), wordCount);
   for (const [name, text] of Object.entries(outputs))
     folder.files.write(folder.files.create(`${folder.path}/${name}`, 'file'), 0, Buffer.from(text));
@@ -54,9 +54,9 @@ it.each([
   ['MakeCoordinator(files []string, n int)', '824', '2021'],
   ['MakeCoordinator(files []string, n int32)', '5840', '2023-2024'],
   ['MakeCoordinator(sockname string, files []string, n int)', '', '2026'],
-])('without a Raft, %s and the socket "%s" mean %s', (make, course, edition) => {
+])('without a Raft, %s and the socket "%s" mean %s', (make, course, year) => {
   const found = findMapReduce(
     new Map([['src/mr/a.go', `package mr\nfunc ${make} {}\nvar s = "${course}-mr-"`]]),
   );
-  expect(typeof found === 'string' ? found : found.editions[0]?.name).toBe(edition);
+  expect(typeof found === 'string' ? found : found.years[0]?.name).toBe(year);
 });

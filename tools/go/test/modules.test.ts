@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LATEST } from '../src/editions.ts';
+import { LATEST } from '../src/years.ts';
 import { findRaft } from '../src/labs/raft/solution.ts';
 import type { Solution } from '../src/source/solution.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
@@ -15,7 +15,7 @@ describe('an import that is missing', () => {
       ['raft/raft.go', 'package raft\nfunc Make(a, b, c, d T) R {}\n'],
       [path, `${constraint}package raft\nimport _ "example.org/absent"\n`],
     ]);
-    const options = { edition: LATEST, minor: 24, isStandard: () => false };
+    const options = { year: LATEST, minor: 24, isStandard: () => false };
     expect(makeWorkspace(files, findRaft(files) as Solution, options).has('solution/raft/raft.go')).toBe(
       true,
     );

@@ -1,6 +1,6 @@
 import { describeFailure, LineIndex } from '@lockstep/test-harness/trace';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { editionNamed } from '../src/editions.ts';
+import { yearNamed } from '../src/years.ts';
 import { describeParts } from '../src/labs/shardkv/suite/index.ts';
 import { OLD_CONTROLLER, OLD_GROUP, RSM, SHARDS_IN_2024 } from './earlier-years.ts';
 import { needGo, outcomes, rowsIn, type Edit } from './example.ts';
@@ -23,7 +23,7 @@ async function expectOutcomes(expected: Record<string, string>, edits: readonly 
 }
 
 function allPass(year: number): Record<string, string> {
-  const tests = describeParts(editionNamed(year)).flatMap((part) => part.tests);
+  const tests = describeParts(yearNamed(year)).flatMap((part) => part.tests);
   return Object.fromEntries(tests.map(({ id }) => [id.replace('shardkv/', ''), 'pass']));
 }
 
@@ -148,13 +148,13 @@ describe('a sharded store of 2025', () => {
     ['2026', false],
   ])(
     'that registers a type after reading its disk can restart by the rules of %s: %s',
-    async (edition, passes) => {
+    async (year, passes) => {
       const late: Edit[] = [
         ['rpc.PutArgs{}, Freeze', 'Freeze', GROUP],
         ['return []tester', 'labgob.Register(rpc.PutArgs{})\nreturn []tester', GROUP],
         ['s.rsm.Raft()}', 's.rsm.Raft().(tester.IService)}', GROUP],
       ];
-      const rows = await rowsIn('shardkv', ['A/one-group', 'A/restart'], late, edition);
+      const rows = await rowsIn('shardkv', ['A/one-group', 'A/restart'], late, year);
       expect(outcomes(rows).map((one) => one === 'pass')).toEqual([true, passes]);
     },
   );
@@ -198,9 +198,9 @@ describe('a sharded store of 2024', () => {
   it.each([
     ['2016-2017', 'pass'],
     ['2018', 'no crash'],
-  ])("whose controller can't lose its last group gets, by the rules of %s: %s", async (edition, outcome) => {
+  ])("whose controller can't lose its last group gets, by the rules of %s: %s", async (year, outcome) => {
     const divides: Edit = ['c.rebalance()', 'c.rebalance(); _ = NShards / len(c.Groups)', OLD_CONTROLLER];
-    const rows = await rowsIn('shardkv', ['A/basic'], [...SHARDS_IN_2024, divides], edition);
+    const rows = await rowsIn('shardkv', ['A/basic'], [...SHARDS_IN_2024, divides], year);
     expect(outcomes(rows)).toEqual([outcome]);
   });
 

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { editionNamed } from '../src/editions.ts';
+import { yearNamed } from '../src/years.ts';
 import { countersIn } from '../src/labs/kv/tester.ts';
 import { CallStepper } from '../src/labs/shardkv/call-stepper.ts';
 import { balanced, movedShards, shardsOf } from '../src/labs/shardkv/config.ts';
 import { keysOf, shardOfKey, upTo } from '../src/labs/shardkv/names.ts';
 import { describeParts, PARTS } from '../src/labs/shardkv/suite/index.ts';
 
-it.each([2024, 2025])('the store of %i has 100 points, and three different keys of each shard', (year) => {
-  const edition = editionNamed(year);
-  const tests = describeParts(edition).flatMap((part) => part.tests);
+it.each([2024, 2025])('the store of %i has 100 points, and three different keys of each shard', (name) => {
+  const year = yearNamed(name);
+  const tests = describeParts(year).flatMap((part) => part.tests);
   expect(tests.reduce((sum, { points }) => sum + points, 0)).toBe(100);
-  const keys = upTo(3).flatMap((set) => keysOf(edition, set));
-  expect([...new Set(keys)].map((key) => shardOfKey(key, edition))).toEqual(
+  const keys = upTo(3).flatMap((set) => keysOf(year, set));
+  expect([...new Set(keys)].map((key) => shardOfKey(key, year))).toEqual(
     keys.map((_, i) => i % (keys.length / 3)),
   );
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { askGo } from '../src/build/toolchain.ts';
-import { LATEST } from '../src/editions.ts';
+import { LATEST } from '../src/years.ts';
 import { solutionFor } from '../src/labs/index.ts';
 import { findRaft } from '../src/labs/raft/solution.ts';
 import { usualFolders, type Solution } from '../src/source/solution.ts';
@@ -12,7 +12,7 @@ const MAKE = 'package raft\nfunc Make(a, b, c, d T) R {}\n';
 describe('a Go submission', () => {
   it('names the command that fetches a missing module, if it has a go.mod', () => {
     const files = new Map([['raft.go', `import "example.org/zap"\n${MAKE}`]]);
-    const options = { edition: LATEST, minor: 24, isStandard: () => false };
+    const options = { year: LATEST, minor: 24, isStandard: () => false };
     expect(() => makeWorkspace(files, findRaft(files) as Solution, options)).toThrow('copy that package');
     files.set('go.mod', 'module course\n');
     expect(() => makeWorkspace(files, findRaft(files) as Solution, options)).toThrow('go mod download');
@@ -64,7 +64,7 @@ describe('a Go submission', () => {
     expect(usualFolders(folders, /^kvsrv1$/)).toEqual(meant);
   });
 
-  const OPTIONS = { edition: LATEST, minor: 24, isStandard: () => true };
+  const OPTIONS = { year: LATEST, minor: 24, isStandard: () => true };
   const STORE = 'package kvraft\nfunc StartKVServer() { rf.StateSize() }\n';
 
   it.each(['raft/_draft.go', '_old/raft/raft.go'])('builds without %s, as Go does', (draft) => {

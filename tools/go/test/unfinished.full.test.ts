@@ -2,7 +2,7 @@ import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describeFailure } from '@lockstep/test-harness/trace';
 import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { beforeEach, expect, it } from 'vitest';
-import { LATEST } from '../src/editions.ts';
+import { LATEST } from '../src/years.ts';
 import { rules } from '../src/labs/raft/rules.ts';
 import { needGo, rowsIn, rowsOf, type Edit } from './example.ts';
 import { SKELETON, UP_TO_A, UP_TO_B, UP_TO_C } from './unfinished.ts';

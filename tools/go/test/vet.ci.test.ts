@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { OVERLAY, withOverlay } from '../src/build/overlay.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
-import { editionNamed, type Edition } from '../src/editions.ts';
+import { yearNamed, type Year } from '../src/years.ts';
 import { solutionFor } from '../src/labs/index.ts';
 import { programsOf, type Files, type Solution } from '../src/source/solution.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
@@ -39,22 +39,22 @@ describe('go vet accepts the glue', { tags: 'full' }, () => {
   ])('of %s in %i', (lab, year, edits) => vetLab(lab, edits, year));
 });
 
-async function vetLab(lab: string, edits: readonly Edit[], year?: number): Promise<void> {
+async function vetLab(lab: string, edits: readonly Edit[], name?: number): Promise<void> {
   const { files } = await planted(edits);
   const whole = solutionFor(lab, files);
   if (typeof whole === 'string') throw new Error(whole);
-  const edition = editionNamed(year ?? whole.editions[0]?.name);
-  for (const { solution } of programsOf(whole, edition)) {
+  const year = yearNamed(name ?? whole.years[0]?.name);
+  for (const { solution } of programsOf(whole, year)) {
     if (typeof solution === 'string') throw new Error(solution);
-    vet(files, solution, edition);
+    vet(files, solution, year);
   }
 }
 
-function vet(files: Files, solution: Solution, edition: Edition): void {
+function vet(files: Files, solution: Solution, year: Year): void {
   const { root, minor, version } = findToolchain();
   const isStandard = (path: string) => existsSync(join(root, 'src', path));
   const cwd = mkdtempSync(join(tmpdir(), 'vet-'));
-  const workspace = withOverlay(makeWorkspace(files, solution, { edition, minor, isStandard }), {
+  const workspace = withOverlay(makeWorkspace(files, solution, { year, minor, isStandard }), {
     root,
     version,
   });

@@ -317,7 +317,7 @@ function readLists(
 }
 
 async function readEdition(given: string): Promise<string> {
-  const name = given === ANY_EDITION ? given : (await otherLanguage()).editionNamed(given);
+  const name = given === ANY_EDITION ? given : (await otherLanguage()).yearNamed(given);
   if (name === undefined)
     throw new BadGrading(`goEdition: Lockstep doesn't know the year ${given}. docs/go.md lists the years.`);
   return name;

@@ -66,7 +66,7 @@ async function begunInWhole(labs: readonly LabInfo[], impl: string): Promise<Lab
 
 /** A lab has other tests in another language. If its code can't be run, its turn will say why. */
 function adapted(lab: LabInfo, language: Language, sources: Sources): LabInfo {
-  const [edition] = language.editionsOf(lab, sources);
+  const [edition] = language.yearsOf(lab, sources);
   const dialect = { id: 'go', edition: edition ?? '', compiler: '' } as const;
   return edition === undefined
     ? lab

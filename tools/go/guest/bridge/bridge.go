@@ -50,10 +50,6 @@ const (
 	OutReturn
 )
 
-// Revision tells the host which of its rules a server was built for, so that a stored program replays as recorded.
-// Programs up to version 1.4.0 report 0.
-const Revision = 3
-
 // Input is one message from the host.
 type Input struct {
 	Kind, A, B int

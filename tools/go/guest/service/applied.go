@@ -2,7 +2,7 @@ package service
 
 import "reflect"
 
-// applied is an ApplyMsg of any edition.
+// applied is an ApplyMsg of any year.
 type applied struct {
 	IsCommand    bool
 	Command      any
@@ -14,7 +14,7 @@ type applied struct {
 }
 
 // readerOf returns a function that reads a solution's ApplyMsg. It looks for the fields by name, because they differ
-// between editions, and because unfinished code may lack those for snapshots.
+// between years, and because unfinished code may lack those for snapshots.
 func readerOf[Message any]() func(*Message) applied {
 	typ := reflect.TypeFor[Message]()
 	isCommand, isOldSnapshot := field(typ, true, "CommandValid"), field(typ, false, "UseSnapshot")

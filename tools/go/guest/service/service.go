@@ -51,7 +51,7 @@ func ServeAlone(services []any) {
 		bridge.Serve(service, false)
 		address, typ = bridge.Addresses(service)
 	}
-	bridge.Emit(bridge.OutBooted, address, typ, bridge.Revision, "", nil)
+	bridge.Emit(bridge.OutBooted, address, typ, 0, "", nil)
 }
 
 // ServeReplica starts a server, and never returns. start returns the objects that handle RPCs, including the Raft.
@@ -92,7 +92,7 @@ func watch(raft Stateful, services ...any) {
 		address, typ := bridge.Addresses(service)
 		others = fmt.Appendln(others, address, typ)
 	}
-	bridge.Emit(bridge.OutBooted, address, typ, bridge.Revision, "", others)
+	bridge.Emit(bridge.OutBooted, address, typ, 0, "", others)
 	look := func() {
 		term, isLeader := raft.GetState()
 		bridge.Emit(bridge.OutStatus, term, bridge.Bit(isLeader), 0, "", nil)

@@ -1,13 +1,14 @@
 import { digestSources, mapWithSources, type Sources } from '@lockstep/test-harness/load';
-import type { BuildOutcome } from '@lockstep/test-harness/runner';
+import type { BuildOutcome, Bundle } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import type { Edition } from '../editions.ts';
+import type { Year } from '../years.ts';
 import { doubtAbout } from '../source/blame.ts';
 import { describeDraft } from '../source/drafts.ts';
 import { blanksIn } from '../source/skeleton.ts';
 import { isCompiled, programsOf, type Files, type Solution } from '../source/solution.ts';
 import { Incomplete, makeWorkspace, placeOf, Unbuildable } from '../source/workspace.ts';
+import { builderDigest } from './builder.ts';
 import { CompilerStopped } from './compile.ts';
 import { buildProgram, type BuildOptions } from './program.ts';
 import { findToolchain } from './toolchain.ts';
@@ -16,7 +17,7 @@ type Refusal = Extract<BuildOutcome, { ok: false }>;
 
 /** What {@link buildBundle} needs besides the code. */
 export interface BundleOptions extends BuildOptions {
-  readonly edition: Edition;
+  readonly year: Year;
   /** The tests that will run. They decide which errors matter, but never what the bundle contains. */
   readonly tests: readonly string[] | undefined;
 }
@@ -27,11 +28,11 @@ export async function buildBundle(
   whole: Solution,
   options: BundleOptions,
 ): Promise<BuildOutcome> {
-  const exports: Record<string, string> = { edition: options.edition.name };
+  const exports: Record<string, string> = { year: options.year.name };
   const compiled = new Set<string>();
   let [refusal, absence]: (Refusal | undefined)[] = [];
   let canRun = false;
-  for (const { name, serves, solution, isAbsent, partOf } of programsOf(whole, options.edition)) {
+  for (const { name, serves, solution, isAbsent, partOf } of programsOf(whole, options.year)) {
     const isWanted = options.tests?.some(serves) ?? true;
     if (partOf !== undefined && partOf in exports) {
       exports[name] = '';
@@ -58,15 +59,24 @@ export async function buildBundle(
   return refusal ?? (canRun ? undefined : absence) ?? bundleOf(sources, exports, compiled, options.env);
 }
 
+/** False for a saved bundle that another version of Lockstep has built. */
+export function canRun({ js }: Bundle): boolean {
+  return js.startsWith(header());
+}
+
+function header(): string {
+  return `// Built by ${builderDigest()}\n`;
+}
+
 async function buildOne(
   { files, unread }: Sources,
   solution: Solution,
-  { edition, ...options }: BundleOptions,
+  { year, ...options }: BundleOptions,
 ): Promise<{ readonly program: string; readonly workspace: Files }> {
   const toolchain = findToolchain();
   const isStandard = (path: string): boolean =>
     /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
-  const workspace = makeWorkspace(files, solution, { edition, minor: toolchain.minor, isStandard });
+  const workspace = makeWorkspace(files, solution, { year, minor: toolchain.minor, isStandard });
   const isUsed = inPackagesOf(workspace.keys());
   for (const [path, reason] of unread)
     if (isUsed(path) && isCompiled(path)) throw new Incomplete(`${path} ${reason}.`);
@@ -91,7 +101,7 @@ function bundleOf(
     (path) => path.endsWith('.go') && compiled.has(`solution/${path}`),
   );
   const blanks = blanksIn(new Map([...files].filter(([path]) => sources.includes(path))));
-  const js = `var __lockstepExports = ${JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }) })};`;
+  const js = `${header()}var __lockstepExports = ${JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }) })};`;
   const isUsed = inPackagesOf(compiled);
   const own = [...files].filter(([path]) => isUsed(path) || /(?:^|\/)(?:go\.mod|modules\.txt)$/.test(path));
   if (env.length > 0) own.push(['', env.join('\0')]);

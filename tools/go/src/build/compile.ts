@@ -1,9 +1,10 @@
+import { writeWhole } from '@lockstep/files';
 import { cacheFolderHere, closedToCompiler, sandboxedCompiler } from '@lockstep/test-harness/programs';
 import { MissingCompiler, osWalls } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { FLAGS, Unbuildable } from '../source/workspace.ts';
 import { OVERLAY } from './overlay.ts';
 import { withShortcuts } from './shortcuts.ts';
@@ -98,12 +99,9 @@ export function buildCache(walls = osWalls(), uid = process.getuid?.()): string 
   return join(cacheFolderHere(), uid === 0 && !walls.includes('other-user') ? 'go-as-root' : 'go');
 }
 
-/** Writes files into a folder, and creates the folders that they need. */
+/** Writes files into a temporary folder, and creates the folders that they need. */
 export function writeFiles(folder: string, files: Iterable<readonly [string, string | Uint8Array]>): void {
-  for (const [path, contents] of files) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), contents);
-  }
+  for (const [path, contents] of files) writeWhole(join(folder, path), contents, { isScratch: true });
 }
 
 /** Nothing of the user's environment applies: no cgo, no downloads, no other toolchain, no flags. */

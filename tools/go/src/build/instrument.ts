@@ -1,3 +1,4 @@
+import { writeWhole } from '@lockstep/files';
 import { digestSources } from '@lockstep/test-harness/load';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { existsSync, readFileSync } from 'node:fs';
@@ -5,9 +6,8 @@ import { join, posix } from 'node:path';
 import { standardFiles, START } from '../files/descriptors.ts';
 import { contentsOf } from '../files/file-system.ts';
 import { Machine } from '../run/machine.ts';
-import type { Site } from '../run/program.ts';
+import type { SourceSite, Step } from '../run/program.ts';
 import { compile, CompilerStopped } from './compile.ts';
-import { writeWhole } from './kept.ts';
 import { withMemoryLimit } from './wasm.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -22,7 +22,7 @@ let latest: { readonly digest: string; readonly copies: Workspace } | undefined;
 interface Instrumented {
   readonly hooked: Workspace;
   readonly marked: Workspace;
-  readonly sites: readonly Site[];
+  readonly sites: readonly SourceSite[];
 }
 
 /** Adds the hooks and the marks. guest/instrument does the work. */
@@ -39,13 +39,13 @@ export async function instrument(workspace: Workspace, go: Toolchain): Promise<I
   const { copies } = latest;
   const withCopies = (suffix: string): Workspace =>
     new Map([...workspace, ...own.map(({ path, copy }) => [path, copies.get(copy + suffix) ?? ''] as const)]);
-  const sites = (copies.get('sites')?.match(/.+/g) ?? []).map((site): Site => {
+  const sites = (copies.get('sites')?.match(/.+/g) ?? []).map((site): SourceSite => {
     const [copy, line, kind, detail = ''] = site.split(' ');
     const file = own[Number(copy)]?.path.slice('solution/'.length) ?? '';
-    const stack = [{ file, line: Number(line) }];
-    if (kind !== 'write') return { kind: kind as Site['kind'], channel: detail, stack };
+    const stack = [{ file, line: Number(line) }] as const;
+    if (kind !== 'write') return { kind: kind as Step['kind'], channel: detail, stack };
     const [first = 0, last = 0] = detail.split('-').map(Number);
-    return { kind, channel: '', stack, within: [first, last] };
+    return { kind, stack, within: [first, last] };
   });
   return { hooked: withCopies(''), marked: withCopies('.marked'), sites };
 }
@@ -91,6 +91,6 @@ async function sourcePass(folder: string, workspace: Workspace, go: Toolchain): 
   const kept = join(cacheFolderHere(), `go-instrument-${digestSources(sources).slice(0, 16)}.wasm`);
   if (existsSync(kept)) return readFileSync(kept);
   const wasm = withMemoryLimit(await compile(sources, go), PASS_MIB);
-  writeWhole(kept, wasm);
+  writeWhole(kept, wasm, { isScratch: true });
   return wasm;
 }

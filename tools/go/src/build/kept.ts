@@ -1,10 +1,11 @@
 /* Go caches packages, but it links a program again each time, and our source passes would run again too. */
+import { writeWhole } from '@lockstep/files';
 import { digestSources } from '@lockstep/test-harness/load';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
-import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { glue } from '../source/workspace.ts';
+import { builderSources } from './builder.ts';
 import { OVERLAY } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -46,23 +47,6 @@ export class KeptProgram {
 
   /** Without a program, this only notes that Go has compiled its library. */
   write(program?: string): void {
-    writeWhole(this.#path, program === undefined ? '' : this.#digest + program);
+    writeWhole(this.#path, program === undefined ? '' : this.#digest + program, { isScratch: true });
   }
-}
-
-/** Other processes may read the file meanwhile. */
-export function writeWhole(path: string, data: string | Buffer): void {
-  writeFileSync(`${path}.${process.pid}`, data);
-  renameSync(`${path}.${process.pid}`, path);
-}
-
-/** A program also depends on the code that patches, compiles and packs it. */
-function builderSources(): [string, string][] {
-  const source = join(REPO_ROOT, 'tools', 'go', 'src');
-  const own = readdirSync(join(source, 'build')).map((name) => `build/${name}`);
-  const runtime = ['order', 'race', 'step'].map((name) => `../glue/${name}-runtime.go`);
-  return [...own, ...runtime, 'races/build.ts', 'run/program.ts', 'run/protocol.ts'].map((path) => [
-    `_builder/${path}`,
-    readFileSync(join(source, path), 'utf8'),
-  ]);
 }

@@ -1,5 +1,5 @@
 /* Edits of a compiled WebAssembly module. */
-import { SITES, type Site } from '../run/program.ts';
+import { SITES, type Site, type SourceSite } from '../run/program.ts';
 import { Unbuildable } from '../source/workspace.ts';
 
 const SECTION = { custom: 0, imports: 2, memory: 5, code: 10 };
@@ -33,11 +33,11 @@ export function withMemoryLimit(module: Buffer, mib: number): Buffer {
 
 /**
  * Adds the list of sites, and replaces each mark's constant with `passed(site, goroutine)`, which is as long. Each
- * compiled copy of a write gets a site of its own; see `Site.compiled`.
+ * compiled copy of a write gets a site of its own; see `CompiledWrite`.
  */
-export function withMarkCalls(module: Buffer, sites: readonly Site[]): Buffer {
+export function withMarkCalls(module: Buffer, sites: readonly SourceSite[]): Buffer {
   const result = Buffer.from(module);
-  const all = [...sites];
+  const all: (SourceSite | Site)[] = [...sites];
   const call = [OPCODE.call, importsOf(module).indexOf('passed'), OPCODE.extend];
   for (const [index, marks] of marksByFunction(module).entries()) {
     for (const mark of marks) {

@@ -3,7 +3,7 @@
  * `rules.ts` says which tests count, and the run child loads its `adapt.ts`.
  */
 import type { ExtraPart, PartInfo } from '@lockstep/test-harness/runner';
-import type { Edition } from '../editions.ts';
+import type { Year } from '../years.ts';
 import type { Rules } from '../rules.ts';
 import { assignmentOf } from '../source/assignments.ts';
 import type { Files, Solution } from '../source/solution.ts';
@@ -23,8 +23,8 @@ export interface GoLab {
   readonly find: (files: Files) => Solution | string;
   /** A lab has either rules for the TypeScript lab's tests, or its own parts. */
   readonly rules?: Rules;
-  readonly parts?: (edition: Edition) => readonly PartInfo[];
-  /** The rules say which editions have it. */
+  readonly parts?: (year: Year) => readonly PartInfo[];
+  /** The rules say which years have it. */
   readonly extra?: ExtraPart;
   /** MIT's lab uses none of the files that we replace, such as labrpc and the Persister. */
   readonly isSelfContained?: boolean;

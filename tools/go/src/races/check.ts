@@ -1,7 +1,7 @@
 /* The run child's side. A program that was built for the race check fails its run at the first data race. */
 import type { NodeId } from '@lockstep/api';
 import type { Lab, Observation, Violation } from '@lockstep/test-harness/suite';
-import { findEdition } from '../editions.ts';
+import { findYear } from '../years.ts';
 import type { GoFailed } from '../run/judging.ts';
 import { RunOrder } from './messages.ts';
 import { RaceWatcher } from './watcher.ts';
@@ -43,7 +43,7 @@ export function withRaceJudge<Driver, Script, Seen extends Observation>(
     },
     boot(context) {
       run.observers.set(context.host.id, (seen) => context.observe(seen as Seen));
-      run.hasKill ??= findEdition(String(context.exports['edition']))?.hasProcesses === false;
+      run.hasKill ??= findYear(String(context.exports['year']))?.hasProcesses === false;
       return lab.boot(context);
     },
   };

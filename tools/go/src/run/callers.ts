@@ -5,7 +5,7 @@
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { stackAt } from '../races/stack.ts';
 import type { Frame } from './goroutines.ts';
-import type { Site } from './program.ts';
+import type { CompiledWrite } from './program.ts';
 import { ownPlace, symbolsOf } from './symbols.ts';
 
 /** In WebAssembly, Go's address of code is the function's index plus this, followed by 16 bits for a block. */
@@ -15,13 +15,13 @@ const BLOCKS = 0x10000;
 /** Either the function has a frame of this size, or it was inlined at this place, if we can tell which. */
 type Call = { readonly frameSize: number } | { readonly inlinedAt: readonly SourcePlace[] };
 
-const calls = new WeakMap<Site, Call>();
+const calls = new WeakMap<CompiledWrite, Call>();
 
 /** Returns a write's line, followed by the line that called its function, if that is in the solution. */
 export function stackOfWrite(
   program: string,
   memory: Buffer,
-  site: Site,
+  site: CompiledWrite,
   stackPointer: number,
 ): SourcePlace[] {
   try {
@@ -35,9 +35,7 @@ export function stackOfWrite(
   }
 }
 
-function callOf(program: string, { stack: [own], within, compiled }: Site): Call {
-  // A program that an earlier release has built doesn't say where its marks are.
-  if (own === undefined || within === undefined || compiled === undefined) return { inlinedAt: [] };
+function callOf(program: string, { stack: [own], within, compiled }: CompiledWrite): Call {
   const [first, last] = within;
   const frameAt = (block: number): Frame =>
     symbolsOf(program).unwind((FIRST_FUNCTION + compiled.index) * BLOCKS + block) as Frame;

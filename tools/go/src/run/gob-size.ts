@@ -16,12 +16,7 @@ const TYPE_NAME = /^(?:\*?[a-z]\w*\.[A-Za-z]\w*|(?:\[\])?(?:u?int\d*|bool|float\
 
 /** Returns the size that a server's state or snapshot would have in MIT's tests. */
 export function savedBytes(server: GoServer | undefined, what: keyof GoServer['saved']): number {
-  if (server === undefined) return 0;
-  const text = server.saved[what];
-  if (server.revision > 0) return Math.round(sizeInGob(text));
-  return Math.round(
-    lowEstimate(what === 'state' ? text : text.replace(/"([^"\\]*\d{3}[^"\\]*)":/g, '"$1",')),
-  );
+  return server === undefined ? 0 : Math.round(sizeInGob(server.saved[what]));
 }
 
 /** Returns the size of the values that one encoder has written. */
@@ -81,7 +76,7 @@ function sum<T>(items: readonly T[], size: (item: T) => number): number {
   return items.reduce((total, item) => total + size(item), 0);
 }
 
-/** For data in which we can't find our long commands. Programs up to 1.4.0 were judged by this alone. */
+/** For data in which we can't find our long commands. */
 function lowEstimate(state: string): number {
   if (!isLines(state)) return state.length / 4;
   let size = 0;

@@ -2,13 +2,13 @@
 import type { NodeId } from '@lockstep/api';
 import { ViolationError } from '@lockstep/test-harness/suite';
 import type { BootContext, Judge, Lab, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
-import { LATEST, type Edition } from '../editions.ts';
+import { LATEST, type Year } from '../years.ts';
 import { Shared, type GoServer } from './server.ts';
 
 /** What the machines of one run share with the test. The solution can't reach it. */
 export interface GoRun {
   /** Known once a machine has booted. */
-  edition: Edition;
+  year: Year;
   /** The latest boot of each machine. */
   readonly servers: Map<NodeId, GoServer>;
   readonly shared: Shared;
@@ -26,7 +26,7 @@ export interface GoRun {
 /** Returns the state at the start of a run. */
 export function freshGoRun(): GoRun {
   return {
-    edition: LATEST,
+    year: LATEST,
     servers: new Map(),
     shared: new Shared(),
     blocked: new Set(),

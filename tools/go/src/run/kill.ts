@@ -24,9 +24,9 @@ const KILL_ID = 0;
 
 /** When a test calls `Kill`, and what it demands. */
 export interface KillOptions {
-  /** The default is true. This is a function, because we know the edition only once a machine has booted. */
+  /** The default is true. This is a function, because we know the year only once a machine has booted. */
   readonly isCourseTest?: () => boolean;
-  /** The test fails at MIT if a killed server gets through to the others; see `Edition.reconnectsKilled`. */
+  /** The test fails at MIT if a killed server gets through to the others; see `Year.reconnectsKilled`. */
   readonly needsSilence?: boolean | undefined;
 }
 
@@ -39,7 +39,7 @@ export async function withKill<Driver>(
 ): Promise<void> {
   const stillSending = new Map<NodeId, string>();
   const killable = (node: NodeId): GoServer | undefined =>
-    run.edition.hasKill && isCourseTest() && world.driver(node) ? run.servers.get(node) : undefined;
+    run.year.hasKill && isCourseTest() && world.driver(node) ? run.servers.get(node) : undefined;
   await script(
     overriding(world, {
       crash(node) {
@@ -47,7 +47,7 @@ export async function withKill<Driver>(
         world.crash(node);
         // Shrinking may leave a crash out.
         if (world.isUp(node)) return;
-        const method = kill(world, run, node, server, needsSilence && run.edition.reconnectsKilled);
+        const method = kill(world, run, node, server, needsSilence && run.year.reconnectsKilled);
         if (method !== undefined) stillSending.set(node, method);
       },
       restart(restarted) {
@@ -69,7 +69,7 @@ function kill(
   server: GoServer | undefined,
   awaitsSilence: boolean,
 ): string | undefined {
-  if (server === undefined || server.revision === 0) return undefined;
+  if (server?.hasBooted !== true) return undefined;
   const calls = [...server.openCalls];
   // No other call from a test into a server can block.
   const submits = new Set(server.invoked);
@@ -84,7 +84,7 @@ function kill(
     if (awaitsSilence) Object.assign(seen, { method: output.method, sentMs: ms });
   });
   if (step === undefined) return undefined;
-  let crash = step(0, [INPUT.kill(KILL_ID, !run.edition.hasRaftApi)]);
+  let crash = step(0, [INPUT.kill(KILL_ID, !run.year.hasRaftApi)]);
   while (crash === undefined && (!seen.hasReturned || submits.size > 0 || ms < seen.sentMs + QUIET_MS)) {
     if (seen.hasReturned && seen.sentMs > GRACE_MS) return seen.method;
     if (seen.hasReturned && submits.size > 0 && ms >= SUBMIT_MS) {

@@ -12,7 +12,7 @@ export type Lookup = 'describe' | 'locate' | 'unwind';
 interface Exports extends Record<Lookup, (address: number) => void> {
   readonly memory: { readonly buffer: ArrayBuffer };
   _initialize(): void;
-  /** Returns when the next timer is due. With 0 or nothing, the program has passed that to `poll_oneoff`. */
+  /** Returns when the next timer is due. With 0, it went to `poll_oneoff` instead. A source pass returns nothing. */
   step(): number | undefined;
 }
 

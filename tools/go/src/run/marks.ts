@@ -37,11 +37,11 @@ export class Marks {
   /**
    * Mark 0 has no site. It comes before a write, and before a reply.
    *
-   * @param address the goroutine's, or the stack pointer; see `Site.compiled`.
+   * @param address the goroutine's, or the stack pointer; see `CompiledWrite`.
    */
   passed(machine: Machine, mark: number, address: number): void {
     const site = mark === 0 ? undefined : machine.sites[mark - 1];
-    if (site?.compiled === undefined) this.#goroutine = address;
+    if (site?.kind !== 'write') this.#goroutine = address;
     if (site?.kind === 'return') this.#returns.set(address, site.stack);
     else if (site?.kind === 'take') this.#code.took?.(site.stack);
     else {

@@ -8,18 +8,30 @@ export interface Program {
   readonly env: readonly string[];
 }
 
-/** What the code has done when it passes a mark; see guest/instrument/marks.go. */
-export interface Site {
-  readonly kind: 'write' | 'send' | 'leave' | 'skip' | 'take' | 'return';
+/** A mark in the source; see guest/instrument/marks.go. Its kind says what the code has done when it passes there. */
+export type SourceSite = Write | Step;
+
+/** A mark in the compiled program. */
+export type Site = CompiledWrite | Step;
+
+interface Write {
+  readonly kind: 'write';
+  readonly stack: readonly [SourcePlace];
+  /** The first and last line of its function. */
+  readonly within: readonly [first: number, last: number];
+}
+
+/** One compiled copy of a write. Its mark passes the stack pointer in place of the goroutine. */
+export interface CompiledWrite extends Write {
+  /** The compiled function that holds the mark, and which of its inlined copies there this is. */
+  readonly compiled: { readonly index: number; readonly copy: number; readonly copies: number };
+}
+
+/** A mark of anything but a write. */
+export interface Step {
+  readonly kind: 'send' | 'leave' | 'skip' | 'take' | 'return';
   readonly channel: string;
   readonly stack: readonly SourcePlace[];
-  /** For a write: the first and last line of its function. */
-  readonly within?: readonly [first: number, last: number];
-  /**
-   * For a write: the compiled function that holds the mark, and which of its inlined copies there this is. Such a mark
-   * passes the stack pointer in place of the goroutine.
-   */
-  readonly compiled?: { readonly index: number; readonly copy: number; readonly copies: number };
 }
 
 /** The custom section of a module that lists its sites, as JSON. */

@@ -1,7 +1,4 @@
-/*
- * The messages between the host and a Go program. Their numbers match guest/bridge and guest/process. Failure files
- * keep compiled programs, so a kind's number and layout must never change.
- */
+/* The messages between the host and a Go program. Their numbers match guest/bridge and guest/process. */
 import { signatureOf } from './handlers.ts';
 
 /** A message as it crosses the boundary. Each character of `name` and `data` stands for one byte. */
@@ -25,9 +22,8 @@ export const MEMORY_MIB = 128;
 
 /** Encodes each kind of input to a Go program. An `id` pairs a message with its answer. */
 export const INPUT = {
-  // A program that version 1.0.0 compiled has no shapes.
   request: (id: number, method: string, { shape, data }: Encoded) =>
-    packet(0, id, `${method}\t${shape}`.trimEnd(), data),
+    packet(0, id, `${method}\t${shape}`, data),
   reply: (id: number, parameter: string, { shape, data }: Encoded) =>
     packet(1, id, `${parameter}\t${shape}`, data),
   noReply: (id: number) => packet(2, id),
@@ -73,9 +69,9 @@ const OUTPUTS = {
   2: ({ a, name: method, data }) =>
     ({ kind: 'serve', method, signature: signatureOf(data), isRaft: a === 1 }) as const,
   3: ({ c: callers, name: snapshot, data: state }) => ({ kind: 'save', state, snapshot, callers }) as const,
-  4({ a: address, b: type, c: revision, data }) {
+  4({ a: address, b: type, data }) {
     const services = (data.match(/.+/g) ?? []).map((line) => line.split(' ').map(Number));
-    return { kind: 'booted', address, type, services, revision } as const;
+    return { kind: 'booted', address, type, services } as const;
   },
   5: ({ a: term, b }) => ({ kind: 'status', term, isLeader: b === 1 }) as const,
   6: ({ a: index, b: term, c, name: command }) =>

@@ -75,8 +75,8 @@ export class GoServer {
   readonly saved = { state: '', snapshot: '' };
   /** The latest result of `GetState`. */
   status: RaftStatus = { term: 0, isLeader: false };
-  /** See `Revision` in guest/bridge. It's 0 until a server has booted, and on a client machine. */
-  revision = 0;
+  /** True once the solution's constructor has returned. It stays false on a client machine. */
+  hasBooted = false;
   /** The ids of the calls for which the program is waiting. */
   readonly openCalls = new Set<number>();
   #onBooted: (() => void) | undefined;
@@ -216,7 +216,7 @@ export class GoServer {
         return warning && this.#host.log.warn(String(warning));
       }
       case 'booted':
-        this.revision = output.revision;
+        this.hasBooted = true;
         for (const [host, service] of this.#services) host.serve(service);
         return this.#onBooted?.();
       default:
@@ -282,7 +282,7 @@ export class GoServer {
     if (state === this.saved.state && snapshot === this.saved.snapshot) return;
     Object.assign(this.saved, { state, snapshot });
     // The course's saves take no time, so they mustn't queue up behind our slow disk.
-    const isApart = this.revision >= 2 && this.#listener.shared.savingApart.has(this.#host.id);
+    const isApart = this.hasBooted && this.#listener.shared.savingApart.has(this.#host.id);
     if (!isApart) this.#unwritten.length = 0;
     this.#unwritten.push({ count: ++this.#saves, state, snapshot, lines: this.#go.linesOf(output, CALLERS) });
   }
@@ -304,7 +304,7 @@ export class GoServer {
     };
     // The course's disk never rejects a write.
     const write = (): void => void this.#host.disk.write(batch).then(written, write);
-    if (this.revision >= 3) this.#listener.shared.beforeWrite?.(this.#host.id);
+    if (this.hasBooted) this.#listener.shared.beforeWrite?.(this.#host.id);
     this.#go.from(lines, write);
   }
 }

@@ -17,7 +17,7 @@ export interface Examiner<Driver> extends Pick<KillOptions, 'needsSilence'> {
   play(world: ScriptWorld<Driver>, plan: unknown): Promise<void>;
   /** Fails unless the solution has this ability on a reliable network. */
   checkBasics(world: ScriptWorld<Driver>, needs: Ability): Promise<void>;
-  /** The time limit if the test counts, and if the edition has one. The default is the lab's own. */
+  /** The time limit if the test counts, and if the year has one. The default is the lab's own. */
   readonly limitMs?: number | undefined;
 }
 
@@ -36,9 +36,9 @@ export function underRule<Driver, Script extends { readonly world: ScriptWorld<D
 ): Test<Script> {
   const limitMs = test.timeLimitMs ?? DEFAULT_LIMIT_MS;
   async function examine(world: ScriptWorld<Driver>, plan: unknown, run: GoRun): Promise<void> {
-    run.isLenient = () => examiner.rules(test.id, run.edition).use === 'safety';
+    run.isLenient = () => examiner.rules(test.id, run.year).use === 'safety';
     const limit = (): number =>
-      (run.isLenient?.() !== true && run.edition.hasTimeLimit ? examiner.limitMs : undefined) ?? limitMs;
+      (run.isLenient?.() !== true && run.year.hasTimeLimit ? examiner.limitMs : undefined) ?? limitMs;
     let hasStalled = false;
     try {
       await stoppable(world, (own) =>
@@ -50,7 +50,7 @@ export function underRule<Driver, Script extends { readonly world: ScriptWorld<D
       hasStalled = true;
     }
     recordRemarks(world, run);
-    const rule = examiner.rules(test.id, run.edition);
+    const rule = examiner.rules(test.id, run.year);
     if (rule.use === 'skipped') return;
     if (!hasStalled && (rule.needs !== 'snapshot' || run.hasCompacted)) return;
     world.note(say('basics', {}));
@@ -64,7 +64,7 @@ export function underRule<Driver, Script extends { readonly world: ScriptWorld<D
     timeLimitMs: limitMs + BASICS_LIMIT_MS,
     run({ world }, plan) {
       const run = examiner.current();
-      const isCourseTest = (): boolean => examiner.rules(test.id, run.edition).use === 'counts';
+      const isCourseTest = (): boolean => examiner.rules(test.id, run.year).use === 'counts';
       const options = { isCourseTest, needsSilence: examiner.needsSilence };
       return withKill(world, run, (own) => examine(own, plan, run), options).catch((error: unknown) => {
         throw diagnosed(error, world, run);
@@ -143,14 +143,14 @@ export function eventually<T>(
   return world.until(condition, { withinMs: Infinity, everyMs, violation });
 }
 
-/** See `Edition.losesMoreMessages`. We know the edition only once a machine has booted. */
-export async function loseMessagesAsInEdition(
+/** See `Year.losesMoreMessages`. We know the year only once a machine has booted. */
+export async function loseMessagesAsInYear(
   world: ScriptWorld,
   run: GoRun,
   longDelays: boolean,
 ): Promise<void> {
   await eventually(world, () => run.servers.size > 0, 1);
-  if (!run.edition.losesMoreMessages) world.network.use(labrpc({ longDelays }));
+  if (!run.year.losesMoreMessages) world.network.use(labrpc({ longDelays }));
 }
 
 async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promise<void> {

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { Edition, Words } from '../editions.ts';
+import type { Year, Words } from '../years.ts';
 import { closing, declarationsOf, importsOf, tokensOf } from './tokens.ts';
 
 const IN_A_LAB = /^(?:kvraft|shardkv)1?\//;
@@ -17,16 +17,16 @@ export interface Solution {
   readonly ownPackages?: readonly string[];
   /** The folders in which the course keeps files of its tester. */
   readonly withTester: readonly string[];
-  /** The editions that the code may have been written for, the most likely first. */
-  readonly editions: readonly Edition[];
-  /** The editions whose packages it imports. A teacher can have it graded by any of these. */
-  readonly buildable: readonly Edition[];
-  /** MIT's tests of this lab start separate processes in all editions. */
+  /** The years that the code may have been written for, the most likely first. */
+  readonly years: readonly Year[];
+  /** The years whose packages it imports. A teacher can have it graded by any of these. */
+  readonly buildable: readonly Year[];
+  /** MIT's tests of this lab start separate processes in all years. */
   readonly hasProcesses?: true;
-  /** Adds the main package, and whatever else the edition's tester supplies. */
-  assemble(bench: Workbench, edition: Edition): void;
+  /** Adds the main package, and whatever else the year's tester supplies. */
+  assemble(bench: Workbench, year: Year): void;
   /** For a lab that covers several of MIT's. Each is compiled on its own, instead of this solution. */
-  readonly programs?: (edition: Edition) => readonly LabProgram[];
+  readonly programs?: (year: Year) => readonly LabProgram[];
 }
 
 /** The code for some of a lab's tests. An error in it doesn't keep the other tests from running. */
@@ -43,8 +43,8 @@ export interface LabProgram {
 }
 
 /** Lists the programs to compile. Most labs have one. */
-export function programsOf(solution: Solution, edition: Edition): readonly LabProgram[] {
-  return solution.programs?.(edition) ?? [{ name: 'program', serves: () => true, solution }];
+export function programsOf(solution: Solution, year: Year): readonly LabProgram[] {
+  return solution.programs?.(year) ?? [{ name: 'program', serves: () => true, solution }];
 }
 
 /** A workspace that has our guest packages and the student's, but no main package yet. */
@@ -115,7 +115,7 @@ export function usualFolders(folders: readonly string[], name: RegExp): readonly
   return named.length > 0 ? named.filter((folder) => !isCopy(folder)) : folders;
 }
 
-/** Returns the words by which an edition is recognized. */
+/** Returns the words by which a year is recognized. */
 export function wordsOf(texts: readonly string[]): Words {
   const words = texts.flatMap(tokensOf).map(({ text }) => text);
   const methods = words.filter((_, i) => words[i - 1] === ')' && words[i + 1] === '(');
@@ -141,7 +141,7 @@ export function manifestsOf(files: Files): [path: string, text: string][] {
   return [...files].filter(([path]) => posix.basename(path) === 'go.mod' && !/(?:^|\/)vendor\//.test(path));
 }
 
-/** Returns the language version of a vendored package, if modules.txt lists it. Archives of 1.3.0 lack that file. */
+/** Returns the language version of a vendored package, if modules.txt lists it. */
 export function vendoredVersion(files: Files, folder: string): number | undefined {
   const [, vendor, name = ''] = /^((?:.*\/)?vendor)\/(.+)/.exec(folder) ?? [];
   const modules = files.get(`${vendor}/modules.txt`)?.split(/^# /m);
@@ -150,11 +150,11 @@ export function vendoredVersion(files: Files, folder: string): number | undefine
 }
 
 /** Returns the `go` line of the nearest go.mod. It decides, among other things, what a loop variable means. */
-export function languageVersion(files: Files, folder: string, edition: Edition): number {
+export function languageVersion(files: Files, folder: string, year: Year): number {
   for (let above = folder; ; above = posix.dirname(above)) {
     const manifest = files.get(posix.join(above, 'go.mod'));
     if (manifest !== undefined) return Number(/^go 1\.(\d+)/m.exec(manifest)?.[1] ?? 16);
-    if (above === '.') return edition.goMinor;
+    if (above === '.') return year.goMinor;
   }
 }
 

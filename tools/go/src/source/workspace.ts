@@ -1,7 +1,7 @@
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
-import type { Edition } from '../editions.ts';
+import type { Year } from '../years.ts';
 import { missingDebugPrints } from './debug-prints.ts';
 import { besidesPersister } from './persister.ts';
 import { earlyRegistrations } from './registrations.ts';
@@ -32,7 +32,7 @@ export class Incomplete extends Unbuildable {}
 
 /** What {@link makeWorkspace} needs besides the solution. */
 export interface WorkspaceOptions {
-  readonly edition: Edition;
+  readonly year: Year;
   /** The compiler's minor version, such as 24. */
   readonly minor: number;
   readonly isStandard: (path: string) => boolean;
@@ -56,7 +56,7 @@ export function makeWorkspace(
 ): Map<string, string> {
   const workspace = readGuest();
   const version = Math.min(
-    Math.max(languageVersion(files, solution.folder, options.edition), 13),
+    Math.max(languageVersion(files, solution.folder, options.year), 13),
     options.minor,
   );
   const folders = new Set(solution.packages);
@@ -73,7 +73,7 @@ export function makeWorkspace(
     if (isConditional(from, files.get(from) ?? '')) return path;
     throw new (path === 'C' ? Unbuildable : Incomplete)(describeMissing(files, from, path));
   };
-  const isOneProcess = !(solution.hasProcesses ?? options.edition.hasProcesses);
+  const isOneProcess = !(solution.hasProcesses ?? options.year.hasProcesses);
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     const hasTester = solution.withTester.includes(folder);
@@ -102,9 +102,9 @@ export function makeWorkspace(
   }
   solution.assemble(
     { files: workspace, placeOf, glue, resolve: (path, folder) => resolve(path, `${folder}/lockstep.go`) },
-    options.edition,
+    options.year,
   );
-  workspace.set('edition.go', editionFile(options.edition));
+  workspace.set('year.go', yearFile(options.year));
   workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
   workspace.set('go.mod', rootManifest(version));
   workspace.set(FLAGS, [...folders].flatMap((one) => languageFlag(files, one, options.minor)).join('\n'));
@@ -136,7 +136,7 @@ function withoutTester(files: Files, folder: string, solution: Solution): [path:
 }
 
 /** Sets the guest's switches. */
-function editionFile({ usesLabgob, convertsArguments, asksToInstall, readsAfterMake }: Edition): string {
+function yearFile({ usesLabgob, convertsArguments, asksToInstall, readsAfterMake }: Year): string {
   return `package main
     import ("lockstep/bridge"; "lockstep/service")
     func init() { bridge.UsesLabgob, bridge.ConvertsArguments = ${usesLabgob}, ${convertsArguments} }
@@ -209,7 +209,8 @@ function describeMissing(files: Files, file: string, path: string): string {
   );
 }
 
-function readGuest(): Map<string, string> {
+/** Returns our own Go packages, which are part of every workspace. */
+export function readGuest(): Map<string, string> {
   const paths = readdirSync(GUEST, { recursive: true, encoding: 'utf8' });
   return new Map(
     paths

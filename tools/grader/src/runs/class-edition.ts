@@ -49,11 +49,11 @@ async function editionsIn(
     );
   if (all.length > 0) return all;
   for (const { handin, sources, problem } of submissions) {
-    if (sources !== undefined) all.push(language.editionsOf(lab, sources));
+    if (sources !== undefined) all.push(language.yearsOf(lab, sources));
     if (sources !== undefined || problem !== undefined) continue;
     // The student's own row reports an error.
     const read = await engine.readSubmission(handin).catch(() => undefined);
-    if (read?.ok === true) all.push(language.editionsOf(lab, read.sources));
+    if (read?.ok === true) all.push(language.yearsOf(lab, read.sources));
   }
   return all;
 }
@@ -76,7 +76,7 @@ export function recognizeIn(
   lab: LabInfo,
   sources: Sources,
 ): Dialect | string {
-  const fits = common?.isSet === true || language.editionsOf(lab, sources).includes(common?.name ?? '');
+  const fits = common?.isSet === true || language.yearsOf(lab, sources).includes(common?.name ?? '');
   return language.recognize(lab, sources, fits ? common?.name : undefined);
 }
 

@@ -9,11 +9,11 @@ import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-ha
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
-import { editionNamed } from '../../editions.ts';
+import { yearNamed } from '../../years.ts';
 import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
 import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
-import { loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
+import { loseMessagesAsInYear, underRule } from '../../run/under-rule.ts';
 import { checkBasics, checkFirstPuts } from './basics.ts';
 import { Clerks } from './clerks.ts';
 import { CourseCluster, MinorityCluster, withoutCopies } from './cluster.ts';
@@ -34,7 +34,7 @@ import { lastCalls, Replica, Tally } from './rsm/replica.ts';
 import { RSM_PART, RSM_TESTS, type RsmTest } from './rsm/tests.ts';
 import { RSM } from './rsm/words.ts';
 import { rules } from './rules.ts';
-import { freshRun, isStoredProgram } from './run.ts';
+import { freshRun } from './run.ts';
 import { singleLab, singleTest } from './single/adapt.ts';
 import { broken } from './single/words.ts';
 
@@ -120,7 +120,7 @@ function replicatedLab(lab: KvLab): KvLab {
       return [noCrash(run), ...labs, ...linearizability(run), rejections(run)];
     },
     boot(context) {
-      run.edition = editionNamed(context.exports['edition']);
+      run.year = yearNamed(context.exports['year']);
       // Our observations differ from the lab's in their outputs.
       const own = context as BootContext;
       const exports = { default: implementationOn(own) };
@@ -162,12 +162,12 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
     checkBasics: (world, needs) => checkBasics(new CourseCluster(world, run, true), run, needs),
     async play(world, plan) {
       const isMinority = test.id === 'kv/B/minority';
-      if (isMinority) await loseMessagesAsInEdition(world, run, false);
+      if (isMinority) await loseMessagesAsInYear(world, run, false);
       const cluster = new (isMinority ? MinorityCluster : CourseCluster)(world, run, test.general === true);
       await (isTimed ? checkSpeed(cluster, run) : test.run(cluster, plan));
       if (test.id.endsWith(LAGGING)) await sendLargeSnapshot(cluster);
       await checkSizes(cluster, run, test.id);
-      if (!run.edition.hasVersions || isStoredProgram(run)) return;
+      if (!run.year.hasVersions) return;
       if (test.id === 'kv/B/basic') await checkFirstPuts(cluster, run);
       run.checksRejections = STORMS.test(test.id);
     },

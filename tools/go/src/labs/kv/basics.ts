@@ -7,7 +7,7 @@ import { describeCall, MAYBE } from './clerks.ts';
 import { checkSizes, TRIM_MS } from './limits.ts';
 import type { StoreRun } from './run.ts';
 
-/** Enough for Raft's state to exceed every edition's limit. */
+/** Enough for Raft's state to exceed every year's limit. */
 const PUTS = 200;
 
 /**

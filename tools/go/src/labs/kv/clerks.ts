@@ -50,7 +50,7 @@ export class Clerks {
     run.pendingSince.set(context.host.id, this.#since);
     const name = `${context.host.id}.${context.boot}`;
     const shown = (input: StoreInput, outcome?: Outcome): string | Sentence =>
-      describe(input, outcome, run.edition.hasVersions);
+      describe(input, outcome, run.year.hasVersions);
     this.#recorder = new Recorder(name, (seen) => context.observe(seen), shown, context.show);
     this.#go = programOn(context, run, {
       output: (output) => void (output.kind === 'result' && this.#waiting.get(output.clerk)?.(output.result)),
@@ -96,12 +96,12 @@ export class Clerks {
 
   async #get(clerk: number, key: string): Promise<KvEntry> {
     const { value, version } = (await this.#call(clerk, { op: 'get', key })) as KvEntry;
-    return { value, version: this.#run.edition.hasVersions ? this.#saw(key, version) : this.#versionOf(key) };
+    return { value, version: this.#run.year.hasVersions ? this.#saw(key, version) : this.#versionOf(key) };
   }
 
   /** From 2025, a write is a Put of the latest known version. If it's rejected twice, we leave it at that. */
   async #write(clerk: number, op: 'put' | 'append', key: string, value: string): Promise<number> {
-    if (!this.#run.edition.hasVersions) {
+    if (!this.#run.year.hasVersions) {
       await this.#call(clerk, { op, key, value });
       return this.#saw(key, this.#versionOf(key) + 1);
     }
@@ -114,7 +114,7 @@ export class Clerks {
 
   async #putIf(clerk: number, key: string, value: string, version: number): Promise<number | undefined> {
     const latest = this.#versionOf(key);
-    if (!this.#run.edition.hasVersions)
+    if (!this.#run.year.hasVersions)
       return version === latest ? this.#write(clerk, 'put', key, value) : void (await this.#get(clerk, key));
     // A delayed Put of a future version could take effect after its retry was rejected. MIT's tests send none.
     const outcome = await this.#put(clerk, key, value, version > latest ? NEVER : version);

@@ -25,9 +25,9 @@ const conditional: typeof store = {
 /** Returns the judges of linearizability, with versions and without. Only one of them sees a run's operations. */
 export function linearizability(run: StoreRun): Judge<KvSeen>[] {
   return [
-    linearizable(conditional, (seen: KvSeen) => (run.edition.hasVersions ? eventOf(seen) : undefined)),
+    linearizable(conditional, (seen: KvSeen) => (run.year.hasVersions ? eventOf(seen) : undefined)),
     linearizable(kv, (seen: KvSeen) => {
-      const event = run.edition.hasVersions ? undefined : eventOf(seen);
+      const event = run.year.hasVersions ? undefined : eventOf(seen);
       if (event === undefined || event.kind === 'call') return event as HistoryEvent<KvInput, never>;
       return { ...event, output: typeof event.output === 'object' ? event.output.value : true };
     }),

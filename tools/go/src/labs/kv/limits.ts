@@ -6,7 +6,7 @@ import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { savedOn } from '../../run/judging.ts';
 import { savedBytes } from '../../run/gob-size.ts';
 import { broken } from '../../run/words.ts';
-import { isStoredProgram, type StoreRun } from './run.ts';
+import type { StoreRun } from './run.ts';
 
 /** The only `maxraftstate` that the tests use, besides -1. */
 export const MAX_RAFT_STATE = 1000;
@@ -52,7 +52,7 @@ export async function checkSpeed(cluster: Cluster, run: StoreRun): Promise<void>
         lead: { kind: 'slow', measured: ms, limit: PUT_MS, endMs },
       }),
     );
-  if (run.edition.hasProcesses && slowestMs >= SLOWEST_PUT_MS && !isStoredProgram(run))
+  if (run.year.hasProcesses && slowestMs >= SLOWEST_PUT_MS)
     cluster.world.fail(
       broken('speed/slowest', { ms: Math.round(slowestMs), limit: SLOWEST_PUT_MS }, { kind: 'budget' }),
     );
@@ -78,7 +78,7 @@ export async function sendLargeSnapshot(cluster: Cluster): Promise<void> {
 /** Checks the size of each server's Raft state and snapshot, at the end of a test. */
 export async function checkSizes({ world }: Cluster, run: StoreRun, test = ''): Promise<void> {
   const { maxLogBytes }: KvSettings = world.settings;
-  if (maxLogBytes === undefined && !run.edition.forbidsUnwantedSnapshots) return;
+  if (maxLogBytes === undefined && !run.year.forbidsUnwantedSnapshots) return;
   for (const node of world.servers.filter((server) => world.isUp(server))) {
     await checkLog(world, run, node, maxLogBytes !== undefined, test.endsWith(LAGGING));
     const bytes = savedBytes(run.servers.get(node), 'snapshot');
@@ -97,7 +97,7 @@ export async function checkLog(
 ): Promise<void> {
   if (!hasSnapshots && savedOn(run, node).snapshot !== '')
     world.fail(broken('snapshot size/unwanted', { node }, { kind: 'budget' }));
-  const limit = run.edition.logFactor * MAX_RAFT_STATE;
+  const limit = run.year.logFactor * MAX_RAFT_STATE;
   const bytes = (): number => {
     const { state } = savedOn(run, node);
     return Math.round(

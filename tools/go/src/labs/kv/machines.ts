@@ -46,7 +46,7 @@ export function programOn(context: BootContext, run: StoreRun, hooks: Hooks = {}
 
 /** Returns the number by which a server's global counters get their own range, unless MIT's servers are processes. */
 export function numberBoot(run: StoreRun): number {
-  return run.edition.hasProcesses ? 0 : run.boots++;
+  return run.year.hasProcesses ? 0 : run.boots++;
 }
 
 /**

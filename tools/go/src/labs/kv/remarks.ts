@@ -16,7 +16,7 @@ export function watchErrors(run: StoreRun, input: StoreInput, calls: () => numbe
   const callsBefore = calls();
   if (isPut && input.version === 0) run.created.add(input.key);
   return ({ Err }) => {
-    if (!run.edition.hasVersions) return;
+    if (!run.year.hasVersions) return;
     const isMissing = !run.created.has(input.key);
     if (isMissing && Err === (isPut ? 'ErrVersion' : 'OK'))
       run.remarks.add(`${isPut ? 'Put' : 'Get'} of a missing key`);

@@ -70,11 +70,11 @@ const listed = rulesFrom('kv', [
   { use: 'skipped', why: FOR_A_STEP, tests: 'B/retry-worlds' },
 ]);
 
-/** How the key/value lab's tests apply to each edition. */
-export const rules: Rules = (test, edition) => {
-  if (isSingle(test)) return singleRules(test, edition);
+/** How the key/value lab's tests apply to each year. */
+export const rules: Rules = (test, year) => {
+  if (isSingle(test)) return singleRules(test, year);
   if (isOfRsm(test))
-    return edition.hasVersions
+    return year.hasVersions
       ? { use: 'counts', needs: 'commit' }
       : { use: 'skipped', why: "MIT's course has an rsm only from 2025." };
   if (/^kv\/(?:D\/|search\/(?:index|lease)-)/.test(test))
@@ -82,8 +82,8 @@ export const rules: Rules = (test, edition) => {
       use: 'skipped',
       why: "MIT's kvraft has no reads that bypass the log.",
     };
-  const rule = listed(test, edition);
+  const rule = listed(test, year);
   return rule.use === 'safety' && test.endsWith('/speed')
-    ? { use: 'skipped', why: `The key/value lab of ${edition.name} has no speed test.` }
+    ? { use: 'skipped', why: `The key/value lab of ${year.name} has no speed test.` }
     : rule;
 };

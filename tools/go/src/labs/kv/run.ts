@@ -24,11 +24,6 @@ export interface StoreRun extends GoRun {
   checksRejections?: boolean;
 }
 
-/** True for a program that a version up to 1.4.0 has built. It must replay as recorded, so it gets no newer checks. */
-export function isStoredProgram({ servers }: StoreRun): boolean {
-  return [...servers.values()].every(({ revision }) => revision === 0);
-}
-
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
   const counts = { clerks: 0, latestClerkMs: 0, answers: 0, boots: 0 };

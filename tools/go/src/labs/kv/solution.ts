@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { with2024 } from '../../editions.ts';
+import { with2024 } from '../../years.ts';
 import { packagesWith, type Files, type Solution } from '../../source/solution.ts';
 import { importedFolders } from '../../source/workspace.ts';
 import { addPersister, findRaft } from '../raft/solution.ts';
@@ -25,7 +25,7 @@ export function findStores(files: Files): Solution | string {
   const [single] = kinds.flatMap((hasVersions) => findSingle(files, hasVersions) ?? []);
   const main = typeof store === 'string' ? (single ?? rsm ?? store) : store;
   if (typeof main === 'string') return main;
-  const [possible, likely] = [with2024(main.editions), typeof single === 'object' ? single.editions : []];
+  const [possible, likely] = [with2024(main.years), typeof single === 'object' ? single.years : []];
   const replicated = {
     name: 'program',
     serves: (test: string) => !isSingle(test) && !isOfRsm(test),
@@ -47,7 +47,7 @@ export function findStores(files: Files): Solution | string {
   };
   return {
     ...main,
-    editions: [...new Set([...likely.filter((edition) => possible.includes(edition)), ...possible])],
+    years: [...new Set([...likely.filter((year) => possible.includes(year)), ...possible])],
     programs: ({ bytesPerClerk, hasVersions }) =>
       bytesPerClerk === undefined ? [replicated] : [alone, replicated, ...(hasVersions ? [counted] : [])],
   };
@@ -71,15 +71,12 @@ function findStore(files: Files, raft: Solution): Solution | string {
     folder,
     packages: [raft.folder, folder],
     withTester: [raft.folder, folder, posix.join(folder, 'rsm')],
-    assemble(bench, edition) {
-      const imports = { ...addPersister(bench, files, raft.folder, edition), kv: bench.placeOf(folder) };
-      addTester(bench, files, folder, edition.hasVersions ? '' : bench.glue('kv-append-inside.go', imports));
+    assemble(bench, year) {
+      const imports = { ...addPersister(bench, files, raft.folder, year), kv: bench.placeOf(folder) };
+      addTester(bench, files, folder, year.hasVersions ? '' : bench.glue('kv-append-inside.go', imports));
       addTester(bench, files, posix.join(folder, 'rsm'));
-      bench.files.set(
-        'main.go',
-        bench.glue(edition.hasVersions ? 'kv-versioned.go' : 'kv-append.go', imports),
-      );
-      if (edition.hasVersions) useOwnTypes(bench, folder);
+      bench.files.set('main.go', bench.glue(year.hasVersions ? 'kv-versioned.go' : 'kv-append.go', imports));
+      if (year.hasVersions) useOwnTypes(bench, folder);
     },
   };
 }

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { MapReduceTester } from '../../editions.ts';
+import type { MapReduceTester } from '../../years.ts';
 import { HOME, standardFiles } from '../../files/descriptors.ts';
 import { contentsOf, unlessFailing, type Inode } from '../../files/file-system.ts';
 import type { Application } from './applications.ts';
@@ -19,7 +19,7 @@ export interface Difference {
 /** `os.CreateTemp` appends many digits, so these are the names that a solution meant as its output. */
 const FINAL_NAME = /^mr-out-\d\d?(?:\.txt)?$/;
 
-/** The files of one job, laid out as the edition's tester does, and the output that they should end up with. */
+/** The files of one job, laid out as the year's tester does, and the output that they should end up with. */
 export class Folder {
   readonly files = standardFiles();
   /** The current folder of the workers, and that of the coordinator. */

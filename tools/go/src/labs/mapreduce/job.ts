@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { BootContext, ScriptWorld, Sentence, Violation } from '@lockstep/test-harness/suite';
-import { editionNamed, type MapReduceTester } from '../../editions.ts';
+import { yearNamed, type MapReduceTester } from '../../years.ts';
 import { withStack } from '../../run/judging.ts';
 import { drawInputs, indexer, type Application } from './applications.ts';
 import { Folder } from './folder.ts';
@@ -72,8 +72,8 @@ export class Job {
   #failure: Violation | undefined;
 
   constructor(world: World, setup: Setup) {
-    const tester = editionNamed(world.driver(COORDINATOR)?.exports['edition']).mapReduce;
-    if (tester === undefined) throw new Error('this edition has no MapReduce');
+    const tester = yearNamed(world.driver(COORDINATOR)?.exports['year']).mapReduce;
+    if (tester === undefined) throw new Error('this year has no MapReduce');
     this.world = world;
     this.tester = tester;
     this.#setup = setup;

@@ -10,7 +10,7 @@ import { broken, say } from './words.ts';
 /** Which of MIT's tests a job stands for. With `ours`, it has faults that MIT's tester doesn't inject. */
 export type Standard = 'plain' | 'early exit' | 'crash' | 'ours';
 
-/** In our own tests, a job has this long after the last fault. It's the longest limit of any edition. */
+/** In our own tests, a job has this long after the last fault. It's the longest limit of any year. */
 const PATIENCE_MS = 180_000;
 /** MIT's tester needs a moment to notice an exit and read the files. */
 const LOOK_MS = 20;

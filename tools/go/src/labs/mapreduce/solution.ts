@@ -1,4 +1,4 @@
-import { EDITIONS, type Edition } from '../../editions.ts';
+import { YEARS, type Year } from '../../years.ts';
 import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../source/solution.ts';
 import { edited, importsOf, tokensOf } from '../../source/tokens.ts';
 import { findRaft } from '../raft/solution.ts';
@@ -15,7 +15,7 @@ export function findMapReduce(files: Files): Solution | string {
     return `There is more than one MapReduce in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
   const own = ownTexts(files, folder).join('\n');
   const [, make = '', socket] = MAKE.exec(own) ?? [];
-  const buildable = EDITIONS.filter(({ mapReduce }) => mapReduce?.isGoTest === (socket !== undefined));
+  const buildable = YEARS.filter(({ mapReduce }) => mapReduce?.isGoTest === (socket !== undefined));
   const fitting = buildable.filter(({ mapReduce }) => socket !== undefined || mapReduce?.make === make);
   return {
     folder,
@@ -23,7 +23,7 @@ export function findMapReduce(files: Files): Solution | string {
     withTester: [folder],
     hasProcesses: true,
     buildable,
-    editions: likeliestFirst(fitting, files, own),
+    years: likeliestFirst(fitting, files, own),
     assemble(bench) {
       for (const [path, text] of bench.files)
         if (path.startsWith('solution/') && !path.includes('/vendored/'))
@@ -36,13 +36,13 @@ export function findMapReduce(files: Files): Solution | string {
 }
 
 /** The interface is the same from 2021 to 2025. Only the socket's name and the Raft beside it show the year. */
-function likeliestFirst(editions: readonly Edition[], files: Files, own: string): Edition[] {
+function likeliestFirst(years: readonly Year[], files: Files, own: string): Year[] {
   const raft = findRaft(files);
   const socket = /\d+-mr-/.exec(own)?.[0] ?? '';
-  const evidence = (edition: Edition): number =>
-    2 * Number(edition.mapReduce?.course.test(socket)) +
-    Number(typeof raft !== 'string' && raft.editions[0] === edition);
-  return editions.toSorted((a, b) => evidence(b) - evidence(a));
+  const evidence = (year: Year): number =>
+    2 * Number(year.mapReduce?.course.test(socket)) +
+    Number(typeof raft !== 'string' && raft.years[0] === year);
+  return years.toSorted((a, b) => evidence(b) - evidence(a));
 }
 
 function withOurNetwork(source: string): string {

@@ -14,13 +14,13 @@ import {
 } from '@lockstep/test-harness/suite';
 import { factsOf, restartOf } from '@lockstep/test-harness/explain';
 import type { Explainer, FailedRun, Finding } from '@lockstep/test-harness/explain';
-import { editionNamed } from '../../editions.ts';
+import { yearNamed } from '../../years.ts';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
 import { SNAPSHOT } from '../../run/server.ts';
 import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
-import { eventually, loseMessagesAsInEdition, underRule } from '../../run/under-rule.ts';
+import { eventually, loseMessagesAsInYear, underRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { say } from '../../run/words.ts';
 import { ClusterWithAnyTerms, CourseCluster } from './cluster.ts';
@@ -88,8 +88,8 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
       return [noCrash(run), ...lab.judges(world).map(lenient)];
     },
     boot(context) {
-      run.edition = editionNamed(context.exports['edition']);
-      const hasSnapshots = run.edition.hasSnapshots && context.settings['snapshots'] === true;
+      run.year = yearNamed(context.exports['year']);
+      const hasSnapshots = run.year.hasSnapshots && context.settings['snapshots'] === true;
       const factory: RaftFactory = (host, _peers, apply, options) =>
         new RaftPeer({ ...options, context, host, run, apply, hasSnapshots }).boot();
       const settings = { ...context.settings, snapshots: hasSnapshots };
@@ -210,7 +210,7 @@ function crashingBetweenSaves(world: World, test: string): World {
 /** Our election tests demand a little more than MIT's, and that part is advice. */
 async function play(test: Test<Cluster>, world: World, plan: unknown): Promise<void> {
   const Script = test.id === 'raft/A/re-election' ? ClusterWithAnyTerms : CourseCluster;
-  if (RESTARTS_ALL.includes(test.id)) await loseMessagesAsInEdition(world, run, true);
+  if (RESTARTS_ALL.includes(test.id)) await loseMessagesAsInYear(world, run, true);
   const cluster = new Script(
     BETWEEN_SAVES.includes(test.id) ? crashingBetweenSaves(world, test.id) : world,
     current,

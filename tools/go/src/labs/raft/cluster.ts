@@ -17,7 +17,7 @@ const PATIENT = { retry: true, withinMs: 20_000 };
 const [BATCHES, BATCH] = [20, 10];
 const LOOK_MS = 10;
 
-/** Runs the lab's scripts as the tester of the solution's edition would. */
+/** Runs the lab's scripts as the tester of the solution's year would. */
 export class CourseCluster extends Cluster {
   readonly #run: () => RaftRun;
 
@@ -30,7 +30,7 @@ export class CourseCluster extends Cluster {
     try {
       return await super.agree(operation, expected, options);
     } catch (error) {
-      if (options?.retry !== false || !this.#run().edition.alwaysRetries) throw error;
+      if (options?.retry !== false || !this.#run().year.alwaysRetries) throw error;
       return super.agree(operation, expected, { retry: true });
     }
   }
@@ -46,8 +46,8 @@ export class CourseCluster extends Cluster {
 
   override async checkTerms(): Promise<number> {
     const term = await super.checkTerms();
-    const { edition, termOffset } = this.#run();
-    return edition.checksFirstTerm ? term - termOffset : term;
+    const { year, termOffset } = this.#run();
+    return year.checksFirstTerm ? term - termOffset : term;
   }
 
   /** Our scripts use a server's latest status, where MIT's tester would hang. So the watchdog must get its time. */
@@ -55,7 +55,7 @@ export class CourseCluster extends Cluster {
     const { blocked, servers } = this.#run();
     const untilMs = this.world.now + DEADLOCK_MS;
     for (const node of this.connected.filter(
-      (one) => this.world.isUp(one) && servers.get(one)?.revision !== 0,
+      (one) => this.world.isUp(one) && servers.get(one)?.hasBooted !== false,
     ))
       while (blocked.has(node) && this.world.now <= untilMs) await this.world.sleep(LOOK_MS);
   }

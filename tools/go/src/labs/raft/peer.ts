@@ -35,7 +35,7 @@ export class RaftPeer implements Raft {
   readonly #appliedTerms = new Map<number, number>();
   /** The calls of `Start` that haven't returned, by command. */
   readonly #starts = new Map<string, { readonly call: SlowStart; deadline?: Timer }>();
-  /** See `Edition.readsStoredSnapshot`. */
+  /** See `Year.readsStoredSnapshot`. */
   readonly #ignoresOld: boolean;
   /** Set during a call of the lab's `apply`: the snapshot that the service takes in that call. */
   #applying: { snapshot?: { readonly index: number; readonly text: string } } | undefined;
@@ -53,7 +53,7 @@ export class RaftPeer implements Raft {
   constructor(setup: PeerSetup) {
     const { context, host, run } = setup;
     this.#setup = setup;
-    this.#ignoresOld = setup.hasSnapshots && !run.edition.readsStoredSnapshot;
+    this.#ignoresOld = setup.hasSnapshots && !run.year.readsStoredSnapshot;
     this.#watchdog = new Watchdog(context, run);
     this.#go = new GoServer(String(context.exports['program']), host, context.servers, {
       shared: run.shared,
@@ -121,8 +121,8 @@ export class RaftPeer implements Raft {
   /** If the course's service doesn't read the stored snapshot, a Raft may store it in any form. */
   #restoreStored(): void {
     const { snapshot } = this.#go.saved;
-    const { edition, snapshots } = this.#setup.run;
-    const text = edition.readsStoredSnapshot
+    const { year, snapshots } = this.#setup.run;
+    const text = year.readsStoredSnapshot
       ? snapshot
       : [...snapshots.values()].findLast((one) => snapshot.includes(one));
     if (text === undefined) this.#hasOpaqueSnapshot = true;
@@ -171,7 +171,7 @@ export class RaftPeer implements Raft {
   #applyCommand(message: ApplyMessage): void {
     const { run, host, hasSnapshots } = this.#setup;
     const known = run.applied.get(host.id) ?? new Map<number, ApplyMessage>();
-    const mayResume = !this.#hasApplied && !(hasSnapshots && run.edition.readsStoredSnapshot);
+    const mayResume = !this.#hasApplied && !(hasSnapshots && run.year.readsStoredSnapshot);
     for (let index = this.#lastApplied + 1; mayResume && index < message.index; index++) {
       const earlier = known.get(index);
       if (earlier === undefined) break;

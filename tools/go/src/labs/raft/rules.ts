@@ -72,10 +72,10 @@ const listed = rulesFrom('raft', [
   },
 ]);
 
-/** How the Raft lab's tests apply to each edition. */
-export const rules: Rules = (test, edition) => {
-  const rule = listed(test, edition);
-  return rule.use !== 'skipped' && rule.needs === 'snapshot' && !edition.hasSnapshots
-    ? { use: 'skipped', why: `The Raft lab of ${edition.name} has no interface for snapshots.` }
+/** How the Raft lab's tests apply to each year. */
+export const rules: Rules = (test, year) => {
+  const rule = listed(test, year);
+  return rule.use !== 'skipped' && rule.needs === 'snapshot' && !year.hasSnapshots
+    ? { use: 'skipped', why: `The Raft lab of ${year.name} has no interface for snapshots.` }
     : rule;
 };

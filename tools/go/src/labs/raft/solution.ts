@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { EDITIONS, type Edition } from '../../editions.ts';
+import { YEARS, type Year } from '../../years.ts';
 import { addedMethods } from '../../source/persister.ts';
 import { hasBegun } from '../../source/skeleton.ts';
 import { filesIn, isTesters, ownTexts, packagesWith, usualFolders, wordsOf } from '../../source/solution.ts';
@@ -23,15 +23,15 @@ export function findRaft(files: Files, lab: keyof typeof STORES = 'raft'): Solut
   if (own.some(hasUnknownApplyMsg))
     return "This Raft has an interface that Lockstep doesn't know: its ApplyMsg is from none of MIT's years.";
   const hasRaftApi = own.flatMap(tokensOf).some(({ text }) => /[/"](?:raftapi|tester1)"$/.test(text));
-  const buildable = EDITIONS.filter((edition) => edition.hasRaftApi === hasRaftApi);
+  const buildable = YEARS.filter((year) => year.hasRaftApi === hasRaftApi);
   return {
     folder,
     packages: [folder],
     withTester: [folder],
     buildable,
-    editions: editionsOf(files, folder, buildable),
-    assemble(bench, edition) {
-      const imports = addPersister(bench, files, folder, edition);
+    years: yearsOf(files, folder, buildable),
+    assemble(bench, year) {
+      const imports = addPersister(bench, files, folder, year);
       bench.files.set('main.go', bench.glue('raft.go', imports));
     },
   };
@@ -48,13 +48,13 @@ function raftsFor(files: Files, lab: keyof typeof STORES): readonly string[] {
   return usual.filter((folder) => !(hasMovedOn && usual.includes(`${folder}1`)));
 }
 
-/** The tester decides if it's there, because unfinished code can look like an earlier edition. */
-function editionsOf(files: Files, folder: string, among: readonly Edition[]): Edition[] {
+/** The tester decides if it's there, because unfinished code can look like an earlier year. */
+function yearsOf(files: Files, folder: string, among: readonly Year[]): Year[] {
   const tester = wordsOf(filesIn(files, folder).flatMap((file) => (isTesters(...file) ? [file[1]] : [])));
-  const certain = among.findLast((edition) => edition.isTester(tester));
+  const certain = among.findLast((year) => year.isTester(tester));
   if (certain !== undefined) return [certain];
   const own = wordsOf(ownTexts(files, folder));
-  return among.filter((edition) => edition.fits(own)).sort((a, b) => a.preference - b.preference);
+  return among.filter((year) => year.fits(own)).sort((a, b) => a.preference - b.preference);
 }
 
 /** The compiler checks the functions that we call, but guest/service finds the fields of `ApplyMsg` by reflection. */
@@ -66,27 +66,27 @@ function hasUnknownApplyMsg(text: string): boolean {
   });
 }
 
-/** Gives a Raft its edition's Persister. Returns the import paths of the Raft, its `ApplyMsg` and its Persister. */
+/** Gives a Raft its year's Persister. Returns the import paths of the Raft, its `ApplyMsg` and its Persister. */
 export function addPersister(
   bench: Workbench,
   files: Files,
   folder: string,
-  edition: Edition,
+  year: Year,
 ): Record<'raft' | 'api' | 'disk', string> {
   const raft = bench.placeOf(folder);
   const plain = bench.files.get(PERSISTER) ?? '';
-  if (edition.hasRaftApi) {
+  if (year.hasRaftApi) {
     const theirs = files.get(posix.join(folder, '..', PERSISTER)) ?? '';
     bench.files.set(PERSISTER, [plain, ...addedMethods(theirs, plain)].join('\n'));
     const api = bench.files.get('raftapi/raftapi.go') ?? '';
-    if (!edition.hasKill) bench.files.set('raftapi/raftapi.go', api.replace('\tKill()\n', ''));
+    if (!year.hasKill) bench.files.set('raftapi/raftapi.go', api.replace('\tKill()\n', ''));
     return { raft, api: bench.resolve('raftapi', folder), disk: 'lockstep/tester1' };
   }
   let ours = plain.replace('package tester', 'package raft');
-  if (edition.readsNil) ours = ours.replace(/(var lockstepEmpty .*) = .*/, '$1');
+  if (year.readsNil) ours = ours.replace(/(var lockstepEmpty .*) = .*/, '$1');
   const theirs =
     files.get(posix.join(folder, 'persister.go')) ??
-    (edition.savesSnapshotAlone ? bench.glue('save-snapshot.go') : '');
+    (year.savesSnapshotAlone ? bench.glue('save-snapshot.go') : '');
   bench.files.set(`${raft}/lockstep_persister.go`, [ours, ...addedMethods(theirs, ours)].join('\n'));
   return { raft, api: raft, disk: raft };
 }

@@ -6,7 +6,7 @@ import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
 import { machineOf } from '@lockstep/test-harness/services';
 import type { Judge, Lab, Test } from '@lockstep/test-harness/suite';
 import { courseTests } from '../../course-tests.ts';
-import { editionNamed } from '../../editions.ts';
+import { yearNamed } from '../../years.ts';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { identityOf, noCrash, NOT_IMPLEMENTED, overriding, recordRemarks } from '../../run/judging.ts';
@@ -62,8 +62,8 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
       return [noCrash(run), ...appends, ...linearizability(run), rejections(run)] as Judge[];
     },
     boot(context) {
-      const { edition, controller, program = controller } = context.exports;
-      run.edition = editionNamed(edition);
+      const { year, controller, program = controller } = context.exports;
+      run.year = yearNamed(year);
       run.lacksGroups = !('program' in context.exports);
       const own = { ...context, exports: { program } };
       return context.role === 'client' ? new Client(own, run) : new Server(own, run);
@@ -88,7 +88,7 @@ function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
         await world.sleep(1);
         if (run.lacksGroups === true && gids !== undefined)
           world.fail(broken('not implemented/package', {}, NOT_IMPLEMENTED));
-        const isCounterpart = courseTests('shardkv', run.edition, new Map()).some(({ tests }) =>
+        const isCounterpart = courseTests('shardkv', run.year, new Map()).some(({ tests }) =>
           tests.includes(test.id),
         );
         const options = { isCourseTest: () => isCounterpart };
@@ -105,7 +105,7 @@ function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
 
 /** Up to 2024, most tests call Put only on an empty key, so it counts as an append. */
 function appendEventOf(seen: KvSeen): AppendEvent | undefined {
-  if (run.edition.hasVersions) return undefined;
+  if (run.year.hasVersions) return undefined;
   if (seen.kind === 'returned') {
     const { id, output } = seen;
     return typeof output === 'object' ? { kind: 'read', id, value: output.value } : { kind: 'appended', id };

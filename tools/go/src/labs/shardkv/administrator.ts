@@ -30,7 +30,7 @@ export class Querier {
   /** Returns a configuration, by default the latest. Checks that each number has one content, and that none is lost. */
   async query(number = -1): Promise<Config> {
     const { world, run } = this.cluster;
-    const request: Request = { Method: 'Query', ...(run.edition.hasVersions ? {} : { Num: number }) };
+    const request: Request = { Method: 'Query', ...(run.year.hasVersions ? {} : { Num: number }) };
     const operation = describeRequest(request);
     const latest = Math.max(0, ...run.configs.keys());
     const config = (await this.call(request)) ?? world.fail(broken('configurations/nil', {}));

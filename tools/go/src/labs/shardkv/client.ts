@@ -49,7 +49,7 @@ export class Client {
     this.#recorder = new Recorder(
       `${context.host.id}.${context.boot}`,
       (seen) => context.observe(seen),
-      (input, outcome) => describe(input, outcome, run.edition.hasVersions),
+      (input, outcome) => describe(input, outcome, run.year.hasVersions),
       context.show,
     );
   }

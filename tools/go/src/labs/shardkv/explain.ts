@@ -85,7 +85,7 @@ export function findUnbegun(run: ShardRun, nodes: readonly string[]): ReturnType
     find(ended) {
       const groups = groupBy(nodes.filter(isInShardGroup), groupOf);
       // From 2025 on, the controller moves the shards, and groups never call each other.
-      const needsHandover = !run.edition.hasVersions && hasShardMoved(run, configsAtFirstAnswer);
+      const needsHandover = !run.year.hasVersions && hasShardMoved(run, configsAtFirstAnswer);
       if (needsHandover && !ended.crosses(groups))
         return { sentence: GO.say('no handover', {}), test: 'B/join-leave' };
       return withoutSnapshots(run, ended, 'B/snapshots');

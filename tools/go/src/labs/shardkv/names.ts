@@ -1,6 +1,6 @@
 /* The names of machines and keys. */
 import { SHARDS, shardOf, type NodeId } from '@lockstep/api';
-import type { Edition } from '../../editions.ts';
+import type { Year } from '../../years.ts';
 
 /** The group that stores the configurations: the controller's servers, or from 2025 the `kvsrv`. */
 export const CONFIGURATIONS = 0;
@@ -34,16 +34,16 @@ export function namesOf(gid: number): string[] {
 }
 
 /** Returns a key's shard, as the skeleton computes it. */
-export function shardOfKey(key: string, { hasVersions }: Edition): number {
+export function shardOfKey(key: string, { hasVersions }: Year): number {
   return hasVersions ? shardOf(key) : key.charCodeAt(0) % 10;
 }
 
 /** Returns a key of each shard, in order. A key ends in its shard's number. Each `set` has different keys. */
-export function keysOf(edition: Edition, set = 0): string[] {
+export function keysOf(year: Year, set = 0): string[] {
   const letters = upTo(26).map((i) => String.fromCharCode(97 + i));
   const prefixes = [...letters, ...letters.flatMap((first) => letters.map((second) => first + second))];
-  return upTo(edition.hasVersions ? SHARDS : 10).map(
+  return upTo(year.hasVersions ? SHARDS : 10).map(
     (shard) =>
-      prefixes.map((prefix) => prefix + shard).filter((key) => shardOfKey(key, edition) === shard)[set] ?? '',
+      prefixes.map((prefix) => prefix + shard).filter((key) => shardOfKey(key, year) === shard)[set] ?? '',
   );
 }

@@ -1,4 +1,4 @@
-import { with2024 } from '../../editions.ts';
+import { with2024 } from '../../years.ts';
 import { describeDraft } from '../../source/drafts.ts';
 import { packagesWith, usualFolders } from '../../source/solution.ts';
 import type { Files, Solution } from '../../source/solution.ts';
@@ -27,7 +27,7 @@ const RAFT_OF_SERVER = 'package shardkv\nfunc LockstepRaft(server *ShardKV) inte
 export function findShards(files: Files): Solution | string {
   const raft = findRaft(files, 'shardkv');
   if (typeof raft === 'string') return raft;
-  const hasVersions = raft.buildable.some((edition) => edition.hasVersions);
+  const hasVersions = raft.buildable.some((year) => year.hasVersions);
   const folders: Record<string, string> = {};
   for (const [role, [name, declares, usual]] of Object.entries(hasVersions ? FROM_2025 : UP_TO_2024)) {
     const clause = new RegExp(`^package ${name.replace('ctrler', '(?:ctrler|master)')}\\b`, 'm');
@@ -72,15 +72,15 @@ function solutionOf(files: Files, raft: Solution, folders: Readonly<Record<strin
   const imported = packagesWith(files, /^package (?:kvsrv|kvraft|raftkv|rsm|lock)\b/m);
   return {
     ...raft,
-    editions: with2024(raft.editions),
+    years: with2024(raft.years),
     folder: kv,
     packages: [raft.folder, ...Object.values(folders)],
     ownPackages: own.filter((folder) => folder !== folders['kvsrv']),
     withTester: [raft.folder, ...own, ...imported],
-    assemble(bench, edition) {
-      const imports: Record<string, string> = addPersister(bench, files, raft.folder, edition);
+    assemble(bench, year) {
+      const imports: Record<string, string> = addPersister(bench, files, raft.folder, year);
       for (const [role, folder] of Object.entries(folders)) imports[role] = bench.placeOf(folder);
-      const { hasVersions } = edition;
+      const { hasVersions } = year;
       const hasGroups = !hasVersions && kv !== controller;
       for (const folder of [...own, ...imported])
         addTester(bench, files, folder, hasGroups && folder === kv ? RAFT_OF_SERVER : '');

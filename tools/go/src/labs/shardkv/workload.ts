@@ -29,7 +29,7 @@ export class Workload {
 
   constructor(cluster: Cluster, clerks = CLERKS) {
     this.#cluster = cluster;
-    this.keys = keysOf(cluster.run.edition);
+    this.keys = keysOf(cluster.run.year);
     this.#clerks = upTo(clerks).map(() => cluster.caller('c1'));
   }
 
@@ -59,7 +59,7 @@ export class Workload {
     ];
     return this.begin(
       clerk,
-      run.edition.hasVersions ? { op: 'put-if', key, value, version } : { op, key, value },
+      run.year.hasVersions ? { op: 'put-if', key, value, version } : { op, key, value },
     );
   }
 
@@ -85,7 +85,7 @@ export class Workload {
     const version = run.versions.get(key) ?? 0;
     let filler = '';
     while (filler.length < bytes) filler += world.nonce();
-    const input: StoreInput = run.edition.hasVersions
+    const input: StoreInput = run.year.hasVersions
       ? { op: 'put-if', key, value: filler + value, version }
       : { op: version === 0 ? 'put' : 'append', key, value: filler + value };
     const outcome = await this.#cluster.end(await this.begin(clerk, input));
@@ -206,7 +206,7 @@ export class Workload {
   /** Checks that a group's snapshot shrinks when half of its shards move away. */
   async checkDeletion(gid: number, move: () => Promise<Config>): Promise<void> {
     const { world, run } = this.#cluster;
-    const large = [1, 2].flatMap((set) => keysOf(run.edition, set));
+    const large = [1, 2].flatMap((set) => keysOf(run.year, set));
     await this.write(large, 1000);
     const before = await this.snapshotSize(gid, this.keys[0] ?? '');
     const [kept = ''] = this.keysIn(await move(), gid);

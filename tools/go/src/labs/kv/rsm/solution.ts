@@ -18,8 +18,8 @@ export function findRsm(files: Files, raft: Solution, imported: ReadonlySet<stri
     folder,
     packages: [raft.folder, folder],
     withTester: [raft.folder, folder],
-    assemble(bench, edition) {
-      addPersister(bench, files, raft.folder, edition);
+    assemble(bench, year) {
+      addPersister(bench, files, raft.folder, year);
       addTester(bench, files, folder);
       bench.files.set('main.go', bench.glue('rsm.go'));
       addCounter(bench, folder);
@@ -31,8 +31,8 @@ export function findRsm(files: Files, raft: Solution, imported: ReadonlySet<stri
 export function withCounter(store: Solution, rsm: Solution): Solution {
   return {
     ...store,
-    assemble(bench, edition) {
-      store.assemble(bench, edition);
+    assemble(bench, year) {
+      store.assemble(bench, year);
       addCounter(bench, rsm.folder);
     },
   };

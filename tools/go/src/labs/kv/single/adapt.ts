@@ -6,7 +6,7 @@ import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { Lcg } from '@lockstep/test-harness/services';
 import { formatMs, type BootContext, type Test, type Violation } from '@lockstep/test-harness/suite';
-import { editionNamed } from '../../../editions.ts';
+import { yearNamed } from '../../../years.ts';
 import { noCrash, unsupported, withStack } from '../../../run/judging.ts';
 import { withKill } from '../../../run/kill.ts';
 import { stuckHandler } from '../../../run/stuck-handler.ts';
@@ -60,7 +60,7 @@ export function singleTest(test: Test<Cluster>): Test<Cluster> | undefined {
       run: (cluster, seed) =>
         withKill(cluster.world, run, () => play(cluster, script, seed as number), {
           // The tester of 2024 doesn't kill its kvsrv.
-          isCourseTest: () => run.edition.hasVersions,
+          isCourseTest: () => run.year.hasVersions,
         }),
     }
   );
@@ -79,7 +79,7 @@ export function singleLab(
       return [noCrash(run), ...labs, ...linearizability(run), oldValues(run)];
     },
     boot(context) {
-      run.edition = editionNamed(context.exports['edition']);
+      run.year = yearNamed(context.exports['year']);
       const own = { ...context, exports: { program: context.exports['single'] } } as BootContext;
       if (context.role === 'client') run.clients = new Clients(own, run);
       const server = async (): Promise<object> => {
@@ -139,7 +139,7 @@ async function play(cluster: Cluster, script: Script, seed: number): Promise<voi
 }
 
 async function heapOf({ world }: Cluster): Promise<number> {
-  const nodes = run.edition.hasProcesses ? world.servers : world.nodes;
+  const nodes = run.year.hasProcesses ? world.servers : world.nodes;
   const sizes: number[] = [];
   for (const node of nodes) {
     const go = run.servers.get(node);

@@ -137,6 +137,6 @@ export class Clients {
   /** Formats a result. */
   answer({ op }: Call, { Value, Version, Err }: Result): string {
     if (Err !== 'OK' || op === 'put' || op === 'put-if') return Err;
-    return quoted(Value) + (this.run.edition.hasVersions ? `, ${Version}` : '');
+    return quoted(Value) + (this.run.year.hasVersions ? `, ${Version}` : '');
   }
 }

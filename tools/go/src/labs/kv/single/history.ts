@@ -28,7 +28,7 @@ const withOldValues: Model<string, KvInput, KvOutput> = {
 /** Returns the judge of what `Append` returns. */
 export function oldValues(run: SingleRun): Judge<KvSeen> {
   return linearizable(withOldValues, (seen: KvSeen): HistoryEvent<KvInput, KvOutput> | undefined => {
-    if (run.edition.hasVersions) return undefined;
+    if (run.year.hasVersions) return undefined;
     if (seen.kind === 'called') return { ...seen, kind: 'call', input: seen.input as KvInput };
     if (seen.kind !== 'returned') return undefined;
     const { call, result } = seen as KvSeen & Answered;

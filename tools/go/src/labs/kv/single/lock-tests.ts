@@ -1,5 +1,4 @@
 /* The tests of the lock. A judge checks that it never has two holders. */
-import { isStoredProgram } from '../run.ts';
 import { Locks, type Lock } from './locks.ts';
 import type { Loss, Script, Stage } from './run.ts';
 
@@ -12,7 +11,7 @@ const LONG_HOLD_MS = 300;
 export const lockBasic: Script = async ({ clients }) => {
   const locks = new Locks(clients);
   for (const one of [await locks.make(NAME), await locks.make(NAME)]) {
-    const other = clients.run.edition.hasNamedLocks ? await locks.make('m', one.clerk) : undefined;
+    const other = clients.run.year.hasNamedLocks ? await locks.make('m', one.clerk) : undefined;
     await one.acquire();
     await other?.acquire();
     await one.release();
@@ -28,7 +27,7 @@ export const lockContention: Script = async ({ clients, random }) => {
   const compete = async (clerk: number): Promise<void> => {
     await clients.sleep(clerk / 100);
     const lock = await locks.make(NAME, clerk);
-    if (clients.run.edition.hasNamedLocks && !isStoredProgram(clients.run)) {
+    if (clients.run.year.hasNamedLocks) {
       const both = [lock, await locks.make('m', clerk)];
       for (const method of ['acquire', 'release'] as const) for (const one of both) await one[method]();
     }

@@ -1,5 +1,4 @@
 /* MIT's tests of memory, with fewer clerks and smaller values. */
-import { isStoredProgram } from '../run.ts';
 import type { Script, Stage } from './run.ts';
 import { broken, say } from './words.ts';
 
@@ -21,7 +20,7 @@ const BUDGET = { kind: 'budget' } as const;
 /** Measures what the server keeps of its clerks and of their results. */
 export const memory: Script = async (stage) => {
   const { clients, token } = stage;
-  const { hasVersions, bytesPerClerk = 0 } = clients.run.edition;
+  const { hasVersions, bytesPerClerk = 0 } = clients.run.year;
   let value = '';
   let version = 0;
   const put = (clerk: number): Promise<unknown> => {
@@ -42,7 +41,7 @@ export const memory: Script = async (stage) => {
   }
   await checkClerks(stage, 'Put', bytesPerClerk, put);
   await get(first);
-  if (hasVersions && !isStoredProgram(clients.run))
+  if (hasVersions)
     await clients.expect(
       { clerk: first, op: 'put-if', key: 'absent', value: '', version: 1 },
       [{ Err: 'ErrNoKey' }],
@@ -60,7 +59,7 @@ async function checkClerks(
   for (const count of BATCHES) {
     const clerks = await clients.clerks(count);
     // From 2025, MIT doesn't count what the server keeps of a clerk's first Put, which it rejects.
-    for (const clerk of clients.run.edition.hasVersions ? clerks : [])
+    for (const clerk of clients.run.year.hasVersions ? clerks : [])
       await clients.call({ clerk, op: 'put-if', key: 'absent', value: '', version: 1 });
     const before = await heap();
     for (const clerk of clerks) await call(clerk);
@@ -68,7 +67,7 @@ async function checkClerks(
     bytes = Math.min(bytes, Math.floor(((await heap()) - before) / count));
     if (bytes <= limit) return;
   }
-  const why = say(clients.run.edition.hasVersions ? 'needs no table' : 'needs no result', {});
+  const why = say(clients.run.year.hasVersions ? 'needs no table' : 'needs no result', {});
   await clients.fail(broken('too much memory/clerks', { method, bytes, limit, why }, BUDGET));
 }
 

@@ -66,13 +66,13 @@ export function isSingle(test: string): boolean {
   return /^kv\/(?:[0A]\/|search\/lone-)/.test(test);
 }
 
-/** How the tests of a single server apply to each edition. */
-export const rules: Rules = (test, edition) => {
-  if (edition.bytesPerClerk === undefined)
+/** How the tests of a single server apply to each year. */
+export const rules: Rules = (test, year) => {
+  if (year.bytesPerClerk === undefined)
     return { use: 'skipped', why: "MIT's course has a kvsrv only from 2024." };
-  if (test.includes('/lock-') && !edition.hasVersions)
+  if (test.includes('/lock-') && !year.hasVersions)
     return { use: 'skipped', why: "MIT's kvsrv has a lock only from 2025." };
-  const rule = listed(test, edition);
+  const rule = listed(test, year);
   return rule.use === 'skipped'
     ? {
         use: 'skipped',

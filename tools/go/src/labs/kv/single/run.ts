@@ -11,7 +11,7 @@ export interface Stage {
   readonly token: () => string;
   /** Switches to labrpc's unreliable network. */
   readonly loseMessages: () => Promise<void>;
-  /** Returns the bytes on the heaps that the edition's tests measure. */
+  /** Returns the bytes on the heaps that the year's tests measure. */
   readonly heap: () => Promise<number>;
 }
 

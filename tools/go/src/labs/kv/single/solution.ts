@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { EDITIONS } from '../../../editions.ts';
+import { YEARS } from '../../../years.ts';
 import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../../source/solution.ts';
 import { addTester, useOwnTypes } from '../tester.ts';
 
@@ -17,9 +17,7 @@ export function findSingle(files: Files, hasVersions: boolean): Solution | strin
   const locks = hasVersions ? packagesWith(files, /^package lock\b/m, /^func MakeLock\(/m) : [];
   const lock = locks.find((one) => one === posix.join(folder, 'lock')) ?? locks[0];
   const takesTester = /^func StartKVServer\([^,]*\bTesterClnt\b/m.test(ownTexts(files, folder).join('\n'));
-  const buildable = EDITIONS.filter(
-    (one) => one.bytesPerClerk !== undefined && one.hasVersions === hasVersions,
-  );
+  const buildable = YEARS.filter((one) => one.bytesPerClerk !== undefined && one.hasVersions === hasVersions);
   const packages = lock === undefined ? [folder] : [folder, lock];
   return {
     folder,
@@ -27,7 +25,7 @@ export function findSingle(files: Files, hasVersions: boolean): Solution | strin
     ownPackages: packages,
     withTester: packages,
     buildable,
-    editions: buildable.filter(({ hasProcesses }) => hasProcesses === takesTester),
+    years: buildable.filter(({ hasProcesses }) => hasProcesses === takesTester),
     assemble(bench) {
       const kv = bench.placeOf(folder);
       if (!hasVersions) {

@@ -28,7 +28,7 @@ export const basic: Script = async ({ clients, token }) => {
   for (const key of ['k0', 'k1']) {
     const get: Call = { clerk, op: 'get', key };
     const [first, second] = [token(), token()];
-    if (clients.run.edition.hasVersions) {
+    if (clients.run.year.hasVersions) {
       const put = (version: number, value = token()): Call => ({ clerk, op: 'put-if', key, value, version });
       await clients.expect(put(1), [NO_KEY], say('no key', {}));
       await clients.expect(get, [NO_KEY], say('no key', {}));
@@ -62,7 +62,7 @@ export const basic: Script = async ({ clients, token }) => {
 /** Loses each message of one clerk's operations in turn, and then random messages of five clerks. */
 export const unreliable: Script = async (stage) => {
   const { clients, token } = stage;
-  const { hasVersions } = clients.run.edition;
+  const { hasVersions } = clients.run.year;
   const clerk = await clients.clerk();
   const key = 'k';
   const get: Call = { clerk, op: 'get', key };
@@ -92,7 +92,7 @@ export const unreliable: Script = async (stage) => {
 /** Loses all requests or all replies for a while. The retries must not change the results of later calls either. */
 export const outages: Script = async (stage) => {
   const { clients, token } = stage;
-  const { hasVersions } = clients.run.edition;
+  const { hasVersions } = clients.run.year;
   const [clerk, key] = [await clients.clerk(), 'outage'];
   let Value = '';
   for (const [version, of] of (['request', 'reply'] as const).entries()) {
@@ -172,7 +172,7 @@ async function race(
 ): Promise<void> {
   const write = async (clerk: number, key: string): Promise<void> => {
     const get: Call = { clerk, op: 'get', key };
-    if (!clients.run.edition.hasVersions) {
+    if (!clients.run.year.hasVersions) {
       const op = options.overwrites && random.below(4) === 0 ? 'put' : 'append';
       await clients.call({ clerk, op, key, value: token() });
       return void (random.below(2) === 0 && (await clients.call(get)));

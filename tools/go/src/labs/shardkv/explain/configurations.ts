@@ -6,7 +6,7 @@ import { contentsOf, lastOfEach, listCalls, MOST_CALLS, reachedLeader } from './
 
 /** Lists the calls that changed the configuration last. */
 export function explainConfiguration({ calls }: StoreRun, run: ShardRun, untilMs = Infinity): Finding {
-  if (run.edition.hasVersions) return listCalls(lastPuts(calls, untilMs));
+  if (run.year.hasVersions) return listCalls(lastPuts(calls, untilMs));
   return listCalls([...copiesOfLastChange(calls), ...lastQueries(calls)]);
 }
 

@@ -26,7 +26,7 @@ export function* explainShard(
   { input, returned }: Operation,
 ): Iterable<Finding> {
   const [key = ''] = keysOf(input);
-  const shard = shardOfKey(key, run.edition);
+  const shard = shardOfKey(key, run.year);
   const untilMs = returned?.atMs ?? Infinity;
   const internalCalls = store.calls.filter(({ node, atMs }) => !CLERK.test(node) && atMs <= untilMs);
   const callsToGroups = internalCalls.filter(({ to }) => isInShardGroup(to));
@@ -44,7 +44,7 @@ export function* explainShard(
   const movedMs = moves.at(-1)?.atMs ?? 0;
   yield { evidence: [history, ...describeRestarts(store, owner?.gid, movedMs, untilMs)] };
 
-  if (run.edition.hasVersions) {
+  if (run.year.hasVersions) {
     // A move whose configuration never became the current one was interrupted, or had lost a race.
     const newestMove = Math.max(0, ...moves.slice(-MOST_CALLS).map(configNumberOf));
     if (newestMove > (owner?.number ?? 0)) yield explainConfiguration(store, run, untilMs);

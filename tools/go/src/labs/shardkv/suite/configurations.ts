@@ -32,7 +32,7 @@ export const configurations: ShardTest[] = [
     async run(cluster) {
       const admin = await setUp(cluster, 1, 2);
       await admin.leave(1);
-      if (cluster.run.edition.removesLastGroup) await admin.leave(2);
+      if (cluster.run.year.removesLastGroup) await admin.leave(2);
       else {
         await admin.call({ Method: 'Join', Groups: groupsOf([2]) });
         await admin.call({ Method: 'Leave', Gids: [1] });

@@ -1,5 +1,4 @@
 /* From 2025, parts B and C: controllers that fail, return and compete. */
-import { isStoredProgram } from '../../kv/run.ts';
 import type { Cluster, Pending } from '../cluster.ts';
 import { showConfig, toggled } from '../config.ts';
 import { Controller, MOST_CALLS } from '../controller.ts';
@@ -10,8 +9,8 @@ import { withStore } from './moves.ts';
 import type { ShardTest, Stage } from './test.ts';
 
 const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
-/** MIT gives a change 2 s once its group is back. A stored program has slower retries, and gets 3 s. */
-const [RESUME_MS, STORED_RESUME_MS] = [2000, 3000];
+/** MIT gives a change 2 s once its group is back. */
+const RESUME_MS = 2000;
 /** An election that takes longer was unlucky, so the rest of it doesn't count. */
 const ELECTION_MS = 700;
 
@@ -108,17 +107,16 @@ export const recovery: ShardTest[] = [
       ] as const) {
         const next = await admin.toggled(gid);
         cluster.stop(down);
-        const isStored = isStoredProgram(cluster.run);
         const change = await admin.begin({
           Method: 'ChangeConfigTo',
           Config: next,
-          ...(!isStored && { IsTimed: true }),
+          IsTimed: true,
         });
         await cluster.world.sleep(ms);
         if ('result' in change)
           cluster.world.fail(broken('configurations/too early', { config: showConfig(next), gid: down }));
         await cluster.start(down);
-        await cluster.end(change, isStored ? STORED_RESUME_MS : RESUME_MS - (await awaitElections(cluster)));
+        await cluster.end(change, RESUME_MS - (await awaitElections(cluster)));
         await admin.expect('ChangeConfigTo', next);
       }
       cluster.destroy(1);

@@ -15,7 +15,7 @@ export const MOMENT_MS = 300;
 /** Returns a key that stays in a group. Each `set` has another. */
 export async function stayingKey({ cluster, admin, shard }: Scene, gid: number, set = 0): Promise<string> {
   const staying = shardsOf(await admin.query(), gid).find((one) => one !== shard);
-  return keysOf(cluster.run.edition, set)[staying ?? shard] ?? '';
+  return keysOf(cluster.run.year, set)[staying ?? shard] ?? '';
 }
 
 /** Gives these groups a reason to take a snapshot. */

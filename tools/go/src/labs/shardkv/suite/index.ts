@@ -3,7 +3,7 @@
  * own tests, in MIT's parts. Each is as short as it can be, because a dozen Go programs are expensive to simulate.
  */
 import type { PartInfo, TestInfo } from '@lockstep/test-harness/runner';
-import type { Edition } from '../../../editions.ts';
+import type { Year } from '../../../years.ts';
 import { configurations } from './configurations.ts';
 import { competition, recovery } from './controllers.ts';
 import { groups } from './groups.ts';
@@ -37,8 +37,8 @@ const FROM_2025 = [
 /** The parts of both stores. No two tests have the same id. */
 export const PARTS: readonly ShardPart[] = [...UP_TO_2024, ...FROM_2025];
 
-/** Describes an edition's parts for the parent process. */
-export function describeParts({ hasVersions }: Edition): PartInfo[] {
+/** Describes a year's parts for the parent process. */
+export function describeParts({ hasVersions }: Year): PartInfo[] {
   return (hasVersions ? FROM_2025 : UP_TO_2024).map(({ servers, tests, ...rest }) => ({
     ...rest,
     tests: tests.map((test) => infoOf(test, servers)),

@@ -1,5 +1,4 @@
 /* From 2025, part A: one controller, which never fails. */
-import { isStoredProgram } from '../../kv/run.ts';
 import { movedShards } from '../config.ts';
 import { Controller } from '../controller.ts';
 import { upTo } from '../names.ts';
@@ -30,12 +29,12 @@ async function comeAndGo({ cluster, admin, load }: Stage<Controller>): Promise<v
     },
     load.keys.slice(5, 9),
   );
-  cluster.run.checksRejections = !isStoredProgram(cluster.run);
+  cluster.run.checksRejections = true;
 }
 
 /** In 2026, MIT's tester asks the clerk which server to shut down. */
 async function checkGetClerk({ cluster, world, load }: Stage<Controller>): Promise<void> {
-  if (!cluster.run.edition.hasProcesses || isStoredProgram(cluster.run)) return;
+  if (!cluster.run.year.hasProcesses) return;
   const [key = ''] = load.keys;
   const clerk = await load.reader(key);
   await load.put(clerk, key);

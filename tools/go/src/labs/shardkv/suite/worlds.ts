@@ -87,7 +87,7 @@ export const controllerWorlds: ShardTest = {
 /** Moves the shard while three clerks get no replies, and its new owner can't reach the old one. Both restart. */
 async function moveWithRetries(scene: Scene<Administrator>, from: number, to: number): Promise<void> {
   const { cluster, world, admin, load, shard, key } = scene;
-  const sibling = keysOf(cluster.run.edition, 1)[shard] ?? '';
+  const sibling = keysOf(cluster.run.year, 1)[shard] ?? '';
   const keys = [key, sibling, await stayingKey(scene, to)];
   const writers = keys.map((one) => [cluster.caller('c2'), one] as const);
   // The shard will bring the new owner an older request of the last clerk.

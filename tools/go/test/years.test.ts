@@ -1,6 +1,6 @@
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
-import { editionNamed, EDITIONS, LATEST } from '../src/editions.ts';
+import { yearNamed, YEARS, LATEST } from '../src/years.ts';
 import { go } from '../src/index.ts';
 import { LABS, solutionFor } from '../src/labs/index.ts';
 import { rules } from '../src/labs/raft/rules.ts';
@@ -15,7 +15,7 @@ const tester = (words: string): Edit => [
   'raft1/config.go',
 ];
 
-describe('the edition', () => {
+describe('the year', () => {
   it.each<[string, string, Edit[]]>([
     ['the ApplyMsg has no CommandValid', '2016-2017', AS_IN_2016],
     ['there are no snapshots', '2020 2018', AS_IN_2020],
@@ -35,7 +35,7 @@ describe('the edition', () => {
     ['the Raft imports raftapi', '2025 2026', []],
     ['there is no Kill', '2026', AS_IN_2026],
   ])('if %s is %s', async (_, names, edits) => {
-    expect(go.editionsOf({ id: 'raft' }, await planted(edits)).join(' ')).toBe(names);
+    expect(go.yearsOf({ id: 'raft' }, await planted(edits)).join(' ')).toBe(names);
   });
 
   it('is refused if its ApplyMsg is unknown', async () => {
@@ -44,7 +44,7 @@ describe('the edition', () => {
   });
 
   it('decides whether a test counts', () => {
-    const uses = [2020, 2021, 2022].map((year) => rules('raft/D/snapshot-all-crash', editionNamed(year)).use);
+    const uses = [2020, 2021, 2022].map((year) => rules('raft/D/snapshot-all-crash', yearNamed(year)).use);
     expect(uses).toEqual(['skipped', 'safety', 'counts']);
   });
 });
@@ -58,13 +58,13 @@ it('a file that imports "testing" belongs to the student, unless it builds on th
 });
 
 it.each([...LABS].filter(([, own]) => own.parts === undefined))(
-  'each test of the %s lab has a rule in each edition',
+  'each test of the %s lab has a rule in each year',
   async (name, own) => {
     const lab = (await discoverLabs(name)).find(({ id }) => id === name);
     const tests = [...(lab?.parts.flatMap((part) => part.tests) ?? []), ...(lab?.searched ?? [])];
     expect(tests.length).toBeGreaterThan(40);
-    for (const edition of EDITIONS)
-      expect(tests.map(({ id }) => id).filter((id) => own.rules?.(id, edition) === UNLISTED)).toEqual([]);
+    for (const year of YEARS)
+      expect(tests.map(({ id }) => id).filter((id) => own.rules?.(id, year) === UNLISTED)).toEqual([]);
     expect(own.rules?.(`${name}/B/brand-new`, LATEST)).toBe(UNLISTED);
   },
 );

@@ -1,9 +1,9 @@
-/* One record for each edition of MIT's course. Other files read its fields, and only rules.ts compares years. */
+/* One record for each year of MIT's course. Other files read its fields, and only rules.ts compares their numbers. */
 
 /** The identifiers in some Go files. A method that they declare is also there as `Name()`. */
 export type Words = ReadonlySet<string>;
 
-/** How an edition tests MapReduce. */
+/** How a year tests MapReduce. */
 export interface MapReduceTester {
   /** The function that starts the coordinator. */
   readonly make: 'MakeMaster' | 'MakeCoordinator';
@@ -34,16 +34,16 @@ const MR2023: MapReduceTester = { ...MR2021, course: /5840/, limitMs: 45_000, cr
 /** This tester has no time limits of its own. */
 const MR2026: MapReduceTester = { ...MR2021, course: /5840/, isGoTest: true };
 
-/** The years that share an interface and a tester, as far as we can tell the difference. */
-export interface Edition {
+/** A year of the course. Calendar years that share an interface and a tester, as far as we can tell, count as one. */
+export interface Year {
   /** Results and failure files store this. */
   readonly name: string;
-  readonly years: readonly number[];
-  /** Recognizes the tester in Raft's package. The latest edition that matches wins. */
+  readonly calendarYears: readonly number[];
+  /** Recognizes the tester in Raft's package. The latest year that matches wins. */
   readonly isTester: (tester: Words) => boolean;
-  /** For a Raft without its tester: true if it could have been written for this edition. */
+  /** For a Raft without its tester: true if it could have been written for this year. */
   readonly fits: (own: Words) => boolean;
-  /** Code that fits several editions gets the one with the lowest number. */
+  /** Code that fits several years gets the one with the lowest number. */
   readonly preference: number;
   /** The minor version of Go to assume without a go.mod. */
   readonly goMinor: number;
@@ -97,9 +97,9 @@ export interface Edition {
   readonly hasNamedLocks: boolean;
 }
 
-const E2016: Edition = {
+const Y2016: Year = {
   name: '2016-2017',
-  years: [2016, 2017],
+  calendarYears: [2016, 2017],
   isTester: (tester) => tester.has('UseSnapshot'),
   fits: (own) => !own.has('CommandValid'),
   preference: 0,
@@ -127,10 +127,10 @@ const E2016: Edition = {
   hasNamedLocks: false,
 };
 
-const E2018: Edition = {
-  ...E2016,
+const Y2018: Year = {
+  ...Y2016,
   name: '2018',
-  years: [2018],
+  calendarYears: [2018],
   isTester: (tester) => tester.has('CommandValid'),
   fits: (own) => own.has('CommandValid') && !(own.has('SnapshotValid') && own.has('Snapshot()')),
   preference: 5,
@@ -141,10 +141,10 @@ const E2018: Edition = {
   removesLastGroup: true,
 };
 
-const E2020: Edition = {
-  ...E2018,
+const Y2020: Year = {
+  ...Y2018,
   name: '2020',
-  years: [2020],
+  calendarYears: [2020],
   mapReduce: MR2020,
   isTester: (tester) => tester.has('CommandValid') && tester.has('bytesTotal'),
   preference: 4,
@@ -153,10 +153,10 @@ const E2020: Edition = {
   forbidsUnwantedSnapshots: true,
 };
 
-const E2021: Edition = {
-  ...E2020,
+const Y2021: Year = {
+  ...Y2020,
   name: '2021',
-  years: [2021],
+  calendarYears: [2021],
   mapReduce: MR2021,
   isTester: (tester) => tester.has('SnapshotValid'),
   fits: (own) => own.has('CondInstallSnapshot()'),
@@ -166,19 +166,19 @@ const E2021: Edition = {
   asksToInstall: true,
 };
 
-const E2022: Edition = {
-  ...E2021,
+const Y2022: Year = {
+  ...Y2021,
   name: '2022',
-  years: [2022],
+  calendarYears: [2022],
   isTester: (tester) => tester.has('ingestSnap'),
   preference: 2,
   readsStoredSnapshot: true,
 };
 
-const E2023: Edition = {
-  ...E2022,
+const Y2023: Year = {
+  ...Y2022,
   name: '2023-2024',
-  years: [2023],
+  calendarYears: [2023],
   mapReduce: MR2023,
   isTester: (tester) => tester.has('SnapshotValid') && !tester.has('CondInstallSnapshot'),
   fits: (own) => own.has('SnapshotValid') || (own.has('Save') && !own.has('SaveRaftState')),
@@ -188,19 +188,19 @@ const E2023: Edition = {
 };
 
 /** A Raft of this year looks like one of 2023. Only the later labs, or a teacher, can tell them apart. */
-const E2024: Edition = {
-  ...E2023,
+const Y2024: Year = {
+  ...Y2023,
   name: '2024',
-  years: [2024],
+  calendarYears: [2024],
   isTester: () => false,
   fits: () => false,
   bytesPerClerk: 200,
 };
 
-const E2025: Edition = {
-  ...E2024,
+const Y2025: Year = {
+  ...Y2024,
   name: '2025',
-  years: [2025],
+  calendarYears: [2025],
   isTester: (tester) => tester.has('rfsrv'),
   fits: (own) => own.has('Kill()'),
   preference: 6,
@@ -211,11 +211,11 @@ const E2025: Edition = {
   losesMoreMessages: true,
 };
 
-/** The current edition. */
-export const LATEST: Edition = {
-  ...E2025,
+/** The current year. */
+export const LATEST: Year = {
+  ...Y2025,
   name: '2026',
-  years: [2026],
+  calendarYears: [2026],
   mapReduce: MR2026,
   isTester: (tester) => tester.has('TesterClnt'),
   fits: () => true,
@@ -228,22 +228,22 @@ export const LATEST: Edition = {
   hasNamedLocks: true,
 };
 
-/** All editions, oldest first. */
-export const EDITIONS: readonly Edition[] = [E2016, E2018, E2020, E2021, E2022, E2023, E2024, E2025, LATEST];
+/** All years, oldest first. */
+export const YEARS: readonly Year[] = [Y2016, Y2018, Y2020, Y2021, Y2022, Y2023, Y2024, Y2025, LATEST];
 
-/** Finds an edition by its name or by one of its years. */
-export function findEdition(name: unknown): Edition | undefined {
-  return EDITIONS.find((edition) => edition.name === name || edition.years.includes(Number(name)));
+/** Finds a year by its name or by one of its calendar years. */
+export function findYear(name: unknown): Year | undefined {
+  return YEARS.find((year) => year.name === name || year.calendarYears.includes(Number(name)));
 }
 
-/** Like {@link findEdition}, for a name that Lockstep wrote itself. */
-export function editionNamed(name: unknown): Edition {
-  const edition = findEdition(name);
-  if (edition === undefined) throw new Error(`there is no edition ${String(name)}`);
-  return edition;
+/** Like {@link findYear}, for a name that Lockstep wrote itself. */
+export function yearNamed(name: unknown): Year {
+  const year = findYear(name);
+  if (year === undefined) throw new Error(`there is no year ${String(name)}`);
+  return year;
 }
 
-/** Adds 2024 to the editions that a Raft may have, if those include 2023. */
-export function with2024(editions: readonly Edition[]): Edition[] {
-  return editions.flatMap((edition) => (edition === E2023 ? [E2023, E2024] : [edition]));
+/** Adds 2024 to the years that a Raft may have, if those include 2023. */
+export function with2024(years: readonly Year[]): Year[] {
+  return years.flatMap((year) => (year === Y2023 ? [Y2023, Y2024] : [year]));
 }
