@@ -11,7 +11,6 @@
  * While a leader reaches a majority, that majority says no, so every poll fails. A leader without a majority steps
  * down (§6.2), which frees its followers. A poll changes no state and promises nothing, so it can't affect safety.
  */
-import { RpcError } from '@lockstep/api';
 import type { CallOptions, Clock, Timer } from '@lockstep/api';
 import type { RequestVoteArgs } from './messages.ts';
 import type { RaftNode } from './node.ts';
@@ -107,7 +106,7 @@ export class Poll {
   }
 
   async #ask(question: Question): Promise<void> {
-    const reply = await question({ timeoutMs: VOTE_TIMEOUT_MS }).catch(replyOfOldServer);
+    const reply = await question({ timeoutMs: VOTE_TIMEOUT_MS }).catch(() => undefined);
     if (this.#isOver || reply === undefined) return;
     // A peer may reply twice, because the question is repeated.
     const isFirstReply = this.#unanswered.delete(question);
@@ -122,13 +121,4 @@ export class Poll {
     this.end();
     this.#won(this.#latestTerm);
   }
-}
-
-/**
- * A server of Lockstep 1.8.0 or earlier doesn't have the RPC. We count that as a yes, and let the real election
- * decide. Otherwise old servers would block an upgraded server, which may be the only one whose log can win.
- */
-function replyOfOldServer(error: unknown): PreVoteReply | undefined {
-  const isOld = error instanceof RpcError && error.code === 'unknown-method';
-  return isOld ? { term: 0, wouldVote: true } : undefined;
 }

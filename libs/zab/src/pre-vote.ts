@@ -9,8 +9,8 @@
  * `isLoyal`, which `Discovery` doesn't count, and it ignores NEWEPOCH. Leases need the same rule, so it's in
  * `Server.isBarred`.
  *
- * No message is new, so older servers take part as they are. A candidate whose epoch is behind isn't blocked either,
- * because it picks an epoch after the latest one that the majority reports.
+ * A candidate whose epoch is behind isn't blocked, because it picks an epoch after the latest one that the majority
+ * reports.
  */
 import type { ServerParts } from '@lockstep/consensus';
 import type { Transaction } from './messages.ts';
