@@ -1,4 +1,5 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { appendText } from '@lockstep/files';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /** Keeps each finished piece of work in a file, so that an interrupted command doesn't repeat it. */
@@ -26,7 +27,7 @@ export class Journal {
     if (result === undefined || this.#file === undefined) return result;
     mkdirSync(dirname(this.#file), { recursive: true });
     // The line break comes first, to end any line that was cut off.
-    appendFileSync(this.#file, `\n${JSON.stringify([key, result])}`);
+    appendText(this.#file, `\n${JSON.stringify([key, result])}`, { isScratch: true });
     return result;
   }
 }

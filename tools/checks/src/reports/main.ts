@@ -1,5 +1,5 @@
 /** `npm run reports` rewrites the labs' tables of reports; see this package's README. */
-import { writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { Command, Option } from 'commander';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
+import { writeWhole } from '@lockstep/files';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const COLUMNS = ['id', 'test', 'seed', 'inFunction', 'places', 'rule', 'sentence'] as const;
@@ -21,7 +22,7 @@ export function readTable(lab: LabInfo): Map<string, TableRow> {
 
 /** Replaces a lab's table. */
 export function writeTable(lab: LabInfo, rows: readonly TableRow[]): void {
-  writeFileSync(fileOf(lab), `${[COLUMNS.join('\t'), ...rows.map(formatRow)].join('\n')}\n`);
+  writeWhole(fileOf(lab), `${[COLUMNS.join('\t'), ...rows.map(formatRow)].join('\n')}\n`);
 }
 
 /** Returns a row's line in the table. */

@@ -1,4 +1,5 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeWhole } from '@lockstep/files';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../files.ts';
 import type { Finding } from './tally.ts';
@@ -22,5 +23,5 @@ export function keepFailedSeed(run: DesignRun, file = join(ROOT, FAILED_SEEDS)):
   const lines = [...readFailedSeeds(file), run].map(
     ({ design, test, seed }) => `${design}\t${test}\t${seed}\n`,
   );
-  writeFileSync(file, [...new Set(lines)].join(''));
+  writeWhole(file, [...new Set(lines)].join(''));
 }

@@ -1,4 +1,5 @@
 /* `npm run search` looks for seeds with which correct code loses points. */
+import { writeWhole } from '@lockstep/files';
 import { showFailure } from '@lockstep/cli/failures/failure-view';
 import { runRecorded } from '@lockstep/cli/failures/run-again';
 import { showPass } from '@lockstep/cli/failures/show-pass';
@@ -6,7 +7,7 @@ import { writeFailures } from '@lockstep/cli/failures/write-failures';
 import { EXIT, UsageError } from '@lockstep/cli/terminal/exit';
 import { interruptible } from '@lockstep/cli/terminal/interrupt';
 import { processIo } from '@lockstep/cli/terminal/io';
-import { engine, failureContext, testsOf, writeWhole } from '@lockstep/runs';
+import { engine, failureContext, testsOf } from '@lockstep/runs';
 import { makeFailure } from '@lockstep/test-harness/trace';
 import { TURNS } from '@lockstep/test-harness/vitest';
 import { Command, InvalidArgumentError, Option } from 'commander';

@@ -1,12 +1,13 @@
 /* Maintainers edit a worked solution as whole folders, one for each step. */
+import { writeWhole } from '@lockstep/files';
 import { compareSteps, diffPath, readSolution, storedSteps } from '@lockstep/cli/labs/stored';
 import { readFiles } from '@lockstep/cli/system/read-files';
 import { diffOf, workedSteps } from '@lockstep/handouts/worked-solution';
 import type { Files } from '@lockstep/handouts/files';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 
 const STARTER = 'starter';
 
@@ -21,16 +22,15 @@ export function unpack(labFolder: string, folder: string): void {
 export function pack(labFolder: string, folder: string): string[] {
   const ids = stepsIn(folder);
   if (ids.length === 0) throw new Error(`${folder} has no folder that is named after a step.`);
-  for (const id of storedSteps(labFolder)) rmSync(diffPath(labFolder, id));
-  mkdirSync(join(labFolder, 'steps'), { recursive: true });
   if (existsSync(join(folder, STARTER)))
     writeSources(join(labFolder, STARTER), readSources(join(folder, STARTER)));
   let before = readSources(join(labFolder, STARTER));
   for (const id of ids) {
     const after = readSources(join(folder, id));
-    writeFileSync(diffPath(labFolder, id), diffOf(before, after));
+    writeWhole(diffPath(labFolder, id), diffOf(before, after));
     before = after;
   }
+  for (const id of storedSteps(labFolder)) if (!ids.includes(id)) rmSync(diffPath(labFolder, id));
   return ids;
 }
 
@@ -75,11 +75,9 @@ function readSources(folder: string): Files {
 
 /** Replaces the sources in a folder. */
 export function writeSources(folder: string, files: Files): void {
-  for (const path of existsSync(folder) ? Object.keys(readSources(folder)) : []) rmSync(join(folder, path));
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
+  for (const [path, text] of Object.entries(files)) writeWhole(join(folder, path), text);
+  for (const path of existsSync(folder) ? Object.keys(readSources(folder)) : [])
+    if (!Object.hasOwn(files, path)) rmSync(join(folder, path));
 }
 
 function mergeFiles(own: Files, base: Files, fixed: Files): Files {

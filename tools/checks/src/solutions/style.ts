@@ -1,7 +1,8 @@
+import { copyWhole, writeWhole } from '@lockstep/files';
 import { submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { unpack } from './folders.ts';
@@ -34,10 +35,13 @@ export function format(folder: string): void {
   // The formatter skips whatever Git or our settings ignore, such as tmp. So it works on a copy.
   const copy = mkdtempSync(join(tmpdir(), 'lockstep-steps-'));
   try {
-    cpSync(folder, copy, { recursive: true, dereference: true });
+    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+      statSync(join(folder, path)).isFile(),
+    );
+    for (const path of paths) copyWhole(join(folder, path), join(copy, path), { isScratch: true });
     const [problem] = problemsOf(copy, 'oxfmt/bin/oxfmt', FORMAT);
     if (problem !== undefined) throw new Error(problem);
-    cpSync(copy, folder, { recursive: true, dereference: true });
+    for (const path of paths) copyWhole(join(copy, path), join(folder, path));
   } finally {
     rmSync(copy, { recursive: true });
   }
@@ -53,7 +57,7 @@ export function checkStyle(labFolders: readonly string[]): string[] {
       compilerOptions: submissionCompilerOptions(api),
       include: ['**/*.ts', join(api, 'globals.d.ts')],
     };
-    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(settings));
+    writeWhole(join(folder, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
     return [
       ...problemsOf(folder, 'typescript-native/bin/tsc', ['--pretty', 'false', '--checkers', '1']),
       ...problemsOf(folder, 'oxlint/bin/oxlint', LINT),

@@ -1,7 +1,8 @@
+import { writeWhole } from '@lockstep/files';
 import { applyBug, PatchError, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { CataloguedBug } from '../../labs/catalogue.ts';
@@ -128,7 +129,7 @@ function mergeThree(ours: string, base: string, theirs: string): string | undefi
   try {
     const files = [ours, base, theirs].map((text, i) => {
       const path = join(folder, String(i));
-      writeFileSync(path, text);
+      writeWhole(path, text, { isScratch: true });
       return path;
     });
     const { status, stdout } = spawnSync('git', ['merge-file', '-p', ...files], { encoding: 'utf8' });
@@ -145,5 +146,5 @@ function readIfThere(path: string): string | undefined {
 /** Replaces the changes in a bug file and keeps its other fields. */
 function rewrite(file: string, changes: Bug['changes']): void {
   const data: unknown = JSON.parse(readFileSync(file, 'utf8'));
-  writeFileSync(file, `${JSON.stringify({ ...(data as object), changes }, null, 2)}\n`);
+  writeWhole(file, `${JSON.stringify({ ...(data as object), changes }, null, 2)}\n`);
 }
