@@ -1,10 +1,14 @@
 /* An error may come from another realm, as in Jest, so nothing here uses `instanceof`. */
+import { fileURLToPath } from 'node:url';
 
 /** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
 export const TOOLING =
   /(^|[( ])node:|node_modules[\\/](@?vitest|vite(-node)?|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support)[\\/]/;
-const HARNESS =
-  /[\\/]((simulator|libs[\\/]api|tools[\\/]simulate)[\\/]src|node_modules[\\/](lockstep|chai|expect))[\\/]/;
+const INSTALLED_HARNESS = /[\\/]node_modules[\\/](lockstep|chai|expect)[\\/]/;
+/** The harness in a clone, as URLs and as paths. They're whole, because a user's project may have a `libs/api` too. */
+const HARNESS_SOURCES: readonly string[] = ['test-harness/simulator', 'libs/api', 'tools/simulate']
+  .map((folder) => new URL(`../../../${folder}/src/`, import.meta.url))
+  .flatMap((url) => [url.href, fileURLToPath(url), fileURLToPath(url).replaceAll('\\', '/')]);
 
 const ALWAYS_A_MISTAKE = /^(TypeError|ReferenceError|NotPlainData|AssertionError)\b/;
 /** People throw these on purpose too. */
@@ -20,7 +24,8 @@ export function framesOf(error: unknown): string[] {
 }
 
 function isUsers(frame: string): boolean {
-  return /:\d+/.test(frame) && !TOOLING.test(frame) && !HARNESS.test(frame);
+  const isHarness = INSTALLED_HARNESS.test(frame) || HARNESS_SOURCES.some((folder) => frame.includes(folder));
+  return /:\d+/.test(frame) && !TOOLING.test(frame) && !isHarness;
 }
 
 /** Returns the lines of the user's code and its libraries in an error's stack. */

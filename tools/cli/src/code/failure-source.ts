@@ -7,9 +7,9 @@ import {
 } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { projectFolders } from '../system/project-folders.ts';
 import { UsageError } from '../terminal/exit.ts';
 import type { ImplementationOptions } from './load.ts';
-import { foldersInProject } from './project.ts';
 
 /** Reads a failure file. Throws a {@link UsageError} if the file is missing or isn't a failure file. */
 export function readFailure(file: string): Failure {
@@ -99,7 +99,7 @@ export function findSuites(
 }
 
 /** Matches the start of a failure file's path, which is the folder where `lockstep test` ran. */
-const OWN_FOLDER = /^(.*?)[\\/]\.lockstep[\\/]/;
+const OWN_FOLDER = /^(.*)[\\/]\.lockstep[\\/]/;
 
 /** Matches a file from `lockstep test`. `shrink` and `view` write beside it, but may have run in another folder. */
 const FROM_TEST = /[\\/]\.lockstep[\\/]failures[\\/][^\\/]+(?<!\.shrunk|\.what-if)\.json$/;
@@ -124,7 +124,7 @@ export function lookFor(path: string, file: string): string | undefined {
 }
 
 function lookAbove(path: string, file: string): string | undefined {
-  return foldersInProject(dirname(file))
+  return projectFolders(dirname(file))
     .map((folder) => resolve(folder, path))
     .find((candidate) => existsSync(candidate));
 }

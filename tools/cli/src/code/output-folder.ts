@@ -4,9 +4,9 @@ import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { projectFolders } from '../system/project-folders.ts';
 import { isInside } from '../terminal/shell.ts';
 import { placeAmong, rootOf, withModule } from './own-work.ts';
-import { foldersInProject } from './project.ts';
 
 /** Returns the folder for a command's own files. That is never inside a submission in another language. */
 export function outputFolder({ lab, source }: Pick<Loaded, 'lab' | 'source'>): string {
@@ -20,7 +20,7 @@ export function outputFoldersOf({ lab, source: { path = '.' } }: Pick<Loaded, 'l
   const folders = [
     resolve('.lockstep'),
     ...(lab.dialect === undefined ? [] : pathsIn(cacheFolderHere(), 'work-')),
-    ...foldersInProject(rootOf(path)).map((folder) => join(folder, '.lockstep')),
+    ...projectFolders(rootOf(path)).map((folder) => join(folder, '.lockstep')),
   ];
   return [...new Set(folders)];
 }

@@ -12,9 +12,9 @@ import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isLabInGo } from '../labs/go-course.ts';
 import { readFiles, readText } from '../system/read-files.ts';
+import { projectFolders } from '../system/project-folders.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { ownCommand } from '../terminal/shell.ts';
-import { foldersInProject } from './project.ts';
 
 type LabNames = Pick<LabInfo, 'id' | 'entry' | 'folder'>;
 
@@ -90,7 +90,7 @@ export function placeAmong(labs: readonly LabNames[]): Place | undefined {
 function foldersAround(): string[] {
   if (OURS.test(relative(REPO_ROOT, '.').replaceAll(sep, '/'))) return [];
   return (
-    foldersInProject('.')
+    projectFolders('.')
       // A stray file in the user's home doesn't make a solution of everything below it.
       .filter((folder, i) => folder !== REPO_ROOT && (i === 0 || folder !== homedir()))
       .map((folder) => relative('.', folder) || '.')

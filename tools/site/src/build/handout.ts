@@ -22,6 +22,7 @@ import {
 } from '@lockstep/handouts/steps';
 import type { WorkedStep } from '@lockstep/handouts/worked-solution';
 import {
+  projectPath,
   anchorOf,
   findLimits,
   readDocument,
@@ -157,7 +158,7 @@ class Included {
     if (!existsSync(path)) return undefined;
     if (path.endsWith('.ts')) {
       // Two libraries may have a file of the same name.
-      const file = `${LINKED_FOLDER}/${/(?<=\/)libs\/[\w-]+\/src\/.*/.exec(path)?.[0] ?? basename(path)}`;
+      const file = `${LINKED_FOLDER}/${/(?<=\/)libs\/[\w-]+\/src\/.*/.exec(projectPath(path))?.[0] ?? basename(path)}`;
       this.files[file] = readFileSync(path, 'utf8');
       return { file, line: lineOfDeclaration(this.files[file], declared) };
     }

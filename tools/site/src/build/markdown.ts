@@ -1,7 +1,8 @@
+import { REPO_ROOT } from '@lockstep/runner';
 import { markup } from '@lockstep/simulator/text';
 import { Marked, Renderer, type RendererObject } from 'marked';
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { API_FOLDER, type Files } from '@lockstep/handouts/files';
 import { ARGUMENT_ANCHOR } from '@lockstep/handouts/course';
 import { helpAsset, LIMITS_ANCHOR, type Action, type Document } from '../formats.ts';
@@ -175,7 +176,9 @@ function targetOf(href: string, label: string, path: string, setting: LabSetting
   const contract = /(?:libs\/api\/src|\.lockstep-api)\/([\w.-]+\.ts)$/.exec(file)?.[1];
   if (contract !== undefined && route.startsWith('#/lab/')) return { file: `${API_FOLDER}/${contract}` };
   const whole = join(dirname(path), file).replaceAll('\\', '/');
-  const [, buggy, solved] = /\/(?:labs\/([\w-]+)\/bugs|libs\/([\w-]+))\/README[\w.-]*\.md$/.exec(whole) ?? [];
+  const inProject = projectPath(whole);
+  const [, buggy, solved] =
+    /\/(?:labs\/([\w-]+)\/bugs|libs\/([\w-]+))\/README[\w.-]*\.md$/.exec(inProject) ?? [];
   const [kind, lab = ''] =
     buggy === undefined ? (['solution', solved] as const) : (['mistakes', buggy] as const);
   const argument = anchor === ARGUMENT_ANCHOR ? setting.include?.(whole) : undefined;
@@ -186,5 +189,12 @@ function targetOf(href: string, label: string, path: string, setting: LabSetting
   const page = file === '' || file.startsWith('./README') ? route : routes.get(name);
   if (page !== undefined) return { route: anchor === undefined ? page : `${page}/${anchor}` };
   // Another lab's handout has a page of its own, or none.
-  return /\/labs\/[\w-]+\/(README[\w.-]*\.md)?$/.test(whole) ? undefined : setting.include?.(whole, label);
+  return /\/labs\/[\w-]+\/(README[\w.-]*\.md)?$/.test(inProject)
+    ? undefined
+    : setting.include?.(whole, label);
+}
+
+/** Returns a path such as `/libs/raft/README.md`. The folders above Lockstep may have the same names as its own. */
+export function projectPath(path: string): string {
+  return `/${relative(REPO_ROOT, path).replaceAll('\\', '/')}`;
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { basename, join, relative, resolve, sep } from 'node:path';
+import { projectFolders } from '../../system/project-folders.ts';
 import { UsageError } from '../../terminal/exit.ts';
 
 /** The flags of `go test` that take a value, with our options. Time is virtual, so a timeout means nothing here. */
@@ -52,16 +53,11 @@ export function withGoFlags(args: readonly string[]): string[] {
 
 /** A package's path also says whose code to test, which may not be the code around the current folder. */
 function implOf(folders: readonly string[]): string[] {
-  const [root, other] = new Set(folders.map((folder) => moduleOf(folder) ?? folder));
+  const [root, other] = new Set(folders.map((folder) => projectFolders(folder).find(isRoot) ?? folder));
   if (other !== undefined)
     throw new UsageError('These folders belong to different solutions. Test one at a time.');
   const isHere = `${resolve('.')}${sep}`.startsWith(`${root}${sep}`) && !folders.some(isRoot);
   return root === undefined || isHere ? [] : [`--impl=${relative('.', root) || '.'}`];
-}
-
-function moduleOf(folder: string): string | undefined {
-  if (isRoot(folder)) return folder;
-  return dirname(folder) === folder ? undefined : moduleOf(dirname(folder));
 }
 
 /** True for a repository of MIT's labs, or its module. The first years have no go.mod. */
