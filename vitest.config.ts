@@ -24,6 +24,7 @@ const full = process.env['LOCKSTEP_FULL'] === '1';
 const ci = full || process.env['LOCKSTEP_CI'] === '1';
 const excluded = [
   ...configDefaults.exclude,
+  '**/fixtures/**',
   ...(ci ? [] : ['**/*.ci.test.ts']),
   ...(full ? [] : ['**/*.full.test.ts']),
 ];

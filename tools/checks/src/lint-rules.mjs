@@ -10,7 +10,7 @@
  */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 
 const MAX_COLUMNS = 120;
 const MAX_FUNCTION_LINES = 70;
@@ -119,7 +119,7 @@ const computedImport = (/** @type {Context} */ { report }) => {
 /** Requires a package to declare its imports. Tests and config files may also use the root's devDependencies. */
 const declaredImport = (/** @type {Context} */ { filename, cwd, report }) => {
   const { own, shared } = manifests(dirname(filename), cwd);
-  const isCode = !/[\\/]test[\\/]|\.config\.ts$/.test(filename);
+  const isCode = !/[\\/]test[\\/]|\.config\.ts$/.test(relative(cwd, filename));
   const declared = {
     ...own.dependencies,
     ...(isCode ? {} : { ...own.devDependencies, ...shared.devDependencies }),
