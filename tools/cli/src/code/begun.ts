@@ -66,9 +66,9 @@ async function begunInWhole(labs: readonly LabInfo[], impl: string): Promise<Lab
 
 /** A lab has other tests in another language. If its code can't be run, its turn will say why. */
 function adapted(lab: LabInfo, language: Language, sources: Sources): LabInfo {
-  const [edition] = language.yearsOf(lab, sources);
-  const dialect = { id: 'go', edition: edition ?? '', compiler: '' } as const;
-  return edition === undefined
+  const [year] = language.yearsOf(lab, sources);
+  const dialect = { id: 'go', edition: year ?? '', compiler: '' } as const;
+  return year === undefined
     ? lab
     : inDialect(
         { ...lab, courseTests: language.courseTests?.(lab, dialect, sources) },

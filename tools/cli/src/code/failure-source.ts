@@ -72,7 +72,7 @@ export function whatToLoad(
     ...(env && { env }),
     ...(failure.dialect === undefined
       ? {}
-      : { edition: failure.dialect.edition, testsIn: () => [failure.test.id] }),
+      : { goYear: failure.dialect.edition, testsIn: () => [failure.test.id] }),
     with: [...below, ...given],
     suite: findSuites(failure, file, tests),
     debug,

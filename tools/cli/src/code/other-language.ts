@@ -40,8 +40,8 @@ export interface LanguageOptions {
   readonly isForGrader?: boolean;
   /** The program's environment variables, as `NAME=value`. */
   readonly env?: readonly string[];
-  /** The edition of the course to test by, instead of the one that the code suggests. */
-  readonly edition?: string | undefined;
+  /** The year of MIT's labs to test by, instead of the one that the code suggests. */
+  readonly goYear?: string | undefined;
   /** Returns the ids of the tests that will run. Default: all. */
   readonly testsIn?: (lab: LabInfo) => readonly string[];
   /** Set if the command supports only TypeScript. */
@@ -72,7 +72,7 @@ export async function loadOtherLanguage(
     announceBuild = announce,
     io,
     refusal,
-    edition,
+    goYear,
     testsIn,
     isForGrader = false,
     env = [],
@@ -88,9 +88,9 @@ export async function loadOtherLanguage(
   if (refusal !== undefined) throw refusal;
   try {
     const { goEdition, hiddenByPart = {} } = scoringOf(lab);
-    const dialect = language.recognize(lab, read.sources, edition ?? goEdition);
+    const dialect = language.recognize(lab, read.sources, goYear ?? goEdition);
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
-    if (edition === undefined && goEdition !== undefined && dialect.edition !== goEdition)
+    if (goYear === undefined && goEdition !== undefined && dialect.edition !== goEdition)
       throw new BrokenWork(
         `The code is for MIT's labs of ${dialect.edition}, but your course grades those of ${goEdition}.`,
       );

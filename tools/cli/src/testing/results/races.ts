@@ -43,7 +43,7 @@ async function buildForRaces(
   const built = await loadOtherLanguage(lab, lab, impl, {
     env: withRaceVariable(env),
     announceBuild,
-    edition: loaded.lab.dialect?.edition,
+    goYear: loaded.lab.dialect?.edition,
     testsIn: () => tests.map(({ id }) => id),
   });
   assert(built !== undefined, `${impl} has no code in Go.`);
