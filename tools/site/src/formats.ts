@@ -2,14 +2,11 @@ import type { AssignmentSummary } from '@lockstep/handouts/course';
 import type { Files } from '@lockstep/handouts/files';
 import type { CourseTerms } from '@lockstep/runner';
 import type { CountedCode } from '@lockstep/runner/instrument';
-import type { FailureReport, Told } from '@lockstep/simulator/failure';
+import type { FailureReport } from '@lockstep/simulator/failure';
 import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
 import type { LineTable, PhraseOfText } from '@lockstep/simulator/trace';
 import type { RunView, WordedFailure } from '@lockstep/viewer/run-view';
 import type { Script, Take } from './playground/take.ts';
-import type { Recording } from './released/raft-playground/recording.ts';
-
-export { LOOP_CHECK } from './released/loop-check.ts';
 
 /* The formats of the site's data files, and of the messages between its page, frames and workers. */
 
@@ -83,8 +80,6 @@ export interface Outcome {
   readonly view?: RunView;
   /** What the playground draws, if the run had a script. */
   readonly take?: Take;
-  /** @deprecated It's never set. Use `take`. */
-  readonly playground?: Recording | undefined;
 }
 
 /** A lab's entry in the list on the home page. */
@@ -98,7 +93,7 @@ export interface LabSummary {
   /** The course grades the lab on the student's own lower layers. */
   readonly isGradedOnOwn?: boolean;
   /** The steps of the handout, in order. */
-  readonly steps?: readonly StepSummary[];
+  readonly steps: readonly StepSummary[];
   /** The handout's estimate. */
   readonly hours?: number;
   /** The ids of the labs to do first. */
@@ -294,7 +289,6 @@ export function referenceAsset(lab: string, bug?: string): string {
 /** Translates the harness's messages about a run. */
 export interface RunTranslator {
   view(view: RunView): RunView;
-  verdict(verdict: Told): string;
   report(failure: WordedFailure): FailureReport;
   text(text: string): string;
   /** Returns the translations of these texts, keyed by the English. */

@@ -1,4 +1,5 @@
 import type { Files } from '@lockstep/handouts/files';
+import { versionsOfTheHost } from './migrations/work-of-the-host.ts';
 
 /** The methods of a browser's `Storage` that we use. */
 export interface Store {
@@ -25,8 +26,6 @@ export interface Version {
 /** Where the latest change is saved: permanently, until the tab closes, or only in this page's memory. */
 export type Safety = 'stored' | 'tab' | 'memory';
 
-/** Earlier sites saved their work under this prefix, which all courses on a host shared. */
-const SHARED_PREFIX = 'lockstep/1/';
 /** Edits update the same version for this long. After that, they start a new version. */
 const DRAFT_MS = 5 * 60_000;
 /** How many versions to keep for each lab. We also keep the last version that passed each part. */
@@ -58,7 +57,7 @@ export class Versions {
     stores: readonly (readonly [Safety, Store])[],
     now: () => number,
     newId: () => string,
-    prefix = SHARED_PREFIX,
+    prefix: string,
   ) {
     this.#prefix = prefix;
     this.#stores = stores;
@@ -66,15 +65,11 @@ export class Versions {
     this.#newId = newId;
   }
 
-  /**
-   * Lists the versions of one lab or of all labs, newest first. Versions from earlier sites come last. We can't tell
-   * which course they belong to, so every course lists them, and none changes them.
-   */
+  /** Lists the versions of one lab or of all labs, with the current one first. */
   list(lab?: string): Version[] {
-    const under = (prefix: string): Version[] => this.#stores.flatMap(([, store]) => read(store, prefix));
-    const byAge = [[...under(this.#prefix), ...this.#unsaved.values()], under(SHARED_PREFIX)]
-      .flatMap((versions) => versions.sort((a, b) => b.at - a.at))
-      .filter((one) => lab === undefined || one.lab === lab);
+    const byAge = [...this.#own(), ...versionsOfTheHost((prefix) => this.#under(prefix))].filter(
+      (one) => lab === undefined || one.lab === lab,
+    );
     return byAge.filter((one, i) => byAge.findIndex(({ id }) => id === one.id) === i);
   }
 
@@ -116,13 +111,9 @@ export class Versions {
     const same = all.find((one) => isSame(one.files, files));
     const at = all[0] === undefined ? this.#now() : all[0].at - 1;
     const version = same ?? { id: this.#newId(), lab, at, files, passed: [] };
-    // The current code may come from an earlier site. It must stay ahead of the version that we add.
+    // This course's own versions come first, so the current code must be one of them to stay ahead of the one we add.
     const [current] = all;
-    if (
-      current !== undefined &&
-      this.#stores.some(([, store]) => store.getItem(SHARED_PREFIX + current.id) !== null)
-    )
-      this.#write(current);
+    if (current !== undefined && !this.#own().some(({ id }) => id === current.id)) this.#write(current);
     this.#write({ ...version, passed: [...new Set([...version.passed, ...parts])].sort() });
   }
 
@@ -144,6 +135,15 @@ export class Versions {
     this.#notes.delete(key);
     for (const [, store] of this.#stores) store.removeItem(key);
     if (!this.#stores.some(([, store]) => tryToSet(store, key, text))) this.#notes.set(key, text);
+  }
+
+  /** The versions that this course has saved, newest first. */
+  #own(): Version[] {
+    return [...this.#under(this.#prefix), ...this.#unsaved.values()].sort((a, b) => b.at - a.at);
+  }
+
+  #under(prefix: string): Version[] {
+    return this.#stores.flatMap(([, store]) => read(store, prefix));
   }
 
   #write(version: Version): Safety {

@@ -1,9 +1,5 @@
 import { REPO_ROOT } from '@lockstep/runner';
-import { runSimulation } from '@lockstep/simulator/node';
 import type { Piece } from '@lockstep/simulator/picture';
-import { checkPassed, playgroundRun, type Scene } from '@lockstep/site/playground';
-import { OPENING, solvedAt as solvedInRelease } from '@lockstep/site/playground/challenges';
-import { Simulation } from '@lockstep/site/playground/simulation';
 import { Reel } from '@lockstep/viewer/page/system';
 import fc from 'fast-check';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
@@ -260,16 +256,4 @@ test('a lab without a guide gets a plain one, and a faulty guide is named with i
   mkdirSync(join(folder, 'picture'));
   writeFileSync(join(folder, 'picture/playground.json'), '\uFEFF{ "opening": { "servers": "3" } }');
   expect(() => playgroundOf({ id: 'new', folder })).toThrow(/playground\.json.*opening\.servers/s);
-});
-
-test('the released exports still run their scripts', async () => {
-  const raft = await codeOf('raft');
-  const scenes: Scene[] = [];
-  checkPassed(await runSimulation(playgroundRun(raft, [{ kind: 'wait' }], scenes)));
-  expect(scenes[1]?.servers.filter(({ role }) => role === 'leader')).toHaveLength(1);
-  const moves = [...OPENING, { atMs: 210, kind: 'crash', node: 'n1' } as const];
-  const simulation = new Simulation(raft, { servers: 3, moves, untilMs: 900 });
-  expect(
-    solvedInRelease('new-leader', simulation.recording(await runSimulation(simulation.options))),
-  ).toBeDefined();
 });

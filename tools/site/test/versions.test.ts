@@ -29,6 +29,7 @@ const tabOn = (local: Store, now = () => 1000, session = storeOf(0)) =>
     ],
     now,
     () => `id${ids++}`,
+    prefixAt('https://example.org/'),
   );
 const code = (text: string) => ({ 'raft.ts': text });
 const texts = (tab: Versions, lab = 'raft') => tab.list(lab).map(({ files }) => files['raft.ts']);

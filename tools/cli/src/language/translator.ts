@@ -1,6 +1,6 @@
 /* This module runs in the browser. The site loads it only if the reader's language isn't English. */
 import type { RunTranslator } from '@lockstep/site/formats';
-import { said, saidVerdict } from '../terminal/io.ts';
+import { said } from '../terminal/io.ts';
 import { languageNamed } from './language.ts';
 import { inLanguage, reportIn, wordsOf } from './page-language.ts';
 import { speech } from './translate.ts';
@@ -10,7 +10,6 @@ export function translatorFor(tag: string): RunTranslator {
   const io = speech(languageNamed(tag) ?? 'en');
   return {
     view: (view) => inLanguage(io, view),
-    verdict: (verdict) => saidVerdict(io, verdict),
     report: (failure) => reportIn(io, failure),
     text: (text) => said(io, text),
     words: (phrases) => wordsOf(io, phrases),

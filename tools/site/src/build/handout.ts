@@ -48,9 +48,6 @@ export interface Handout {
 /** A sentence that only lists tests. A step's page shows its tests anyway. */
 const TEST_LIST = /(?:\bTests:|对应测试：)\s*(?:`[^`]+`(?:,|、|\s|and|和)*)+[.。]/g;
 
-/** Earlier handouts had their limits in sections with these ids, and links to those still work. */
-const LIMITS_ANCHORS = [LIMITS_ANCHOR, 'what-is-measured', 'the-range-of-the-tests'];
-
 /** Splits a handout into a page for each step and for each other section, and adds the files that it links to. */
 export function renderHandout(handout: Handout, setting: Setting): Pick<LabContent, 'pages' | 'linked'> {
   const { path, original, parts, starter } = handout;
@@ -69,7 +66,7 @@ export function renderHandout(handout: Handout, setting: Setting): Pick<LabConte
     const anchors = [
       anchorOf(section.title),
       ...anchorsIn(section.text),
-      ...(section === limits ? LIMITS_ANCHORS : []),
+      ...(section === limits ? [LIMITS_ANCHOR] : []),
     ];
     const render = (text: string, actions?: Action[]): ReturnType<typeof renderText> =>
       renderText(text, path ?? '', inLab, actions);

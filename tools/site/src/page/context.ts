@@ -48,7 +48,6 @@ export function useLoaded<T>(load: () => Promise<T>, inputs: readonly unknown[])
 
 const ENGLISH: RunTranslator = {
   view: (view) => view,
-  verdict: ({ message }) => message,
   report: ({ report }) => report,
   text: (text) => text,
   words: () => ({}),

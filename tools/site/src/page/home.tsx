@@ -103,7 +103,7 @@ function Facts(): VNode {
   const main = useSite().labs.filter(({ isOptional }) => isOptional !== true);
   const hours = main.flatMap((lab) => lab.hours ?? []);
   const range = [...new Set([Math.min(...hours), Math.max(...hours)])].join('–');
-  const steps = main.flatMap((lab) => lab.steps ?? []).length;
+  const steps = main.flatMap((lab) => lab.steps).length;
   return (
     <div class="facts">
       <ul>

@@ -1,5 +1,7 @@
 import type { LabSummary } from '../formats.ts';
-import { findStep, includesStep } from '@lockstep/handouts/steps';
+import { findStep } from '@lockstep/handouts/steps';
+import { withSplitSteps } from '../migrations/ticks-of-split-steps.ts';
+import { ticksOfPassedParts } from '../migrations/work-without-ticks.ts';
 import { VERSIONS } from './work.ts';
 
 /** What a student has achieved in a lab. A later failure takes nothing away, except a deduction while it lasts. */
@@ -43,7 +45,7 @@ export interface Progress {
 
 /** Returns the progress of a lab. */
 export function progressOf(lab: LabSummary): Progress {
-  const { id, steps = [] } = lab;
+  const { id, steps } = lab;
   const achieved = achievedIn(lab);
   const place = lastPlaceIn(id);
   const [latest] = VERSIONS.list(id);
@@ -61,15 +63,12 @@ export function progressOf(lab: LabSummary): Progress {
   };
 }
 
-/** Returns what a student has achieved. Work from before the site had steps knows only its passed parts. */
-export function achievedIn({ id, steps = [] }: LabSummary): Achieved {
+/** Returns what a student has achieved. */
+export function achievedIn({ id, steps }: LabSummary): Achieved {
   const saved = VERSIONS.note(`achieved/${id}`) as Partial<Achieved> | null | undefined;
-  if ([saved?.tests, saved?.steps, saved?.parts].every(Array.isArray)) {
-    const ticked = steps.filter((step) => includesStep(saved?.steps ?? [], step.id));
-    return { ...(saved as Achieved), steps: ticked.map((step) => step.id) };
-  }
-  const parts = [...new Set(VERSIONS.list(id).flatMap(({ passed }) => passed))].sort();
-  const done = steps.filter(({ part }) => parts.includes(part));
+  if ([saved?.tests, saved?.steps, saved?.parts].every(Array.isArray))
+    return withSplitSteps(saved as Achieved, steps);
+  const { parts, done } = ticksOfPassedParts(VERSIONS.list(id), steps);
   return { tests: [], steps: done.map((step) => step.id), parts, points: sumOfPoints(done) };
 }
 

@@ -1,27 +1,15 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { SHORT_COURSE } from '@lockstep/handouts/course';
-import { stopId, type LabContent, type Stop } from '../formats.ts';
+import { stopId, type Stop } from '../formats.ts';
 import { useSite } from './context.ts';
-import { lastPlaceIn, type Achieved } from './progress.ts';
+import type { Achieved } from './progress.ts';
 import { VERSIONS } from './work.ts';
 
 /** True if a stop's tests have ever passed together, even if it had another step then. */
 export function hasPassed({ lab }: Stop): boolean {
   const achieved = VERSIONS.note(`achieved/${stopId(lab)}`) as Partial<Achieved> | undefined;
   return Boolean(achieved?.parts?.length) || VERSIONS.note(`passed-before/${stopId(lab)}`) === true;
-}
-
-/** If the saved work is from the time when a stop had another step, moves it to the history. The tick stays. */
-export function restartIfMoved({ stop, starter, pages }: LabContent): void {
-  if (stop === undefined) return;
-  const id = stopId(stop.lab);
-  if (lastPlaceIn(id)?.step === stop.step) return;
-  const [saved] = VERSIONS.list(id);
-  const path = pages[0]?.step?.opensAt?.[0]?.path ?? '';
-  if (saved === undefined || Object.hasOwn(saved.files, path)) return;
-  VERSIONS.setNote(`passed-before/${id}`, hasPassed(stop));
-  VERSIONS.save(id, starter, true);
 }
 
 /** The address of a stop's step. */

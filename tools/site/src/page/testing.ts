@@ -124,16 +124,6 @@ export function firstFailure(outcomes: readonly Outcome[] = []): number {
   return outcomes.findIndex(({ verdict }) => verdict.status === 'fail');
 }
 
-/** @deprecated It counts a void run as a pass. Use `resultsOf`. */
-export function hasPassed({ outcomes, seeds }: TestRun, test: string): boolean {
-  return outcomes.get(test)?.length === seeds && firstFailure(outcomes.get(test)) < 0;
-}
-
-/** @deprecated It counts a void run as a pass. Use `partsPassedOn`. */
-export function passedParts(run: TestRun): string[] {
-  return run.parts.filter(({ tests }) => tests.every(({ id }) => hasPassed(run, id))).map(({ id }) => id);
-}
-
 /**
  * Returns the first failing run in the handout's order. Returns nothing if the run failed in code that isn't written
  * yet. In that case the handout is more useful than a timeline.

@@ -22,17 +22,11 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
   const limits = result?.breaksLimit === true ? limitsPage(content) : undefined;
   // A stop can't choose the tests of earlier steps.
   const canRun = partsIn(trials.own.content, test.id, undefined).length > 0;
-  const { report, reported } = failure ?? {};
   return (
     <div class={`details ${failure === undefined ? '' : 'failure'}`}>
       <p>{failure === undefined ? test.about : <b>{translator.text(failure.headline)}</b>}</p>
-      {report !== undefined && reported !== undefined ? (
-        <Report
-          report={translator.report({ report, reported })}
-          render={(text) => <WithPlaces text={text} />}
-        />
-      ) : (
-        failure !== undefined && <p>{translator.verdict(failure)}</p>
+      {failure !== undefined && (
+        <Report report={translator.report(failure)} render={(text) => <WithPlaces text={text} />} />
       )}
       {failure?.prints && (
         <PrintedLines prints={failure.prints} elsewhere={say('To see all, show the timeline.')} />

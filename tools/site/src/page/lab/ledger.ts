@@ -1,6 +1,7 @@
 /* Keeps a lab's results, and gives the points and ticks for them. */
 import { useRef, useState } from 'preact/hooks';
 import type { LabContent, LabSummary, PageStep } from '../../formats.ts';
+import { withReports } from '../../migrations/failure-without-report.ts';
 import { useSite } from '../context.ts';
 import { achievedIn, saveAchieved, type Achieved } from '../progress.ts';
 import type { Subject } from '../runner.ts';
@@ -46,7 +47,7 @@ const NOTHING = { parts: [], steps: [] };
 /** Returns the ledger of the student's work on a lab. */
 export function useLedger(saved: LabSummary, content: LabContent, work: Work): Ledger {
   const checking = useTesting(useSite().labs);
-  const results = useMemory<Results>(`results/${work.lab}`, {});
+  const results = useMemory<Results>(`results/${work.lab}`, {}, withReports);
   const held = useMemory<Held>(`held/${work.lab}`, { steps: [] });
   const { current: subjects } = useRef(new Map<string, Subject>());
   const earn = (confirmed: Pick<Achieved, 'parts' | 'steps'>): Achieved => {

@@ -15,11 +15,19 @@ export interface Memory<T> {
   note(change: Partial<T>): void;
 }
 
-/** Returns the object that was saved under a name. Fields that it lacks come from `initial`. */
-export function useMemory<T extends object>(name: string, initial: T): Memory<T> {
+/**
+ * Returns the object that was saved under a name. Fields that it lacks come from `initial`.
+ *
+ * @param migrate brings a saved object into today's format.
+ */
+export function useMemory<T extends object>(
+  name: string,
+  initial: T,
+  migrate = (saved: T): T => saved,
+): Memory<T> {
   const [, render] = useState({});
   const [memory] = useState((): Memory<T> & { readonly flush: () => void } => {
-    let value: T = { ...initial, ...(VERSIONS.note(name) as Partial<T> | undefined) };
+    let value: T = migrate({ ...initial, ...(VERSIONS.note(name) as Partial<T> | undefined) });
     let timer: ReturnType<typeof setTimeout> | undefined;
     const flush = (): void => {
       if (timer !== undefined) VERSIONS.setNote(name, value);

@@ -32,9 +32,7 @@ export interface Result {
   /** The first seed that failed, or else the first seed. */
   readonly seed: string;
   readonly hashes: readonly string[];
-  /** The results of earlier releases have no report. */
-  readonly failure?: Pick<FailureView, 'headline' | 'message' | 'phrase'> &
-    Partial<WordedFailure & Pick<FailureView, 'summary' | 'earlier' | 'hints' | 'stack' | 'prints'>>;
+  readonly failure?: (Pick<FailureView, 'headline' | 'prints'> & WordedFailure) | undefined;
   /** True if the failure is about one of the lab's limits. */
   readonly breaksLimit?: boolean;
   readonly violation?: UnsafeRun | undefined;
@@ -107,7 +105,7 @@ function resultOf(run: TestRun, test: TestSummary): Result {
     bounds: shown?.bounds ?? [],
   };
   if (failed?.verdict.status !== 'fail') return result;
-  const plain = { headline: failed.headline ?? '', message: failed.verdict.message, ...failed.failure };
+  const plain = failed.failure && { headline: failed.headline ?? '', ...failed.failure };
   const runs = outcomes.map(({ verdict }, i) => ({ verdict, seed: run.seed ?? String(i + 1) }));
   return {
     ...result,
@@ -119,12 +117,11 @@ function resultOf(run: TestRun, test: TestSummary): Result {
 
 /** Lists the parts whose tests have all passed on this code, with at least so many seeds. */
 export function partsPassedOn(
-  code: Tested | string,
+  tested: Tested,
   { parts }: LabContent,
   results: Results,
   seeds: number,
 ): string[] {
-  const tested = typeof code === 'string' ? { code } : code;
   const isPassed = ({ id }: TestSummary): boolean =>
     counts(results[id], seeds) && isAbout(results[id], tested);
   return parts.filter(({ tests }) => tests.length > 0 && tests.every(isPassed)).map(({ id }) => id);

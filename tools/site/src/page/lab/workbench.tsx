@@ -6,7 +6,7 @@ import type { Files } from '@lockstep/handouts/files';
 import { OWN_TESTS, stopId, type LabContent, type LabSummary } from '../../formats.ts';
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
-import { restartIfMoved } from '../stops.tsx';
+import { restartIfMoved } from '../../migrations/moved-stop.ts';
 import { failureToShow } from '../testing.ts';
 import { useWork, VERSIONS } from '../work.ts';
 import { BenchContext, useBench, type Bench } from './bench.ts';

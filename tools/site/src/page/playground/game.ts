@@ -1,7 +1,6 @@
 import { addWords, say } from '@lockstep/viewer/page/words';
 import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../../channel.ts';
-import type { Outcome } from '../../formats.ts';
 import type { Move, Opening } from '../../playground/guide.ts';
 import type { Script, Take } from '../../playground/take.ts';
 import { loadTranslator, useSite } from '../context.ts';
@@ -18,15 +17,11 @@ const MOVE_MS = 3;
 /** How a game begins. */
 export interface Setup extends Omit<Script, 'untilMs'>, Pick<Opening, 'startMs' | 'isPaused'> {
   readonly subject: Subject;
-  /** @deprecated Use `isPaused`. */
-  readonly isPlaying?: boolean;
 }
 
 /** A run that the player can change. */
 export interface Game {
   readonly take: Take | undefined;
-  /** @deprecated It's never set. Use `take`. */
-  readonly recording?: Outcome['playground'];
   readonly script: Script;
   readonly error: string | undefined;
   /** True until the take includes the last move. */
@@ -42,13 +37,7 @@ export interface Game {
 }
 
 /** Runs a system in the sandbox. A run depends only on its script, so a rerun with one more move has the same past. */
-export function useGame({
-  subject,
-  isPlaying: plays,
-  isPaused = plays === false,
-  startMs = 0,
-  ...opening
-}: Setup): Game {
+export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: Setup): Game {
   const [script, setScript] = useState<Script>({ ...opening, untilMs: GROWTH_MS });
   const { take, moves, error } = useTake(subject, script);
   const isBusy = moves !== script.moves;

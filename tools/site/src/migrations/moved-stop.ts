@@ -1,0 +1,16 @@
+import { stopId, type LabContent } from '../formats.ts';
+import { lastPlaceIn } from '../page/progress.ts';
+import { hasPassed } from '../page/stops.tsx';
+import { VERSIONS } from '../page/work.ts';
+
+/** If the saved work is from the time when a stop had another step, moves it to the history. The tick stays. */
+export function restartIfMoved({ stop, starter, pages }: LabContent): void {
+  if (stop === undefined) return;
+  const id = stopId(stop.lab);
+  if (lastPlaceIn(id)?.step === stop.step) return;
+  const [saved] = VERSIONS.list(id);
+  const path = pages[0]?.step?.opensAt?.[0]?.path ?? '';
+  if (saved === undefined || Object.hasOwn(saved.files, path)) return;
+  VERSIONS.setNote(`passed-before/${id}`, hasPassed(stop));
+  VERSIONS.save(id, starter, true);
+}
