@@ -12,8 +12,8 @@ const labs = await discoverLabs();
 const paxos = labs.find(({ id }) => id === 'paxos') ?? assert.fail('There is no Paxos lab.');
 const [A, B, RIVALS] = ['paxos/A/*', 'paxos/B/*', 'paxos/A/rivals'];
 
-function plan(config: PlanInput['config'], lab = paxos, release?: number): LabPlan {
-  return planAssignment({ lab, whole: lab, suites: [], testsBySuite: new Map(), config, seeds: 1, release });
+function plan(config: PlanInput['config'], lab = paxos): LabPlan {
+  return planAssignment({ lab, whole: lab, suites: [], testsBySuite: new Map(), config, seeds: 1 });
 }
 
 function termsOf({ lab }: LabPlan): CourseTerms {
@@ -33,11 +33,8 @@ test.for(labs)('an assignment of $id has exactly the tests of its steps', (lab) 
   }
 });
 
-test('points move with their tests, except in earlier releases', () => {
-  const totals = (release?: number) =>
-    [A, B, '*'].map((one) => totalOf(plan({ tests: [one] }, paxos, release)));
-  expect(totals()).toEqual([11, 33, 100]);
-  expect(totals(11)).toEqual([18, 26, 100]);
+test('points move with their tests', () => {
+  expect([A, B, '*'].map((one) => totalOf(plan({ tests: [one] })))).toEqual([11, 33, 100]);
 });
 
 test("a part's total includes the tests that it gains", () => {
@@ -52,7 +49,7 @@ test('a teacher can list such a test early, and drop it in either week', () => {
 });
 
 test("a student's own grading keeps the course's tests", () => {
-  expect(totalOf(plan({}, withCourseTerms(paxos, termsOf(plan({ tests: [A] }, paxos, 11)))))).toBe(18);
+  expect(totalOf(plan({}, withCourseTerms(paxos, termsOf(plan({ tests: [A, RIVALS] })))))).toBe(12);
 });
 
 test.for([[B], [A, 'paxos/C/*']])('a course that skips a part has all tests of part A: %s', (weeks) => {

@@ -7,10 +7,8 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { makeRow, makeTest } from '../../grader/test/helpers.ts';
-import { layersAsReleased } from '../../grader/src/released/index.ts';
 import { courseHandout } from '../src/commands/course/handouts.ts';
 import { termsOf } from '../src/commands/course/terms.ts';
-import { planWithoutClass } from '../src/grading/assignments.ts';
 import { withStandIns } from '../src/grading/own-layers.ts';
 import { findLab } from '../src/labs/choose.ts';
 import { scoringOf, withHidden, withoutHidden } from '../src/labs/course-scoring.ts';
@@ -239,20 +237,6 @@ describe('"layers: own" means the log that the settings assign', () => {
     const text = courseHandout(stock, kv, { labs, references: [], lacks: [], terms, say: String });
     expect(text).toMatch(/\[the Zab lab\]\(..\/zab\/[^]*own zab, so hand in both[^]*raft=work\/zab/);
     expect(text).not.toMatch(/work\/raft|own raft/);
-  });
-
-  test('only a class of 1.6.0 or earlier is still graded on a Raft that was handed in', async () => {
-    const config = read({ labs: { paxos: {}, kv: own } });
-    const { plans } = await planWithoutClass(config, [findLab(withStandIns(labs, config), 'kv')]);
-    const logOf = (edition: number, file: string) => {
-      const sources = { name: 'ann', root: '', files: new Map([[file, '']]), unread: new Map() };
-      return plans.map(
-        (plan) => layersAsReleased({ ...plan, edition }, sources, labs).lab.standIns?.['raft'],
-      );
-    };
-    expect(logOf(11, 'raft.ts')).toEqual([undefined]);
-    expect(logOf(11, 'paxos.ts')).toEqual(['paxos']);
-    expect(logOf(12, 'raft.ts')).toEqual(['paxos']);
   });
 });
 

@@ -1,4 +1,5 @@
 import { readGradingConfig, readResults } from '@lockstep/grader';
+import { releaseNumberOf } from '@lockstep/grader/terms';
 import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,12 +42,13 @@ test('an assignment keeps its release until the teacher asks for another', async
 test("terms inside a later version's edition are recognized, even after their points have changed", async () => {
   const wrapped = (await publish(from('1.5.0'))).map((one) => ({ ...one, release: 11 }));
   const again = await publish(TERM.replace('points: 10', 'points: 15'), wrapped);
-  expect(again.map(({ release }) => release)).toEqual([10, 11]);
+  expect(again.map(({ catalogue }) => releaseNumberOf(catalogue.version))).toEqual([10, 11]);
 });
 
 test('a renamed assignment keeps its release, and a later week follows its lab', async () => {
   const first = await publish(from('1.5.0').replace('B: 4 },', 'B: 4 }, testsFrom: 1.6.0,'));
-  const releases = async (settings: string) => (await publish(settings, first)).map(({ release }) => release);
+  const releases = async (settings: string) =>
+    (await publish(settings, first)).map(({ catalogue }) => releaseNumberOf(catalogue.version));
   expect(await releases(TERM.replace('lab3a', 'week1'))).toEqual([10, 11]);
   expect(await releases(TERM.replace(', released: false', ''))).toEqual([10, 11, 11]);
 });
@@ -68,7 +70,7 @@ test("without a record, next week follows the term's results, and so does a late
   writeFiles(cwd, { 'grading.yaml': from('1.5.0') });
   await grade('lab3a');
   expect((await grade('lab3b')).err).toContain("so it's graded on those of 1.5.0");
-  expect((await publish(TERM)).map(({ release }) => release)).toEqual([10, 10]);
+  expect((await publish(TERM)).map(({ catalogue }) => releaseNumberOf(catalogue.version))).toEqual([10, 10]);
 });
 
 test.each([

@@ -1,7 +1,6 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults, type Results } from '@lockstep/grader';
-import { CORRECTED_SINCE_663D50AF, CORRECTED_TESTS } from '@lockstep/grader/released/corrected-verdicts';
 import { extract } from 'tar';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
@@ -15,7 +14,7 @@ import { lockstep, makeFolder, ROOT } from './run-cli.ts';
  */
 const FIXTURES = join(ROOT, 'tools/grader/test/fixtures');
 
-const CORRECTED = [...CORRECTED_TESTS, ...CORRECTED_SINCE_663D50AF, 'kv/A/worlds', 'kv/A/scale-worlds'];
+const CORRECTED = ['kv/A/worlds', 'kv/A/scale-worlds'];
 
 /** Fields that a later version may change without changing a grade. */
 const NOT_PART_OF_A_GRADE = new Set([

@@ -3,7 +3,8 @@ import { textOfPolicy } from './time/late.ts';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { RESULTS_VERSION, type Results } from './formats/results.ts';
-import { lockstepVersion } from './version.ts';
+import { lockstepVersion } from './formats/version.ts';
+import { releaseNumberOf } from './migrations/terms.ts';
 
 /** The header of the results, which records the grading's settings. */
 export function describeGrading(grading: Grading): Omit<Results, 'submissions'> {
@@ -31,8 +32,10 @@ export function describeGrading(grading: Grading): Omit<Results, 'submissions'> 
 }
 
 function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
-  const { lab, edition, laterTests, dropped = [], safetyCeiling, raceCeiling, late = grading.late } = plan;
-  const terms = grading.terms?.[lab.id];
+  const { lab, catalogue, laterTests, dropped = [], safetyCeiling, raceCeiling, late = grading.late } = plan;
+  const terms = grading.terms[lab.id];
+  if (terms === undefined) throw new Error(`the grading has no terms for ${lab.id}`);
+  const release = releaseNumberOf(catalogue.version);
   return {
     id: lab.id,
     title: lab.title,
@@ -43,10 +46,10 @@ function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
     ...(raceCeiling === undefined ? {} : { raceCeiling }),
     ...(plan.replacesUnfairSeeds === true && { replacesUnfairSeeds: true as const }),
     ...(late && { latePolicy: textOfPolicy(late) }),
-    ...(edition === 1 ? {} : { edition }),
+    edition: release,
     ...(dropped.length === 0 ? {} : { droppedTests: [...dropped] }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
-    ...(terms && { terms }),
+    terms: { release, ...terms },
   };
 }
 

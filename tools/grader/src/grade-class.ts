@@ -23,6 +23,7 @@ import type { Sources } from '@lockstep/test-harness/load';
 import {
   isOtherEntry,
   type Bundle,
+  type Dialect,
   type LabInfo,
   type Language,
   type ReadOutcome,
@@ -30,7 +31,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
-import { DIALECT_RULES, languageAsReleased, layersAsReleased } from './released/index.ts';
+import { describeMissing, isMissing } from './config/catalogue.ts';
 import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.ts';
 import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
 import { withRaces } from './grade-races.ts';
@@ -193,6 +194,17 @@ function checkClass(everybody: MatchedClass, grading: Grading, { hasUnknownOther
     refuseUnknownStudents(everybody);
 }
 
+/** Go has no rule for a test that no longer exists, and would skip it. But its points are awarded in every language. */
+function labInDialect(
+  { lab, hidden, search, missing = [], choose }: LabPlan,
+  language: Language,
+  dialect: Dialect,
+): LabInfo {
+  const awarded = language.partsOf?.(lab, dialect) === undefined ? missing : [];
+  const isAdded = (id: string): boolean => hidden.has(id) || id === search?.test.id || awarded.includes(id);
+  return inDialect(lab, language, dialect, isAdded, choose);
+}
+
 interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading' | 'seedCheck'> {
   readonly allLabs: readonly LabInfo[];
   readonly options: GradeOptions;
@@ -272,10 +284,9 @@ class SubmissionGrader {
       const built = await this.#task.engine.buildSources(sources, lab);
       if (!built.ok) return refusal(lab, lab, sources, built);
       ({ hash } = built.bundle);
-      const applied = layersAsReleased(plan, read.sources, this.#task.allLabs);
-      const layers = await this.#layersOf(applied, read.sources);
+      const layers = await this.#layersOf(plan, read.sources);
       if ('refused' in layers) return { ...layers.refused, hash };
-      const result = await this.#score(applied, built.bundle, layers.loaded);
+      const result = await this.#score(plan, built.bundle, layers.loaded);
       const empty = result.points === 0 ? emptyFileIn(lab, sources) : undefined;
       if (empty !== undefined && empty !== lab.entry)
         this.notes.push(`${show(empty)} is empty. The upload may have failed.`);
@@ -301,20 +312,17 @@ class SubmissionGrader {
     const dialect = recognizeIn(common, language, plan.lab, sources);
     if (typeof dialect === 'string') return forReview(plan.lab, 'refused', dialect);
     const other = otherEdition(dialect, common);
-    if (other !== undefined)
-      return { ...forReview(plan.lab, 'refused', other), dialect, rules: DIALECT_RULES };
-    const isAdded = (id: string): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
-    const lab = inDialect(
-      plan.lab,
-      languageAsReleased(language, plan.lab, plan.edition),
-      dialect,
-      isAdded,
-      plan.choose,
-    );
+    if (other !== undefined) return { ...forReview(plan.lab, 'refused', other), dialect };
+    const lab = labInDialect(plan, language, dialect);
     if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', NO_TESTS);
+    // Only now do we know which of Go's own suites applies.
+    const missing = testsOf(lab).flatMap((test) =>
+      isMissing(test) && isAtStake(plan, test.id) ? test.id : [],
+    );
+    if (missing.length > 0) return forReview(plan.lab, 'not-graded', describeMissing(lab, missing));
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources, lab)];
-    const facts = { dialect, rules: DIALECT_RULES, ...(warnings.length === 0 ? {} : { warnings }) };
+    const facts = { dialect, ...(warnings.length === 0 ? {} : { warnings }) };
     const built = await language.build(sources, lab, { tests: testsOf(lab).map(({ id }) => id) });
     if (!built.ok) {
       // Only a compile error is certain to be the student's fault.
@@ -417,7 +425,7 @@ class SubmissionGrader {
           ? misplacedWork(below, everything, allLabs)
           : otherVersions(below, everything, spelled ?? posix.join(folder, below.entry)).problem;
       const why = `${plan.lab.title} is graded on top of the student's own implementation.`;
-      // The `submit` of 1.2.0 left the layer out, so its absence may not be the student's fault.
+      // The student may have written the layer, and only left it out of the upload.
       if (doubt !== undefined || sources === undefined)
         return { refused: forReview(plan.lab, 'refused', `${doubt ?? missing} ${why}`) };
       const built = await engine.buildSources(sources, below);

@@ -12,10 +12,11 @@ import {
   type GradeProgress,
 } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
-import { hasWork, lostRows, mergeRows } from './formats/merge-rows.ts';
+import { hasWork, isSameRow, lostRows, mergeRows } from './formats/merge-rows.ts';
 import { checkHiddenTests } from './runs/hidden-tests.ts';
 import { withSpareCores } from './runs/spare-cores.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
+import { comparePoints } from './report/compare.ts';
 import { isClass, Regrade } from './regrade.ts';
 import type { Results, SubmissionResult } from './formats/results.ts';
 import type { ClassCode } from './similarity/compare-class.ts';
@@ -59,6 +60,8 @@ export interface FolderGrade {
   readonly updated: ReadonlySet<string>;
   /** True if the grading was interrupted and we kept the earlier results, which were more complete. */
   readonly hasKeptEarlier?: true;
+  /** The results that this grading replaced, and the folder that now has them, if it changed anyone's points. */
+  readonly former?: { readonly results: Results; readonly path: string } | undefined;
   readonly similarity?: Similarity | undefined;
   /** Stack traces of internal errors. The results hold only their first lines. */
   readonly faults: readonly string[];
@@ -154,19 +157,42 @@ async function update(
     ? await compare({ results: merged, roster: grading.roster, code: folder.code, baselines, handedIn })
     : { results: merged, similarity: undefined };
   lock.assertHeld();
+  const changed = rowsWithOtherPoints(folder.results, results);
+  const former =
+    changed.length > 0 && folder.results ? { results: folder.results, path: folder.nextAside() } : undefined;
   if (warning !== undefined || (lost.length > 0 && isClass(folder.results)))
     folder.setAside(regrade.isOfOthers);
+  else if (former !== undefined) folder.copyAside(changed);
   if (signal?.aborted !== true) replacement?.keep();
   await folder.write({ ...short, results, similarity }, regrade.kept.length === 0 ? undefined : updated);
   folder.code.keepOnly(rows.map(({ name }) => name));
-  return { results, updated, faults, similarity };
+  return { results, updated, former, faults, similarity };
+}
+
+/** Names the earlier rows in which someone's points have changed. A new student's points are no change. */
+function rowsWithOtherPoints(earlier: Results | undefined, results: Results): string[] {
+  if (earlier === undefined) return [];
+  // The result of a single submission is only replaced by that of the next one.
+  const changes = comparePoints(earlier, results).filter(
+    ({ before, after }) => before !== undefined && (after !== undefined || isClass(earlier)),
+  );
+  const names = new Set(changes.map(({ name }) => name));
+  const renamed = results.submissions.filter(({ name }) => names.has(name));
+  return earlier.submissions
+    .filter(
+      (row) =>
+        names.has(row.name) ||
+        row.students?.some(({ id }) => names.has(id)) ||
+        renamed.some((one) => isSameRow(one, row)),
+    )
+    .map(({ name }) => name);
 }
 
 /** The rows that stay were graded by the earlier terms. With today's, an export would call them up to date. */
 function withTermsOf(earlier: Results | undefined, results: Results): Results {
   const labs = results.labs.map((lab) => {
-    const terms = earlier?.labs.find(({ id }) => id === lab.id)?.terms;
-    return terms === undefined ? lab : { ...lab, terms };
+    const { edition, terms } = earlier?.labs.find(({ id }) => id === lab.id) ?? lab;
+    return { ...lab, edition, terms };
   });
   return { ...results, labs };
 }

@@ -2,7 +2,6 @@ import {
   assess,
   costOfViolation,
   dividePoints,
-  FIRST_RELEASE_WITH_DEDUCTIONS,
   jobBase,
   keyOf,
   partOfTest,
@@ -21,9 +20,10 @@ import {
 } from '@lockstep/runs';
 import { ChildKeeper, type Row, type RunDefect, type TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
+import { isMissing } from './config/catalogue.ts';
 import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
-import { isAtStake } from './points/remedies.ts';
+import { isAtStake, scoreMissing } from './points/remedies.ts';
 import type { SeedCheck } from './runs/seed-check.ts';
 
 /** The inputs for scoring one implementation in one lab. */
@@ -117,7 +117,13 @@ class Scoring {
     const { lab, search } = task.plan;
     this.#tests = testsOf(lab)
       .filter(({ id }) => id !== search?.test.id)
-      .map((test) => ({ test, runs: [], drawn: 0, defects: [] }));
+      .map((test) => ({
+        test,
+        runs: [],
+        drawn: 0,
+        defects: [],
+        ...(isMissing(test) && { score: scoreMissing(test) }),
+      }));
   }
 
   async run(): Promise<LabScores> {
@@ -130,7 +136,8 @@ class Scoring {
       : Math.max(0, ...this.#tests.map(({ test }) => plan.seedsOf(test.id)));
     for (let i = 0; i < most; i++) {
       for (const progress of this.#tests)
-        if (i < plan.seedsOf(progress.test.id)) wanted.push(this.#draw(progress));
+        if (progress.score === undefined && i < plan.seedsOf(progress.test.id))
+          wanted.push(this.#draw(progress));
     }
     try {
       while (wanted.length > 0) {
@@ -256,7 +263,7 @@ class Scoring {
 
   #evidence({ test, runs, reference }: Progress): Evidence {
     const { plan, grading } = this.#task;
-    const deducts = plan.edition >= FIRST_RELEASE_WITH_DEDUCTIONS;
+    const deducts = plan.catalogue.deductions;
     return {
       test,
       asked: plan.seedsOf(test.id),

@@ -57,7 +57,6 @@ export {
   formatArithmetic,
 } from './points/arithmetic.ts';
 export type { Adjustment } from './points/arithmetic.ts';
-export { hadFormerReferences, hasEarlierRules, withFormerReferences } from './released/index.ts';
 export { MARKED_LATE } from './points/settle.ts';
 export { isRoutineNote } from './class/routine-notes.ts';
 export { withControlRuns } from './runs/control-runs.ts';
@@ -78,8 +77,6 @@ export {
   refuseLostResults,
 } from './class/history.ts';
 export { checkTermDays, notesOnOutdatedTerm, resultsIn } from './config/term-days.ts';
-export { notesOnChangedDates } from './released/paths/changed-dates.ts';
-export { askedRelease, gradedRelease } from './config/release.ts';
 export { plainKey } from './formats/tables.ts';
 export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';

@@ -4,7 +4,6 @@ import { ANY_EDITION } from './runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import type { Submission } from './class/submissions.ts';
-import { testsNamedIn, type Expected } from './points/expected.ts';
 import { latePolicy } from './time/late.ts';
 import type { ResultsHeader } from './formats/merge-rows.ts';
 import type { Results } from './formats/results.ts';
@@ -17,7 +16,10 @@ import { overrideTargets, planAssignment, planLab, type LabPlan } from './config
 import { atSetting } from './config/places.ts';
 import { readSecret, type ReadConfig } from './config/read.ts';
 import { termsOfPlan } from './config/plan-terms.ts';
-import { askedRelease, chooseRelease, gradedRelease, noteOnLater } from './config/release.ts';
+import { completeCatalogue } from './config/catalogue.ts';
+import { chooseCatalogue, gradedCatalogue } from './config/choose-catalogue.ts';
+import type { Catalogue } from './formats/terms.ts';
+import { lockstepVersion } from './formats/version.ts';
 import { suiteFiles } from './config/suite-files.ts';
 import { readClassLists } from './config/class-lists.ts';
 import { notesOnDeadlines } from './config/deadlines.ts';
@@ -45,10 +47,8 @@ export interface GradingInput {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The class's earlier results. The class is graded on the same tests as before. */
   readonly before?: ResultsHeader | undefined;
-  /** The release whose tests the students were given, by lab. */
-  readonly published?: Readonly<Record<string, number | undefined>>;
-  /** The expected scores. If they mention a replaced test, that test is graded too. */
-  readonly expected?: Expected | undefined;
+  /** The catalogues that the caller has chosen, by lab. Default: by `testsFrom` and the earlier results. */
+  readonly catalogues?: Readonly<Record<string, Catalogue>>;
   /** The folder for this grading's results. */
   readonly out?: string;
   /** If `termLateDays` doesn't list that folder, the submissions show which assignment this is. */
@@ -75,14 +75,13 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
   const { roster, overrides, notes } = readLists(read, labs, before !== undefined);
-  const namedTests = [...overrides.map(({ target }) => target), ...testsNamedIn(input.expected)];
+  const language = await otherLanguage();
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
   const plans: LabPlan[] = [];
   for (const lab of labs) {
     const own = config.labs?.[lab.id] ?? {};
     const files = [...suiteFiles(own.suites ?? [], folder), ...(suites[lab.id] ?? [])];
     const namesTests = patternsOf(own).length + overrides.length > 0;
-    const language = namesTests || own.parts !== undefined ? await otherLanguage() : undefined;
     const planned = {
       lab,
       whole: files.length === 0 ? lab : await withSuites(lab, files),
@@ -99,10 +98,9 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       seeds,
       secret,
       unfairSeeds: config.unfairSeeds,
-      namedTests,
-      otherSuites: (namesTests && language?.suitesOf?.(lab, goEdition)) || [],
-      extraPart: language?.extraPartOf?.(lab, goEdition)?.part,
-      release: releaseOf(lab.id, input),
+      otherSuites: (namesTests && language.suitesOf?.(lab, goEdition)) || [],
+      extraPart: namesTests || own.parts ? language.extraPartOf?.(lab, goEdition)?.part : undefined,
+      catalogue: completeCatalogue(catalogueOf(lab.id, input), lab, language),
     };
     const plan = assignment
       ? atSetting(locate, ['assignments', assignment.name], () => planAssignment(planned))
@@ -142,10 +140,9 @@ function withZoneOf({ late }: GradingConfig, own: Late): Late {
   return late?.zone === undefined ? own : { zone: late.zone, ...own };
 }
 
-function releaseOf(lab: string, { read, before, published }: GradingInput): number {
-  const asked = askedRelease(lab, read.config);
-  return chooseRelease({ asked, graded: gradedRelease(lab, before), published: published?.[lab] }, 'grading')
-    .release;
+function catalogueOf(lab: string, { read, before, catalogues }: GradingInput): Catalogue {
+  const evidence = { asked: read.config.labs?.[lab]?.testsFrom, graded: gradedCatalogue(lab, before) };
+  return catalogues?.[lab] ?? chooseCatalogue(lab, evidence, 'grading').catalogue;
 }
 
 /** Without a file of settings, a students' edition awards the tests that its teacher does. */
@@ -166,9 +163,7 @@ function notesOnPlans(
     ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
     ...plans.flatMap((plan) => notesOnNoPoints(plan, config, keyOf(plan))),
     ...plans.flatMap(noteOnMoved),
-    ...[noteOnLater, noteOnRestored, noteOnDisplaced, noteOnLeftOut].flatMap((note) =>
-      plans.flatMap((plan) => note(plan, keyOf(plan))),
-    ),
+    ...[noteOnLater, noteOnLeftOut].flatMap((note) => plans.flatMap((plan) => note(plan, keyOf(plan)))),
   ];
 }
 
@@ -220,19 +215,12 @@ function notesOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string): 
     });
 }
 
-function noteOnRestored({ lab, restoredTests = [] }: LabPlan): string[] {
-  if (restoredTests.length === 0) return [];
+/** Names the newer tests that a plan leaves out. `key` is the place of its settings. */
+function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
+  if (laterTests.length === 0) return [];
   return [
-    `${lab.title}: the whole class is also graded on these older tests, because your settings name them: ` +
-      `${restoredTests.join(', ')}. The general tests that replaced them are worth that much less.`,
-  ];
-}
-
-function noteOnDisplaced({ lab, displacedTests = [] }: LabPlan, key: string): string[] {
-  if (displacedTests.length === 0) return [];
-  return [
-    `${lab.title}: your patterns also match older tests, which are graded in place of ${displacedTests.join(', ')}. ` +
-      `To grade the newer tests too, list their ids in grading.yaml under ${key}: tests.`,
+    `${lab.title} has newer tests that don't count for this class: ${laterTests.join(', ')}. To count them, write ` +
+      `"testsFrom: ${lockstepVersion()}" in grading.yaml under ${key}.`,
   ];
 }
 

@@ -19,7 +19,6 @@ import {
 } from './formats/merge-rows.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import type { Results, SubmissionResult } from './formats/results.ts';
-import { hasEarlierRules, hasOtherSeeds } from './released/index.ts';
 import { refuseShiftedOverrides } from './points/override-worth.ts';
 
 /**
@@ -202,8 +201,7 @@ export class Regrade {
     if (!isClass(results)) return undefined;
     if (testIdsOf(results).sort().join() !== testIdsOf(this.#header).sort().join())
       return 'are for other tests';
-    if (this.#hasOtherSecret) return 'were graded with another course secret';
-    return hasEarlierRules(results) ? 'were graded by earlier rules for Go' : undefined;
+    return this.#hasOtherSecret ? 'were graded with another course secret' : undefined;
   }
 }
 
@@ -224,11 +222,8 @@ function isOtherPart(before: Results | undefined, now: ResultsHeader): boolean {
   return !testIdsOf(now).some((id) => old.has(id) && !isSearch(id));
 }
 
-function hasOtherSecret({ results, runs }: ResultsFolder, { secretCheck, plans }: Grading): boolean {
-  if (secretCheck === undefined || results?.hasSecretSeeds !== true) return false;
-  return results.secretCheck === undefined
-    ? hasOtherSeeds(runs, results, plans)
-    : results.secretCheck !== secretCheck;
+function hasOtherSecret({ results }: ResultsFolder, { secretCheck }: Grading): boolean {
+  return secretCheck !== undefined && (results?.secretCheck ?? secretCheck) !== secretCheck;
 }
 
 interface Replacing {

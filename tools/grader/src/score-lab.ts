@@ -1,11 +1,11 @@
 import type { Credit, Deduction, Engine, Loaded, ReferenceShelf, TestScore } from '@lockstep/runs';
 import type { Limits, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
+import { installedCatalogue } from './config/choose-catalogue.ts';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { scoreLab as scorePlan } from './grade-lab.ts';
 import { deductionsOf } from './points/deductions.ts';
-import { CURRENT_RELEASE } from './released/index.ts';
 
 /** Options for {@link scoreLab}. */
 export interface ScoringOptions {
@@ -92,7 +92,7 @@ function planOf({ lab, suites }: Loaded, options: ScoringOptions): LabPlan {
     suites,
     layers: 'reference',
     hidden: new Set(tests.map(({ id }) => id).filter((id) => isAdded(id))),
-    edition: CURRENT_RELEASE,
+    catalogue: installedCatalogue(),
     laterTests: [],
     suitesOf,
     seedsOf,
@@ -103,6 +103,7 @@ function planOf({ lab, suites }: Loaded, options: ScoringOptions): LabPlan {
 function gradingOf(plan: LabPlan, { credit, untilDecided = false, limits = {} }: ScoringOptions): Grading {
   return {
     plans: [plan],
+    terms: {},
     credit,
     seeds: 1,
     hasSecret: false,

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { click, startBrowser, textOf, textsOf, whyNot } from '../../viewer/test/browser.ts';
 import { renderReport, type Results, type SubmissionResult } from '../src/index.ts';
+import { ANY_TERMS } from './helpers.ts';
 
 const COUNT = 100;
 const tests = ['toy/A/one', 'toy/A/two'];
@@ -45,6 +46,7 @@ function student(place: number): SubmissionResult {
 
 const CLASS: Results = {
   version: 'lockstep-results/2',
+  lockstepVersion: '2.0.0',
   nodeMajor: 20,
   credit: 'share',
   seeds: 2,
@@ -54,6 +56,7 @@ const CLASS: Results = {
       id: 'toy',
       title: 'Toy',
       contract: 'toy/1',
+      ...ANY_TERMS,
       possible: COUNT,
       tests: tests.map((id) => ({ id, part: 'A', title: id, about: '', points: 1 })),
     },

@@ -2,7 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { comparePoints, groupChanges, type Results, type SubmissionResult } from '../src/index.ts';
 
 const interval = { low: 0, high: 1 };
-const header = { version: 'lockstep-results/2', nodeMajor: 20, credit: 'share', seeds: 2 } as const;
+const header = {
+  version: 'lockstep-results/2',
+  lockstepVersion: '2.0.0',
+  nodeMajor: 20,
+  credit: 'share',
+  seeds: 2,
+} as const;
 
 function row(name: string, passed: number, more: Partial<SubmissionResult> = {}): SubmissionResult {
   const counts = { runs: 2, passed, failed: 2 - passed, void: 0, skipped: 0, interval };

@@ -41,6 +41,7 @@ function results(result: LabResult = labResult): Results {
   const { points, possible } = result;
   return {
     version: 'lockstep-results/2',
+    lockstepVersion: '2.0.0',
     nodeMajor: 20,
     credit: 'all-seeds',
     seeds: 1,

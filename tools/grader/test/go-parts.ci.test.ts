@@ -3,10 +3,8 @@ import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import assert from 'node:assert/strict';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { needGo, planted } from '../../go/test/example.ts';
-import { planLab } from '../src/config/plan.ts';
 import type { LabConfig } from '../src/formats/schema.ts';
 import { reportedTests } from '../src/export/one-row.ts';
-import { languageAsReleased } from '../src/released/index.ts';
 import { bySuite } from '../src/report/by-suite.ts';
 import { makeTest, makeToyGrading, rowOf, ToyClass, type How } from './helpers.ts';
 
@@ -76,35 +74,6 @@ test.each<[LabConfig, Record<string, number>]>([
   const { parts } = inDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
   expect(parts.map((part) => [part.id, total([part])])).toEqual(Object.entries(expected));
   expect(total(plan.lab.parts)).toBe(total(parts));
-});
-
-test.each([
-  ['2025', { 'C/takeovers': 5, 'C/reconnected': 5 }, ['C/move-worlds']],
-  ['2024', { 'A/basic': 7, 'B/unreliable': 9 }, ['A/change-worlds', 'B/handover-worlds']],
-])('a class of the seventh release keeps the tests and points of %s', async (edition, points, added) => {
-  const [lab, language] = [await labNamed('shardkv'), await otherLanguage()];
-  const pointsWith = (tests: string[]): Record<string, number> => {
-    const input = { lab, whole: lab, suites: [], testsBySuite: new Map(), seeds: 1, release: 7 };
-    const { choose } = planLab({ ...input, config: { tests }, otherSuites: language.suitesOf?.(lab) ?? [] });
-    const parts = choose?.(language.suitesOf?.(lab, edition)[0] ?? []) ?? [];
-    return Object.fromEntries(
-      parts.flatMap((part) => part.tests).map((one) => [one.id.slice(8), one.points]),
-    );
-  };
-  expect(pointsWith(['*'])).toMatchObject(points);
-  expect(Object.keys(pointsWith(['*']))).toHaveLength(20);
-  expect(Object.keys(pointsWith(['*', ...added.map((id) => `shardkv/${id}`)]))).toEqual(
-    expect.arrayContaining(added),
-  );
-});
-
-test("a class of the seventh release doesn't get kvsrv's test of outages", async () => {
-  const [lab, language] = [await labNamed('kv'), await otherLanguage()];
-  const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
-  const reasons = [7, 8].map((release) =>
-    languageAsReleased(language, lab, release).whySkipped('kv/A/duplicates', dialect),
-  );
-  expect(reasons).toEqual([expect.stringContaining('first graded before'), undefined]);
 });
 
 test("the settings can't name a test of another edition than the class's", async () => {

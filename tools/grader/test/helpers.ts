@@ -167,6 +167,16 @@ export class ScriptedEngine implements Engine {
   }
 }
 
+/** The fields that a lab in hand-written results needs, where its terms don't matter. */
+export const ANY_TERMS = {
+  edition: 15,
+  terms: {
+    release: 15,
+    catalogue: { version: '2.0.0', deductions: true, unfairSeeds: 'replaced' },
+    points: {},
+  },
+} as const;
+
 /** The default lab: two tests, worth 10 and 5 points. */
 export const TOY = makeLab([makeTest('toy/A/one', 10), makeTest('toy/A/two', 5)]);
 

@@ -1,6 +1,7 @@
 import { visibleLines } from '@lockstep/test-harness/trace';
 import { describe, expect, test } from 'vitest';
 import { renderReport, type Results, type SubmissionResult, type TestResult } from '../src/index.ts';
+import { ANY_TERMS } from './helpers.ts';
 
 /** Would clear a terminal, reverse the text direction and embed an image. */
 const HOSTILE = '\u001b[2J\u202e\u2066<img src=x onerror=alert(1)>" \'&';
@@ -46,6 +47,7 @@ const scored = { lab: 'toy', hash: 'ab', points: 0, possible: 3 };
 
 const RESULTS: Results = {
   version: 'lockstep-results/2',
+  lockstepVersion: '2.0.0',
   nodeMajor: 20,
   credit: 'share',
   seeds: 2,
@@ -55,6 +57,7 @@ const RESULTS: Results = {
       id: 'toy',
       title: 'Toy',
       contract: 'toy/1',
+      ...ANY_TERMS,
       possible: 3,
       tests: TESTS.map(({ id }) => ({ id, part: 'A', title: id, about: '', points: 1 })),
     },
@@ -104,7 +107,14 @@ test('with several labs, a table of totals shows the late penalty, and the labs 
   const labs = ['one', 'two'].map((id) => ({ ...lab, lab: id, tests: [] }));
   const page = renderReport({
     ...RESULTS,
-    labs: labs.map(({ lab: id }) => ({ id, title: id, contract: 'toy/1', possible: 5, tests: [] })),
+    labs: labs.map(({ lab: id }) => ({
+      id,
+      title: id,
+      contract: 'toy/1',
+      ...ANY_TERMS,
+      possible: 5,
+      tests: [],
+    })),
     submissions: [submission('ann', { points: 16 / 3, possible: 10, late, labs })],
   });
   const rows = [...page.matchAll(/<tbody>(.*?)<\/tbody>/gs)].map(([, row = '']) =>

@@ -26,6 +26,7 @@ export * from './running/run-many.ts';
 export * from './seeds/fix-evidence.ts';
 export * from './seeds/seeds.ts';
 export * from './seeds/time-shares.ts';
+export * from './sources/digest-suites.ts';
 export * from './sources/entry.ts';
 export * from './sources/list-suites.ts';
 export * from './sources/names.ts';

@@ -8,6 +8,7 @@ import {
   type Grading,
   type ReadConfig,
 } from '@lockstep/grader';
+import type { Catalogue } from '@lockstep/grader/terms';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -16,6 +17,8 @@ import { labOfAssignment } from '../labs/assignments.ts';
 import { brokenLabs } from '../labs/broken-labs.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
+import type { Publication } from './lock-file.ts';
+import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
 
 /** Narrows the settings to the named assignment. Throws `BadGrading` if they need a name, or lack this one. */
 export function chooseAssignment(read: ReadConfig, name: string | undefined): ReadConfig {
@@ -51,14 +54,14 @@ export function withoutTerm(read: ReadConfig): ReadConfig {
 export function planWithoutClass(
   read: ReadConfig,
   labs: readonly LabInfo[],
-  published: Readonly<Record<string, number | undefined>> = {},
+  catalogues: Readonly<Record<string, Catalogue>> = {},
 ): Promise<Grading> {
   const { roster: _roster, overrides: _overrides, ...config } = read.config;
   return makeGrading({
     labs: labs.filter(({ id }) => config.labs === undefined || id in config.labs),
     read: withoutTerm({ ...read, config }),
     seeds: config.seeds ?? GRADER_SEEDS,
-    published,
+    catalogues,
     withSuites: loadSuites,
   });
 }
@@ -67,10 +70,14 @@ export function planWithoutClass(
  * Checks the labs, parts and tests of all assignments, so that a mistake doesn't wait for its week.
  * Throws `BadGrading`. If the settings are narrowed to one assignment, returns the others' mistakes as warnings.
  */
-export async function checkAssignments(read: ReadConfig, labs: readonly LabInfo[]): Promise<string[]> {
+export async function checkAssignments(
+  read: ReadConfig,
+  labs: readonly LabInfo[],
+  published?: readonly Publication[],
+): Promise<string[]> {
   const notes: string[] = [];
   for (const assignment of read.assignments ?? [])
-    await checkAssignment(read, assignment, labs).catch((error: unknown) => {
+    await checkAssignment(read, assignment, labs, published).catch((error: unknown) => {
       if (!(error instanceof BadGrading) || (read.assignment ?? assignment) === assignment) throw error;
       notes.push(`Fix this before you grade ${assignment.name}: ${error.message}`);
     });
@@ -81,6 +88,7 @@ async function checkAssignment(
   read: ReadConfig,
   assignment: Assignment,
   labs: readonly LabInfo[],
+  published: readonly Publication[] | undefined,
 ): Promise<void> {
   const ids = labs.map(({ id }) => id);
   const { assignments = [], locate, folder } = read;
@@ -92,6 +100,9 @@ async function checkAssignment(
   if (ids.includes(name.toLowerCase()) && !isWholeLab)
     throw mistake(`Only a lab's single assignment can have the lab's name. Rename ${name}.`);
   // The hidden tests of a later week may not be written yet.
-  if ((config.labs?.[lab]?.suites ?? []).every((path) => existsSync(resolve(folder, path))))
-    await planWithoutClass(forAssignment(read, assignment), labs);
+  if (!(config.labs?.[lab]?.suites ?? []).every((path) => existsSync(resolve(folder, path)))) return;
+  const own = forAssignment(read, assignment);
+  const sources = { read: own, published, results: gradedResults(assignment) };
+  const ownLab = labs.filter(({ id }) => id === lab);
+  await planWithoutClass(own, ownLab, cataloguesIn(chooseCatalogues(ownLab, sources, 'grading')));
 }

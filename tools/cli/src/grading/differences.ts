@@ -1,9 +1,7 @@
 /* Prints how two sets of terms differ. `grade`, `course --update` and `results export` all use these lines. */
 import { findAssignment, type ReadConfig } from '@lockstep/grader';
 import { compareTerms, type Choice, type KnownTerms, type TermsDifference } from '@lockstep/grader/terms';
-import { versionOf } from '@lockstep/runs/released';
 import { lockFileOf, publicationOf, type Publication } from './lock-file.ts';
-import { UNRECORDED } from './published.ts';
 
 /** A new total changes the points of every test, so we print only the first few. */
 const SHOWN_TESTS = 3;
@@ -19,7 +17,6 @@ export function linesOf(differences: readonly TermsDifference[]): string[] {
 }
 
 function lineOf({ field, test, before, after }: TermsDifference): string {
-  if (field === 'release') return `  testsFrom: ${versionOf(Number(before))} → ${versionOf(Number(after))}`;
   const name = test === undefined ? field : `${field} (${test})`;
   return `  ${name}: ${shown(before)} → ${shown(after)}`;
 }
@@ -32,11 +29,7 @@ function shown(value: TermsDifference['before']): string {
 
 /** Compares what students were told with other terms. */
 export function compareWithPublished(published: Publication, terms: KnownTerms): TermsDifference[] {
-  const { release, goPoints } = published;
-  // An old course names only the release of its edition. Its terms may be older than that.
-  const isUpperBound = goPoints === undefined && UNRECORDED.includes(release);
-  const mayBeSame = isUpperBound && (terms.release ?? release) < release;
-  return compareTerms(mayBeSame ? { ...published, release: undefined } : published, terms);
+  return compareTerms(published, terms);
 }
 
 /** The terms that one lab is graded by. */
@@ -74,8 +67,8 @@ function noteOnUnpublished(name: string): string {
   );
 }
 
-function noteOnNoRecord(name: string, { terms: { release = 1 } }: GradedLab, file: string): string[] {
-  const version = versionOf(release);
+function noteOnNoRecord(name: string, { terms }: GradedLab, file: string): string[] {
+  const { version } = terms.catalogue;
   return [
     `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +
       `Put the current ${lockFileOf(file)} beside the settings, or run "lockstep course" with --update and ` +
@@ -86,11 +79,10 @@ function noteOnNoRecord(name: string, { terms: { release = 1 } }: GradedLab, fil
 function notesOnDifferences(name: string, published: Publication, { terms, reason }: GradedLab): string[] {
   const lines = linesOf(compareWithPublished(published, terms));
   if (lines.length === 0) return [];
-  const { release = 1 } = terms;
-  const theirs = versionOf(published.release);
+  const [ours, theirs] = [terms.catalogue.version, published.catalogue.version];
   const advice =
-    reason === 'graded' && published.release < release
-      ? `${name} was graded on the tests of ${versionOf(release)}, but students have those of ${theirs}. ` +
+    reason === 'graded' && theirs !== ours
+      ? `${name} was graded on the tests of ${ours}, but students have those of ${theirs}. ` +
         `To grade it on theirs, add "testsFrom: ${theirs}" to ${name}.`
       : 'If the course is right, correct the settings and grade again. Otherwise, run "lockstep course" with ' +
         '--update and --config.';

@@ -1,7 +1,12 @@
 /* The record of what students were told. `lockstep course` keeps it beside the settings, for the grader. */
 import { writeWhole } from '@lockstep/files';
 import { BadGrading, type ReadConfig } from '@lockstep/grader';
-import { termsSchema, type KnownTerms } from '@lockstep/grader/terms';
+import {
+  recordedTermsSchema,
+  upgradeTerms,
+  type KnownTerms,
+  type NumberedTerms,
+} from '@lockstep/grader/terms';
 import { sum, toJson } from '@lockstep/runs';
 import type { CourseTerms } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -17,8 +22,7 @@ const VERSION = 'lockstep-lock/1';
 const publication = z.object({
   lab: z.string(),
   assignment: z.string().optional(),
-  ...termsSchema.partial().shape,
-  ...termsSchema.pick({ release: true, points: true }).shape,
+  ...recordedTermsSchema.shape,
   safetyCeiling: z.number().default(100),
   raceCeiling: z.number().default(100),
 });
@@ -47,14 +51,18 @@ export interface RecordedCourseTerms extends CourseTerms {
 export function publicationsIn(terms: ReadonlyMap<string, RecordedCourseTerms>): Publication[] {
   return [...terms].flatMap(([lab, whole]) =>
     (whole.assignments ?? [whole]).map((one) =>
-      publication.parse({ lab, assignment: one.assignment, ...(one.record ?? withoutRecord(one)) }),
+      publication.parse({
+        lab,
+        assignment: one.assignment,
+        ...upgradeTerms(lab, { release: 1, ...(one.record ?? withoutRecord(one)) }),
+      }),
     ),
   );
 }
 
 /** Collects the terms that an older course reveals. */
-function withoutRecord(course: CourseTerms): KnownTerms {
-  const { release, points, hiddenPoints, due = null } = course;
+function withoutRecord(course: CourseTerms): NumberedTerms {
+  const { release = 1, points, hiddenPoints, due = null } = course;
   const { credit, safetyCeiling, raceCeiling, layers } = scoringOf({ course });
   const total = sum(Object.values(points)) + hiddenPoints;
   return { release, total, points, hiddenPoints, credit, safetyCeiling, raceCeiling, layers, due };
@@ -86,7 +94,8 @@ export function readLock(config: string): Lock | undefined {
   const file = lockFileOf(config);
   if (!existsSync(file)) return undefined;
   try {
-    return lockSchema.parse(JSON.parse(readText(file)));
+    const lock = JSON.parse(readText(file)) as { published: (NumberedTerms & { lab: string })[] };
+    return lockSchema.parse({ ...lock, published: lock.published.map((one) => upgradeTerms(one.lab, one)) });
   } catch {
     throw new BadGrading(
       `${file} is damaged. To write it again, run "lockstep course" with --update and --config.`,

@@ -11,15 +11,7 @@ import {
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import {
-  compareTerms,
-  describeGrading,
-  foldersOf,
-  listDigests,
-  overriddenWithoutRow,
-  recordedTerms,
-} from '@lockstep/grader/terms';
-import { existsSync } from 'node:fs';
+import { compareTerms, describeGrading, listDigests, overriddenWithoutRow } from '@lockstep/grader/terms';
 import { resolve } from 'node:path';
 import { loadSuites } from '../code/load.ts';
 import { findLab, usableLabs } from '../labs/choose.ts';
@@ -28,6 +20,7 @@ import { shortPath } from '../terminal/shell.ts';
 import { withoutTerm } from './assignments.ts';
 import { linesOf, notesOnPublished } from './differences.ts';
 import { findPublished } from './lock-file.ts';
+import { findSettings } from './migrations/find-settings.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
 
 type Header = Omit<Results, 'submissions'>;
@@ -67,17 +60,8 @@ async function notesOnFolder(folder: ResultsFolder, isEarlier: boolean): Promise
   }
 }
 
-/** Up to 1.7.0, results didn't name their settings. A file in a usual place counts if it names their folder. */
 function settingsOf({ path, times }: ResultsFolder): string | undefined {
-  if (times?.settings !== undefined) return shortPath(resolve(path, times.settings.file));
-  return [resolve(path, '../../grading.yaml'), 'grading.yaml'].filter(existsSync).find((file) => {
-    try {
-      return foldersOf(readGradingConfig(file)).includes(path);
-    } catch (error) {
-      if (error instanceof BadGrading) return false;
-      throw error;
-    }
-  });
+  return times?.settings === undefined ? findSettings(path) : shortPath(resolve(path, times.settings.file));
 }
 
 /** A renamed assignment keeps its folder, and a trial in another folder keeps its name. */
@@ -110,10 +94,9 @@ async function planAgain({ folder, results }: Graded, read: ReadConfig): Promise
 function notesOnChanges({ folder, results }: Graded, now: Grading): string[] {
   const where = shortPath(folder.path);
   const planned = describeGrading(now);
-  const differences = results.labs.flatMap(({ id, terms }) => {
-    const termsHaveSeeds = terms?.testSeeds !== undefined;
-    return compareTerms(gradedBy(results, id, termsHaveSeeds), gradedBy(planned, id, termsHaveSeeds));
-  });
+  const differences = results.labs.flatMap(({ id }) =>
+    compareTerms(gradedBy(results, id), gradedBy(planned, id)),
+  );
   const lines = [...linesOf(differences), ...linesOnLists(results, now)];
   if (lines.length > 0)
     return [
@@ -129,17 +112,17 @@ function notesOnChanges({ folder, results }: Graded, now: Grading): string[] {
 }
 
 /** Returns a lab's terms, and the private settings that also affect its points, such as hidden tests. */
-function gradedBy(header: Header, id: string, termsHaveSeeds: boolean): Parameters<typeof compareTerms>[0] {
+function gradedBy(header: Header, id: string): Parameters<typeof compareTerms>[0] {
   const lab = header.labs.find((one) => one.id === id);
   if (lab === undefined) return {};
   const hidden = lab.tests.filter((test) => test.hidden === true);
-  const terms = recordedTerms(header, lab);
-  // Up to 1.8.0, results recorded a test's own seeds only in their list of tests.
-  const testSeeds = termsHaveSeeds ? { ...terms.testSeeds, ...seedsIn(hidden) } : seedsIn(lab.tests);
+  const { testSeeds, goPoints = {} } = lab.terms;
   return {
-    ...terms,
+    ...lab.terms,
     hiddenTests: Object.fromEntries(hidden.map((test) => [test.id, test.awarded ? 'awarded' : test.points])),
-    testSeeds,
+    // The list of tests has the seeds of hidden tests too, but not those of Go's own.
+    testSeeds: seedsIn(lab.tests),
+    goSeeds: testSeeds && Object.fromEntries(Object.entries(testSeeds).filter(([test]) => test in goPoints)),
     unfairSeeds: lab.replacesUnfairSeeds ? 'replaced' : 'kept',
   };
 }
@@ -165,7 +148,7 @@ function linesOnLists({ submissions }: Results, now: Grading): string[] {
 async function notesOnCourse(results: Results, read: ReadConfig, file: string): Promise<string[]> {
   const labs = results.labs.map((lab) => ({
     lab: lab.id,
-    terms: recordedTerms(results, lab),
+    terms: lab.terms,
     reason: 'graded' as const,
   }));
   return notesOnPublished(labs, await findPublished(file, read), read, file);

@@ -18,7 +18,6 @@ import {
   suiteFiles,
   type Baseline,
   type ClassList,
-  type Expected,
   type Grading,
   type ReadConfig,
   type Results,
@@ -42,7 +41,7 @@ import { baselineOf } from './baseline.ts';
 import { notesOnPublished } from './differences.ts';
 import { findPublished } from './lock-file.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
-import { chooseReleases, gradedResults, releasesIn } from './published.ts';
+import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
 
 /** The options of `lockstep grade`. */
 export interface GradeOptions {
@@ -82,11 +81,11 @@ export async function prepareGrading(
   all: readonly LabInfo[],
   folder: ResultsFolder,
   options: GradeOptions,
-  expected?: Expected,
 ): Promise<Prepared> {
   const read = settingsFor(folder, all, options);
+  const published = options.config === undefined ? undefined : await findPublished(options.config, read);
   // A students' edition lacks the tests that aren't released.
-  const ofTerm = isStudentEdition() ? [] : await checkAssignments(read, all);
+  const ofTerm = isStudentEdition() ? [] : await checkAssignments(read, all, published);
   ofTerm.push(...refuseLostResults(read, folder.path));
   const labs = labsAsGraded(all, read, read.assignment?.name ?? options.assignment, options.below);
   const { config } = read;
@@ -100,8 +99,7 @@ export async function prepareGrading(
   const before = gradedAgain(folder, list.submissions, options.student);
   const graded = ids === undefined ? withLabsOf(before, list, labs) : list;
   const earlier = before ?? classBefore(folder, list.submissions) ?? gradedResults(read.assignment);
-  const published = options.config === undefined ? undefined : await findPublished(options.config, read);
-  const choices = await chooseReleases(graded.labs, { read, published, results: earlier }, 'grading');
+  const choices = chooseCatalogues(graded.labs, { read, published, results: earlier }, 'grading');
   const suites = suitesOf(options.suite ?? [], graded.labs);
   const grading = await makeGrading({
     labs: graded.labs,
@@ -113,8 +111,7 @@ export async function prepareGrading(
     below: belowFor(graded.labs, options.below),
     env: process.env,
     before: earlier,
-    published: releasesIn(choices),
-    expected,
+    catalogues: cataloguesIn(choices),
     out: folder.path,
     submissions: list.submissions,
     isDryRun: options.dryRun === true,
@@ -122,11 +119,10 @@ export async function prepareGrading(
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
   const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
-  const chosen = [...choices].map(([lab, { reason }]) => ({
-    lab,
-    reason,
-    terms: grading.terms?.[lab] ?? {},
-  }));
+  const chosen = [...choices].flatMap(([lab, { reason }]) => {
+    const terms = grading.terms[lab];
+    return terms === undefined ? [] : { lab, reason, terms };
+  });
   const notes = [
     ...(options.config === undefined ? [] : notesOnPublished(chosen, published, read, options.config)),
     ...grading.notes,

@@ -1,26 +1,16 @@
-/* Gathers the evidence from which `chooseRelease` picks an assignment's release. */
+/* Gathers the evidence from which `chooseCatalogue` picks an assignment's tests and rules. */
+import { findAssignment, isGradedForReal, resultsIn, type ReadConfig, type Results } from '@lockstep/grader';
 import {
-  askedRelease,
-  BadGrading,
-  findAssignment,
-  forAssignment,
-  gradedRelease,
-  isGradedForReal,
-  resultsIn,
-  type ReadConfig,
-  type Results,
-} from '@lockstep/grader';
-import { chooseRelease, compareTerms, type Choice, type Purpose } from '@lockstep/grader/terms';
-import { partOfTest } from '@lockstep/runs';
-import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
+  chooseCatalogue,
+  gradedCatalogue,
+  type Catalogue,
+  type Choice,
+  type Purpose,
+} from '@lockstep/grader/terms';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { planWithoutClass } from './assignments.ts';
-import { publicationOf, type Publication } from './lock-file.ts';
+import { publicationOf, publicationsIn, type Publication } from './lock-file.ts';
 
-/** The releases whose courses have terms, but didn't record the release of those terms. Newest first. */
-export const UNRECORDED = [11, 10, 9, 8, 7];
-
-/** The files that may tell an assignment's release. */
+/** The files that may record an assignment's catalogue. */
 export interface Sources {
   readonly read: ReadConfig;
   /** The record of what students have, if there is one. */
@@ -35,72 +25,48 @@ export function gradedResults(assignment: ReadConfig['assignment']): Results | u
   return results && isGradedForReal(results) ? results : undefined;
 }
 
-/** Chooses the release of each lab. Throws `BadGrading`. */
-export async function chooseReleases(
+/** Chooses the catalogue of each lab. Throws `BadGrading`. */
+export function chooseCatalogues(
   labs: readonly LabInfo[],
   sources: Sources,
   purpose: Purpose,
-): Promise<Map<string, Choice>> {
+): Map<string, Choice> {
   const { read, published, results } = sources;
   const { config, assignments = [] } = read;
-  const needsTerm = published === undefined;
-  const term = assignments.flatMap((one) =>
-    needsTerm ? (gradedRelease(one.lab, resultsIn(one.results)) ?? []) : [],
-  );
+  const term = assignments.flatMap(({ lab, results: folder }) => {
+    const catalogue = gradedCatalogue(lab, resultsIn(folder));
+    return catalogue === undefined ? [] : { lab, catalogue };
+  });
   const choices = new Map<string, Choice>();
   for (const lab of labs) {
     const isListed = config.labs === undefined || lab.id in config.labs;
     const evidence = {
-      asked: askedRelease(lab.id, config),
-      graded: gradedRelease(lab.id, results),
-      published: isListed ? await publishedRelease(lab, sources) : undefined,
+      asked: config.labs?.[lab.id]?.testsFrom,
+      graded: gradedCatalogue(lab.id, results),
+      ...(isListed && publishedCatalogues(lab, sources)),
       hasRecord: published !== undefined,
       term,
     };
-    choices.set(lab.id, chooseRelease(evidence, purpose));
+    choices.set(lab.id, chooseCatalogue(lab.id, evidence, purpose));
   }
   return choices;
 }
 
-/** Returns the chosen releases by lab, as the grader takes them. */
-export function releasesIn(choices: ReadonlyMap<string, Choice>): Record<string, number> {
-  return Object.fromEntries([...choices].map(([lab, { release }]) => [lab, release]));
+/** Returns the chosen catalogues by lab, as the grader takes them. */
+export function cataloguesIn(choices: ReadonlyMap<string, Choice>): Record<string, Catalogue> {
+  return Object.fromEntries([...choices].map(([lab, { catalogue }]) => [lab, catalogue]));
 }
 
-/** A renamed or added assignment follows its lab, because releases can divide a lab's tests in different ways. */
-async function publishedRelease(lab: LabInfo, { read, published }: Sources): Promise<number | undefined> {
+/** A renamed or added assignment follows its lab, because versions can divide a lab's tests in different ways. */
+function publishedCatalogues(
+  { id, course }: LabInfo,
+  { read, published }: Sources,
+): Record<'published' | 'sibling', Catalogue | undefined> {
   // A students' edition is its own record.
-  if (published === undefined) return lab.course?.release;
-  const settingsOf = ({ assignment = '' }: Publication): ReadConfig['assignment'] =>
-    findAssignment(read.assignments ?? [], assignment);
-  const ofLab = published.filter((one) => one.lab === lab.id);
-  const own =
-    publicationOf(ofLab, lab.id, read.assignment?.name) ??
-    ofLab.findLast((one) => !settingsOf(one)) ??
-    ofLab.at(-1);
-  const settings = own && settingsOf(own);
-  return own && releaseOf(own, settings ? forAssignment(read, settings) : read, lab);
-}
-
-/** Terms without a record may be older than their edition. So look for the release that gives those terms. */
-async function releaseOf({ release, points }: Publication, read: ReadConfig, lab: LabInfo): Promise<number> {
-  if (release > CURRENT_RELEASE)
-    throw new BadGrading(
-      `Students have the tests of Lockstep ${versionOf(release)}. Upgrade to that version.`,
-    );
-  if (!UNRECORDED.includes(release)) return release;
-  const parts = Object.keys(points).map(partOfTest);
-  let covered: number | undefined;
-  for (const candidate of UNRECORDED.filter((one) => one <= release)) {
-    const grading = await planWithoutClass(read, [lab], { [lab.id]: candidate }).catch((error: unknown) => {
-      if (error instanceof BadGrading) return undefined;
-      throw error;
-    });
-    if (grading === undefined) continue;
-    const changed = compareTerms({ points }, grading.terms?.[lab.id] ?? {}).map(({ test = '' }) => test);
-    if (changed.length === 0) return candidate;
-    // If the teacher has changed the settings since, it's enough that students have the tests.
-    if (changed.every((id) => id in points || !parts.includes(partOfTest(id)))) covered ??= candidate;
-  }
-  return covered ?? release;
+  const all = published ?? (course === undefined ? [] : publicationsIn(new Map([[id, course]])));
+  const ofLab = all.filter(({ lab }) => lab === id);
+  const isRenamed = ({ assignment = '' }: Publication): boolean =>
+    findAssignment(read.assignments ?? [], assignment) === undefined;
+  const own = publicationOf(ofLab, id, read.assignment?.name ?? course?.assignment);
+  return { published: own?.catalogue, sibling: (ofLab.findLast(isRenamed) ?? ofLab.at(-1))?.catalogue };
 }

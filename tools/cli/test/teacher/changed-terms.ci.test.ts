@@ -28,7 +28,7 @@ const read = (path: string) => readFileSync(join(term.cwd, path), 'utf8');
 
 /** Where each field of the terms is set, and some values for it. A new field doesn't compile until it's listed. */
 const SETTINGS: Record<keyof Terms, readonly [path: string, ...values: unknown[]]> = {
-  release: ['assignments.jobs.testsFrom', '1.6.0', '1.7.0'],
+  catalogue: ['assignments.jobs.testsFrom', '1.6.0', '1.7.0'],
   total: ['assignments.jobs.weight', 10, 25, 40],
   points: ['assignments.jobs.points.mapreduce/A/*', 1, 2, 3],
   goPoints: ['assignments.jobs.points.mapreduce/B/late-map', 1, 7, 9],
@@ -92,7 +92,7 @@ function changesOf(field: Field): fc.Arbitrary<[before: string, after: string]> 
 test.each(FIELDS)(
   'grading, exporting and updating all name a change of %s, and none before it',
   async (field) => {
-    const named = RegExp(`^  ${field === 'release' ? 'testsFrom' : field}( \\(.*\\))?: .+ → .+$`, 'm');
+    const named = RegExp(`^  ${field === 'catalogue' ? 'testsFrom' : field}( \\(.*\\))?: .+ → .+$`, 'm');
     // Code that doesn't build needs no runs.
     for (const student of ['ann', 'bob']) write(`jobs/${student}/mapreduce.ts`, 'unfinished {');
     const property = fc.asyncProperty(changesOf(field), async ([before, after]) => {

@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import { cli, term } from './quick-courses.ts';
 
 const { ResultsFolder } = await import('@lockstep/grader');
+const { releaseNumberOf } = await import('@lockstep/grader/terms');
 const { CURRENT_RELEASE, versionOf } = await import('@lockstep/runs/released');
 const { prepareGrading } = await import('../../src/grading/prepare.ts');
 const { readEdition, termsIn } = await import('../../src/labs/course-edition.ts');
@@ -67,7 +68,10 @@ async function graded(cwd: string, submissions: string): Promise<string> {
   const paths = [join(term.cwd, submissions)];
   const { grading } = await prepareGrading(paths, term.labs, new ResultsFolder(options.out), options);
   const warns = grading.notes.some((note) => /--update|but students have/.test(note));
-  return nameOf(grading.plans[0]?.edition) + (warns ? ' warns' : '');
+  return (
+    nameOf(Object.values(grading.terms).map(({ catalogue }) => releaseNumberOf(catalogue.version))[0]) +
+    (warns ? ' warns' : '')
+  );
 }
 
 async function published(cwd: string, folder: string, ...flags: string[]): Promise<string> {

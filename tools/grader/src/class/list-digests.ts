@@ -4,7 +4,7 @@
  */
 import type { Grading } from '../config/grading.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import { digest } from '../formats/shelf.ts';
+import { digest } from '../formats/digest.ts';
 import { plainKey } from '../formats/tables.ts';
 import { keysOfRow } from './row-names.ts';
 

@@ -14,7 +14,7 @@ export interface Grading {
   readonly assignment?: string | undefined;
   readonly plans: readonly LabPlan[];
   /** The terms of each plan, by lab. */
-  readonly terms?: Readonly<Record<string, Terms>>;
+  readonly terms: Readonly<Record<string, Terms>>;
   /** Where the settings come from. The results keep this, so that an export can read the settings again. */
   readonly settings?: Times['settings'];
   readonly credit: Credit;

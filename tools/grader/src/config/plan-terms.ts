@@ -1,10 +1,10 @@
 import { roundPoints, sum, testsOf } from '@lockstep/runs';
 import type { TestInfo } from '@lockstep/test-harness/runner';
-import { patternsOf } from '../formats/patterns.ts';
+import { lastFitting, patternsOf } from '../formats/patterns.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 import type { Terms } from '../formats/terms.ts';
 import { latePolicy, lateTerms } from '../time/late.ts';
-import { lastFitting, type LabPlan } from './plan.ts';
+import type { LabPlan } from './plan.ts';
 
 /**
  * Returns the terms that a plan grades by. They name no hidden test, because students can read them.
@@ -22,7 +22,7 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
   const points = pointsOf(publicTests);
   const goPoints = pointsOf(goTests);
   return {
-    release: plan.edition,
+    catalogue: plan.catalogue,
     total: totalOf(tests),
     points,
     goPoints,

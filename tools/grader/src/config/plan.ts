@@ -1,12 +1,21 @@
-import { graderSeed, secretSeed, sum, testsOf } from '@lockstep/runs';
+import { graderSeed, partOfTest, secretSeed, sum, testsOf } from '@lockstep/runs';
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../time/late.ts';
-import { partsAsReleased } from '../released/dialect-rules.ts';
-import { classTests, CURRENT_RELEASE } from '../released/index.ts';
+import {
+  describeMissing,
+  isMissing,
+  labAsRecorded,
+  missingScenarios,
+  newerTests,
+  suiteAsRecorded,
+} from './catalogue.ts';
+import { installedCatalogue } from './choose-catalogue.ts';
 import { movedTests, type MovedTest } from './needed-parts.ts';
-import { fitsPattern, patternsOf } from '../formats/patterns.ts';
+import { fitsPattern, lastFitting, patternsOf } from '../formats/patterns.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
-import { isSearch, narrowSearch, planSearch, searchPart, type SearchPlan } from './search-plan.ts';
+import { narrowSearch, planSearch, SEARCH_PART, searchPart, type SearchPlan } from './search-plan.ts';
+import type { Catalogue } from '../formats/terms.ts';
+import { withoutReweighing } from './weighted-points.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 
 /** Which tests of a lab are graded, and how. */
@@ -32,17 +41,12 @@ export interface LabPlan {
   readonly awarded?: readonly string[];
   /** The ids of the tests that students don't have. */
   readonly hidden: ReadonlySet<string>;
-  /** The release whose tests the class is graded on. It's called `edition` to match the field in results.json. */
-  readonly edition: number;
-  /** Tests added after the class was first graded. They count only if the teacher lists them. */
+  /** The tests, points and rules of scoring that the settings were applied to. */
+  readonly catalogue: Catalogue;
+  /** Tests that are newer than the catalogue. They count only if the teacher lists them. */
   readonly laterTests: readonly string[];
-  /**
-   * Replaced tests that are still graded because the teacher's settings mention them. Their points are deducted from
-   * the tests that replaced them.
-   */
-  readonly restoredTests?: readonly string[];
-  /** Tests that a pattern matches, but that aren't graded because it also matches a test that they replaced. */
-  readonly displacedTests?: readonly string[];
+  /** The awarded tests that no longer exist. They are in `lab`, but can't run. */
+  readonly missing?: readonly string[];
   /** Tests that are added or left out because they need a later part's steps. */
   readonly moved?: readonly MovedTest[];
   /** Applies the settings to the parts that another language has instead of the lab's. The total stays the same. */
@@ -69,10 +73,8 @@ export interface PlanInput {
   /** The tests that each suite file adds. */
   readonly testsBySuite: ReadonlyMap<string, ReadonlySet<string>>;
   readonly config: LabConfig;
-  /** The release whose tests the class is graded on. Default: the current one. */
-  readonly release?: number | undefined;
-  /** The test ids that the overrides and the expected scores mention. */
-  readonly namedTests?: readonly string[];
+  /** Default: the lab as it is, with the installed version's rules. */
+  readonly catalogue?: Catalogue | undefined;
   /** The suites that another language has instead of the lab's. The settings may name their tests too. */
   readonly otherSuites?: readonly (readonly PartInfo[])[];
   /** The part that another language has besides the lab's. It's graded only if the settings name it. */
@@ -83,57 +85,56 @@ export interface PlanInput {
   readonly unfairSeeds?: GradingConfig['unfairSeeds'];
 }
 
-/** The classes of earlier releases keep their seeds, unless the teacher asks. */
-const FIRST_RELEASE_WITH_SEED_CHECK = 9;
-/** The classes of earlier releases keep their search. Assignments don't: they promise to run only their parts. */
-const FIRST_RELEASE_WITH_NARROW_SEARCH = 11;
-/** In earlier releases, every test counts with the part in its id. */
-const FIRST_RELEASE_WITH_MOVED_TESTS = 12;
-
-/** Plans the grading of a lab. Throws {@link BadGrading} if the configuration names an unknown test or part. */
+/** Plans the grading of a lab. Throws {@link BadGrading} if a test or part is unknown, or no longer exists. */
 export function planLab(input: PlanInput): LabPlan {
-  const { suites, testsBySuite, config, seeds, secret, release = CURRENT_RELEASE, extraPart } = input;
+  const { suites, testsBySuite, seeds, secret, catalogue = installedCatalogue() } = input;
+  const {
+    lab,
+    whole,
+    config,
+    newer,
+    otherSuites: recordedSuites,
+    extraPart,
+    asRecorded,
+  } = withCatalogue(input, catalogue);
   const patterns = config.tests ?? ['*'];
-  const own = classTests(input.lab, config, release, input.namedTests ?? []);
-  const [lab, whole] = [own.apply(input.lab), own.apply(input.whole)];
   const all = testsOf(whole);
-  const ours = [...all, ...(whole.replaced ?? [])];
   const extra = namedExtra(extraPart, whole, config);
-  const otherSuites = extraPart === undefined ? (input.otherSuites ?? []) : [extra];
-  const anyTests = [...ours, ...otherSuites.flatMap(testsIn)];
-  checkNames({ ...whole, parts: [...whole.parts, ...extra] }, anyTests, config);
+  const otherSuites = extraPart === undefined ? recordedSuites : [extra];
+  const anyTests = [...all, ...otherSuites.flatMap(testsIn)];
+  // The teacher's own settings still have the patterns that weighted points make unnecessary.
+  checkNames({ ...whole, parts: [...whole.parts, ...extra] }, anyTests, input.config);
   const planned = planSearch(lab, config);
-  const { dropped, awarded } = remediesOf(lab, [...anyTests, ...(planned ? [planned.test] : [])], config);
-  const moved = release < FIRST_RELEASE_WITH_MOVED_TESTS ? [] : movedTests(lab, patterns);
+  const { dropped, awarded } = remediesOf(
+    lab,
+    [...anyTests, ...searchTargets(planned, lab, catalogue)],
+    config,
+  );
+  const moved = movedTests(lab, patterns);
   const isListed = (id: string): boolean =>
     !dropped.includes(id) &&
     (moved.find((test) => test.id === id)?.isListed ?? patterns.some((pattern) => fitsPattern(id, pattern)));
   const late = latePolicy(config.late);
   const { safetyCeiling = 100, raceCeiling = 100 } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
-  const isGraded = ({ id }: TestInfo): boolean =>
-    ![...own.later, ...own.displaced].includes(id) && isListed(id);
   const planOther = (others: readonly PartInfo[]): PartInfo[] =>
-    planParts(partsAsReleased(others, release, patterns), ({ id }) => isListed(id), config);
-  const inTypeScript = planParts(whole.parts, isGraded, config, moved);
-  const named = suiteNamedBy(config, ours, otherSuites);
+    planParts(others, ({ id }) => isListed(id), input.config);
+  const inTypeScript = planParts(whole.parts, ({ id }) => isListed(id) && !newer.includes(id), config, moved);
+  const named = suiteNamedBy(input.config, all, otherSuites);
   const inOther = extra.length > 0 ? [...inTypeScript, ...planOther(extra)] : named && planOther(named);
   const graded = inOther === undefined ? inTypeScript : alignedWith(inTypeScript, inOther);
   if (graded.length === 0) throw new BadGrading(`${lab.title} has no tests left to grade.`);
   const wanted = planned && dropped.includes(planned.test.id) ? undefined : planned;
-  const search =
-    release < FIRST_RELEASE_WITH_NARROW_SEARCH
-      ? wanted
-      : wanted && narrowSearch(wanted, lab, testsIn(graded));
+  const search = wanted && narrowSearch(wanted, lab, testsIn(graded));
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
   const weighted = testsIn(parts).find(({ id }) => id === search?.test.id);
   const choose = (others: readonly PartInfo[]): PartInfo[] =>
     // Only an extra part comes without points.
     others !== extra && totalOf(others) > 0
-      ? scaled(planOther(others), totalOf(parts))
+      ? scaled(planOther(asRecorded(others)), totalOf(parts))
       : scaled(planOther(extra), (totalOf(planOther(extra)) * totalOf(parts)) / totalOf(unweighted));
-  return {
+  return refuseMissing({
     lab: { ...whole, parts },
     suites,
     layers: config.layers ?? 'reference',
@@ -142,13 +143,14 @@ export function planLab(input: PlanInput): LabPlan {
     ...(raceCeiling === 100 ? {} : { raceCeiling }),
     ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
-    replacesUnfairSeeds: replacesUnfairSeeds(input),
+    replacesUnfairSeeds: (input.unfairSeeds ?? catalogue.unfairSeeds) === 'replaced',
     dropped,
     awarded,
-    edition: release,
-    laterTests: own.later,
-    restoredTests: own.restored,
-    displacedTests: own.displaced,
+    catalogue,
+    laterTests: newer.filter(isListed),
+    missing: testsIn(parts)
+      .filter(isMissing)
+      .map(({ id }) => id),
     moved,
     choose,
     otherTests: otherSuites
@@ -159,7 +161,50 @@ export function planLab(input: PlanInput): LabPlan {
     suitesOf: (test) => suites.filter((file) => testsBySuite.get(file)?.has(test) === true),
     seedsOf: (test) => (search?.test.id === test ? search.runs : (lastFitting(test, config.seeds) ?? seeds)),
     seedAt: (test, index) => (secret === undefined ? graderSeed(index) : secretSeed(secret, test, index)),
+  });
+}
+
+/** A lab's tests and settings once the catalogue's points have replaced today's. */
+interface Recorded extends Pick<PlanInput, 'lab' | 'whole' | 'config' | 'extraPart'> {
+  readonly otherSuites: readonly (readonly PartInfo[])[];
+  /** The lab's tests that don't count, because the catalogue lacks them. */
+  readonly newer: readonly string[];
+  /** Applies the catalogue to a suite of the other language. */
+  readonly asRecorded: (parts: readonly PartInfo[]) => readonly PartInfo[];
+}
+
+function withCatalogue(input: PlanInput, catalogue: Catalogue): Recorded {
+  const { config, extraPart, otherSuites = [] } = input;
+  // A course's lab already has the tests of its catalogue, with the teacher's points.
+  if (input.lab.course !== undefined)
+    return { ...input, otherSuites, newer: [], asRecorded: (parts) => parts };
+  const patterns = config.tests ?? ['*'];
+  const asRecorded = (parts: readonly PartInfo[]): readonly PartInfo[] =>
+    suiteAsRecorded(parts, catalogue, patterns);
+  const lab = labAsRecorded(input.lab, catalogue);
+  return {
+    lab,
+    ...withoutReweighing({ lab, whole: labAsRecorded(input.whole, catalogue), config }, catalogue),
+    otherSuites: otherSuites.map(asRecorded),
+    extraPart: extraPart && asRecorded([extraPart])[0],
+    newer: newerTests(input.lab, catalogue, patterns),
+    asRecorded,
   };
+}
+
+/** `drop` and `award` may name the search, and those of its scenarios that no longer exist. */
+function searchTargets(search: SearchPlan | undefined, lab: LabInfo, catalogue: Catalogue): TestInfo[] {
+  return search === undefined ? [] : [search.test, ...missingScenarios(lab, catalogue)];
+}
+
+/** Returns the plan. Throws {@link BadGrading} if it depends on a test or a scenario that no longer exists. */
+function refuseMissing(plan: LabPlan): LabPlan {
+  const { lab, catalogue, search, missing = [], awarded = [], dropped = [] } = plan;
+  const isSearchAtStake = search !== undefined && !awarded.includes(search.test.id);
+  const scenarios = isSearchAtStake ? missingScenarios(lab, catalogue).map(({ id }) => id) : [];
+  const open = [...missing, ...scenarios].filter((id) => !awarded.includes(id) && !dropped.includes(id));
+  if (open.length > 0) throw new BadGrading(describeMissing(lab, open));
+  return plan;
 }
 
 /** Plans an assignment. A part of hidden tests counts without being listed, and remedies must be for its own tests. */
@@ -171,16 +216,16 @@ export function planAssignment(input: PlanInput): LabPlan {
   const added = apart.some(isListed) ? [] : apart;
   const plan = planLab({ ...input, config: { ...input.config, tests: [...tests, ...added] } });
   const remedied = [...(plan.dropped ?? []), ...(plan.awarded ?? [])].filter(
-    (id) => isListed(id) || added.includes(id) || isSearch(id) || plan.moved?.some((test) => test.id === id),
+    (id) =>
+      isListed(id) ||
+      added.includes(id) ||
+      partOfTest(id) === SEARCH_PART ||
+      plan.moved?.some((test) => test.id === id),
   );
   const stray = [...drop, ...award].find((pattern) => !remedied.some((id) => fitsPattern(id, pattern)));
   if (stray !== undefined) throw new BadGrading(`"${stray}" isn't a test of this assignment.`);
   const lab = { ...plan.lab, parts: input.lab.parts };
   return plan.search ? { ...plan, search: narrowSearch(plan.search, lab, testsOf(plan.lab)) } : plan;
-}
-
-function replacesUnfairSeeds({ unfairSeeds, release = CURRENT_RELEASE }: PlanInput): boolean {
-  return unfairSeeds ? unfairSeeds === 'replaced' : release >= FIRST_RELEASE_WITH_SEED_CHECK;
 }
 
 /** The valid targets of an override. */
@@ -307,9 +352,4 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
         : '`lockstep labs LAB` lists the tests.';
     throw new BadGrading(`${lab.title} has no test "${pattern}". ${advice}`);
   }
-}
-
-/** The value of the last matching pattern. */
-export function lastFitting<T>(id: string, values: Readonly<Record<string, T>> = {}): T | undefined {
-  return Object.entries(values).findLast(([pattern]) => fitsPattern(id, pattern))?.[1];
 }

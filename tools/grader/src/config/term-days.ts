@@ -9,7 +9,8 @@ import type { Person } from '../formats/submission.ts';
 import { testIdsOf } from '../formats/merge-rows.ts';
 import { latePolicy, textOfPolicy } from '../time/late.ts';
 import { needsOf, spendDays } from '../time/term-needs.ts';
-import { resultsSchema, type Results, type SubmissionResult } from '../formats/results.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
+import { parseResults } from '../migrations/results.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { ReadConfig } from './read.ts';
 import { findInRoster, type Roster } from './roster.ts';
@@ -149,7 +150,7 @@ function placeInTerm(
 /** Reads a folder's results, if it has valid ones. */
 export function resultsIn(folder: string): Results | undefined {
   try {
-    return resultsSchema.parse(JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8')));
+    return parseResults(JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8')));
   } catch {
     return undefined;
   }

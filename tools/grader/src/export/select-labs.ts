@@ -24,21 +24,10 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
   };
 }
 
-/**
- * True if all labs have the same late policy. Earlier releases recorded a lab's lateness only if the lab had its own
- * due date. For results from those releases, we also look at the daily penalty. If it varies or isn't a round number,
- * there must have been a second due date.
- */
+/** True if all labs have the same late policy. */
 function hasOneDueDate({ labs: graded, submissions }: Results): boolean {
   if (submissions.some(({ labs }) => labs.some(({ late }) => late !== undefined))) return false;
-  if (graded.every(({ latePolicy }) => latePolicy !== undefined && latePolicy === graded[0]?.latePolicy))
-    return true;
-  const percents = submissions.flatMap(({ late }) =>
-    late === undefined || late.charged === 0 || late.factor === 0
-      ? []
-      : [(((1 - late.factor) * 100) / late.charged).toFixed(6)],
-  );
-  return percents.every((percent) => percent === percents[0] && percent.endsWith('0000'));
+  return graded.every(({ latePolicy }) => latePolicy === graded[0]?.latePolicy);
 }
 
 function narrow(whole: SubmissionResult, ids: readonly string[], hasOneDate: boolean): SubmissionResult {

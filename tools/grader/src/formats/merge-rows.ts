@@ -19,6 +19,7 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
   if (seeds(before) !== seeds(now)) return `were graded with ${seeds(before)} seeds per test`;
   if (before.hasSecretSeeds !== now.hasSecretSeeds)
     return `were graded ${before.hasSecretSeeds ? 'with' : 'without'} a course secret`;
+  if (before.hasSecretSeeds && before.secretCheck === undefined) return "don't record their course secret";
   if (before.untilDecided !== now.untilDecided)
     return `were graded ${before.untilDecided === true ? 'with' : 'without'} --until-decided`;
   const [old, own] = [before, now].map(({ labs }) => labs.map(({ id }) => id).join(', '));
@@ -33,10 +34,11 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
     )
   )
     return 'were graded with another due date or late penalty';
-  // Results of a single submission get the current release's defaults.
+  // Results of a single submission get the installed version's defaults.
   const hasOtherSeeds = before.labs.some(
-    ({ edition, replacesUnfairSeeds }, i) =>
-      edition === now.labs[i]?.edition && replacesUnfairSeeds !== now.labs[i]?.replacesUnfairSeeds,
+    ({ terms, replacesUnfairSeeds }, i) =>
+      terms.catalogue.version === now.labs[i]?.terms.catalogue.version &&
+      replacesUnfairSeeds !== now.labs[i]?.replacesUnfairSeeds,
   );
   if (hasOtherSeeds) return 'were graded with another "unfairSeeds"';
   const worth = ({ labs }: ResultsHeader): Map<string, string> =>

@@ -10,3 +10,8 @@ export function fitsPattern(id: string, pattern: string): boolean {
 export function patternsOf({ tests = [], points = {}, seeds = {} }: LabConfig): string[] {
   return [...tests, ...Object.keys(points), ...Object.keys(seeds)];
 }
+
+/** The value of the last matching pattern. */
+export function lastFitting<T>(id: string, values: Readonly<Record<string, T>> = {}): T | undefined {
+  return Object.entries(values).findLast(([pattern]) => fitsPattern(id, pattern))?.[1];
+}

@@ -7,7 +7,7 @@ import {
 } from '@lockstep/runs';
 import { explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
-import { termsSchema } from './terms.ts';
+import { recordedTermsSchema } from './terms.ts';
 
 export { raceCheckSchema };
 
@@ -177,10 +177,6 @@ const labResult = z.strictObject({
     .strictObject({ id: z.string(), edition: z.string(), compiler: z.string() })
     .exactOptional()
     .describe("For a submission in Go: the year of its interface, and the compiler's version."),
-  rules: z
-    .int()
-    .exactOptional()
-    .describe('For a submission in Go: the version of the rules that graded it. Default: 1.'),
   ownTests: z
     .array(gradedTest)
     .exactOptional()
@@ -289,13 +285,17 @@ const coverage = z.strictObject({
     .describe("What wasn't compared, or only in part. The report explains each reason."),
 });
 
+/** Only other programs read this. */
+const releaseNumber = z
+  .int()
+  .describe(
+    'The version in `terms.catalogue` as a number: 5 plus its minor number, or 15 from version 2 on.',
+  );
+
 /** The scores of a class. The same inputs give the same bytes, so timings are in `times.json`. */
 export const resultsSchema = z.strictObject({
   version: z.literal(RESULTS_VERSION),
-  lockstepVersion: z
-    .string()
-    .optional()
-    .describe('The version of Lockstep that graded the class. Absent for 1.0.0.'),
+  lockstepVersion: z.string().describe('The version of Lockstep that graded the class.'),
   nodeMajor: z.int().describe('The major version of Node that graded the class.'),
   assignment: z.string().exactOptional().describe("The assignment's name in `grading.yaml`."),
   credit: z.enum(CREDIT_POLICIES).describe('The policy for partial credit.'),
@@ -335,23 +335,19 @@ export const resultsSchema = z.strictObject({
         .string()
         .exactOptional()
         .describe('The due date and penalty, so that a regrade can detect a change.'),
-      edition: z
-        .int()
-        .exactOptional()
-        .describe('The release whose tests are used to grade the class. Default: 1.'),
+      edition: releaseNumber,
       droppedTests: z.array(z.string()).exactOptional().describe('The tests under `drop` in `grading.yaml`.'),
       laterTests: z
         .array(z.string())
         .exactOptional()
         .describe(
-          'Tests that were added in a later release. These tests count for this class only if `grading.yaml` ' +
-            'lists them.',
+          'Tests that are newer than the catalogue. They count for this class only if `grading.yaml` lists them.',
         ),
-      terms: termsSchema
-        .exactOptional()
+      terms: recordedTermsSchema
+        .extend({ release: releaseNumber })
         .describe(
           'The terms that the lab was graded by, mostly under the names of their settings. The lock file records ' +
-            'the same fields for each published assignment. Absent up to 1.7.0.',
+            "the same fields for each published assignment. A field is absent if it isn't known.",
         ),
     }),
   ),

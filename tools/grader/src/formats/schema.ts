@@ -54,7 +54,7 @@ const labConfig = z.strictObject({
     .string()
     .exactOptional()
     .describe(
-      'The version whose tests and points apply, such as `1.6.0`. Default: as first graded or published.',
+      'The version whose tests and points apply, such as `1.9.0`. Default: as first graded or published.',
     ),
   drop: z.array(z.string()).exactOptional().describe("Tests that don't count: ids, or patterns with `*`."),
   award: z
@@ -164,8 +164,7 @@ export const gradingSchema = z.strictObject({
     .enum(['replaced', 'kept'])
     .exactOptional()
     .describe(
-      'What happens to a seed that our own solution fails. Default: replaced, but kept for a class that was first ' +
-        'graded before 1.4.0.',
+      'What happens to a seed that our own solution fails. Default: as first graded or published, or else replaced.',
     ),
   roster: z
     .strictObject({

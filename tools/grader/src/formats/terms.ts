@@ -1,29 +1,49 @@
 /*
  * An assignment's terms: its tests, points, rules of scoring, due date and late rules. The course, the lock file and
- * the results each record them whole, and we compare every field. Make a new field optional, because old files lack it.
+ * the results each record them whole, and we compare every field.
  */
 import { CREDIT_POLICIES, roundPoints } from '@lockstep/runs';
 import * as z from 'zod';
 
 const setting = z.number().nullable();
 
+const points = z.record(z.string(), z.number());
+
+/** The points of tests, by id. */
+export type Points = Readonly<z.infer<typeof points>>;
+
+const catalogue = z
+  .object({
+    version: z.string().describe('The version of Lockstep that had these tests, as `testsFrom` names it.'),
+    deductions: z.boolean().describe('True if a safety violation costs its part at least one point.'),
+    unfairSeeds: z.enum(['replaced', 'kept']).describe('The default of that setting.'),
+    tests: points.exactOptional().describe("The lab's public tests, with their own points."),
+    goSuites: z.array(points).exactOptional().describe('The same for each suite that only Go has.'),
+    searched: z.array(z.string()).exactOptional().describe('The scenarios of the search.'),
+    weighted: z
+      .object({ hiddenPoints: z.number() })
+      .exactOptional()
+      .describe('Present if `tests` has only the graded tests, with their points after the settings.'),
+  })
+  .describe(
+    "The lab's tests and rules before any setting. If a list is absent, the installed version's applies.",
+  );
+
+/** A lab's tests, points and rules of scoring before any setting. It names no hidden test. */
+export type Catalogue = z.infer<typeof catalogue>;
+
 /** A field has the name of its setting in `grading.yaml`, and is `null` if that setting doesn't apply. */
 export const termsSchema = z.object({
-  release: z.int().min(1).describe('The number of the release whose tests and rules of scoring apply.'),
+  catalogue,
   total: z.number(),
-  points: z.record(z.string(), z.number()).describe('The public tests that count, with their points.'),
-  goPoints: z
-    .record(z.string(), z.number())
-    .describe('The same for tests that only Go has, if the settings name any tests.'),
+  points: points.describe('The public tests that count, with their points.'),
+  goPoints: points.describe('The same for tests that only Go has, if the settings name any tests.'),
   hiddenPoints: z.number().describe('The points of the hidden tests and the search.'),
   award: z.array(z.string()),
   credit: z.enum(CREDIT_POLICIES),
   seeds: setting.describe('Ignores `--seeds`.'),
-  testSeeds: z
-    .record(z.string(), z.number())
-    .exactOptional()
-    .describe('The public tests that have their own `seeds`. Absent up to 1.8.0.'),
-  searchRuns: setting.exactOptional().describe('The `runs` of the search. Absent up to 1.8.0.'),
+  testSeeds: z.record(z.string(), z.number()).describe('The public tests that have their own `seeds`.'),
+  searchRuns: setting.describe('The `runs` of the search.'),
   safetyCeiling: z.number(),
   raceCeiling: z.number(),
   layers: z.enum(['reference', 'own']),
@@ -43,12 +63,21 @@ export const termsSchema = z.object({
 /** The terms of one assignment, or of one lab in settings without assignments. */
 export type Terms = z.infer<typeof termsSchema>;
 
-/** The terms that a file records. Files of earlier releases lack some fields. */
-export type KnownTerms = { readonly [Field in keyof Terms]?: Terms[Field] | undefined };
+/** The terms that a file records. A field is absent if it isn't known, or if students mustn't see it. */
+export const recordedTermsSchema = termsSchema.partial().required({ catalogue: true, points: true });
+
+/** See {@link recordedTermsSchema}. */
+export type KnownTerms = z.infer<typeof recordedTermsSchema>;
 
 type Value = string | number | null | readonly string[];
 type ByTest = Readonly<Record<string, Value>>;
 type Fields = Readonly<Record<string, Value | ByTest | undefined>>;
+
+/** Terms, or some of them, and any other fields to compare. */
+export interface Compared {
+  readonly catalogue?: Catalogue | undefined;
+  readonly [field: string]: Fields[string] | Catalogue;
+}
 
 /** A value that two sets of terms disagree on. It's `undefined` on a side that doesn't count the test. */
 export interface TermsDifference {
@@ -60,7 +89,16 @@ export interface TermsDifference {
 }
 
 /** Compares two sets of terms in every field that both of them record. */
-export function compareTerms(before: Fields, after: Fields): TermsDifference[] {
+export function compareTerms(before: Compared, after: Compared): TermsDifference[] {
+  return compareFields(fieldsOf(before), fieldsOf(after));
+}
+
+/** What a catalogue does to an assignment shows in its `points`, so its version stands for it, under that setting. */
+function fieldsOf({ catalogue: own, release: _, ...fields }: Compared): Fields {
+  return { testsFrom: own?.version, ...(fields as Fields) };
+}
+
+function compareFields(before: Fields, after: Fields): TermsDifference[] {
   return Object.keys(after).flatMap((field): TermsDifference[] => {
     const [was, is] = [before[field], after[field]];
     if (was === undefined || is === undefined) return [];

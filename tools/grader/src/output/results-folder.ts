@@ -1,11 +1,13 @@
-import { safeFolderName, toJson, writeWhole } from '@lockstep/runs';
+import { copyWhole, writeFolder, writeWhole } from '@lockstep/files';
+import { safeFolderName, toJson } from '@lockstep/runs';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../formats/bad-grading.ts';
+import { parseResults } from '../migrations/results.ts';
 import type { PageSpeech } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
-import { resultsSchema, timesSchema, type Graded, type Results, type Times } from '../formats/results.ts';
+import { timesSchema, type Graded, type Results, type Times } from '../formats/results.ts';
 import type { Similarity } from '../similarity/similarity.ts';
 import { StoredCode } from '../similarity/stored-code.ts';
 import { FAILURES, REPORT } from './failure-pages.ts';
@@ -111,6 +113,22 @@ export class ResultsFolder {
   }
 
   /**
+   * Copies the existing results to a new folder under `earlier/`.
+   *
+   * @param rows the rows whose failure files to copy. Those of a whole class would soon fill the disk.
+   */
+  copyAside(rows: readonly string[]): void {
+    const failures = rows
+      .map((name) => join(FAILURES, safeFolderName(name)))
+      .filter((folder) => existsSync(join(this.path, folder)))
+      .flatMap((folder) => readdirSync(join(this.path, folder)).map((file) => join(folder, file)));
+    const files = [REPORT, TIMES, RESULTS, ...failures].filter((file) => existsSync(join(this.path, file)));
+    writeFolder(this.nextAside(), (aside) => {
+      for (const file of files) copyWhole(join(this.path, file), join(aside, file));
+    });
+  }
+
+  /**
    * Writes the results and the report, and moves the failure files into place. Throws {@link BadGrading} if the
    * folder isn't writable.
    *
@@ -155,7 +173,7 @@ export class ResultsFolder {
 
 /** Reads a results file with any name. Returns `undefined` if it is missing or invalid. */
 export function readResults(file: string): Results | undefined {
-  return readJson(file, (data) => resultsSchema.parse(data));
+  return readJson(file, parseResults);
 }
 
 function readJson<T>(file: string, parse: (data: unknown) => T): T | undefined {

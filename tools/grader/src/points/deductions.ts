@@ -1,17 +1,11 @@
-import {
-  findDeductions,
-  FIRST_RELEASE_WITH_DEDUCTIONS,
-  firstViolation,
-  testsOf,
-  type Deduction,
-} from '@lockstep/runs';
+import { findDeductions, firstViolation, testsOf, type Deduction } from '@lockstep/runs';
 import type { LabPlan } from '../config/plan.ts';
 import type { TestResult } from '../formats/results.ts';
 import { isAtStake } from './remedies.ts';
 
 /** Finds a lab's deductions. A test's failure is a violation if it has one, and an override of the test waives it. */
 export function deductionsOf(plan: LabPlan | undefined, results: readonly TestResult[]): Deduction[] {
-  if (plan === undefined || plan.edition < FIRST_RELEASE_WITH_DEDUCTIONS) return [];
+  if (plan === undefined || !plan.catalogue.deductions) return [];
   const tests = new Map(testsOf(plan.lab).map((test) => [test.id, test]));
   return findDeductions(
     results.map(({ id, points, possible, failure, override }) => {

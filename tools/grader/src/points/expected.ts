@@ -44,13 +44,6 @@ export const expectedSchema = z.strictObject({
 export type Expected = z.infer<typeof expectedSchema>;
 type Expectation = z.infer<typeof expectation>;
 
-/** The ids of the tests that are expected to pass or fail. */
-export function testsNamedIn(expected: Expected | undefined): string[] {
-  return Object.values(expected?.submissions ?? {})
-    .flatMap((labs) => Object.values(labs))
-    .flatMap(({ fails = {}, passes = [] }) => [...Object.keys(fails), ...passes]);
-}
-
 /** A difference between an actual and an expected result. */
 export interface Difference {
   readonly submission: string;

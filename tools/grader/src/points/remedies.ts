@@ -1,5 +1,6 @@
 /* What `drop` and `award` mean for scores and overrides. */
-import { AWARDED, testsOf, type TestScore } from '@lockstep/runs';
+import { AWARDED, testsOf, wilson95, type TestScore } from '@lockstep/runs';
+import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { Override } from '../config/overrides.ts';
 import type { LabPlan } from '../config/plan.ts';
 import type { Results } from '../formats/results.ts';
@@ -14,6 +15,12 @@ export function withAward(plan: LabPlan, score: TestScore): TestScore {
   if (isAtStake(plan, score.id) || score.status === 'pass') return score;
   const { points = 0 } = testsOf(plan.lab).find(({ id }) => id === score.id) ?? {};
   return { ...score, points, possible: points, note: AWARDED };
+}
+
+/** The score of an awarded test that no longer exists. */
+export function scoreMissing({ id, points }: TestInfo): TestScore {
+  const counts = { runs: 0, passed: 0, failed: 0, void: 0, skipped: 0 };
+  return { id, status: 'pass', points, possible: points, ...counts, interval: wilson95(0, 0), note: AWARDED };
 }
 
 /** The note on an override that a remedy has replaced. */

@@ -115,7 +115,7 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
   return [...new Set(causes)];
 }
 
-/** Compares points with a tolerance, because different releases may round sums differently. */
+/** Compares points with a tolerance, because a sum depends on the order of its terms. */
 function isSame(before: number, after: number): boolean {
   return shortPoints(before) === shortPoints(after);
 }
@@ -158,15 +158,9 @@ function labCauses(before: LabResult, after: LabResult): string[] {
     const cause = testCause(id, find(before), find(after));
     return cause === undefined ? [] : [cause];
   });
-  // The hashes of different versions can't be compared.
-  if (before.dialect !== undefined && after.dialect !== undefined) {
-    const [old, now] = [before.dialect.edition, after.dialect.edition];
-    if (old !== now) causes.unshift(`${after.lab}: graded by MIT's labs of ${now} instead of ${old}`);
-    if (before.rules !== after.rules)
-      return causes.length === 0
-        ? []
-        : [`${after.lab}: the rules for Go were corrected; see CHANGELOG.md`, ...causes];
-  }
+  const [old, now] = [before.dialect?.edition, after.dialect?.edition];
+  if (old !== undefined && now !== undefined && old !== now)
+    causes.unshift(`${after.lab}: graded by MIT's labs of ${now} instead of ${old}`);
   const isOther = before.hash !== undefined && after.hash !== undefined && before.hash !== after.hash;
   return isOther ? [`${after.lab}: the code changed`, ...causes] : causes;
 }

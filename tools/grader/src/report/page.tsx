@@ -135,7 +135,7 @@ function explanationOf({
   submissions,
   seeds,
   hasSecretSeeds,
-  lockstepVersion = '1.0.0',
+  lockstepVersion,
   nodeMajor,
   credit,
   untilDecided,

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { digestSources, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, Bundle, Job, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
-import { appendLine, readLines } from '../formats/lines.ts';
-import { digest } from '../formats/shelf.ts';
+import { digest } from '../formats/digest.ts';
+import { appendLine, readLines } from './lines.ts';
 
 const lineSchema = z.strictObject({ key: z.string(), hash: z.string() });
 

@@ -1,17 +1,19 @@
-import type { Engine, EngineOutcome } from '@lockstep/runs';
-import type { ReleasedRow } from '@lockstep/runs/released';
-import type { Job, Row, Searched } from '@lockstep/test-harness/runner';
+import { digestSuites, testsOf, type Engine, type EngineOutcome } from '@lockstep/runs';
+import type { Job, Row } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
-import { isCorrected, RELEASES, type Release } from '../released/index.ts';
-import { digest, Shelf } from '../formats/shelf.ts';
+import { digest } from '../formats/digest.ts';
+import { lockstepVersion } from '../formats/version.ts';
+import { runsUpTo190 } from '../migrations/stored-runs.ts';
+import { Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
-
-export { isOfRelease } from '@lockstep/runs/released';
 
 /*
  * A run is a pure function of the implementation, Lockstep's programs, the test and the seed, so it can be cached.
  * Runs are stored next to the results, and a regrade executes only the new ones. The files identify runs by hash and
  * never contain a seed.
+ *
+ * After an upgrade, the stored passes stay and the stored failures are repeated. So a corrected test helps by itself,
+ * and no grade falls because the same seed now gives another run.
  */
 
 /** Options for {@link withStoredRuns}. */
@@ -23,8 +25,6 @@ export interface StoredRunsOptions {
   readonly suitesOf?: (lab: string, test: string) => readonly string[] | undefined;
   /** Don't store new runs. */
   readonly isReadOnly?: boolean;
-  /** The releases whose stored runs are accepted. */
-  readonly released?: readonly Release[];
   /** Called for each run that had to be executed. */
   readonly onMade?: () => void;
 }
@@ -47,38 +47,6 @@ export function withStoredRuns(engine: Engine, folder: string, options: StoredRu
   };
 }
 
-/** One test's stored runs: those of this version, and those of earlier releases, newest first. */
-interface Shelves {
-  readonly current: Shelf;
-  readonly released: readonly { readonly release: number; readonly shelf: Shelf }[];
-}
-
-/** Returns a run stored by an earlier release, unless this version might give it a different verdict. */
-function releasedRun(
-  { released }: Shelves,
-  job: Job,
-  get: (shelf: Shelf) => Row | undefined,
-): ReleasedRow | undefined {
-  for (const { release, shelf } of released) {
-    const row = get(shelf);
-    if (row !== undefined) return isCorrected(row, job, release) ? undefined : { ...row, isOfRelease: true };
-  }
-  return undefined;
-}
-
-function releasedSearch(
-  shelves: Shelves,
-  job: Job,
-  request: NonNullable<Job['search']>,
-): Searched | undefined {
-  const search = shelves.released
-    .map(({ shelf }) => shelf.getSearch(request))
-    .find((one) => one !== undefined);
-  if (search?.found === undefined) return search;
-  const row = releasedRun(shelves, job, (shelf) => shelf.getSearch(request)?.found?.row);
-  return row && { ...search, found: { ...search.found, row } };
-}
-
 /** True if the job's rows depend only on the code, test and seed, and the caller needs nothing but their verdicts. */
 function isPlain({ record, recordChoices, explore, inspect, debug, untilFailure, runs }: Job): boolean {
   const isSpecial = [record, recordChoices, explore, inspect, untilFailure].includes(true);
@@ -93,7 +61,9 @@ class StoredRuns {
   readonly #folder: string;
   readonly #builds: StoredBuilds;
   readonly #options: StoredRunsOptions;
-  readonly #open = new Map<string, Promise<Shelves>>();
+  readonly #open = new Map<string, Promise<Shelf>>();
+  /** The hash of each list of suites. */
+  readonly #suites = new Map<string, Promise<string>>();
 
   constructor(engine: Engine, folder: string, builds: StoredBuilds, options: StoredRunsOptions) {
     this.#engine = engine;
@@ -103,21 +73,20 @@ class StoredRuns {
   }
 
   async runMissing(job: Job, onRow: (row: Row) => void, how: RunOptions): Promise<EngineOutcome> {
-    const { isReadOnly, onMade } = this.#options;
+    const { onMade } = this.#options;
     const limits = JSON.stringify(job.limits ?? {});
     // A stored skip is valid only for the same set of tests, because the job's other tests can affect whether a run
-    // is skipped. Older releases stored only the limits.
+    // is skipped.
     const circumstances = `${limits} ${digest([...new Set(job.runs.map(({ test }) => test))].sort())}`;
-    const valid = [circumstances, limits];
+    const tests = new Map(testsOf(job.lab).map((test) => [test.id, test]));
     const known: Row[] = [];
     const missing: Job['runs'][number][] = [];
     const own = new Map<string, Shelf>();
-    const shelvesOf = this.#shelvesFor(job);
+    const shelfOf = this.#shelvesFor(job);
     for (const run of job.runs) {
-      const shelves = await shelvesOf(run.test);
-      own.set(run.test, shelves.current);
-      const row =
-        shelves.current.get(run, valid) ?? releasedRun(shelves, job, (shelf) => shelf.get(run, valid));
+      const shelf = await shelfOf(run.test);
+      own.set(run.test, shelf);
+      const row = shelf.get(run.test, run.seed, tests.get(run.test), circumstances);
       if (row === undefined) missing.push(run);
       else known.push(row);
     }
@@ -129,7 +98,7 @@ class StoredRuns {
     const earlier = [...(job.earlier ?? []), ...known];
     const take = (row: Row): void => {
       onMade?.();
-      if (isReadOnly !== true) own.get(row.test)?.put(row, circumstances);
+      own.get(row.test)?.put(row, tests.get(row.test), circumstances);
       onRow(row);
     };
     const whole = await this.#builds.whole(job);
@@ -144,9 +113,9 @@ class StoredRuns {
     onRow: (row: Row) => void,
     how: RunOptions,
   ): Promise<EngineOutcome> {
-    const { isReadOnly, onMade } = this.#options;
-    const shelves = await this.#shelvesFor(job)(searchOf(job.lab.id));
-    const known = shelves.current.getSearch(search) ?? releasedSearch(shelves, job, search);
+    const { onMade } = this.#options;
+    const shelf = await this.#shelvesFor(job)(searchOf(job.lab.id));
+    const known = shelf.getSearch(search);
     if (known !== undefined) return { rows: [], search: known };
     const take = (row: Row): void => {
       onMade?.();
@@ -155,77 +124,71 @@ class StoredRuns {
     const outcome = await this.#engine.runJob(await this.#builds.whole(job), take, how);
     const { search: made, defects } = outcome;
     const isWhole = made !== undefined && defects === undefined && made.found?.row.notRun !== true;
-    if (isWhole && isReadOnly !== true) shelves.current.putSearch(search, made);
+    if (isWhole) shelf.putSearch(search, made);
     return outcome;
   }
 
   /** Opens each test's stored runs. They stay open during the job. */
-  #shelvesFor(job: Job): (test: string) => Promise<Shelves> {
-    const own = new Map<string, Promise<Shelves>>();
+  #shelvesFor(job: Job): (test: string) => Promise<Shelf> {
+    const own = new Map<string, Promise<Shelf>>();
     return (test) => {
       const suites = this.#options.suitesOf?.(job.lab.id, test) ?? job.suites ?? [];
-      const key = JSON.stringify([job.lab.id, job.implementation.hash, belowOf(job), suites]);
-      const shelves = own.get(key) ?? this.#of(key, job, suites);
-      own.set(key, shelves);
-      return shelves;
+      const key = JSON.stringify([
+        job.lab.id,
+        job.lab.dialect,
+        job.implementation.hash,
+        belowOf(job),
+        suites,
+      ]);
+      const shelf = own.get(key) ?? this.#of(key, job, suites);
+      own.set(key, shelf);
+      return shelf;
     };
   }
 
-  #of(key: string, job: Job, suites: readonly string[]): Promise<Shelves> {
-    const shelves = this.#open.get(key) ?? this.#openFor(job, suites);
+  #of(key: string, job: Job, suites: readonly string[]): Promise<Shelf> {
+    const shelf = this.#open.get(key) ?? this.#openFor(job, suites);
     // Reinsert the key to keep the map in least-recently-used order.
     this.#open.delete(key);
-    this.#open.set(key, shelves);
+    this.#open.set(key, shelf);
     for (const oldest of this.#open.keys()) {
       if (this.#open.size <= MOST_OPEN) break;
       this.#open.delete(oldest);
     }
-    return shelves;
+    return shelf;
   }
 
-  async #openFor(job: Job, suites: readonly string[]): Promise<Shelves> {
-    const lab = job.lab.id;
-    const implementation = job.implementation.hash;
-    const identity = await this.#engine.runIdentity(job.lab, suites);
-    const current = { lab, identity, implementation, below: belowOf(job) };
-    const { released = RELEASES } = this.#options;
-    const isReference = await this.#isReference(job);
-    // Try the newest release first. If several releases stored a run, the class's current points come from the
-    // newest.
-    const earlier = released.flatMap((labs, i) => {
-      const own = suites.length === 0 ? labs[lab]?.runs : undefined;
-      if (own === undefined) return [];
-      const below = belowOf(job, (id) => labs[id]?.runs?.reference);
-      const { identity, reference } = own;
-      const origin = { lab, identity, implementation: isReference ? reference : implementation, below };
-      return [{ release: i + 1, shelf: new Shelf(this.#folder, origin) }];
-    });
-    return { current: new Shelf(this.#folder, current), released: earlier.reverse() };
+  async #openFor(job: Job, suites: readonly string[]): Promise<Shelf> {
+    const { lab, implementation } = job;
+    const ownLayers = ownLayersIn(job);
+    const origin = {
+      lab: lab.id,
+      implementation: implementation.hash,
+      ownLayers,
+      suites: await this.#digestOf(suites),
+      goEdition: lab.dialect?.edition,
+    };
+    const programs = digest(await this.#engine.runIdentity(lab, suites), belowOf(job)).slice(0, 16);
+    const others = suites.length === 0 ? runsUpTo190(this.#folder, job, ownLayers) : [];
+    const maker = { version: lockstepVersion(), programs };
+    return new Shelf(this.#folder, origin, maker, others, this.#options.isReadOnly === true);
   }
 
-  /** Compares hashes, because a submission could be named "reference" too. */
-  async #isReference({ lab, implementation }: Job): Promise<boolean> {
-    if (implementation.name !== 'reference') return false;
-    const built = await this.#engine.buildReference(lab);
-    return built.ok && built.bundle.hash === implementation.hash;
+  #digestOf(suites: readonly string[]): Promise<string> {
+    const key = JSON.stringify(suites);
+    const made = this.#suites.get(key) ?? digestSuites(suites);
+    this.#suites.set(key, made);
+    return made;
   }
 }
 
-/**
- * The hashes of the lower layers and of their fallback references.
- *
- * @param released a release's reference hashes, which replace the current ones.
- */
-function belowOf(
-  { layers, references = {} }: Job,
-  released: (lab: string) => string | undefined = () => undefined,
-): [lab: string, hash: string][] {
-  const isOwn = (id: string): boolean => references[id] !== undefined;
-  return [
-    ...Object.entries(layers).map(([id, { hash }]): [string, string] => [
-      id,
-      isOwn(id) ? hash : (released(id) ?? hash),
-    ]),
-    ...Object.entries(references).map(([id, { hash }]): [string, string] => [id, released(id) ?? hash]),
-  ];
+/** The hashes of the lower layers and of their fallback references. */
+function belowOf({ layers, references = {} }: Job): [lab: string, hash: string][] {
+  return [...Object.entries(layers), ...Object.entries(references)].map(([id, { hash }]) => [id, hash]);
+}
+
+/** A submission could be named "reference" too, but then its layer has the real one as a fallback. */
+function ownLayersIn({ layers, references = {} }: Job): Record<string, string> {
+  const own = Object.entries(layers).filter(([id, { name }]) => name !== 'reference' || id in references);
+  return Object.fromEntries(own.map(([id, { hash }]) => [id, hash]));
 }

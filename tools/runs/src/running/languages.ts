@@ -104,7 +104,7 @@ export function inDialect(
   });
   const extra = language.extraPartOf?.(lab, dialect.edition);
   const all = extra === undefined ? parts : withExtra(parts, choose([extra.part])[0], extra, lab);
-  return { ...lab, ...searched, dialect, skipped, parts: all, scenarios: kept(lab.scenarios), replaced: [] };
+  return { ...lab, ...searched, dialect, skipped, parts: all, scenarios: kept(lab.scenarios) };
 }
 
 /** The lab's total already includes the points of the extra part, so the other parts give them back. */
@@ -134,7 +134,7 @@ function withParts(whole: LabInfo, parts: readonly PartInfo[], isAdded: (test: s
   const { firstSteps: _, ...lab } = whole;
   const reason = 'In Go, this lab has its own tests, and takes no extra suites and no search.';
   const skipped = testsOf(lab).flatMap(({ id }) => (isAdded(id) ? [{ id, reason }] : []));
-  return { ...lab, parts, skipped, scenarios: [], searched: [], replaced: [] };
+  return { ...lab, parts, skipped, scenarios: [], searched: [] };
 }
 
 function pointsOf(tests: readonly TestInfo[]): number {

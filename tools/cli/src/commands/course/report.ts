@@ -1,5 +1,6 @@
 import { ownLayersOf } from '@lockstep/runs';
 import type { ReadConfig } from '@lockstep/grader';
+import { lockstepVersion } from '@lockstep/grader/terms';
 import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { visibleLines } from '@lockstep/test-harness/text';
@@ -85,7 +86,7 @@ export function reportReleases(
   hasSettings: boolean,
 ): void {
   const say = (text: string): void => io.out(said(io, text));
-  const kept = publicationsIn(terms).filter(({ release }) => release < CURRENT_RELEASE);
+  const kept = publicationsIn(terms).filter(({ catalogue }) => catalogue.version !== lockstepVersion());
   const names = kept.map(({ lab, assignment = lab }) => assignment).join(', ');
   if (kept.length > 0)
     say(

@@ -10,15 +10,14 @@ import {
 } from '@lockstep/grader';
 import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
 import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
-import { recordedTerms, type Choice, type KnownTerms } from '@lockstep/grader/terms';
-import { FIRST_RELEASE_WITH_DEDUCTIONS, otherLanguage, testsOf, toJson } from '@lockstep/runs';
-import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
+import { lockstepVersion, releaseNumberOf, type Choice, type KnownTerms } from '@lockstep/grader/terms';
+import { otherLanguage, testsOf, toJson } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { planWithoutClass } from '../../grading/assignments.ts';
 import { publicationOf, type Publication, type RecordedCourseTerms } from '../../grading/lock-file.ts';
-import { chooseReleases, gradedResults, releasesIn } from '../../grading/published.ts';
+import { cataloguesIn, chooseCatalogues, gradedResults } from '../../grading/published.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
@@ -40,8 +39,8 @@ export async function termsOf(
   const all = new Map<string, RecordedCourseTerms>();
   for (const settings of released?.map((one) => forAssignment(read, one)) ?? [read]) {
     const results = gradedResults(settings.assignment);
-    const choices = await chooseReleases(labs, { read: settings, published, results }, 'publishing');
-    const grading = await planWithoutClass(settings, labs, releasesIn(choices));
+    const choices = chooseCatalogues(labs, { read: settings, published, results }, 'publishing');
+    const grading = await planWithoutClass(settings, labs, cataloguesIn(choices));
     const { lab = '', name } = settings.assignment ?? {};
     const isFirstTime = isNewCourse || publicationOf(published, lab, name) === undefined;
     if (isFirstTime && results !== undefined) refuseOtherTerm(settings, results, grading, choices);
@@ -65,11 +64,11 @@ function refuseOtherTerm(
 ): void {
   const lab = results.labs.find(({ id }) => id === assignment?.lab);
   if (assignment === undefined || lab === undefined || choices.get(lab.id)?.reason !== 'graded') return;
-  const { due, release = CURRENT_RELEASE } = recordedTerms(results, lab);
-  if (release === CURRENT_RELEASE || due === undefined || due === terms[lab.id]?.due) return;
+  const { due, catalogue } = lab.terms;
+  if (catalogue.version === lockstepVersion() || due === undefined || due === terms[lab.id]?.due) return;
   throw new BadGrading(
     `${shortPath(assignment.results)} has results with another due date: ${due}. If they are from an earlier term, ` +
-      `copy the settings to a new folder. Otherwise, add "testsFrom: ${versionOf(release)}" to ${assignment.name}.`,
+      `copy the settings to a new folder. Otherwise, add "testsFrom: ${catalogue.version}" to ${assignment.name}.`,
   );
 }
 
@@ -105,11 +104,11 @@ function termsOfLab(
   );
   const { assignment } = grading;
   const { lostRuns, lostTests } = grading.limits;
-  const record: KnownTerms = grading.terms?.[plan.lab.id] ?? {};
+  const record: KnownTerms = grading.terms[plan.lab.id] ?? { catalogue: plan.catalogue, points: {} };
   const due = record.due ?? undefined;
   return {
     record,
-    release: plan.edition,
+    release: releaseNumberOf(plan.catalogue.version),
     points: pointsIn(plan.lab.parts),
     otherSuites: Object.fromEntries(
       others.map((parts) => [suiteKey(parts), pointsIn(plan.choose?.(parts) ?? parts)]),
@@ -171,12 +170,12 @@ function lateRules(plan: LabPlan, grading: Grading): string[] {
 }
 
 function scoringRules(
-  { lab, edition, layers, safetyCeiling, raceCeiling }: LabPlan,
+  { lab, catalogue, layers, safetyCeiling, raceCeiling }: LabPlan,
   { credit }: Grading,
 ): string[] {
   return [
     ...(credit === 'all-seeds' ? [] : ['The grader gives partial credit if only some seeds of a test pass.']),
-    ...(edition < FIRST_RELEASE_WITH_DEDUCTIONS
+    ...(!catalogue.deductions
       ? []
       : ['A safety violation costs its part at least one point, even in a test without points.']),
     ...(safetyCeiling === undefined

@@ -29,23 +29,34 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   const ungraded = after.submissions.filter(({ status }) => status !== 'graded').map(fullName);
   io.out('');
   if (old !== own) io.out(said(io, `The earlier results are for ${old}, but these are for ${own}.`));
+  if (before.lockstepVersion !== after.lockstepVersion)
+    io.out(visibleText(said(io, `The earlier results are from Lockstep ${before.lockstepVersion}.`)));
   if (ungraded.length > 0)
     io.out(visibleText(said(io, `These students have no points to compare: ${ungraded.join(', ')}.`)));
   if (changes.length === 0) {
     if (old === own && ungraded.length < after.submissions.length) io.out(said(io, 'No points changed.'));
     return;
   }
-  const points = (value: number | undefined): string => (value === undefined ? '–' : formatPoints(value));
   const { common, single } = groupChanges(changes);
   const shared = common.map(({ cause, names, difference = 0 }) => [
     `${visibleText(names.slice(0, SHOWN).join(', '))}${said(io, ` and ${names.length - SHOWN} more`)}`,
     difference === 0 ? '' : `${difference > 0 ? '+' : ''}${formatPoints(difference)}`,
     visibleText(said(io, cause)),
   ]);
-  const rows = single.flatMap((change) =>
+  const unscored = [
+    ...ungraded,
+    ...before.submissions.filter(({ status }) => status !== 'graded').map(fullName),
+  ];
+  // The lists of gains and losses leave these students out, so each needs a row.
+  const unlisted = changes.filter(
+    ({ name, before: then, after: now }) =>
+      (unscored.includes(name) || then === undefined || now === undefined) &&
+      !single.some((one) => one.name === name),
+  );
+  const rows = [...single, ...unlisted.map((one) => ({ ...one, causes: [] }))].flatMap((change) =>
     (change.causes.length === 0 ? [''] : change.causes).map((cause, i) => [
       i === 0 ? visibleText(change.name) : '',
-      i === 0 ? `${points(change.before)} → ${points(change.after)}` : '',
+      i === 0 ? fromTo(change) : '',
       visibleText(said(io, cause)),
     ]),
   );
@@ -60,10 +71,6 @@ export function showChanges(io: Io, before: Results, after: Results): void {
       [...shared, ...rows],
     ),
   );
-  const unscored = [
-    ...ungraded,
-    ...before.submissions.filter(({ status }) => status !== 'graded').map(fullName),
-  ];
   showDifferences(
     io,
     changes.filter(({ name }) => !unscored.includes(name)),
@@ -71,14 +78,20 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   io.out(said(io, `${count(changes.length, 'result')} of ${after.submissions.length} changed`));
 }
 
+function fromTo({ before, after }: PointsChange): string {
+  return [before, after].map((points) => (points === undefined ? '–' : formatPoints(points))).join(' → ');
+}
+
 /** The table groups students by cause, so it doesn't show everyone's difference. The largest ones come first. */
 function showDifferences(io: Io, changes: readonly PointsChange[]): void {
   const listOf = (sign: number): string =>
     changes
-      .map(({ name, before = NaN, after = NaN }) => ({ name, by: sign * (after - before) }))
-      .filter(({ by }) => by >= 0.005)
+      .map((change) => ({ ...change, by: sign * ((change.after ?? NaN) - (change.before ?? NaN)) }))
+      .filter(({ by }) => by > 0)
       .sort((a, b) => b.by - a.by)
-      .map(({ name, by }) => `${visibleText(name)} ${sign > 0 ? '+' : '-'}${formatPoints(by)}`)
+      .map(
+        (one) => `${visibleText(one.name)} ${sign > 0 ? '+' : '-'}${formatPoints(one.by)} (${fromTo(one)})`,
+      )
       .join('; ');
   const [gained, lost] = [listOf(1), listOf(-1)];
   if (gained !== '') io.out(said(io, `Gained points: ${gained}`));

@@ -1,5 +1,4 @@
 import {
-  hasEarlierRules,
   compareWithExpected,
   copySources,
   expectedSchema,
@@ -21,6 +20,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { withOwnLayers } from '../../grading/own-layers.ts';
 import {
@@ -43,6 +43,7 @@ import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
+import { shortPath } from '../../terminal/shell.ts';
 import { count, renderTable } from '../../terminal/table.ts';
 import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
@@ -65,8 +66,7 @@ export async function grade(
   const compared = options.compare === undefined ? undefined : earlierResults(options.compare);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
   const stored = folder.results;
-  const before = compared ?? (hasEarlierRules(stored) ? stored : undefined);
-  const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options, expected));
+  const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options));
   const { list, grading } = prepared;
   if (options.sources !== undefined) {
     const graded = grading.plans.map(({ lab }) => lab);
@@ -95,9 +95,8 @@ export async function grade(
   if (options.json === true) io.out(JSON.stringify(graded.results, null, 2));
   else if (!isForPrograms) showClass(io, graded, options.out, grading.notes);
   const kept = graded.results.submissions.length - graded.updated.size;
-  if (before !== undefined && !isInterrupted)
-    showChanges(isForPrograms ? toErrors(io) : io, before, graded.results);
-  if ((before ?? expected) !== undefined && kept > 0 && !isInterrupted)
+  showComparisons(isForPrograms ? toErrors(io) : io, graded, isInterrupted ? undefined : compared);
+  if ((compared ?? expected) !== undefined && kept > 0 && !isInterrupted)
     io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
   const isCorrection = kept > 0 && (list.submissions.length === 1 || list.submissions.length < kept);
   const warnings = [
@@ -107,6 +106,17 @@ export async function grade(
   ];
   for (const note of warnings) io.err(io.errColors.yellow(visibleText(said(io, note))));
   return settle(io, graded, expected, isInterrupted);
+}
+
+/** Lists what this grading changed in its folder, and how it differs from the results of `--compare`. */
+function showComparisons(io: Io, { results, former }: FolderGrade, compared: Results | undefined): void {
+  if (former !== undefined) {
+    showChanges(io, former.results, results);
+    io.out(visibleText(said(io, `The former results are in ${shortPath(former.path)}.`)));
+  }
+  if (compared === undefined || isDeepStrictEqual(compared, former?.results)) return;
+  if (former !== undefined) io.out(`\n${said(io, 'Compared with the results of --compare:')}`);
+  showChanges(io, compared, results);
 }
 
 /** A later week's submissions also pass an earlier week's tests, so nothing else would reveal the wrong folder. */

@@ -121,7 +121,7 @@ async function workOf({ folder, shelf }: Task, name: string, result: LabResult):
   if (result.dialect !== undefined) return 'no questions, because they need TypeScript';
   const lab = shelf.lab(result.lab);
   const passed = new Set(result.tests.flatMap(({ id, status }) => (status === 'pass' ? id : [])));
-  const tests = [...testsOf(lab), ...(lab.replaced ?? [])].filter(({ id }) => passed.has(id));
+  const tests = testsOf(lab).filter(({ id }) => passed.has(id));
   if (tests.length === 0) return 'no questions, because no public test passed';
   const files = folder.code.read(name, lab.id, result.hash ?? '');
   if (files === undefined) return NO_CODE;

@@ -1,0 +1,118 @@
+/* Upgrades `results.json` where it's read. All releases wrote `lockstep-results/2`, so each step goes by a missing field. */
+import { roundPoints, sum } from '@lockstep/runs';
+import { resultsSchema, type LabResult, type Results, type SubmissionResult } from '../formats/results.ts';
+import { lateTerms, type LatePolicy } from '../time/late.ts';
+import { isZone } from '../time/zones.ts';
+import { upgradeTerms, type NumberedTerms } from './terms.ts';
+
+type OldLab = Omit<Results['labs'][number], 'terms' | 'edition'> & {
+  readonly edition?: number;
+  readonly terms?: NumberedTerms;
+};
+
+type OldScore = Omit<SubmissionResult, 'labs' | 'members'> & {
+  readonly labs: readonly (LabResult & { readonly rules?: number })[];
+  readonly members?: readonly OldScore[];
+};
+
+interface OldResults extends Omit<Results, 'lockstepVersion' | 'labs' | 'submissions'> {
+  readonly lockstepVersion?: string;
+  readonly labs: readonly OldLab[];
+  readonly submissions: readonly OldScore[];
+}
+
+/** Oldest first. */
+const STEPS: readonly ((results: OldResults) => OldResults)[] = [
+  withVersion,
+  withOwnDueDates,
+  withTerms,
+  withoutGoRules,
+  withCatalogues,
+];
+
+/** Parses the contents of a `results.json` of any release. Throws if they aren't valid results. */
+export function parseResults(data: unknown): Results {
+  const results = data as OldResults;
+  const isCurrent = results.labs.every(({ terms }) => terms?.catalogue !== undefined);
+  return resultsSchema.parse(isCurrent ? results : STEPS.reduce((older, step) => step(older), results));
+}
+
+/** 1.0.0 didn't name itself. */
+function withVersion(results: OldResults): OldResults {
+  return { lockstepVersion: '1.0.0', ...results };
+}
+
+/**
+ * The first releases recorded neither the late policies nor which lab was late. If the daily penalty varies or isn't a
+ * round number, the labs must have had different due dates.
+ */
+function withOwnDueDates(results: OldResults): OldResults {
+  const { labs, submissions } = results;
+  const hasLateLabs = submissions.some((row) => row.labs.some(({ late }) => late !== undefined));
+  if (hasLateLabs || labs.length < 2 || labs.some(({ latePolicy }) => latePolicy !== undefined))
+    return results;
+  const percents = submissions.flatMap(({ late }) =>
+    late === undefined || late.charged === 0 || late.factor === 0
+      ? []
+      : [(((1 - late.factor) * 100) / late.charged).toFixed(6)],
+  );
+  if (percents.every((percent) => percent === percents[0] && percent.endsWith('0000'))) return results;
+  return { ...results, labs: labs.map((lab) => ({ ...lab, latePolicy: `unrecorded for ${lab.id}` })) };
+}
+
+/** Up to 1.7.0, results didn't record their terms as one value. */
+function withTerms(results: OldResults): OldResults {
+  return {
+    ...results,
+    labs: results.labs.map((lab) => ({ ...lab, terms: lab.terms ?? termsIn(results, lab) })),
+  };
+}
+
+function termsIn({ credit, termLateDays }: OldResults, lab: OldLab): NumberedTerms {
+  const hidden = lab.tests.filter((test) => test.hidden === true || test.part === 'search');
+  const shown = lab.tests.filter((test) => !hidden.includes(test));
+  const policy = policyIn(lab.latePolicy);
+  const allowance = termLateDays?.unit === 'hour' ? 'termLateHours' : 'termLateDays';
+  return {
+    release: lab.edition ?? 1,
+    total: lab.possible,
+    points: Object.fromEntries(shown.map(({ id, points }) => [id, points])),
+    hiddenPoints: roundPoints(sum(hidden.map(({ points }) => points))),
+    award: shown.flatMap(({ id, awarded }) => (awarded === true ? id : [])).sort(),
+    credit,
+    safetyCeiling: lab.safetyCeiling ?? 100,
+    raceCeiling: lab.raceCeiling ?? 100,
+    ...(policy && lateTerms(policy)),
+    ...(termLateDays && { [allowance]: termLateDays.days }),
+  };
+}
+
+/** Reads a text such as `dueMs 1790000000000, zone UTC, graceMinutes 0`. */
+function policyIn(text = ''): LatePolicy | undefined {
+  const pairs = text.split(', ').map((pair) => pair.split(' '));
+  const policy = Object.fromEntries(
+    pairs.map(([key, value]) => [key, key === 'zone' ? value : Number(value)]),
+  );
+  const { dueMs, zone } = policy as Partial<LatePolicy>;
+  return Number.isFinite(dueMs) && zone !== undefined && isZone(zone) ? (policy as LatePolicy) : undefined;
+}
+
+/** Up to 1.9.0, a result in Go numbered the rules that graded it. `lockstepVersion` tells the same. */
+function withoutGoRules(results: OldResults): OldResults {
+  const upgrade = (row: OldScore): OldScore => ({
+    ...row,
+    labs: row.labs.map(({ rules: _, ...lab }) => lab),
+    ...(row.members && { members: row.members.map(upgrade) }),
+  });
+  return { ...results, submissions: results.submissions.map(upgrade) };
+}
+
+/** Up to 1.9.0, the terms had no catalogue. */
+function withCatalogues(results: OldResults): OldResults {
+  const labs = results.labs.map(({ terms, ...lab }) => ({
+    edition: 1,
+    ...lab,
+    ...(terms && { terms: { release: terms.release, ...upgradeTerms(lab.id, terms) } }),
+  }));
+  return { ...results, labs };
+}

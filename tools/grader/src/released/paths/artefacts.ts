@@ -1,7 +1,0 @@
-export {
-  changedByLooks,
-  firstDifference,
-  recordFailures,
-  type Recordings,
-  type RecordOptions,
-} from '@lockstep/runs';

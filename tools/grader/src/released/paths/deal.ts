@@ -1,1 +1,0 @@
-export { deal, type Costs } from '@lockstep/runs';

@@ -1,1 +1,0 @@
-export type { Engine, EngineOutcome } from '@lockstep/runs';

@@ -1,8 +1,0 @@
-export {
-  COURSE,
-  locateEntry,
-  misplacedWork,
-  UNREADABLE_WORK,
-  workFolder,
-  type Located,
-} from '@lockstep/runs';

@@ -1,1 +1,0 @@
-export { byName, safeFolderName, toJson, writeWhole } from '@lockstep/runs';

@@ -1,1 +1,0 @@
-export { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';

@@ -1,1 +1,0 @@
-export { reclaimPoints, replacedTestsMatching, restoreTests, successorsOf } from '@lockstep/runs/released';

@@ -1,1 +1,0 @@
-export { keyOf, runMany, type RunManyOptions, type RunRequest, type RunsOutcome } from '@lockstep/runs';

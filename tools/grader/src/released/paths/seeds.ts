@@ -1,1 +1,0 @@
-export { graderSeed, homeSeed, MIN_SECRET_LENGTH, secretCheck, secretSeed, spareIndex } from '@lockstep/runs';

@@ -1,5 +1,0 @@
-export {
-  shrinkFailure,
-  type FailingRun,
-  type ShrinkFailureOptions,
-} from '@lockstep/runs/failures/shrink-failure';
