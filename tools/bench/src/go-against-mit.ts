@@ -10,7 +10,7 @@ interface Bench {
   /** The arguments of `lockstep test`, and one short test from that selection. */
   readonly args: readonly string[];
   readonly first: string;
-  /** The packages that may have MIT's tests. Each edition has some of them. */
+  /** The packages that may have MIT's tests. Each year has some of them. */
   readonly packages: readonly string[];
 }
 

@@ -16,7 +16,7 @@ const MOST_OUTPUT = 100_000;
 export function copySources(repository: string, folder: string): string {
   if (!existsSync(join(repository, 'src'))) throw new Error(`${repository} must have MIT's folder src.`);
   copyFolder(join(repository, 'src'), join(folder, 'src'));
-  // The editions before 2021 have no go.mod. Plugins and -race need cgo.
+  // The labs before 2021 have no go.mod. Plugins and -race need cgo.
   Object.assign(process.env, { GO111MODULE: 'auto', CGO_ENABLED: '1' });
   return join(folder, 'src');
 }

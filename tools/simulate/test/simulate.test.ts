@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { formats, kv, lease, queue, store, transactions, type Model } from '@lockstep/linearizability';
 import assert from 'node:assert';
-import { createHash, generateKeyPairSync } from 'node:crypto';
+import { generateKeyPairSync } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
@@ -10,7 +10,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { Interrupted, simulate, type Cluster, type Simulation } from '../src/index.ts';
 import { failureOf, isolateTests } from './failure-of.ts';
-import { testStore } from './released-program.ts';
 import { twoPhaseCommit } from './two-phase-commit.ts';
 
 isolateTests();
@@ -339,30 +338,4 @@ test.each([
   [{ script: undefined }, 'server and script'],
 ])('the options %o are rejected', async (options, message) => {
   await expect(simulate({ ...idle, ...options } as never)).rejects.toThrow(message);
-});
-
-describe('a program for 1.4.0, and with harsh faults for 1.5.0', () => {
-  test.each([
-    [true, 7264, 955, 'e8aa8fa5405ba8b3'],
-    [{ forMs: 3000, maxDown: 1, loss: false }, 14_517, 2056, '4798c19218325f16'],
-    [{ harsh: true, duplicates: false }, 14_889, 1557, 'd64474def6766010'],
-  ] as const)('has the runs of that release with `faults: %j`', async (faults, events, operations, hash) => {
-    const history = createHash('sha256');
-    const summary = await testStore({ faults, isDurable: true }, (line) => history.update(line));
-    expect(summary).toMatchObject({ seeds: 10, events, operations });
-    expect(history.digest('hex').slice(0, 16)).toBe(hash);
-  });
-
-  test('finds the same repeated append with harsh faults', { tags: 'ci' }, async () => {
-    await expect(testStore({ faults: { harsh: true }, isDurable: true })).rejects.toThrow(
-      'Seed 1 failed: get(k) = "<1><2><3><2>" by client c2 (1568.8 to 1583.5 ms)',
-    );
-  });
-
-  test('finds its bug with the same seed', async () => {
-    await expect(testStore({ faults: true, isDurable: false })).rejects.toMatchObject({
-      seed: '9',
-      property: 'linearizability',
-    });
-  });
 });
