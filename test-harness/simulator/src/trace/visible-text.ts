@@ -1,3 +1,5 @@
+import { eastAsianWidth } from 'get-east-asian-width';
+
 /**
  * Makes text from code under test safe to print. Control characters could move the terminal's cursor, and direction
  * marks could disguise a line.
@@ -48,7 +50,7 @@ function isUnsafe(code: number): boolean {
   );
 }
 
-/** Returns a text's width on a terminal. It's exact for Latin, CJK and emoji, and an estimate for rare scripts. */
+/** Returns a text's width on a terminal. Terminals differ on emoji that are joined from several. */
 export function displayWidth(text: string): number {
   let width = 0;
   for (const char of text) width += charWidth(char.codePointAt(0) ?? 0);
@@ -128,33 +130,12 @@ function headOf(text: string, columns: number): string {
   return head.join('');
 }
 
+/** Combining marks and invisible formatting characters take no column. */
+const ZERO_WIDTH = /[\p{Mn}\p{Me}\p{Cf}]/u;
+
 function charWidth(code: number): number {
   if (code < 0x300) return 1;
-  if (isCombining(code)) return 0;
-  return isWide(code) ? 2 : 1;
-}
-
-function isCombining(code: number): boolean {
-  return (
-    (code >= 0x300 && code <= 0x36f) ||
-    (code >= 0x1ab0 && code <= 0x1aff) ||
-    (code >= 0x20d0 && code <= 0x20ff) ||
-    (code >= 0xfe00 && code <= 0xfe0f)
-  );
-}
-
-function isWide(code: number): boolean {
-  return (
-    (code >= 0x1100 && code <= 0x115f) ||
-    (code >= 0x2e80 && code <= 0xa4cf) ||
-    (code >= 0xac00 && code <= 0xd7a3) ||
-    (code >= 0xf900 && code <= 0xfaff) ||
-    (code >= 0xfe30 && code <= 0xfe6f) ||
-    (code >= 0xff00 && code <= 0xff60) ||
-    (code >= 0xffe0 && code <= 0xffe6) ||
-    (code >= 0x1f300 && code <= 0x1faff) ||
-    (code >= 0x20000 && code <= 0x3fffd)
-  );
+  return ZERO_WIDTH.test(String.fromCodePoint(code)) ? 0 : eastAsianWidth(code);
 }
 
 /** Masks the numbers and quoted strings in a text, so that similar texts compare equal. */

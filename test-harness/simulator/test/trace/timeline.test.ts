@@ -297,6 +297,7 @@ describe('a timeline', () => {
   test('wide characters take two columns', () => {
     expect(displayWidth('日本')).toBe(4);
     expect(displayWidth('é e\u0301')).toBe(3);
+    expect(['✅', '✓', '→', 'สวัสดี', 'שָׁלוֹם'].map(displayWidth)).toEqual([2, 1, 1, 4, 4]);
   });
 });
 
