@@ -19,6 +19,14 @@ async function lateDays(roster: string, config: Partial<GradingConfig> = { late:
   return rowOf(graded, 'ann').late?.days ?? 0;
 }
 
+test.each(['BST', 'IST', 'CST', '+25:00'])(
+  'the zone %s is refused, and not taken for another one',
+  async (zone) => {
+    const late = { due: '2026-10-01 23:59', zone };
+    await expect(lateDays('id\nann\n', { late })).rejects.toThrow(`"${zone}" isn't a known time zone`);
+  },
+);
+
 describe('when the clocks change', () => {
   const zone = 'America/Los_Angeles';
 

@@ -1,4 +1,4 @@
-import { DAY_MS, fromLocal, offsetAt, toLocal } from './zones.ts';
+import { DAY_MS, fromLocal, isZone, offsetAt, toLocal } from './zones.ts';
 
 /*
  * Parses the times that platforms, spreadsheets and people write, in the languages that Moodle is used in.
@@ -76,6 +76,7 @@ function read(text: string): Parts | undefined {
   const timeMs = timeOf(Number(hour), Number(minute), Number(second), half);
   if (timeMs === undefined) return undefined;
   const zone = offset ?? universal;
+  if (zone !== undefined && !isZone(zone)) return undefined;
   return { dayMs, timeMs, ...(zone === undefined ? {} : { offsetMs: offsetAt(0, zone) }) };
 }
 

@@ -1,3 +1,5 @@
+import { Temporal } from 'temporal-polyfill';
+
 /*
  * A zone is either a fixed offset (`+02:00`, `Z`) or an IANA name (`Europe/Berlin`). A "local time" is what a clock
  * in that zone shows, converted to ms since 1970 as if it were UTC. Adding days to a local time keeps the time of
@@ -8,12 +10,22 @@
 export const DAY_MS = 24 * 3_600_000;
 
 const OFFSET = /^(?:Z|UTC|GMT|(?:GMT)?([+-])(\d{2}):?(\d{2})(?::\d{2})?)$/i;
-const formats = new Map<string, Intl.DateTimeFormat>();
 
-/** True for a fixed offset, or a zone name that this machine knows. */
+/** Spells a fixed offset as Temporal does. */
+function timeZoneOf(zone: string): string {
+  const [offset, sign = '+', hours = '00', minutes = '00'] = OFFSET.exec(zone) ?? [];
+  return offset === undefined ? zone : `${sign}${hours}:${minutes}`;
+}
+
+function zoned(ms: number, zone: string): Temporal.ZonedDateTime {
+  // A fraction of a day may not be a whole number of milliseconds.
+  return new Temporal.ZonedDateTime(BigInt(Math.round(ms)) * 1_000_000n, timeZoneOf(zone));
+}
+
+/** True for a fixed offset or an IANA name. An abbreviation such as BST, which stands for several zones, is neither. */
 export function isZone(zone: string): boolean {
   try {
-    offsetAt(0, zone);
+    zoned(0, zone);
     return true;
   } catch {
     return false;
@@ -22,16 +34,7 @@ export function isZone(zone: string): boolean {
 
 /** How far the zone's clocks are ahead of UTC at this time, in ms. */
 export function offsetAt(ms: number, zone: string): number {
-  const offset = OFFSET.test(zone) ? zone : namedOffset(ms, zone);
-  const [, sign, hours = '0', minutes = '0'] = OFFSET.exec(offset) ?? [];
-  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
-}
-
-function namedOffset(ms: number, timeZone: string): string {
-  const format =
-    formats.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
-  formats.set(timeZone, format);
-  return format.formatToParts(ms).find(({ type }) => type === 'timeZoneName')?.value ?? 'Z';
+  return zoned(ms, zone).offsetNanoseconds / 1e6;
 }
 
 /** Converts ms since 1970 to local time. */
@@ -44,9 +47,7 @@ export function toLocal(ms: number, zone: string): number {
  * clocks skip is moved forward.
  */
 export function fromLocal(localMs: number, zone: string): number {
-  const [before, after] = [-DAY_MS, DAY_MS].map((shift) => localMs - offsetAt(localMs + shift, zone));
-  const fitting = [before, after].find((ms) => ms !== undefined && toLocal(ms, zone) === localMs);
-  return fitting ?? before ?? localMs;
+  return zoned(localMs, 'UTC').toPlainDateTime().toZonedDateTime(timeZoneOf(zone)).epochMilliseconds;
 }
 
 /** The same time of day, `days` later. */
