@@ -1,4 +1,5 @@
-import { displayWidth, wrap } from '@lockstep/test-harness/trace';
+import { displayWidth } from '@lockstep/test-harness/text';
+import { GLUE, linesOf } from '../terminal/lines.ts';
 
 /** The line width of our sources. */
 const COLUMNS = 110;
@@ -35,8 +36,6 @@ export function withComments(source: string, say: (text: string) => string): str
 function wrapLine(line: string, columns: number): string[] {
   if (displayWidth(line) <= columns) return [line];
   const hang = /^(?:- |@)/.test(line) ? '  ' : '';
-  const glued = line.replace(/\{@link [^}]*\}|`[^`]*`/g, (span) => span.replaceAll(' ', '\u00a0'));
-  return wrap(glued, columns - hang.length).map(
-    (part, i) => (i === 0 ? '' : hang) + part.replaceAll('\u00a0', ' '),
-  );
+  const glued = line.replace(/\{@link [^}]*\}|`[^`]*`/g, (span) => span.replaceAll(' ', GLUE));
+  return linesOf(glued, columns - hang.length).map((part, i) => (i === 0 ? '' : hang) + part);
 }

@@ -1,6 +1,8 @@
 import type { ClusterEvents, Ending, Leader, Recovery, ReplicaGroup, ShardMove } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
+import { fit } from '@lockstep/test-harness/text';
 import { said, type Io } from '../../terminal/io.ts';
+import { GLUE, linesOf } from '../../terminal/lines.ts';
 import { shortPath } from '../../terminal/shell.ts';
 
 /** How often the command rate is updated. */
@@ -43,13 +45,13 @@ export class ClusterView implements ClusterEvents {
     if (this.#doors.size > 1)
       return this.#line(`${bold(`redis-cli -p ${port}`)} ${said(this.#io, `connects to ${id}`)}`);
     const isOne = new Set(this.#pids.values()).size === 1;
-    const [first, ...others] = [...this.#pids].map(([id, pid], n) =>
-      n === 0 ? said(this.#io, `${id} is process ${pid}`) : `${id} ${pid}`,
+    const processes = [...this.#pids].map(([id, pid], n) =>
+      n === 0 ? said(this.#io, `${id} is process ${pid}`) : `${id}${GLUE}${pid}`,
     );
-    const parts = isOne
-      ? [said(this.#io, `${[...this.#pids.keys()].join(', ')} are in this process`)]
-      : [first ?? '', ...others];
-    for (const line of wrap(parts, this.#io.columns)) this.#line(line);
+    const text = isOne
+      ? said(this.#io, `${[...this.#pids.keys()].join(', ')} are in this process`)
+      : processes.join(', ');
+    for (const line of linesOf(text, this.#io.columns)) this.#line(line);
     this.#say(`their disks are in ${this.#data}`);
     const where = said(this.#io, `connects to ${this.#host}:${port}`);
     this.#line(`${bold(`redis-cli -p ${port}`)} ${where}  ${dim(said(this.#io, 'Ctrl-C stops'))}`);
@@ -126,7 +128,7 @@ export class ClusterView implements ClusterEvents {
     const parts = [`${rate} commands/s`, clients].map((part) => said(this.#io, part));
     const text = [...parts, ...(leaders.length === 0 ? [] : [leaders.join(', ')])].join(' · ');
     // Truncate the line, because a wrapped line couldn't be erased.
-    process.stderr.write(this.#io.errColors.dim(text.slice(0, process.stderr.columns - 1)));
+    process.stderr.write(this.#io.errColors.dim(fit(text, process.stderr.columns - 1)));
   }
 
   /** Erases the status line. */
@@ -153,7 +155,7 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
         `${id} is waiting for ${servers} to be up, with the same secret and restored backup, if any`,
       );
     case 'upgrade':
-      return said(io, `${id} is waiting for you to upgrade Lockstep on ${servers}`);
+      return said(io, `${id} refuses ${servers} until you upgrade Lockstep there`);
     case 'majority':
       return [
         said(
@@ -169,16 +171,4 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
     case 'rejoined':
       return said(io, `${id} has rejoined, and gets the data from the leader`);
   }
-}
-
-/** Fits as many parts on each line as possible. */
-function wrap(parts: readonly string[], columns: number): string[] {
-  const lines: string[] = [];
-  for (const [n, part] of parts.entries()) {
-    const text = n === parts.length - 1 ? part : `${part},`;
-    const last = lines.at(-1);
-    if (last === undefined || last.length + 1 + text.length > columns) lines.push(text);
-    else lines[lines.length - 1] = `${last} ${text}`;
-  }
-  return lines;
 }
