@@ -160,6 +160,7 @@ function readOnce(absolute: string, stats: Stats, path: string): Uint8Array {
   const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
   let file: number;
   try {
+    // oxlint-disable-next-line house/whole-writes -- these flags only read
     file = openSync(absolute, flags);
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;

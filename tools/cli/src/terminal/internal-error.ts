@@ -1,6 +1,6 @@
+import { writeWhole } from '@lockstep/files';
 import type { RunDefect } from '@lockstep/test-harness/runner';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { UsageError } from './exit.ts';
@@ -37,10 +37,9 @@ export function faultOf(text: string, defects: readonly RunDefect[]): Error {
 export function writeErrorDetails(details: string): string | undefined {
   for (const folder of [resolve('.lockstep'), join(tmpdir(), 'lockstep')]) {
     try {
-      mkdirSync(folder, { recursive: true });
       const file = join(folder, 'fault.txt');
       const text = `Node ${process.version}\n${process.argv.slice(2).join(' ')}\n\n${details}\n`;
-      writeFileSync(file, visibleLines(text));
+      writeWhole(file, visibleLines(text));
       return file;
     } catch {
       // The current folder may be read-only, so try the next one.

@@ -43,6 +43,7 @@ export function readTable(
   const [, own] = /^sep=(.)\r?\n/.exec(text) ?? [];
   const body = own === undefined ? text : text.replace(/^.*/, '');
   const names = new Set(known.map(plainHeader));
+  // A general detector only counts cells, so a title or "Doe, Jane" misleads it. We know which headers to expect.
   const parsed = (own === undefined ? [',', ';', '\t', '|'] : [own]).map((mark) =>
     parseWith(body, mark, names),
   );

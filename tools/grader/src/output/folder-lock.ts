@@ -18,7 +18,7 @@ import { BadGrading } from '../formats/bad-grading.ts';
  * Only one grading at a time may update a results folder. To take the lock, a process creates a file with a unique
  * name and then lists the folder. If the folder has no file from another live process, the process holds the lock.
  * Otherwise it deletes its file and retries. Names are never reused, so cleaning up after a dead process can't delete
- * the file of the next lock holder.
+ * the file of the next lock holder. A library that gives all holders one name, such as proper-lockfile, can.
  */
 
 const LOCK_NAME = /^\.lock-(?<pid>\d+)-[0-9a-f]{8}-(?<host>.*)$/;
@@ -69,6 +69,7 @@ export async function lockFolder(
 function create(folder: string, name: string): void {
   try {
     mkdirSync(folder, { recursive: true });
+    // oxlint-disable-next-line house/whole-writes -- only the name and the time of a lock file count
     writeFileSync(join(folder, name), '\n');
   } catch (error) {
     throw new BadGrading(`The results cannot be written to ${folder}: ${(error as Error).message}`);
@@ -107,6 +108,7 @@ function hold(folder: string, name: string, isNewFolder: boolean): FolderLock {
   const renew = (): boolean => {
     try {
       // `r+` doesn't recreate a file that another grading has deleted.
+      // oxlint-disable-next-line house/whole-writes -- only the name and the time of a lock file count
       writeFileSync(file, '\n', { flag: 'r+' });
       return true;
     } catch {
