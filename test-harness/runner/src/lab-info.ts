@@ -54,8 +54,8 @@ export type LabDescription = z.infer<typeof labDescriptionSchema>;
 
 /** What the students of a course may know about the teacher's settings for a lab. */
 export interface CourseTerms {
-  /** The number of the release whose tests and rules of scoring apply. Absent up to 1.6.0. */
-  readonly release?: number;
+  /** True if a safety violation costs its part at least one point. */
+  readonly deductions: boolean;
   /** The graded tests that students have, with their points. */
   readonly points: Readonly<Record<string, number>>;
   /** The same for each suite that another language has instead of the lab's. */
@@ -67,8 +67,7 @@ export interface CourseTerms {
   readonly summary: readonly string[];
   /** Sentences for the handout. */
   readonly rules: readonly string[];
-  /** Absent in the terms of 1.2.0. */
-  readonly scoring?: CourseScoring;
+  readonly scoring: CourseScoring;
   /** Tests that earn no points, and run only if the student chooses them, such as those of earlier weeks. */
   readonly ungraded?: readonly string[];
   /** The terms of the lab's released assignments. The other fields then cover all of them together. */
@@ -91,6 +90,8 @@ export interface CourseScoring {
   readonly lostRuns?: number | undefined;
   /** The public tests that earn their points even if they fail, and trigger no ceiling. */
   readonly awarded?: readonly string[];
+  /** Those of them that no longer exist. */
+  readonly missing?: readonly string[];
   /** The points of hidden tests in each part. In Go, they affect how the points of skipped tests are shared. */
   readonly hiddenByPart?: Readonly<Record<string, number>>;
 }

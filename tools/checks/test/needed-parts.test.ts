@@ -18,7 +18,8 @@ function plan(config: PlanInput['config'], lab = paxos): LabPlan {
 
 function termsOf({ lab }: LabPlan): CourseTerms {
   const points = Object.fromEntries(testsOf(lab).map((one) => [one.id, one.points]));
-  return { points, otherSuites: {}, hiddenPoints: 0, summary: [], rules: [] };
+  const scoring = { layers: 'reference', credit: 'all-seeds' } as const;
+  return { deductions: true, points, otherSuites: {}, hiddenPoints: 0, summary: [], rules: [], scoring };
 }
 
 const totalOf = (one: LabPlan): number => sum(Object.values(termsOf(one).points));

@@ -9,6 +9,7 @@ import { handoutText } from '../src/commands/course/handouts.ts';
 import { reportCourse } from '../src/commands/course/report.ts';
 import { projectTexts, SITE_WORKFLOW, workflowText } from '../src/commands/course/texts.ts';
 import { demandJobs } from '../src/commands/mr/demand-jobs.ts';
+import { scoringOf } from '../src/labs/course-scoring.ts';
 import { makeFolder, quietIo, ROOT } from './run-cli.ts';
 
 const [raft, kv, mapreduce] = ['raft', 'kv', 'mapreduce'].map((id) => ({
@@ -172,7 +173,15 @@ test.each([
 });
 
 test("a course's README names the released assignments, or else the lab", () => {
-  const terms = { points: {}, otherSuites: {}, hiddenPoints: 0, summary: [], rules: [] };
+  const terms = {
+    deductions: true,
+    points: {},
+    otherSuites: {},
+    hiddenPoints: 0,
+    summary: [],
+    rules: [],
+    scoring: scoringOf({}),
+  };
   const assignments = ['lab3a', 'lab3b'].map((assignment) => ({ ...terms, assignment }));
   const labs = [makeLab([], 'raft'), makeLab([], 'kv')];
   const text = projectTexts(labs, new Map([['raft', { ...terms, assignments }]])).get('README.md');

@@ -11,7 +11,7 @@ import { courseHandout } from '../src/commands/course/handouts.ts';
 import { termsOf } from '../src/commands/course/terms.ts';
 import { withStandIns } from '../src/grading/own-layers.ts';
 import { findLab } from '../src/labs/choose.ts';
-import { scoringOf, withHidden, withoutHidden } from '../src/labs/course-scoring.ts';
+import { withHidden, withoutHidden } from '../src/labs/course-scoring.ts';
 import { idleRaft, lockstep, makeFolder, writeFiles } from './run-cli.ts';
 
 const labs = await discoverLabs();
@@ -181,17 +181,6 @@ test("in Go, a course's hidden tests get their share of a skipped part at home t
   const atHome = withoutHidden(inDialect(withHidden(kv, { H: 40 }), go, dialect, (id) => id === ''));
   expect(points(atHome)).toEqual(points(graded));
   expect(points(inDialect(kv, go, dialect, () => false))).not.toEqual(points(graded));
-});
-
-test('the terms that 1.2.0 wrote still give the layers and the ceilings', () => {
-  const rules = [
-    'Code that violates a safety property earns at most 62.5 % of the points.',
-    'The grader runs this lab on your own raft, so hand in both.',
-  ];
-  expect(
-    scoringOf({ course: { rules, points: {}, otherSuites: {}, hiddenPoints: 0, summary: [] } }),
-  ).toMatchObject({ layers: 'own', safetyCeiling: 62.5 });
-  expect(scoringOf({})).toEqual({ layers: 'reference', credit: 'all-seeds' });
 });
 
 describe('"layers: own" means the log that the settings assign', () => {

@@ -1,19 +1,24 @@
 import { readGradingConfig, readResults } from '@lockstep/grader';
-import { releaseNumberOf } from '@lockstep/grader/terms';
-import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
+import { lockstepVersion, type Catalogue } from '@lockstep/grader/terms';
+import { testsOf } from '@lockstep/runs';
+import { withCourseTerms } from '@lockstep/test-harness/runner';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import manifest from '../../../package.json';
-import { termsOf } from '../src/commands/course/terms.ts';
-import { publicationsIn, writeLock, type Publication } from '../src/grading/lock-file.ts';
+import { assert, describe, expect, test } from 'vitest';
+import { refuseMissingTests, stockCatalogues, termsOf } from '../src/commands/course/terms.ts';
+import { withUngradedTests } from '../src/commands/course/whole-lab.ts';
+import { publicationsIn, type Publication, type RecordedCourseTerms } from '../src/grading/course-terms.ts';
+import { writeLock } from '../src/grading/lock-file.ts';
+import { pointsOfMissing } from '../src/labs/course-scoring.ts';
 import { writeFiles } from './run-cli.ts';
-import { cwd, grade, labs, run, TERM, useTerm } from './small-term.ts';
+import { cwd, grade, labs, raft, run, TERM, useTerm } from './small-term.ts';
 
 useTerm();
 
 const from = (version: string) => TERM.replace('parts: [A]', `parts: [A]\n    testsFrom: ${version}`);
-const releaseOf = (name: string) => readResults(join(cwd, 'results', name, 'results.json'))?.labs[0]?.edition;
+const versionOf = (name: string) =>
+  readResults(join(cwd, 'results', name, 'results.json'))?.labs[0]?.terms.catalogue.version;
+const versionsIn = (published: Publication[]) => published.map(({ catalogue }) => catalogue.version);
 
 /** Publishes a term, and then goes back to the plain settings. */
 async function publish(settings: string, before: Publication[] = []): Promise<Publication[]> {
@@ -25,32 +30,21 @@ async function publish(settings: string, before: Publication[] = []): Promise<Pu
   return publicationsIn(terms);
 }
 
-test("the current release has the package's version", () => {
-  expect(versionOf(CURRENT_RELEASE)).toBe(manifest.version);
-});
-
-test('an assignment keeps its release until the teacher asks for another', async () => {
-  const first = await publish(from('1.5.0'));
+test('an assignment keeps its tests until the teacher asks for others', async () => {
+  const first = await publish(from('1.6.0'));
   expect(await publish(TERM, first)).toEqual(first);
   expect((await grade('lab3a')).err).not.toContain('--update');
-  expect(releaseOf('lab3a')).toBe(10);
-  writeFiles(cwd, { 'grading.yaml': from('1.6.0') });
-  expect((await grade('lab3a')).err).toContain('testsFrom: 1.5.0 → 1.6.0');
-  expect(releaseOf('lab3a')).toBe(11);
+  expect(versionOf('lab3a')).toBe('1.6.0');
+  writeFiles(cwd, { 'grading.yaml': from('1.7.0') });
+  expect((await grade('lab3a')).err).toContain('testsFrom: 1.6.0 → 1.7.0');
+  expect(versionOf('lab3a')).toBe('1.7.0');
 });
 
-test("terms inside a later version's edition are recognized, even after their points have changed", async () => {
-  const wrapped = (await publish(from('1.5.0'))).map((one) => ({ ...one, release: 11 }));
-  const again = await publish(TERM.replace('points: 10', 'points: 15'), wrapped);
-  expect(again.map(({ catalogue }) => releaseNumberOf(catalogue.version))).toEqual([10, 11]);
-});
-
-test('a renamed assignment keeps its release, and a later week follows its lab', async () => {
-  const first = await publish(from('1.5.0').replace('B: 4 },', 'B: 4 }, testsFrom: 1.6.0,'));
-  const releases = async (settings: string) =>
-    (await publish(settings, first)).map(({ catalogue }) => releaseNumberOf(catalogue.version));
-  expect(await releases(TERM.replace('lab3a', 'week1'))).toEqual([10, 11]);
-  expect(await releases(TERM.replace(', released: false', ''))).toEqual([10, 11, 11]);
+test('a renamed assignment keeps its tests, and a later week follows its lab', async () => {
+  const first = await publish(from('1.6.0').replace('B: 4 },', 'B: 4 }, testsFrom: 1.7.0,'));
+  const versions = async (settings: string) => versionsIn(await publish(settings, first));
+  expect(await versions(TERM.replace('lab3a', 'week1'))).toEqual(['1.6.0', '1.7.0']);
+  expect(await versions(TERM.replace(', released: false', ''))).toEqual(['1.6.0', '1.7.0', '1.7.0']);
 });
 
 test('a class without assignments is warned too if its tests are unknown', async () => {
@@ -59,24 +53,71 @@ test('a class without assignments is warned too if its tests are unknown', async
 });
 
 test('a grading on newer tests changes nothing for students, and names the way back', async () => {
-  const first = await publish(from('1.5.0'));
+  const first = await publish(from('1.6.0'));
   rmSync(join(cwd, 'grading.lock.json'));
   expect((await grade('lab3a')).err).toContain('There is no record of the tests');
   expect(await publish(TERM, first)).toEqual(first);
-  expect((await grade('lab3a')).err).toContain('To grade it on theirs, add "testsFrom: 1.5.0"');
+  expect((await grade('lab3a')).err).toContain('To grade it on theirs, add "testsFrom: 1.6.0"');
 });
 
 test("without a record, next week follows the term's results, and so does a later course", async () => {
-  writeFiles(cwd, { 'grading.yaml': from('1.5.0') });
+  writeFiles(cwd, { 'grading.yaml': from('1.6.0') });
   await grade('lab3a');
-  expect((await grade('lab3b')).err).toContain("so it's graded on those of 1.5.0");
-  expect((await publish(TERM)).map(({ catalogue }) => releaseNumberOf(catalogue.version))).toEqual([10, 10]);
+  expect((await grade('lab3b')).err).toContain("so it's graded on those of 1.6.0");
+  expect(versionsIn(await publish(TERM))).toEqual(['1.6.0', '1.6.0']);
 });
 
 test.each([
-  [{ 'grading.yaml': from('2.0.0') }, '"testsFrom" takes a version'],
+  [{ 'grading.yaml': from('1.5.0') }, '"testsFrom" takes one of these versions'],
   [{ 'grading.lock.json': '<<<<<<<' }, 'grading.lock.json is damaged'],
 ])('an unusable version or record stops the grading (%#)', async (files, message) => {
   writeFiles(cwd, files);
   expect(await grade('lab3a')).toMatchObject({ status: 2, err: expect.stringContaining(message) });
+});
+
+describe('a catalogue that another version has published', async () => {
+  const [GONE, NEWER, KEPT] = ['raft/A/gone', 'raft/A/re-election', 'raft/A/initial-election'];
+  const today = (await stockCatalogues([raft])).get('raft') ?? assert.fail('Raft has no catalogue.');
+
+  async function termsWith(tests: Record<string, number>, setting = ''): Promise<RecordedCourseTerms> {
+    const catalogue: Catalogue = { ...today, version: '2.0.0-beta', deductions: false, tests };
+    writeFiles(cwd, {
+      'grading.yaml': `version: lockstep-grading/1\nlabs: { raft: { tests: [raft/A/*], ${setting} } }`,
+    });
+    const read = readGradingConfig(join(cwd, 'grading.yaml'));
+    const terms = await termsOf(read, [raft], [{ lab: 'raft', catalogue, points: tests }]);
+    return terms.get('raft') ?? assert.fail('Raft has no terms.');
+  }
+
+  test("decides the points and the rules, and today's other tests are ungraded", async () => {
+    const terms = withUngradedTests(await termsWith({ [KEPT]: 7 }), raft, { labs: [], terms: new Map() });
+    expect([terms.points, terms.deductions]).toEqual([{ [KEPT]: 7 }, false]);
+    expect(terms.ungraded).toContain(NEWER);
+    expect(terms.ungraded).not.toContain('raft/B/basic-agree');
+  });
+
+  test("gives way to today's if testsFrom names this version", async () => {
+    const terms = await termsWith({ [KEPT]: 7, [GONE]: 3 }, `testsFrom: ${lockstepVersion()}`);
+    expect(terms.record?.catalogue).toEqual(today);
+  });
+
+  test('stops the course with the name of a test that no longer exists, until that is dropped', async () => {
+    await expect(termsWith({ [KEPT]: 7, [GONE]: 3 })).rejects.toThrow(`no longer exist: ${GONE}.`);
+    expect((await termsWith({ [KEPT]: 7, [GONE]: 3 }, `drop: [${GONE}]`)).points).toEqual({ [KEPT]: 7 });
+  });
+
+  test('stops an update without settings too', async () => {
+    const terms = await termsWith({ [KEPT]: 7 });
+    expect(() => refuseMissingTests(terms, 'raft', today)).not.toThrow();
+    const outdated = { ...terms, points: { ...terms.points, [GONE]: 3 } };
+    expect(() => refuseMissingTests(outdated, 'raft', today)).toThrow(`no longer exist: ${GONE}.`);
+  });
+
+  test('gives students the points of such a test once it is awarded, if they run its whole part', async () => {
+    const terms = await termsWith({ [KEPT]: 7, [NEWER]: 1, [GONE]: 3 }, `award: [${GONE}]`);
+    const lab = withCourseTerms(raft, terms);
+    expect(() => refuseMissingTests(terms, 'raft', today)).not.toThrow();
+    expect(pointsOfMissing(lab, testsOf(lab))).toBe(3);
+    expect(pointsOfMissing(lab, testsOf(lab).slice(1))).toBe(0);
+  });
 });

@@ -8,6 +8,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { createVitest, type CliOptions } from 'vitest/node';
 import { findLab } from '../src/labs/choose.ts';
 import { groupTests, type Group } from '../src/vitest/groups.ts';
+import { scoringOf } from '../src/labs/course-scoring.ts';
 import { lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
 import { runVitest, startVitest } from './run-vitest.ts';
 
@@ -232,7 +233,15 @@ test('the groups of every lab have each of its graded tests exactly once', async
 });
 
 test("a step has the tests that a course doesn't grade, as in lockstep test --step", async () => {
-  const terms = { points: {}, otherSuites: {}, hiddenPoints: 0, summary: [], rules: [] };
+  const terms = {
+    deductions: true,
+    points: {},
+    otherSuites: {},
+    hiddenPoints: 0,
+    summary: [],
+    rules: [],
+    scoring: scoringOf({}),
+  };
   const course = { ...terms, ungraded: ['raft/B/late-request'] };
   const lab = { ...findLab(await discoverLabs('raft'), 'raft'), course };
   const steps = groupTests(quietIo().io, lab, undefined).flatMap(({ groups }) => groups);

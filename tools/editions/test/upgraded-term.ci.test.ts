@@ -5,7 +5,7 @@
  */
 import { readResults } from '@lockstep/grader';
 import { graderSeed } from '@lockstep/runs';
-import { chmodSync, cpSync, existsSync, readFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { extract } from 'tar';
 import { expect, test } from 'vitest';
@@ -23,7 +23,13 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
     expect(status, out + err).toBe(0);
     return out + err;
   };
-  // A changed term is printed as "then → now".
+  const pointsOf = (name: string) =>
+    readResults(join(cwd, 'results', name, 'results.json'))?.submissions.map((row) => row.points);
+  const grade = (folder: string, name: string) =>
+    teacher(`grade ${folder} --config grading.yaml --assignment ${name} --jobs 1`);
+  const graded = pointsOf('election');
+
+  // The whole upgrade is this command. A changed term is printed as "then → now".
   expect(await teacher('course course --update --config grading.yaml')).not.toContain('→');
   cpSync(join(cwd, 'course'), home, { recursive: true });
   await install(home, '--ignore-scripts', '--prefer-offline');
@@ -38,6 +44,14 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
   const replayed = await student(/replay raft.*/.exec(answer)?.[0] ?? '');
   expect(replayed.output).toContain('This is the graded run.');
 
+  // An appeal makes the teacher grade the first week again.
+  writeFileSync(join(cwd, 'appeals.csv'), 'student,test,points,reason\nbob,total,1,appeal upheld\n');
+  const settings = readFileSync(join(cwd, 'grading.yaml'), 'utf8');
+  writeFileSync(join(cwd, 'grading.yaml'), settings.replace('election: {', '$& overrides: appeals.csv,'));
+  await grade('class', 'election');
+  expect(pointsOf('election')).toEqual([graded?.[0], 1]);
+  writeFileSync(join(cwd, 'appeals.csv'), 'student,test,points,reason\n');
+
   cpSync(join(cwd, 'class/ann'), join(home, 'work/raft'), { recursive: true });
   const step = await student('test log --step 4.1 --seeds 1 --jobs 1');
   expect(step.status, step.output).toBe(0);
@@ -50,21 +64,21 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
     expect(report.points.earned, output).toBeCloseTo(expected);
     cpSync(join(cwd, 'class/bob'), join(cwd, name, 'bob'), { recursive: true });
     expect((await student(`submit ${name} --out ../${name}/ann.zip`)).status).toBe(0);
-    expect(await teacher(`grade ${name} --config grading.yaml --assignment ${name}`)).not.toContain(
-      '--update',
-    );
-    const rows = readResults(join(cwd, 'results', name, 'results.json'))?.submissions;
-    expect(rows?.map((row) => row.points)).toEqual([expected, 0]);
+    expect(await grade(name, name)).not.toContain('--update');
+    expect(pointsOf(name)).toEqual([expected, 0]);
   }
 }
 
+const TITLE = 'after an upgrade from %s, a student earns the same as before, at home and from the grader';
+
 test.each([
   ['36863eb7-f9bf7f42', { election: 20, log: 40 }],
+  ['758fe48d4', { election: 12, log: 24 }],
+  ['0692f385e', { election: 12, log: 24 }],
+])(TITLE, upgrade);
+
+test.each([
+  ['36863eb7', { election: 20, log: 40 }],
   ['f9bf7f42', { election: 12, log: 24 }],
   ['dc8a5375', { election: 12, log: 24 }],
-  ['758fe48d4', { election: 12, log: 24 }],
-])('after an upgrade from %s, a student earns the same at home as from the grader', upgrade);
-
-test('so does a student whose course has skipped a release', { tags: 'full' }, () =>
-  upgrade('36863eb7', { election: 20, log: 40 }),
-);
+])(TITLE, { tags: 'full' }, upgrade);

@@ -17,7 +17,7 @@ import { labOfAssignment } from '../labs/assignments.ts';
 import { brokenLabs } from '../labs/broken-labs.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
-import type { Publication } from './lock-file.ts';
+import type { Publication } from './course-terms.ts';
 import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
 
 /** Narrows the settings to the named assignment. Throws `BadGrading` if they need a name, or lack this one. */

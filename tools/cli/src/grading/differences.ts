@@ -1,7 +1,8 @@
 /* Prints how two sets of terms differ. `grade`, `course --update` and `results export` all use these lines. */
 import { findAssignment, type ReadConfig } from '@lockstep/grader';
 import { compareTerms, type Choice, type KnownTerms, type TermsDifference } from '@lockstep/grader/terms';
-import { lockFileOf, publicationOf, type Publication } from './lock-file.ts';
+import { publicationOf, type Publication } from './course-terms.ts';
+import { lockFileOf } from './lock-file.ts';
 
 /** A new total changes the points of every test, so we print only the first few. */
 const SHOWN_TESTS = 3;
@@ -27,16 +28,11 @@ function shown(value: TermsDifference['before']): string {
   return [value ?? []].flat().join(', ') || 'none';
 }
 
-/** Compares what students were told with other terms. */
-export function compareWithPublished(published: Publication, terms: KnownTerms): TermsDifference[] {
-  return compareTerms(published, terms);
-}
-
 /** The terms that one lab is graded by. */
 export interface GradedLab {
   readonly lab: string;
   readonly terms: KnownTerms;
-  /** Why it has its release. */
+  /** Why it has its catalogue. */
   readonly reason: Choice['reason'];
 }
 
@@ -77,11 +73,11 @@ function noteOnNoRecord(name: string, { terms }: GradedLab, file: string): strin
 }
 
 function notesOnDifferences(name: string, published: Publication, { terms, reason }: GradedLab): string[] {
-  const lines = linesOf(compareWithPublished(published, terms));
+  const lines = linesOf(compareTerms(published, terms));
   if (lines.length === 0) return [];
   const [ours, theirs] = [terms.catalogue.version, published.catalogue.version];
   const advice =
-    reason === 'graded' && theirs !== ours
+    reason === 'graded' && ours !== theirs
       ? `${name} was graded on the tests of ${ours}, but students have those of ${theirs}. ` +
         `To grade it on theirs, add "testsFrom: ${theirs}" to ${name}.`
       : 'If the course is right, correct the settings and grade again. Otherwise, run "lockstep course" with ' +

@@ -8,7 +8,7 @@ import {
   type Purpose,
 } from '@lockstep/grader/terms';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { publicationOf, publicationsIn, type Publication } from './lock-file.ts';
+import { publicationOf, publicationsIn, type Publication } from './course-terms.ts';
 
 /** The files that may record an assignment's catalogue. */
 export interface Sources {

@@ -1,19 +1,25 @@
+import { partOfTest, sum } from '@lockstep/runs';
 import type { CourseScoring, LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { said, type Io } from '../terminal/io.ts';
 
 /** Returns how the grader of the student's course scores a lab. Outside a course, these are the grader's defaults. */
 export function scoringOf({ course }: Pick<LabInfo, 'course'>): CourseScoring {
-  if (course?.scoring !== undefined) return course.scoring;
-  // The terms of 1.2.0 have only the handout's sentences, and an update without --config keeps them.
-  const rules = course?.rules.join('\n') ?? '';
-  const ceiling = (cause: string): number | undefined =>
-    RegExp(`${cause} earns at most ([\\d.]+) %`).exec(rules)?.map(Number)[1];
-  return {
-    layers: rules.includes('on your own') ? 'own' : 'reference',
-    credit: 'all-seeds',
-    safetyCeiling: ceiling('safety property'),
-    raceCeiling: ceiling('data race'),
+  return course?.scoring ?? { layers: 'reference', credit: 'all-seeds' };
+}
+
+/** Returns the points of the awarded tests that no longer exist, in the parts that `tests` cover whole. */
+export function pointsOfMissing(lab: LabInfo, tests: readonly TestInfo[]): number {
+  const { points = {}, otherSuites = {}, ungraded = [] } = lab.course ?? {};
+  const { missing = [] } = scoringOf(lab);
+  const gradedOf = (part: PartInfo): TestInfo[] => part.tests.filter(({ id }) => !ungraded.includes(id));
+  const isChosen = ({ id }: TestInfo): boolean => tests.some((test) => test.id === id);
+  const isCovered = (id: string): boolean => {
+    const part = lab.parts.find((one) => one.id === partOfTest(id));
+    return (part === undefined ? lab.parts : [part]).flatMap(gradedOf).every(isChosen);
   };
+  const suites = [points, ...Object.values(otherSuites)];
+  const suite = suites.find((one) => lab.parts.flatMap(gradedOf).every(({ id }) => id in one)) ?? points;
+  return sum(missing.filter(isCovered).map((id) => suite[id] ?? 0));
 }
 
 /** Introduces the command that tries new seeds. */

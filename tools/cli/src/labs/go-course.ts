@@ -1,7 +1,7 @@
 /* Which labs of a course its students write in Go, and where. */
 import type { CourseTerms } from '@lockstep/test-harness/runner';
 
-/** A lab's terms. Only their record has `goEdition: any`, and courses up to 1.7.0 have no record. */
+/** A lab's terms. Only their record has `goEdition: any`. */
 type LabTerms = CourseTerms & { readonly record?: { readonly goEdition?: string | null | undefined } };
 
 /** The packages that students edit in MIT's skeleton. A lab's first row that isn't newer than the year applies. */
@@ -21,7 +21,7 @@ const PACKAGES: readonly (readonly [lab: string, fromYear: number, packages: rea
 export function goYearOf(terms: Iterable<LabTerms>): string | undefined {
   return [...terms]
     .flatMap((lab): readonly LabTerms[] => lab.assignments ?? [lab])
-    .map(({ record, scoring }) => record?.goEdition ?? scoring?.goEdition)
+    .map(({ record }) => record?.goEdition ?? undefined)
     .find((year) => year !== undefined);
 }
 

@@ -254,7 +254,7 @@ test('a week that an outdated update has withdrawn is named when it is graded ag
 
 test("a week that is released later doesn't take last year's tests either", async () => {
   const plain = TERM.replace(/termLateHours.*\n/, '');
-  write('grading.yaml', plain.replace('due: 2026-10-15', 'testsFrom: 1.5.0, due: 2025-10-15'));
+  write('grading.yaml', plain.replace('due: 2026-10-15', 'testsFrom: 1.6.0, due: 2025-10-15'));
   await grade('lab3c');
   write('grading.yaml', plain);
   await publish();

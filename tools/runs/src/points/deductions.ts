@@ -22,9 +22,6 @@ export interface TestPoints {
   readonly isHidden?: boolean;
 }
 
-/** The classes and assignments of earlier releases have no deductions. */
-export const FIRST_RELEASE_WITH_DEDUCTIONS = 12;
-
 /** Returns the part in a test's id. */
 export function partOfTest(id: string): string {
   return id.split('/')[1] ?? '';
@@ -73,12 +70,12 @@ export function deductionsInCourse(
 ): Deduction[] {
   if (course === undefined) return findDeductions(tests);
   return (course.assignments ?? [course]).flatMap((terms) => {
-    if ((terms.release ?? 0) < FIRST_RELEASE_WITH_DEDUCTIONS) return [];
+    if (!terms.deductions) return [];
     const graded = tests.flatMap(({ id, possible, points, violation }) => {
       const [worth, total = 0] = [worthIn(terms, id), worthIn(course, id)];
       if (worth === undefined) return [];
       const share = total === 0 ? 1 : worth / total;
-      const counts = terms.scoring?.awarded?.includes(id) !== true;
+      const counts = terms.scoring.awarded?.includes(id) !== true;
       const earned = points === undefined ? undefined : (counts ? points : possible) * share;
       return { id, possible: possible * share, points: earned, ...(counts && { violation }) };
     });

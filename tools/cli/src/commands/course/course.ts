@@ -1,5 +1,6 @@
 import { isTemporaryName } from '@lockstep/files';
 import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
+import type { Catalogue } from '@lockstep/grader/terms';
 import { engine, ownLayersOf, toJson } from '@lockstep/runs';
 import {
   COURSE_TERMS,
@@ -12,6 +13,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { checkAssignments } from '../../grading/assignments.ts';
+import { STOCK_CATALOGUE, type Publication, type RecordedCourseTerms } from '../../grading/course-terms.ts';
 import { readLock } from '../../grading/lock-file.ts';
 import { withStandIns } from '../../grading/own-layers.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
@@ -45,9 +47,9 @@ import { finishWrites, writeTogether } from './journal.ts';
 import { planUpdate, type Texts } from './merge.ts';
 import { publishedIn, readPrevious, type Previous } from './previous.ts';
 import { recordCourse } from './record.ts';
-import { reportCourse, reportReleases, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
+import { reportCatalogues, reportCourse, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
 import { startersOf } from './starters.ts';
-import { courseFileOf, refusePrivateFiles, termsOf } from './terms.ts';
+import { courseFileOf, refuseMissingTests, refusePrivateFiles, stockCatalogues, termsOf } from './terms.ts';
 import { courseTexts, manifestText } from './texts.ts';
 import { withUngradedTests } from './whole-lab.ts';
 
@@ -69,7 +71,6 @@ export function makeCourse(io: Io, folder: string, options: CourseOptions): Prom
 async function writeCourse(io: Io, target: string, options: CourseOptions): Promise<number> {
   const read = readConfig(target, options);
   const all = withStandIns(await engine.discoverLabs(), read);
-  if (read !== undefined) await checkAssignments(read, all);
   const finished = finishWrites(target);
   if (finished !== undefined && finished.length > 0)
     io.out(said(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
@@ -83,11 +84,9 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const { config } = options;
   const isNew = previous.labs.length === 0;
   const published = config !== undefined && isNew ? readLock(config)?.published : publishedIn(previous);
-  const terms = new Map([
-    ...previous.terms,
-    ...(read === undefined ? [] : await termsOf(read, labs, published, isNew)),
-  ]);
-  for (const [id, one] of terms) terms.set(id, withUngradedTests(one, findLab(labs, id), previous));
+  if (read !== undefined) await checkAssignments(read, all, published);
+  const today = await stockCatalogues(labs);
+  const terms = await nextTerms(read, labs, previous, published, today);
   const layers = labs.flatMap((lab) => ownLayersOf(lab, terms.get(lab.id)?.standIns));
   const edition = {
     own,
@@ -104,6 +103,9 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     ...startersOf(io, target, labs, previous),
     ...[...update.bases].map(([path, text]) => [ORIGINALS + path, text] as const),
     ...[...terms].map(([id, one]) => [`labs/${id}/${COURSE_TERMS}`, courseFileOf(one)] as const),
+    ...[...today]
+      .filter(([id]) => !terms.has(id))
+      .map(([id, catalogue]) => [`labs/${id}/${STOCK_CATALOGUE}`, toJson(catalogue)] as const),
     ...labs.map(({ id, folder }) => {
       const titles = readMistakes(folder).map((mistake) => ({ ...mistake, why: '' }));
       return [`labs/${id}/${COURSE_MISTAKES}`, toJson(titles)] as const;
@@ -131,10 +133,27 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   for (const [id, part] of Object.entries(solutions))
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
-  reportReleases(io, terms, previous, config !== undefined);
+  reportCatalogues(io, terms, previous, today, config !== undefined);
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
   else reportCourse(io, target, edition, labs, options.config, read?.assignments?.[0]?.name);
   return EXIT.ok;
+}
+
+/** Applies the settings, if there are any. A lab that they don't list keeps its terms. */
+async function nextTerms(
+  read: ReadConfig | undefined,
+  labs: readonly LabInfo[],
+  previous: Previous,
+  published: readonly Publication[] | undefined,
+  today: ReadonlyMap<string, Catalogue>,
+): Promise<Map<string, RecordedCourseTerms>> {
+  const planned = read && (await termsOf(read, labs, published, previous.labs.length === 0));
+  const terms = new Map([...previous.terms, ...(planned ?? [])]);
+  for (const [id, one] of terms) {
+    if (planned?.has(id) !== true) refuseMissingTests(one, id, today.get(id));
+    terms.set(id, withUngradedTests(one, findLab(labs, id), previous));
+  }
+  return terms;
 }
 
 function readConfig(target: string, { config }: CourseOptions): ReadConfig | undefined {

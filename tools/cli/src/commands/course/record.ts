@@ -1,18 +1,16 @@
 /* Keeps the lock file equal to the course that students have, and says what an update changes for them. */
 import { BadGrading } from '@lockstep/grader';
+import { compareTerms } from '@lockstep/grader/terms';
 import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { compareWithPublished, linesOf } from '../../grading/differences.ts';
 import {
-  lockFileOf,
   publicationOf,
   publicationsIn,
-  readLock,
-  writeLock,
-  type Lock,
   type Publication,
   type RecordedCourseTerms,
-} from '../../grading/lock-file.ts';
+} from '../../grading/course-terms.ts';
+import { linesOf } from '../../grading/differences.ts';
+import { lockFileOf, readLock, writeLock, type Lock } from '../../grading/lock-file.ts';
 import { tarballsOf } from '../../labs/course-edition.ts';
 import { portablePath } from '../../system/portable-path.ts';
 import { said, type Io } from '../../terminal/io.ts';
@@ -71,10 +69,10 @@ function recordsCourse(lock: Lock, folder: string, target: string, before: reado
   if (recorded === target) return true;
   if (recorded !== undefined && tarballsOf(recorded).length > 0 && !isSameFolder(recorded, target))
     return false;
-  // The course has moved, or 1.7.0 wrote the file. So we can recognize the course only by its terms.
+  // The course has moved, or the file doesn't name it. So we can recognize the course only by its terms.
   const agreements = before.flatMap((one) => {
     const locked = publicationOf(lock.published, one.lab, one.assignment);
-    return locked === undefined ? [] : compareWithPublished(one, locked).length === 0;
+    return locked === undefined ? [] : compareTerms(one, locked).length === 0;
   });
   return agreements.length > 0 && agreements.every(Boolean);
 }
@@ -89,7 +87,7 @@ function notesOnUpdate(before: readonly Publication[], after: readonly Publicati
     const now = publicationOf(after, told.lab, told.assignment);
     if (now === undefined)
       return told.assignment === undefined ? [] : `This update withdraws ${name} from students.`;
-    const lines = linesOf(compareWithPublished(told, now));
+    const lines = linesOf(compareTerms(told, now));
     return lines.length === 0 ? [] : [`This update changes the terms of ${name} (before → now):`, ...lines];
   });
 }

@@ -1,18 +1,17 @@
 import { ownLayersOf } from '@lockstep/runs';
 import type { ReadConfig } from '@lockstep/grader';
-import { lockstepVersion } from '@lockstep/grader/terms';
-import { CURRENT_RELEASE, versionOf } from '@lockstep/runs/released';
+import { lockstepVersion, type Catalogue } from '@lockstep/grader/terms';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { visibleLines } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { publicationsIn } from '../../grading/lock-file.ts';
-import { releaseIn } from '../../labs/course-edition.ts';
+import { dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { publicationsIn, type RecordedCourseTerms } from '../../grading/course-terms.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { ownCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import type { Edition } from './edition.ts';
 import { CONFLICT, type Update } from './merge.ts';
-import type { Previous } from './previous.ts';
+import { stockCatalogue, type Previous } from './previous.ts';
 
 /**
  * Warns about our code that gives away a lab: code that this command ships, and code that students already have.
@@ -45,7 +44,7 @@ export function warnOfReferences(
 
 function sharesCode(one: LabInfo, other: LabInfo): boolean {
   const foldersOf = ({ reference, libraries }: LabInfo): string[] =>
-    [reference, ...Object.values(libraries)].map((path) => path.replace(/(.*)[\\/]src[\\/].*/, '$1'));
+    [reference, ...Object.values(libraries)].map((path) => dirname(path));
   return foldersOf(one).some((folder) => foldersOf(other).includes(folder));
 }
 
@@ -78,32 +77,44 @@ export function reportTerms(
     say(`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
 }
 
-/** Says which assignments keep an earlier release's tests. */
-export function reportReleases(
+/**
+ * Says which assignments keep another version's tests, and which labs now have other tests.
+ *
+ * @param today the stock catalogue of each lab.
+ */
+export function reportCatalogues(
   io: Io,
-  terms: ReadonlyMap<string, CourseTerms>,
+  terms: ReadonlyMap<string, RecordedCourseTerms>,
   previous: Previous,
+  today: ReadonlyMap<string, Catalogue>,
   hasSettings: boolean,
 ): void {
   const say = (text: string): void => io.out(said(io, text));
-  const kept = publicationsIn(terms).filter(({ catalogue }) => catalogue.version !== lockstepVersion());
+  const published = publicationsIn(terms);
+  const isCurrent = (lab: string, catalogue: Catalogue): boolean =>
+    isDeepStrictEqual({ ...catalogue, version: lockstepVersion() }, today.get(lab));
+  const kept = published.filter(({ lab, catalogue }) => !isCurrent(lab, catalogue));
   const names = kept.map(({ lab, assignment = lab }) => assignment).join(', ');
   if (kept.length > 0)
     say(
       `These keep the tests that they were published with, and newer tests are ungraded: ${names}. To grade one ` +
-        `on the newer tests, add "testsFrom: ${versionOf(CURRENT_RELEASE)}" to its settings.`,
+        `on the newer tests, add "testsFrom: ${lockstepVersion()}" to its settings.`,
     );
-  const before = releaseIn(previous.files);
-  for (const { id } of previous.labs.filter((lab) => before < CURRENT_RELEASE && !terms.has(lab.id)))
-    say(
-      `${id} has no settings, so it now has this version's tests and points. To keep the earlier ones, give it ` +
-        `"testsFrom: ${versionOf(before)}" and use --config.`,
-    );
-  for (const [id, { assignments = [] }] of terms)
-    if (new Set(assignments.map(({ release }) => release)).size > 1)
+  for (const { id } of previous.labs.filter((lab) => !terms.has(lab.id))) {
+    const before = stockCatalogue(previous, id);
+    if (before !== undefined && !isCurrent(id, before))
+      say(
+        `${id} has no settings, so it now has this version's tests and points. To keep the earlier ones, undo ` +
+          'this update with Git, list the lab in grading.yaml, and update with --config.',
+      );
+  }
+  for (const id of terms.keys()) {
+    const [first, ...others] = published.flatMap(({ lab, catalogue }) => (lab === id ? catalogue : []));
+    if (others.some(({ version }) => version !== first?.version))
       say(
         `The assignments of ${id} use different versions. A test that has changed its part may count twice, or never.`,
       );
+  }
   if (!hasSettings && kept.length > 0)
     say(
       'If there is no lock file beside your settings yet, update once with --config. The grader needs that file.',

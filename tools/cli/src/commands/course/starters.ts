@@ -9,13 +9,6 @@ import { said, type Io } from '../../terminal/io.ts';
 import type { Texts } from './merge.ts';
 import type { Previous } from './previous.ts';
 
-/** 1.6.0 added these files to its starters, but withheld them from the courses that it updated. */
-const WITHHELD: Readonly<Record<string, readonly string[]>> = {
-  dynamo: ['hash.ts', 'journal.ts'],
-  mapreduce: ['files.ts', 'partition.ts'],
-  'primary-backup': ['server.ts', 'signal.ts'],
-};
-
 /** Returns the teacher's starters for the edition, by path. In a student's copy, `work` holds their solutions. */
 export function startersOf(io: Io, target: string, labs: readonly LabInfo[], previous: Previous): Texts {
   const texts = new Map<string, string>();
@@ -46,14 +39,6 @@ export function startersOf(io: Io, target: string, labs: readonly LabInfo[], pre
 }
 
 function firstStarter(lab: LabInfo, { labs, files }: Previous): Files {
-  const stored = (name: string): Files | undefined =>
-    (JSON.parse(files.get(`labs/${lab.id}/${name}`) ?? 'null') as Files | null) ?? undefined;
-  const folder = `labs/${lab.id}/starter/`;
-  const shipped = [...files].flatMap(([path, text]) =>
-    path.startsWith(folder) ? [[path.slice(folder.length), text] as const] : [],
-  );
-  if (!labs.includes(lab) || shipped.length === 0) return readFiles(join(lab.folder, 'starter'));
-  const [own, newer = []] = [stored(COURSE_STARTER), WITHHELD[lab.id]];
-  const withheld = own !== undefined && newer.every((name) => !(name in own)) ? newer : [];
-  return stored(FIRST_STARTER) ?? Object.fromEntries(shipped.filter(([name]) => !withheld.includes(name)));
+  const stored = labs.includes(lab) ? files.get(`labs/${lab.id}/${FIRST_STARTER}`) : undefined;
+  return stored === undefined ? readFiles(join(lab.folder, 'starter')) : (JSON.parse(stored) as Files);
 }

@@ -2,6 +2,7 @@
 import {
   BadGrading,
   forAssignment,
+  NO_CONFIG,
   noteOnMoved,
   type Grading,
   type LabPlan,
@@ -10,18 +11,18 @@ import {
 } from '@lockstep/grader';
 import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
 import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
-import { lockstepVersion, releaseNumberOf, type Choice, type KnownTerms } from '@lockstep/grader/terms';
+import { lockstepVersion, type Catalogue, type Choice } from '@lockstep/grader/terms';
 import { otherLanguage, testsOf, toJson } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { planWithoutClass } from '../../grading/assignments.ts';
-import { publicationOf, type Publication, type RecordedCourseTerms } from '../../grading/lock-file.ts';
+import { publicationOf, type Publication, type RecordedCourseTerms } from '../../grading/course-terms.ts';
 import { cataloguesIn, chooseCatalogues, gradedResults } from '../../grading/published.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
-import { addAssignment } from './whole-lab.ts';
+import { addAssignment, gradedIn } from './whole-lab.ts';
 
 /**
  * Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`.
@@ -55,11 +56,31 @@ export async function termsOf(
   return all;
 }
 
-/** Results with another due date may be last term's, so they mustn't give a new assignment older tests. */
+/** Returns today's catalogue of each lab. */
+export async function stockCatalogues(labs: readonly LabInfo[]): Promise<Map<string, Catalogue>> {
+  const { plans } = await planWithoutClass(NO_CONFIG, labs);
+  return new Map(plans.map(({ lab, catalogue }) => [lab.id, catalogue]));
+}
+
+/** Stops an update that would keep terms whose tests are gone, because students could never earn those points. */
+export function refuseMissingTests(terms: CourseTerms, lab: string, today: Catalogue | undefined): void {
+  const suites = [today?.tests ?? {}, ...(today?.goSuites ?? [])];
+  const exists = (id: string): boolean => suites.some((suite) => id in suite);
+  const missing = (terms.assignments ?? [terms]).flatMap((one) =>
+    gradedIn(one).filter((id) => !exists(id) && one.scoring.missing?.includes(id) !== true),
+  );
+  if (missing.length > 0)
+    throw new BadGrading(
+      `The course grades ${lab} on tests that no longer exist: ${[...new Set(missing)].join(', ')}. ` +
+        'List them under "drop" or "award" in the settings, and update the course with --config.',
+    );
+}
+
+/** Results with another due date may be last term's, so they mustn't give a new assignment their tests. */
 function refuseOtherTerm(
   { assignment }: ReadConfig,
   results: Results,
-  { terms = {} }: Grading,
+  { terms }: Grading,
   choices: ReadonlyMap<string, Choice>,
 ): void {
   const lab = results.labs.find(({ id }) => id === assignment?.lab);
@@ -103,12 +124,13 @@ function termsOfLab(
     (id) => !isPrivate(id) && !isAtStake(plan, id),
   );
   const { assignment } = grading;
+  const { missing = [] } = plan;
   const { lostRuns, lostTests } = grading.limits;
-  const record: KnownTerms = grading.terms[plan.lab.id] ?? { catalogue: plan.catalogue, points: {} };
-  const due = record.due ?? undefined;
+  const record = grading.terms[plan.lab.id];
+  const due = record?.due ?? undefined;
   return {
-    record,
-    release: releaseNumberOf(plan.catalogue.version),
+    ...(record && { record }),
+    deductions: plan.catalogue.deductions,
     points: pointsIn(plan.lab.parts),
     otherSuites: Object.fromEntries(
       others.map((parts) => [suiteKey(parts), pointsIn(plan.choose?.(parts) ?? parts)]),
@@ -133,6 +155,7 @@ function termsOfLab(
       goEdition: grading.goEdition === ANY_EDITION ? undefined : grading.goEdition,
       lostRuns: lostTests === Infinity ? lostRuns : undefined,
       ...(awarded.length > 0 && { awarded }),
+      ...(missing.length > 0 && { missing }),
       hiddenByPart: Object.fromEntries(hiddenByPart),
     },
   };
@@ -175,9 +198,9 @@ function scoringRules(
 ): string[] {
   return [
     ...(credit === 'all-seeds' ? [] : ['The grader gives partial credit if only some seeds of a test pass.']),
-    ...(!catalogue.deductions
-      ? []
-      : ['A safety violation costs its part at least one point, even in a test without points.']),
+    ...(catalogue.deductions
+      ? ['A safety violation costs its part at least one point, even in a test without points.']
+      : []),
     ...(safetyCeiling === undefined
       ? []
       : [`Code that violates a safety property earns at most ${safetyCeiling} % of the points.`]),

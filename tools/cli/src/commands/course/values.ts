@@ -21,7 +21,7 @@ export function withNewValues(file: string, base: string, next: string): [file: 
     if (file.includes(old) && base.includes(old))
       [file, base] = [file.replaceAll(old, () => now), base.replaceAll(old, () => now)];
   };
-  // The handouts of earlier releases have no markers. Adding them shouldn't conflict with an edit nearby.
+  // A handout has no markers until its lab has settings. Adding them shouldn't conflict with an edit nearby.
   for (const line of next.split('\n'))
     if (line !== unmarked(line)) replace(`\n${unmarked(line)}\n`, `\n${line}\n`);
   for (const [now, name] of next.matchAll(VALUE)) {

@@ -1,9 +1,7 @@
 /* A lab's terms over several weeks. */
 import { partOfTest, testsOf } from '@lockstep/runs';
-import { CURRENT_RELEASE, RELEASES } from '@lockstep/runs/released';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
-import type { RecordedCourseTerms } from '../../grading/lock-file.ts';
-import { scoringOf } from '../../labs/course-scoring.ts';
+import type { RecordedCourseTerms } from '../../grading/course-terms.ts';
 import type { Previous } from './previous.ts';
 
 type Points = CourseTerms['points'];
@@ -13,12 +11,12 @@ export function addAssignment(terms: CourseTerms | undefined, last: RecordedCour
   const assignments = [...(terms?.assignments ?? []), last];
   const { assignment: _, due: __, record: ___, ...shared } = last;
   if (terms === undefined) return { ...shared, assignments };
-  const scorings = assignments.map((course) => scoringOf({ course }));
+  const scorings = assignments.map(({ scoring }) => scoring);
   const isAwarded = (id: string): boolean =>
-    assignments.every((one) => one.scoring?.awarded?.includes(id) === true || !gradedIn(one).includes(id));
+    assignments.every((one) => one.scoring.awarded?.includes(id) === true || !gradedIn(one).includes(id));
   return {
     assignments,
-    release: Math.min(...assignments.map(({ release = CURRENT_RELEASE }) => release)),
+    deductions: assignments.every(({ deductions }) => deductions),
     ...(last.standIns && { standIns: last.standIns }),
     points: addUp(terms.points, last.points),
     otherSuites: Object.fromEntries(
@@ -34,12 +32,13 @@ export function addAssignment(terms: CourseTerms | undefined, last: RecordedCour
     ],
     rules: terms.rules.filter((rule) => last.rules.includes(rule)),
     scoring: {
-      ...scoringOf({ course: last }),
+      ...last.scoring,
       layers: scorings.some(({ layers }) => layers === 'own') ? 'own' : 'reference',
       // A ceiling caps one assignment, and never the whole lab.
       safetyCeiling: undefined,
       raceCeiling: undefined,
       awarded: scorings.flatMap(({ awarded = [] }) => awarded).filter(isAwarded),
+      missing: [...new Set(scorings.flatMap(({ missing = [] }) => missing))],
       hiddenByPart: addUp(...scorings.map(({ hiddenByPart }) => hiddenByPart)),
     },
   };
@@ -52,7 +51,8 @@ function addUp(...all: readonly (Points | undefined)[]): Points {
   return total;
 }
 
-function gradedIn({ points, otherSuites }: CourseTerms): string[] {
+/** Lists the public tests that count, in any language. */
+export function gradedIn({ points, otherSuites }: CourseTerms): string[] {
   return [points, ...Object.values(otherSuites)].flatMap((one) => Object.keys(one));
 }
 
@@ -61,10 +61,10 @@ function gradedIn({ points, otherSuites }: CourseTerms): string[] {
  * the handout's steps need. None of them earns points.
  */
 export function withUngradedTests(
-  terms: CourseTerms,
+  terms: RecordedCourseTerms,
   lab: LabInfo,
   previous: Pick<Previous, 'labs' | 'terms'>,
-): CourseTerms {
+): RecordedCourseTerms {
   const all = [
     ...testsOf(lab).map(({ id }) => id),
     ...Object.keys(terms.otherSuites).flatMap((key) => key.split(' ')),
@@ -85,22 +85,16 @@ export function withUngradedTests(
   return { ...addUngraded(terms, [...released, ...below, ...newer]), ...(assignments && { assignments }) };
 }
 
-/** Lists the tests that are newer than all that students have of the same part. */
-function newerTests(
-  lab: LabInfo,
-  { release = CURRENT_RELEASE }: CourseTerms,
-  had: readonly string[],
-): string[] {
-  if (release === CURRENT_RELEASE) return [];
-  const age = (id: string): number => RELEASES.filter((labs) => labs[lab.id]?.tests.includes(id)).length;
-  return lab.parts.flatMap(({ tests }) => {
-    const own = tests.map(({ id }) => id);
-    const ages = own.filter((id) => had.includes(id)).map(age);
-    return ages.length === 0 ? [] : own.filter((id) => age(id) < Math.min(...ages));
-  });
+/** Lists the tests that a recorded catalogue lacks, in the parts that students have. */
+function newerTests(lab: LabInfo, terms: RecordedCourseTerms, had: readonly string[]): string[] {
+  const catalogues = (terms.assignments ?? [terms]).map(({ record }) => record?.catalogue.tests);
+  return lab.parts
+    .filter(({ tests }) => tests.some(({ id }) => had.includes(id)))
+    .flatMap(({ tests }) => tests.map(({ id }) => id))
+    .filter((id) => catalogues.some((tests) => tests !== undefined && !(id in tests)));
 }
 
-function addUngraded(terms: CourseTerms, tests: readonly string[]): CourseTerms {
+function addUngraded(terms: RecordedCourseTerms, tests: readonly string[]): RecordedCourseTerms {
   const graded = gradedIn(terms);
   const ungraded = [...new Set([...(terms.ungraded ?? []), ...tests])]
     .filter((id) => !graded.includes(id))

@@ -23,7 +23,7 @@ import {
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { failureVerdictSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
-import { scoringOf } from '../../labs/course-scoring.ts';
+import { pointsOfMissing, scoringOf } from '../../labs/course-scoring.ts';
 
 /** The format version of `lockstep test --json`. */
 export const TEST_VERSION = 'lockstep-test/1';
@@ -144,7 +144,8 @@ export function makeReport(
     return points === earnedBy(report) ? report : { ...report, earned: points };
   });
   const deductions = deductionsOf(loaded.lab, reports);
-  const before = deduct(sum(reports.map(earnedBy)), deductions);
+  const granted = pointsOfMissing(loaded.lab, tests);
+  const before = deduct(sum(reports.map(earnedBy)) + granted, deductions);
   const ceiling = ceilingOf(loaded.lab, rows, raceCheck);
   const { points = {}, hiddenPoints = 0 } = loaded.lab.course ?? {};
   const worth = sum(Object.values(points)) + hiddenPoints;
@@ -162,7 +163,7 @@ export function makeReport(
     seeds: [...seeds],
     points: {
       earned: ceiling === undefined ? before : Math.min(before, (worth * ceiling.percent) / 100),
-      possible: sum(reports.map(({ points }) => points)),
+      possible: sum(reports.map(({ points }) => points)) + granted,
     },
     ...(deductions.length > 0 && { deductions }),
     ...(ceiling && { ceiling: { ...ceiling, before } }),

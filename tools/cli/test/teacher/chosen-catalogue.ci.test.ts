@@ -1,6 +1,7 @@
 /*
- * Tabulates which version's tests an assignment gets, for every combination of evidence. Each kind of evidence has a
- * version of its own. A changed row in the table can be a changed grade, so never accept one without a reason.
+ * Tabulates which version's tests an assignment gets, for every combination of evidence. Apart from `testsFrom`,
+ * each kind of evidence has a version of its own. A changed row in the table can be a changed grade, so
+ * never accept one without a reason.
  */
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,10 +9,10 @@ import { expect, test } from 'vitest';
 import { cli, term } from './quick-courses.ts';
 
 const { ResultsFolder } = await import('@lockstep/grader');
-const { releaseNumberOf } = await import('@lockstep/grader/terms');
-const { CURRENT_RELEASE, versionOf } = await import('@lockstep/runs/released');
+const { lockstepVersion } = await import('@lockstep/grader/terms');
+const { publicationOf, publicationsIn, termsIn } = await import('../../src/grading/course-terms.ts');
 const { prepareGrading } = await import('../../src/grading/prepare.ts');
-const { readEdition, termsIn } = await import('../../src/labs/course-edition.ts');
+const { readEdition } = await import('../../src/labs/course-edition.ts');
 
 term.useTerm();
 
@@ -27,8 +28,7 @@ const from = (version: string, assignment: string): string =>
   assignment.replace('{', `{ testsFrom: ${version},`);
 const settingsOf = (...assignments: string[]): string =>
   `${HEAD}assignments:\n  ${assignments.join('\n  ')}\n`;
-const nameOf = (release = CURRENT_RELEASE): string =>
-  release === CURRENT_RELEASE ? 'newest' : versionOf(release);
+const nameOf = (version = 'none'): string => (version === lockstepVersion() ? 'newest' : version);
 
 function read(cwd: string, path: string): string | undefined {
   return existsSync(join(cwd, path)) ? readFileSync(join(cwd, path), 'utf8') : undefined;
@@ -51,14 +51,14 @@ async function resultsOf(assignment: string, submissions = 'class'): Promise<Fil
   };
 }
 
-/** Returns a lock file with the fields that 1.7.0 wrote. */
+/** Returns a lock file that has few fields, and doesn't name its course. */
 async function lockOf(assignment: string): Promise<Files> {
   const text = read(await prepared('course course', assignment), LOCK) ?? '';
   const { version, published } = JSON.parse(text) as {
     version: string;
     published: Record<string, unknown>[];
   };
-  const keys = ['lab', 'assignment', 'release', 'credit', 'layers', 'points'];
+  const keys = ['lab', 'assignment', 'catalogue', 'credit', 'layers', 'points'];
   const entries = published.map((entry) => Object.fromEntries(keys.map((key) => [key, entry[key]])));
   return { [LOCK]: JSON.stringify({ version, published: entries }) };
 }
@@ -68,22 +68,19 @@ async function graded(cwd: string, submissions: string): Promise<string> {
   const paths = [join(term.cwd, submissions)];
   const { grading } = await prepareGrading(paths, term.labs, new ResultsFolder(options.out), options);
   const warns = grading.notes.some((note) => /--update|but students have/.test(note));
-  return (
-    nameOf(Object.values(grading.terms).map(({ catalogue }) => releaseNumberOf(catalogue.version))[0]) +
-    (warns ? ' warns' : '')
-  );
+  return nameOf(grading.plans[0]?.catalogue.version) + (warns ? ' warns' : '');
 }
 
 async function published(cwd: string, folder: string, ...flags: string[]): Promise<string> {
   const lock = read(cwd, LOCK);
   const { status } = await cli.lockstep(['course', folder, '--config', 'grading.yaml', ...flags], { cwd });
   if (status !== 0) return 'stops';
-  const assignments = termsIn(await readEdition(join(cwd, folder))).get('raft')?.assignments;
-  const release = assignments?.find(({ assignment }) => assignment === 'week')?.release;
+  const all = publicationsIn(termsIn(await readEdition(join(cwd, folder))));
+  const version = publicationOf(all, 'raft', 'week')?.catalogue.version;
   const isRecorded = read(cwd, LOCK) !== lock;
   rmSync(join(cwd, LOCK), { force: true });
   if (lock !== undefined) cli.writeFiles(cwd, { [LOCK]: lock });
-  return nameOf(release) + (isRecorded ? ' records' : '');
+  return nameOf(version) + (isRecorded ? ' records' : '');
 }
 
 /** Returns what grading a class, grading one submission, creating a course and updating the course do. */
@@ -108,28 +105,28 @@ function lineOf(cells: readonly string[]): string {
 test('every combination of evidence gives the version in the table', async () => {
   const ownResults = {
     '-': {},
-    '1.4.0': await resultsOf(from('1.4.0', WEEK)),
-    '1.4.0 trial': await resultsOf(from('1.4.0', WEEK), 'class/ann'),
-    '1.4.0 last year': await resultsOf(from('1.4.0', WEEK.replace('2026', '2025'))),
+    '1.7.0': await resultsOf(from('1.7.0', WEEK)),
+    '1.7.0 trial': await resultsOf(from('1.7.0', WEEK), 'class/ann'),
+    '1.7.0 last year': await resultsOf(from('1.7.0', WEEK.replace('2026', '2025'))),
     newest: await resultsOf(WEEK),
   };
   const locks = {
     '-': {},
-    '1.5.0': await lockOf(from('1.5.0', WEEK)),
-    '1.5.0 other week': await lockOf(from('1.5.0', OTHER_WEEK)),
-    '1.5.0 other lab': await lockOf(from('1.5.0', OTHER_LAB)),
+    '1.8.0': await lockOf(from('1.8.0', WEEK)),
+    '1.8.0 other week': await lockOf(from('1.8.0', OTHER_WEEK)),
+    '1.8.0 other lab': await lockOf(from('1.8.0', OTHER_LAB)),
   };
   const course = join(
-    await prepared('course course', from('1.6.0', WEEK), from('1.6.0', OTHER_WEEK)),
+    await prepared('course course', from('1.9.0', WEEK), from('1.9.0', OTHER_WEEK)),
     'course',
   );
-  const otherResults = { '-': {}, '1.3.0': await resultsOf(from('1.3.0', OTHER_WEEK)) };
+  const otherResults = { '-': {}, '1.6.0': await resultsOf(from('1.6.0', OTHER_WEEK)) };
   const evidence = ['testsFrom', 'own results', 'lock file', 'course', 'other results'];
   let table = lineOf([...evidence, 'grade class', 'grade one', 'new course', 'update']);
-  for (const asked of ['-', '1.2.0'])
+  for (const asked of ['-', '1.6.0'])
     for (const [own, ownFiles] of Object.entries(ownResults))
       for (const [lock, lockFiles] of Object.entries(locks))
-        for (const [given, folder] of Object.entries({ '-': undefined, '1.6.0': course }))
+        for (const [given, folder] of Object.entries({ '-': undefined, '1.9.0': course }))
           for (const [other, otherFiles] of Object.entries(otherResults)) {
             const settings =
               settingsOf(asked === '-' ? WEEK : from(asked, WEEK), OTHER_WEEK) +
@@ -137,5 +134,5 @@ test('every combination of evidence gives the version in the table', async () =>
             const files = { 'grading.yaml': settings, ...ownFiles, ...lockFiles, ...otherFiles };
             table += lineOf([asked, own, lock, given, other, ...(await answersTo(files, folder))]);
           }
-  await expect(table).toMatchFileSnapshot('chosen-release.txt');
+  await expect(table).toMatchFileSnapshot('chosen-catalogue.txt');
 });

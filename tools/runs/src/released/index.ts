@@ -1,3 +1,0 @@
-export * from './former-references.ts';
-export * from './releases.ts';
-export * from './replaced-tests.ts';
