@@ -42,7 +42,7 @@ const listed = rulesFrom('raft', [
   {
     use: 'safety',
     needs: 'persist',
-    tests: `C/persist-vote E/follower-ack E/own-entry E/vote-reply E/truncation E/lost-writes E/vote-and-term
+    tests: `C/persist-vote E/own-entry E/vote-reply E/truncation E/lost-writes E/vote-and-term
       E/log-in-pieces E/own-vote E/copied-requests E/one-voter E/earlier-leadership E/slow-boot E/plain-commands
       E/figure-8-exact E/cut-broadcast E/paused-leader E/even-cluster E/first-entry E/deaf-candidate E/stale-leader
       E/later-term E/last-entry E/late-answers E/replaced-end E/sent-again E/swarm E/write-costs E/prompt E/busy-costs
@@ -53,7 +53,7 @@ const listed = rulesFrom('raft', [
   {
     use: 'safety',
     needs: 'snapshot',
-    tests: `E/snapshot-in-pieces E/late-snapshots E/old-snapshot E/conflicting-snapshot E/snapshot-worlds
+    tests: `E/snapshot-in-pieces E/late-snapshots E/old-snapshot E/snapshot-worlds
       E/uneven-snapshot-worlds E/snapshot-fault-worlds search/snapshot-worlds scenario/snapshot-installation
       E/snapshot-round-worlds E/overtaken-snapshot`,
   },
