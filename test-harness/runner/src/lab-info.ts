@@ -17,7 +17,6 @@ const test = z
     servers: count,
     general: z.literal(true).exactOptional(),
     safety: z.literal(true).exactOptional(),
-    replacedBy: z.string().exactOptional(),
     course: names,
     situations: z.record(name, situation).readonly(),
     avoidable: names.exactOptional(),
@@ -38,8 +37,6 @@ export const labDescriptionSchema = z
     libraries: z.record(name, text).readonly(),
     layers: names,
     parts: z.array(part).readonly(),
-    /** Tests that have been replaced by newer ones. They don't belong to any part; see `Test.replacedBy`. */
-    replaced: tests.exactOptional(),
     place: count.exactOptional(),
     firstSteps: part.exactOptional(),
     costs: z.array(z.array(text).readonly()).readonly().exactOptional(),
