@@ -8,7 +8,7 @@ import type { LabPlan } from './config/plan.ts';
 import { gradeClass } from './grade-class.ts';
 import type { ResultsFolder } from './output/results-folder.ts';
 import { Regrade } from './regrade.ts';
-import type { LabResult, Times } from './formats/results.ts';
+import type { LabResult } from './formats/results.ts';
 import type { BuildWorked } from './runs/seed-check.ts';
 import { withStoredRuns } from './stored-runs/stored-runs.ts';
 
@@ -22,8 +22,8 @@ export interface FailedTest {
 }
 
 /**
- * Finds the run behind a failure that has no file, as with the secret seeds of earlier releases. It changes nothing in
- * the folder. If this version can't repeat a stored run, there is only its seed. Throws {@link BadGrading}.
+ * Finds the run behind a failure that has no file, as with a secret seed on GitHub Actions. It changes nothing in the
+ * folder. Throws {@link BadGrading}.
  */
 export async function findFailingRun(
   engine: Engine,
@@ -32,10 +32,10 @@ export async function findFailingRun(
   grading: Grading,
   folder: ResultsFolder,
   { name, lab, test, buildWorked }: FailedTest,
-): Promise<{ readonly seed: string; readonly failure: Failure | undefined }> {
+): Promise<Failure> {
   const regrade = new Regrade(submissions, grading, folder, [name]);
   const plans = grading.plans.filter((plan) => plan.lab.id === lab.lab).map((plan) => narrowed(plan, test));
-  const { results, times, failures } = await gradeClass(
+  const { results, failures } = await gradeClass(
     withStoredRuns(engine, folder.runs, { suitesOf: (_, id) => plans[0]?.suitesOf(id), isReadOnly: true }),
     labs,
     (await regrade.replacement(engine))?.graded ?? regrade.submissions,
@@ -44,18 +44,12 @@ export async function findFailingRun(
   );
   const again = results.submissions.find((row) => row.name === name)?.labs[0];
   if (again?.reason !== undefined) throw new BadGrading(again.reason);
-  // The hash of a program in Go depends on the version of Lockstep.
-  const codeIn = (some: Times | undefined): string | undefined =>
-    some?.submissions.find((one) => one.name === name)?.code?.[lab.lab];
-  const isSame =
-    again?.hash === lab.hash ||
-    (lab.dialect !== undefined && codeIn(times) === (codeIn(folder.times) ?? codeIn(times)));
-  if (!isSame)
+  if (again?.hash !== lab.hash)
     throw new BadGrading(`The code of ${name} isn't the code that was graded. Name the graded submission.`);
-  const { seed, artefact = '' } = again?.tests[0]?.failure ?? {};
-  if (seed === undefined)
+  const failure = failures.get(again?.tests[0]?.failure?.artefact ?? '');
+  if (failure === undefined)
     throw new BadGrading(`No run of ${test} fails in this version of Lockstep. Grade the class again.`);
-  return { seed, failure: failures.get(artefact) };
+  return failure;
 }
 
 function narrowed({ search, ...plan }: LabPlan, test: string): LabPlan {

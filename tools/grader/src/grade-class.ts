@@ -181,8 +181,6 @@ export async function gradeClass(
   };
 }
 
-export { describeGrading };
-
 function withDigests(row: SubmissionResult, grading: Grading): SubmissionResult {
   return grading.settings === undefined ? row : { ...row, lists: listDigests(row, grading) };
 }

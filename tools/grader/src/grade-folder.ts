@@ -4,13 +4,8 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
 import { BadGrading } from './formats/bad-grading.ts';
-import {
-  describeGrading,
-  gradeClass,
-  type Graded,
-  type GradeOptions,
-  type GradeProgress,
-} from './grade-class.ts';
+import { describeGrading } from './describe-grading.ts';
+import { gradeClass, type Graded, type GradeOptions, type GradeProgress } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { hasWork, isSameRow, lostRows, mergeRows } from './formats/merge-rows.ts';
 import { checkHiddenTests } from './runs/hidden-tests.ts';

@@ -7,7 +7,7 @@ import type { Submission } from './class/submissions.ts';
 import { BadGrading } from './formats/bad-grading.ts';
 import type { Grading } from './config/grading.ts';
 import { isSearch } from './config/search-plan.ts';
-import { describeGrading } from './grade-class.ts';
+import { describeGrading } from './describe-grading.ts';
 import {
   differenceOf,
   hasWork,

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { identicalWork, hashOfCode, plainCode } from '../src/class/plain-code.ts';
-import type { Results, Times } from '../src/index.ts';
+import { hashOfCode, plainCode } from '../src/class/plain-code.ts';
 
 describe("the hash of a submission's code", () => {
   const hash = (entry: string, log = 'export const log = "//";\n'): string =>
@@ -30,20 +29,4 @@ describe("the hash of a submission's code", () => {
   test.each(["'", '`', '/*', '"\\', 'from ', '\\'])('is fast for any input: %j', (part) => {
     expect(plainCode(part.repeat(100_000 / part.length)).length).toBeLessThanOrEqual(100_000);
   });
-});
-
-test('copies are found by code hash, or by source hash if there is none', () => {
-  const hashes = { ann: 'a', bob: 'b', cem: 'c', old: 'a', eve: 'e' };
-  const row = ([name, hash]: [string, string]): unknown => ({
-    name,
-    labs: [{ lab: 'raft', hash, tests: [] }],
-  });
-  const results = {
-    labs: [{ id: 'raft' }],
-    submissions: Object.entries(hashes).map(row),
-  } as unknown as Results;
-  const codes = Object.entries({ ann: '1', bob: '1', cem: '2', eve: '3' });
-  const submissions = codes.map(([name, own]) => ({ name, code: { raft: own }, wallMs: 0, runs: 0 }));
-  const same = identicalWork(results, { submissions } as unknown as Times);
-  expect(same.map((one) => one.submissions.map(({ name }) => name))).toEqual([['ann', 'bob', 'old']]);
 });

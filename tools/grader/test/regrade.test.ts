@@ -77,11 +77,14 @@ describe('a regrade', () => {
 
   test('reruns only the hidden test that has changed', async () => {
     const lab = makeLab([makeTest('toy/A/one', 10), makeTest('toy/H/mine', 5), makeTest('toy/H/other', 5)]);
-    const files: Record<string, string[]> = { 'toy/H/mine': ['mine.ts'], 'toy/H/other': ['other.ts'] };
+    const files: Record<string, string[]> = {
+      'toy/H/mine': [toy.write('mine.ts')],
+      'toy/H/other': [toy.write('other.ts')],
+    };
     const runsWith = async (mine: string): Promise<readonly string[]> => {
       const engine = new ScriptedEngine([lab], () => 'pass');
       engine.runIdentity = (_, suites) =>
-        Promise.resolve(suites.map((file) => (file === 'mine.ts' ? mine : file)).join());
+        Promise.resolve(suites.map((file) => (file === toy.in('mine.ts') ? mine : file)).join());
       const stored = withStoredRuns(engine, toy.in('hidden/runs'), {
         suitesOf: (_lab, id) => files[id] ?? [],
       });

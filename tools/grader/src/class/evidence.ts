@@ -5,8 +5,6 @@ import { deadlineOf, type LatePolicy } from '../time/late.ts';
 import { parseExtension } from '../time/moments.ts';
 import { DAY_MS } from '../time/zones.ts';
 
-export { UNREADABLE_WORK } from '@lockstep/runs';
-
 /*
  * A student without a submission gets 0 only if their deadline has passed and there is no sign that they handed
  * something in. The functions here look for such signs and describe each in a sentence.

@@ -1,5 +1,6 @@
+import { writeWhole } from '@lockstep/files';
 import { spawnSync } from 'node:child_process';
-import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -13,7 +14,7 @@ export function lastCommitMs(folder: string): number | undefined {
   const empty = mkdtempSync(join(tmpdir(), 'lockstep-git-'));
   try {
     mkdirSync(join(empty, 'refs'));
-    writeFileSync(join(empty, 'HEAD'), 'ref: refs/heads/main\n');
+    writeWhole(join(empty, 'HEAD'), 'ref: refs/heads/main\n', { isScratch: true });
     const { stdout } = spawnSync('git', ['cat-file', 'commit', commit], {
       cwd: empty,
       env: { PATH: process.env['PATH'], GIT_DIR: empty, GIT_OBJECT_DIRECTORY: join(folder, '.git/objects') },

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 
 /** Matches strings and comments. It also accepts unterminated ones, so that matching takes linear time. */
 const STRING_OR_COMMENT = new RegExp(
@@ -59,41 +58,4 @@ export function hashOfCode(entry: string, files: ReadonlyMap<string, string>): s
 export function hashOfFiles(files: ReadonlyMap<string, string>): string {
   const code = [...files.values()].map(plainCode);
   return createHash('sha256').update(code.join('\n')).digest('hex').slice(0, 32);
-}
-
-/** Submissions with the same sources. That's a reason to look, not proof of copying. */
-interface IdenticalWork {
-  readonly lab: string;
-  readonly submissions: readonly SubmissionResult[];
-}
-
-/**
- * Finds submissions with the same sources. Untouched starters don't count.
- *
- * @param times provides hashes that ignore comments and whitespace.
- */
-export function identicalWork({ labs, submissions }: Results, times?: Times): IdenticalWork[] {
-  const codes = new Map(times?.submissions.map(({ name, code = {} }) => [name, code]));
-  return labs.flatMap(({ id }) => {
-    const byHash = new Map<string, SubmissionResult[]>();
-    // Rows from an earlier release have no code hash.
-    const codeOf = new Map(
-      submissions.flatMap(({ name, labs: own }) => {
-        const [hash, code] = [own.find(({ lab }) => lab === id)?.hash, codes.get(name)?.[id]];
-        return hash === undefined || code === undefined ? [] : [[hash, code] as const];
-      }),
-    );
-    for (const row of submissions) {
-      const own = row.labs.find(({ lab }) => lab === id);
-      const isStarter =
-        own?.tests.length !== 0 &&
-        own?.tests.every(({ failure }) => failure?.notImplemented === true) === true;
-      if (own?.hash === undefined || isStarter) continue;
-      const key = codeOf.get(own.hash) ?? own.hash;
-      byHash.set(key, [...(byHash.get(key) ?? []), row]);
-    }
-    return [...byHash.values()]
-      .filter((same) => same.length > 1)
-      .map((same) => ({ lab: id, submissions: same }));
-  });
 }

@@ -1,16 +1,11 @@
-import {
-  isInOtherLanguage,
-  locateEntry,
-  safeFolderName,
-  toJson,
-  writeWhole,
-  type Engine,
-} from '@lockstep/runs';
+import { writeFolder, writeWhole } from '@lockstep/files';
+import { isInOtherLanguage, locateEntry, safeFolderName, toJson, type Engine } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import { ARCHIVE_NAME, show, type Sources } from '@lockstep/test-harness/load';
 import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
+import { replacedCode } from '../migrations/corrections.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { LabPlan } from '../config/plan.ts';
 import type { SubmissionResult, Times } from '../formats/results.ts';
@@ -40,7 +35,7 @@ const recordSchema = z.strictObject({
   place: z.string(),
   /** The graded labs. Other labs may later be graded into the same folder. */
   labs: z.array(z.string()),
-  /** Hashes of the original code that the correction replaced, by lab. Earlier releases didn't record them. */
+  /** Hashes of the original code that the correction replaced, by lab. See {@link replacedCode}. */
   replaces: z.record(z.string(), z.string()).exactOptional(),
 });
 
@@ -230,10 +225,9 @@ export class Replacements {
     const corrected = this.#replace(own, record);
     const sources = own.problem === undefined ? await sourcesIn(engine, own.handin) : undefined;
     const hashes = sources === undefined ? {} : this.#hashes(sources);
-    const replaces =
-      record.replaces ?? Object.fromEntries(Object.entries(hashes).filter(([id]) => labs.includes(id)));
+    const { replaces, isAssumed } = replacedCode(record, hashes);
     // If we can't compare the code, the file times are our only hint that a submission is newer.
-    const isComparable = record.replaces !== undefined && Object.keys(hashes).length > 0;
+    const isComparable = !isAssumed && Object.keys(hashes).length > 0;
     const storedAt = this.#storedAt(record);
     const hints =
       isComparable || pathsIn(own.handin, sources).every((path) => modifiedAt(path) <= storedAt)
@@ -304,9 +298,12 @@ export class Replacements {
 
   #keep(record: Replacement, { files }: Sources): void {
     const { folder, ...stored } = record;
-    this.#remove(record);
-    for (const [path, text] of files) writeWhole(join(this.#sourcesOf(record), path), text);
-    writeWhole(join(this.#folder, folder, RECORD), toJson(stored));
+    const fill = (empty: string): void => {
+      const sources = join(empty, basename(this.#sourcesOf(record)));
+      for (const [path, text] of files) writeWhole(join(sources, path), text);
+      writeWhole(join(empty, RECORD), toJson(stored));
+    };
+    writeFolder(join(this.#folder, folder), fill, { replaces: true });
   }
 
   #stored(engine: Reader, record: Replacement): Promise<Sources | undefined> {

@@ -115,11 +115,3 @@ function assignTo(
     students: students ?? [{ id: name }],
   };
 }
-
-/** A `select` option for `gradeClass` that keeps only these students. */
-export function studentsOnly(
-  wanted: readonly string[],
-  roster: Roster,
-): (everybody: MatchedClass) => MatchedClass {
-  return (everybody) => selectStudents(everybody, wanted, roster);
-}

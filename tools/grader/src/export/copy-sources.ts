@@ -1,4 +1,5 @@
-import { languageOf, locateEntry, safeFolderName, writeWhole, type Engine } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { languageOf, locateEntry, safeFolderName, type Engine } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';

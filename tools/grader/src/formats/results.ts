@@ -9,8 +9,6 @@ import { explanationSchema, phraseSchema, type Failure } from '@lockstep/test-ha
 import * as z from 'zod';
 import { recordedTermsSchema } from './terms.ts';
 
-export { raceCheckSchema };
-
 /** The version of `results.json`. It changes when an old reader would misread the new format. */
 export const RESULTS_VERSION = 'lockstep-results/2';
 
@@ -400,7 +398,7 @@ export const timesSchema = z.strictObject({
         .record(z.string(), z.string())
         .exactOptional()
         .describe(
-          "A hash of each lab's code that ignores comments and white space. It is used to find copies.",
+          "A hash of each lab's code that ignores comments and white space. A correction uses it to notice a newer submission.",
         ),
       wallMs: z.int(),
       runs: z.int(),

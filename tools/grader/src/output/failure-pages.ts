@@ -1,4 +1,5 @@
-import { toJson, writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { toJson } from '@lockstep/runs';
 import { basename, dirname, join, relative } from 'node:path';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';

@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
@@ -50,7 +50,9 @@ export class UnfinishedFolder {
   show(soFar: () => Results, all: number): void {
     const started = performance.now();
     if (started < this.#nextPageAt) return;
-    writeWhole(join(this.path, REPORT), renderReport(soFar(), undefined, all, this.#speech));
+    writeWhole(join(this.path, REPORT), renderReport(soFar(), undefined, all, this.#speech), {
+      isScratch: true,
+    });
     const now = performance.now();
     this.#nextPageAt = now + Math.max(LEAST_PAUSE_MS, PAUSE * (now - started));
   }

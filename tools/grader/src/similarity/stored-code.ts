@@ -1,4 +1,5 @@
-import { safeFolderName, writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { safeFolderName } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';

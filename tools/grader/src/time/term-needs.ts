@@ -31,7 +31,7 @@ export function spendDays(needs: readonly Need[], days: number): Map<string, num
   return spent;
 }
 
-/** Returns a row's needs. If an earlier release wrote it, or a grading without the setting, its penalty shows them. */
+/** Returns a row's needs. If it was graded without the setting, its penalty shows them. */
 export function needsOf({ termLateDays, late, override }: SubmissionResult): readonly Need[] {
   if (termLateDays !== undefined) return termLateDays.needs ?? [];
   if (late === undefined || override !== undefined || late.before === 0) return [];

@@ -14,8 +14,6 @@ import {
   type ScoredRun,
 } from './situations.ts';
 
-export { isVoid, type ScoredRun };
-
 /** A failure as reports show it. It comes from a single run, or from all of a test's runs together. */
 export interface ScoredFailure {
   /** `not-reached` means that every run passed, but the runs missed the situation that the test is meant to check. */

@@ -16,7 +16,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
 import type { adviceSchema } from '../points/schemas.ts';
-import { adviceOf, demandsMissedBy, isAvoidable } from '../points/situations.ts';
+import { demandsMissedBy, isAvoidable } from '../points/situations.ts';
 import { testsOf } from './implementation.ts';
 
 /** Reports whether a submission is in a language other than TypeScript. */
@@ -143,8 +143,6 @@ function pointsOf(tests: readonly TestInfo[]): number {
 
 /** The heading of a list of advice. */
 export const ADVICE_TITLE = 'Advice, which costs no points:';
-
-export { adviceOf };
 
 type Advice = z.infer<typeof adviceSchema>;
 

@@ -11,6 +11,7 @@ import {
 } from '@lockstep/grader';
 import { isSearch } from '@lockstep/grader/config/search-plan';
 import { pageOf } from '@lockstep/grader/output/failure-pages';
+import { writeWhole } from '@lockstep/files';
 import {
   DATA_RACE,
   describeCeiling,
@@ -19,7 +20,6 @@ import {
   engine,
   safeFolderName,
   toJson,
-  writeWhole,
 } from '@lockstep/runs';
 import { failureFileName, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
@@ -61,33 +61,30 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   if (races.length > 0 && all.length === 0) return EXIT.ok;
   const chosen = choose(row, all, options.test);
   const { lab, test, isHidden } = chosen;
-  const { seed, failure } = await runOf(rows, chosen, paths, options);
+  const failure = await runOf(rows, chosen, paths, options);
+  const { seed } = failure;
   const file = join(rows.folder.path, 'answers', safeFolderName(row.name), failureFileName(test.id, seed));
   // A search also overrides some of the seed's choices, and only the file has those.
   const needsFile = isSearch(test.id);
   const command = needsFile
     ? `npx lockstep replay ${basename(file)} ${homeOptions({ ...lab, below: {} })}`
-    : gradedReplay(lab, test.id, seed, failure?.traceHash);
+    : gradedReplay(lab, test.id, seed, failure.traceHash);
   const say = (text: string): void => io.out(visibleText(said(io, text)));
   io.out(visibleText(`${fullName(row)}, ${test.id}: ${said(io, causeOf(chosen.failure))}`));
   for (const one of lab.deductions ?? []) if (one.test === test.id) say(describeDeduction(one));
-  if (failure === undefined)
-    say('Only the version of Lockstep that graded this run can repeat it, so there is no page.');
-  else {
-    const shown = forStudent(failure, chosen);
-    const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
-    writeWhole(pageOf(file), await renderRunPage(speechOf(io).speech?.sayRun(view) ?? view));
-    if (needsFile) writeWhole(file, toJson(shown));
-    say(`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
-  }
+  const shown = forStudent(failure, chosen);
+  const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
+  writeWhole(pageOf(file), await renderRunPage(speechOf(io).speech?.sayRun(view) ?? view));
+  if (needsFile) writeWhole(file, toJson(shown));
+  say(`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
   if (isHidden)
     say(
       "The student doesn't have this hidden test, and can't replay it. The page shows its events, but not its code.",
     );
-  else if (failure !== undefined || !needsFile) {
+  else {
     say('The student can replay the run on the graded code with:');
     io.out(`  ${command}`);
-    for (const id of lab.below === undefined ? Object.keys(failure?.layers ?? {}) : []) {
+    for (const id of lab.below === undefined ? Object.keys(failure.layers) : []) {
       say(
         `This run used our ${id}. If your course doesn't include it, the student can't repeat the run, ` +
           'and has only the page.',
@@ -150,9 +147,9 @@ async function runOf(
   { name, lab, test, failure: { artefact } }: Failed,
   paths: readonly string[],
   { config }: AnswerOptions,
-): ReturnType<typeof findFailingRun> {
+): Promise<Failure> {
   const failure = artefact === undefined ? undefined : folder.earlierFailure(artefact);
-  if (failure !== undefined) return { seed: failure.seed, failure };
+  if (failure !== undefined) return failure;
   if (paths.length === 0 || (config === undefined && results.hasSecretSeeds))
     throw new UsageError(
       'The results have no file for this run. To repeat it, add the submissions and the settings that you graded ' +

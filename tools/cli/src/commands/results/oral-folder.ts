@@ -1,8 +1,9 @@
 import { renderAnswers, renderSheet, type Sheet } from '@lockstep/grader';
 import { REPORT, writeFailure } from '@lockstep/grader/output/failure-pages';
-import { safeFolderName, toJson, writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { safeFolderName, toJson } from '@lockstep/runs';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { speechOf } from '../../grading/speech.ts';
 
@@ -26,14 +27,6 @@ export class OralFolder {
     for (const name of existsSync(answers) ? readdirSync(answers).sort() : [])
       if (name.endsWith('.json'))
         this.#stored.set(name, JSON.parse(readFileSync(join(answers, name), 'utf8')) as Sheet);
-  }
-
-  /** An earlier release kept its answers only in the teacher's copy. Moves that aside, and returns its new path. */
-  keepEarlierReport(): string | undefined {
-    if (!existsSync(this.report) || existsSync(join(this.#path, 'answers'))) return undefined;
-    const aside = join(this.#path, `earlier-${REPORT}`);
-    renameSync(this.report, aside);
-    return aside;
   }
 
   /** Whether the folder holds a sheet for this student. */

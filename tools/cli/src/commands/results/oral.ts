@@ -11,6 +11,7 @@ import { said, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { count } from '../../terminal/table.ts';
+import { keepEarlierReport } from './migrations/oral-report.ts';
 import { OralFolder } from './oral-folder.ts';
 import { findQuestions, type Work } from './questions.ts';
 import { codeWithoutComments } from './removals.ts';
@@ -35,8 +36,8 @@ interface Task extends Rows {
 export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: OralOptions): Promise<number> {
   const rows = readRows(from, student);
   const { submissions } = rows.results;
+  const aside = keepEarlierReport(join(rows.folder.path, 'oral'));
   const folder = new OralFolder(join(rows.folder.path, 'oral'), speechOf(io).speech);
-  const aside = folder.keepEarlierReport();
   if (aside !== undefined)
     io.out(said(io, `The answers to the earlier sheets are now in ${shortPath(aside)}.`));
   return interruptible(async (signal) => {
