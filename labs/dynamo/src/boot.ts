@@ -41,7 +41,7 @@ export interface Write {
 export interface DynamoSettings extends DynamoOptions {
   /** The minimum length of values. */
   readonly valueBytes?: number;
-  /** Turns on the judges that track what each server could know: those of quorums, and of inserts that it hasn't seen. */
+  /** Turns on the judges of quorums and of unseen inserts, which track what each server could know. */
   readonly tracesCausality?: boolean;
 }
 

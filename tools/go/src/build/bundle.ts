@@ -101,7 +101,8 @@ function bundleOf(
     (path) => path.endsWith('.go') && compiled.has(`solution/${path}`),
   );
   const blanks = blanksIn(new Map([...files].filter(([path]) => sources.includes(path))));
-  const js = `${header()}var __lockstepExports = ${JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }) })};`;
+  const data = JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }) });
+  const js = `${header()}var __lockstepExports = ${data};`;
   const isUsed = inPackagesOf(compiled);
   const own = [...files].filter(([path]) => isUsed(path) || /(?:^|\/)(?:go\.mod|modules\.txt)$/.test(path));
   if (env.length > 0) own.push(['', env.join('\0')]);
