@@ -111,28 +111,6 @@ const corners = (): Application => ({
   },
 });
 
-/** Unpacks a value that the combiner may have merged from several. */
-const uncombined = (value: Json): readonly Json[] =>
-  typeof value === 'object' && value !== null && 'all' in value ? (value['all'] as readonly Json[]) : [value];
-
-/**
- * Like {@link corners}, but with every optional function. The combiner collects values in a list, keys are
- * partitioned by length, and the empty key sorts last. Reduce writes an empty line for that key.
- */
-const orderedCorners = (): Application => {
-  const app = corners();
-  return {
-    ...app,
-    partition: (key, reduceTasks) => key.length % reduceTasks,
-    compare: (a, b) => b.length - a.length || (a < b ? 1 : a > b ? -1 : 0),
-    combine: (_, values) => ({ all: values.flatMap(uncombined) }),
-    reduce(key, values, context) {
-      if (key === '') context.write('');
-      void app.reduce(key, values.flatMap(uncombined), context);
-    },
-  };
-};
-
 /** Like {@link corners}, but throws after it has processed a record with the word `poison`, or the empty key. */
 const poisonedCorners = (): Application => {
   const app = corners();
@@ -172,8 +150,6 @@ const APPS = {
   ordered,
   'ordered-with-empty-key': orderedWithEmptyKey,
   poisoned,
-  corners,
-  'ordered-corners': orderedCorners,
   'poisoned-corners': poisonedCorners,
   tagged,
   odd,

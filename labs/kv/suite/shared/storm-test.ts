@@ -2,7 +2,6 @@ import { slowDisk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import type { KvSettings } from '../../src/settings.ts';
 import { LOG_BYTES } from './choices.ts';
 import { drawStorm, storm } from './storm.ts';
 import type { StormOptions, StormPlan } from './storm.ts';
@@ -15,14 +14,11 @@ interface Row extends Partial<StormOptions> {
   readonly points: number;
   readonly course?: readonly string[];
   readonly isUnreliable?: boolean;
-  /** How gets are served, and how much clocks may drift. */
-  readonly reads?: Pick<KvSettings, 'reads' | 'clockDriftBound'>;
 }
 
 /** Creates a storm test. */
 export function stormTest({ id, title, points, course, isUnreliable = false, ...row }: Row): Test<Cluster> {
-  const { reads = {}, ...rest } = row;
-  const options = { clients: 5, servers: 5, keys: 3, restMs: 100, ...rest };
+  const options = { clients: 5, servers: 5, keys: 3, restMs: 100, ...row };
   const { clients, servers, isPartitioned, isCrashing, isCompacted } = options;
   const faults = [
     ...(isUnreliable ? ['Messages are lost. '] : []),
@@ -42,7 +38,7 @@ export function stormTest({ id, title, points, course, isUnreliable = false, ...
     ...(course === undefined ? {} : { course }),
     network: isUnreliable ? unreliable : reliable,
     ...(isCrashing === true ? { disk: slowDisk } : {}),
-    settings: { clients, ...reads, ...(isCompacted === true ? { maxLogBytes: LOG_BYTES } : {}) },
+    settings: { clients, ...(isCompacted === true ? { maxLogBytes: LOG_BYTES } : {}) },
     situations: { 'every client got answers': 'always' },
     plan: (draw) => drawStorm(draw, options),
     run: (cluster, plan) => storm(cluster, plan, options),
