@@ -131,11 +131,11 @@ const ENGLISH = {
   nothing: 'nothing',
   lacks: 'the object returned by the factory in dynamo.ts has no {method}() method',
   // Missed bounds, as `bound/LABEL/NAME`.
-  'bound/too much traffic/bytes sent to make ten keys equal':
+  'bound/too much traffic/bytes sent to sync ten keys':
     'The servers sent {value} bytes to synchronize ten keys. The limit is {limit}.',
-  'bound/too much traffic/bytes sent by equal copies':
+  'bound/too much traffic/bytes sent between synced replicas':
     'The servers sent {value} bytes, although their replicas were already in sync. The limit is {limit}.',
-  'bound/too much stored data/bytes on all disks, by those of the values':
+  'bound/too much stored data/disk bytes per byte of data':
     'Together, the disks hold {value} times the size of the values. The limit is {limit}.',
   'bound/too much traffic/bytes sent when a sixth server joins':
     'The servers sent {value} bytes when a sixth server joined. The limit is {limit}.',
@@ -161,11 +161,11 @@ const ENGLISH = {
     'A server wrote to its disk {value} times while clients were only reading. The limit is {limit}.',
   'bound/too many disk writes/disk writes during an outage':
     'An idle server wrote to its disk {value} times during an outage. The limit is {limit}.',
-  'bound/uneven load/fullest disk, by the mean of all':
+  'bound/uneven load/times the average disk usage':
     'The fullest disk holds {value} times as much as the average disk. The limit is {limit}.',
   'bound/too many calls/calls per second to each server while a request waits':
     'Each waiting request caused {value} calls per second to each server. The limit is {limit}.',
-  'bound/wrong result/members that a set gives twice': 'A set returned duplicate members ({value} in all).',
+  'bound/wrong result/duplicate set members': 'A set returned duplicate members ({value} in all).',
 } as const;
 
 /** This lab's sentences for violations and timelines. */

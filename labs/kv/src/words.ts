@@ -46,48 +46,47 @@ const ENGLISH = {
   acquired: 'acquires the lock {lock}',
   releasing: 'releases the lock {lock}',
   // Missed bounds, as `bound/LABEL/NAME`.
-  'bound/too many calls/Raft’s calls for a put, 64 at a time':
+  'bound/too many calls/Raft calls per concurrent put':
     'With 64 concurrent puts from one clerk, Raft made {value} calls per put. The limit is {limit}.',
-  'bound/too many calls/Raft’s calls for a get, 64 at a time':
+  'bound/too many calls/Raft calls per concurrent get':
     'With 64 concurrent gets, Raft made {value} calls per get. The limit is {limit}.',
-  'bound/too many calls/Raft’s calls for a read, 64 at a time':
+  'bound/too many calls/Raft calls per concurrent read':
     'With 64 concurrent reads, Raft made {value} calls per read. The limit is {limit}.',
-  'bound/too many calls/Raft’s calls for a read, one at a time':
+  'bound/too many calls/Raft calls per sequential read':
     'With one read at a time, Raft made {value} calls per read. The limit is {limit}.',
-  'bound/too many calls/Raft’s calls for a read': 'Raft made {value} calls per read. The limit is {limit}.',
-  'bound/too many calls/Raft’s calls for a get': 'Raft made {value} calls per get. The limit is {limit}.',
-  'bound/too many calls/calls of any kind for a read':
+  'bound/too many calls/Raft calls per read': 'Raft made {value} calls per read. The limit is {limit}.',
+  'bound/too many calls/Raft calls per get': 'Raft made {value} calls per get. The limit is {limit}.',
+  'bound/too many calls/total calls per read':
     "A read took {value} calls on average, including the client's. The limit is {limit}.",
-  'bound/too many calls/calls for a put': 'A put took {value} calls on average. The limit is {limit}.',
-  'bound/too many calls/calls for a put, one at a time':
+  'bound/too many calls/calls per put': 'A put took {value} calls on average. The limit is {limit}.',
+  'bound/too many calls/calls per sequential put':
     'With one put at a time, a put took {value} calls on average. The limit is {limit}.',
   'bound/too many calls/calls per operation':
     'An operation took {value} calls on average. The limit is {limit}.',
-  'bound/too slow/ms for a put': 'A put took {value} ms on average. The limit is {limit} ms.',
-  'bound/too slow/milliseconds for a put': 'A put took {value} ms on average. The limit is {limit} ms.',
-  'bound/too slow/ms for an operation': 'An operation took {value} ms on average. The limit is {limit} ms.',
+  'bound/too slow/ms per put': 'A put took {value} ms on average. The limit is {limit} ms.',
+  'bound/too slow/ms per operation': 'An operation took {value} ms on average. The limit is {limit} ms.',
   'bound/too slow/round trips for concurrent operations':
     'Operations that started together took {value} round trips to finish. The limit is {limit}.',
   'bound/too much traffic/non-Raft bytes per operation':
     "The store sent {value} bytes per operation, not counting Raft's messages. The limit is {limit}.",
-  'bound/too many disk writes/writes to disks for a get':
+  'bound/too many disk writes/disk writes per get':
     'The servers made {value} disk writes per get. The limit is {limit}.',
-  'bound/too many disk writes/writes to disks for a read':
+  'bound/too many disk writes/disk writes per read':
     'The servers made {value} disk writes per read. The limit is {limit}.',
   'bound/too many disk writes/snapshots per server': 'A server took {value} snapshots. The limit is {limit}.',
-  'bound/too much stored data/bytes of the snapshot':
+  'bound/too much stored data/bytes in the snapshot':
     'The snapshot takes up {value} bytes. The limit is {limit}.',
-  'bound/too much stored data/bytes of the snapshot for 100 more puts':
+  'bound/too much stored data/snapshot bytes added by 100 puts':
     'The snapshot grew by {value} bytes after 100 more puts. The limit is {limit}.',
-  'bound/too much stored data/bytes of the snapshot for a past client':
+  'bound/too much stored data/snapshot bytes per finished client':
     'The snapshot holds {value} bytes for each client that has finished. The limit is {limit}.',
-  'bound/too much stored data/bytes kept of a past client':
+  'bound/too much stored data/bytes kept per finished client':
     'The server keeps {value} bytes for each client that has finished. The limit is {limit}.',
   'bound/too much stored data/bytes added to the saved state':
     'The saved state grew by {value} bytes in this step. The limit is {limit}.',
   'bound/too much stored data/bytes of Raft state on disk':
     "Raft's log takes up {value} bytes on one server. The limit is {limit}.",
-  'bound/too much stored data/bytes taken over a planned restart':
+  'bound/too much stored data/bytes saved for a planned restart':
     'The server saved {value} bytes for a planned restart. The limit is {limit}.',
   'bound/too much stored data/bytes added to the restart state by 50 puts': [
     'After 50 more puts to the same key, the state saved for a planned restart grew by {value} bytes. ',

@@ -195,7 +195,7 @@ export class Cluster extends BaseCluster<Driver> {
   /** Checks that no worker has buffered more than four times its memory limit. */
   boundMemory(memoryBytes: number): void {
     const held = this.#fullestWorker();
-    this.world.bound('bytes of intermediate data in memory between two writes', this.mostHeldBytes(), {
+    this.world.bound('bytes of buffered map output', this.mostHeldBytes(), {
       atMost: N.MEMORY_FACTOR * memoryBytes,
       ...(held === undefined ? {} : { why: say('held', { ...held, memoryBytes }) }),
     });
@@ -203,13 +203,13 @@ export class Cluster extends BaseCluster<Driver> {
 
   /** Checks how often the average record was mapped. */
   boundMapCalls(records: number, atMost: number): void {
-    this.world.bound('map calls for each record', this.watch.mapCalls / records, { atMost });
+    this.world.bound('map calls per record', this.watch.mapCalls / records, { atMost });
   }
 
   /** Checks that no record was mapped twice. */
   boundExtraMapCalls(records: number): void {
     const extra = this.watch.mapCalls - records;
-    this.world.bound('map calls beyond one for each record', extra, { atMost: 0 });
+    this.world.bound('repeated map calls', extra, { atMost: 0 });
   }
 
   #fullestWorker(): (Held & { readonly node: NodeId }) | undefined {

@@ -174,41 +174,41 @@ const ENGLISH = {
   ],
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/repeated work/input bytes read': 'The job read {value} bytes of input. The limit is {limit}.',
-  'bound/too much buffered data/bytes of intermediate data in memory between two writes':
+  'bound/too much buffered data/bytes of buffered map output':
     'A worker held {value} bytes of intermediate data in memory. The limit is {limit}.',
-  'bound/repeated work/map calls for each record':
+  'bound/repeated work/map calls per record':
     'Map was called {value} times per record on average. The limit is {limit}.',
-  'bound/repeated work/reduce calls for each key':
+  'bound/repeated work/reduce calls per key':
     'Reduce was called {value} times per key on average. The limit is {limit}.',
   'bound/repeated work/map calls after the loss of a machine':
     'Map was called {value} times in a job that lost a machine. The limit is {limit}.',
-  'bound/repeated work/map calls beyond one for each record':
+  'bound/repeated work/repeated map calls':
     'Map was called more than once for the same record (extra calls: {value}).',
-  'bound/repeated work/reduce calls beyond one for each key':
+  'bound/repeated work/repeated reduce calls':
     'Reduce was called more than once for the same key (extra calls: {value}).',
-  'bound/repeated work/reduce calls on keys whose output was committed': [
+  'bound/repeated work/reduce calls for committed keys': [
     'Reduce was called again for keys whose output was already committed (extra calls: {value}). After a ',
     'restart, the coordinator must look for committed outputs before it assigns reduce tasks.',
   ],
-  'bound/repeated work/backup tasks though none were needed':
+  'bound/repeated work/unnecessary backup tasks':
     'The coordinator started backup tasks that the job did not need ({value} in all).',
-  'bound/repeated work/backup tasks though none were asked for':
+  'bound/repeated work/unrequested backup tasks':
     'The coordinator started backup tasks ({value} in all), although the job turns them off.',
-  'bound/repeated work/attempts beyond one for each task':
+  'bound/repeated work/extra task attempts':
     'The coordinator started tasks more than once (extra attempts: {value}). The limit is {limit}.',
-  'bound/too slow/ms of a job on several machines':
+  'bound/too slow/ms for a job on several machines':
     'The job took {value} ms on several machines. The limit is {limit} ms.',
-  'bound/too slow/map tasks of two workers, ms': [
+  'bound/too slow/ms to map with two workers': [
     'The job took {value} ms with two workers, which should run map tasks in parallel. ',
     'The limit is {limit} ms.',
   ],
-  'bound/too slow/reduce tasks of two workers, ms': [
+  'bound/too slow/ms to reduce with two workers': [
     'The job took {value} ms with two workers, which should run reduce tasks in parallel. ',
     'The limit is {limit} ms.',
   ],
-  'bound/too slow/time with backup tasks, % of that without':
+  'bound/too slow/percent of the time without backup tasks':
     'With backup tasks, the job took {value}% of the time that it took without them. The limit is {limit}%.',
-  'bound/too much traffic/bytes with the combiner, % of those without':
+  'bound/too much traffic/percent of the traffic without a combiner':
     "The job's traffic with the combiner was {value}% of its traffic without one. The limit is {limit}%.",
   'bound/too many calls/calls': 'The coordinator and the workers made {value} calls. The limit is {limit}.',
   'bound/too many calls/calls in an idle second':
@@ -223,7 +223,7 @@ const ENGLISH = {
   'bound/wrong count/workers after a crash':
     'progress() still counts crashed workers. It reports workers = {value}, but the limit is {limit}.',
   'bound/wrong count/map tasks': 'progress() reports map.total = {value}, but it should be {limit}.',
-  'bound/wrong count/map tasks that run':
+  'bound/wrong count/running map tasks':
     'progress() reports map.running = {value}, but it should be {limit}.',
   'bound/wrong count/map tasks that are done':
     'progress() reports map.done = {value}, but it should be {limit}.',
@@ -232,7 +232,7 @@ const ENGLISH = {
   'bound/wrong count/input bytes': 'progress() reports inputBytes.total = {value}, but it should be {limit}.',
   'bound/wrong count/input bytes done':
     'progress() reports inputBytes.done = {value}, but it should be {limit}.',
-  'bound/wrong count/input bytes done in the end':
+  'bound/wrong count/input bytes done after the job':
     'After the job, progress() reports inputBytes.done = {value}, but it should be {limit}.',
   'bound/wrong count/records and keys skipped':
     'progress() reports skipped = {value}, but the number of bad records and keys is {limit}.',

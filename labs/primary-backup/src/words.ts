@@ -314,21 +314,21 @@ const ENGLISH = {
   'outputs in the log':
     "{traffic} The backup's guest produces the same packets, so the log doesn't need them (§2.1).",
   // Missed bounds, as `bound/LABEL/NAME`.
-  'bound/too much buffered data/packets off the card that the guest did not have': [
+  'bound/too much buffered data/packets waiting for the guest': [
     'The primary took {value} packets from its network card without delivering them to the guest, but ',
     'maxWaitingPackets is {limit}.',
   ],
-  'bound/too slow/ms that a client waited during the copy': [
+  'bound/too slow/ms of client delay during the copy': [
     'A client waited {value} ms while the primary copied its machine to a new backup. The limit is {limit} ',
     'ms. The guest must keep running and sending packets during a copy (§3.1).',
   ],
   'bound/too slow/ms to answer a client':
     'A client request took {value} ms on average. The limit is {limit} ms.',
-  'bound/too much traffic/messages of an idle second':
+  'bound/too much traffic/messages per second while idle':
     'While the guest was idle, the servers sent {value} messages per second. The limit is {limit}.',
-  'bound/too much traffic/bytes of an idle second':
+  'bound/too much traffic/bytes per second while idle':
     'While the guest was idle, the servers sent {value} bytes per second. The limit is {limit}.',
-  'bound/too much traffic/bytes on the channel for one of the log':
+  'bound/too much traffic/channel bytes per byte of log':
     'The logging channel carried {value} bytes per byte of log. The limit is {limit}.',
   'bound/too much traffic/bytes to make a new backup':
     'The servers sent {value} bytes to create a new backup. The limit is {limit}.',

@@ -367,25 +367,24 @@ const ENGLISH = {
   'bound/too many calls/calls for reads': 'The reads took {value} calls. The limit is {limit}.',
   'bound/too many disk writes/disk writes for reads':
     'The reads took {value} disk writes. The limit is {limit}.',
-  'bound/too many calls/calls for a command':
+  'bound/too many calls/calls per command':
     'The servers made {value} calls per command. The limit is {limit}.',
-  'bound/too slow/ms for a command': 'A command took {value} ms on average. The limit is {limit} ms.',
-  'bound/too slow/ms for each command': 'A command took {value} ms on average. The limit is {limit} ms.',
-  'bound/too many calls/calls for a new leader':
+  'bound/too slow/ms per command': 'A command took {value} ms on average. The limit is {limit} ms.',
+  'bound/too many calls/calls to elect a new leader':
     'The servers made {value} calls to elect a new leader. The limit is {limit}.',
-  'bound/too slow/ms until a new leader takes commands':
+  'bound/too slow/ms until a new leader takes over':
     'After the leader crashed, it took {value} ms for a new one to take over. The limit is {limit} ms.',
-  'bound/too slow/ms until it has committed one': [
+  'bound/too slow/ms until a new leader commits': [
     'The new leader committed its first command {value} ms after the old leader crashed. ',
     'The limit is {limit} ms.',
   ],
-  'bound/too many calls/calls for a server that was away':
+  'bound/too many calls/calls to catch up after a restart':
     'The servers made {value} calls while a restarted server caught up. The limit is {limit}.',
-  'bound/too much traffic/bytes for a server that was away':
+  'bound/too much traffic/bytes to catch up after a restart':
     'The servers sent {value} bytes while a restarted server caught up. The limit is {limit}.',
-  'bound/too slow/ms until it is up to date':
+  'bound/too slow/ms to catch up after a restart':
     'A restarted server took {value} ms to catch up. The limit is {limit} ms.',
-  'bound/too many calls/calls for each of many commands':
+  'bound/too many calls/calls per command in a burst':
     'During a burst of commands, the servers made {value} calls per command. The limit is {limit}.',
   'bound/too many calls/calls to catch up':
     'The servers made {value} calls while a follower caught up. The limit is {limit}.',
@@ -393,11 +392,11 @@ const ENGLISH = {
     'It took {value} disk writes for a follower to catch up. The limit is {limit}.',
   'bound/too much traffic/bytes to catch up':
     'The servers sent {value} bytes while a follower caught up. The limit is {limit}.',
-  'bound/too many calls/calls until the first leader is seen':
+  'bound/too many calls/calls to elect the first leader':
     'The servers made {value} calls, including heartbeats, before the test saw a leader. The limit is {limit}.',
   'bound/too many calls/calls in an idle second':
     'The idle cluster made {value} calls per second. The limit is {limit}.',
-  'bound/too many calls/more calls in an idle second than at first': [
+  'bound/too many calls/extra calls per idle second': [
     'The idle cluster makes {value} more calls per second than it did at the start of the test. ',
     'The limit is {limit}.',
   ],
@@ -405,15 +404,14 @@ const ENGLISH = {
     'While there was no majority, the servers made {value} calls per second. The limit is {limit}.',
   'bound/too many disk writes/disk writes per second without a majority':
     'While there was no majority, the servers made {value} disk writes per second. The limit is {limit}.',
-  'bound/too much traffic/bytes after a follower has caught up, while late refusals come in': [
+  'bound/too much traffic/bytes sent after late rejections': [
     'The servers sent {value} bytes while delayed rejections arrived, although the follower had already ',
     'caught up. The limit is {limit}.',
   ],
-  'bound/too much traffic/bytes after thirty commands were acknowledged, while late acknowledgements come in':
-    [
-      'The servers sent {value} bytes while delayed replies arrived, although all thirty commands had ',
-      'already been acknowledged. The limit is {limit}.',
-    ],
+  'bound/too much traffic/bytes sent after late replies': [
+    'The servers sent {value} bytes while delayed replies arrived, although all thirty commands had ',
+    'already been acknowledged. The limit is {limit}.',
+  ],
 } as const;
 
 /** This lab's sentences for violations and timelines. Translations use the same ids. */

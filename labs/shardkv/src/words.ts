@@ -114,23 +114,23 @@ const ENGLISH = {
     "Together, the groups' disks hold {value} bytes. The limit is {limit}.",
   'bound/too much stored data/bytes of Raft state on disk':
     "Raft's log takes up {value} bytes on one server. The limit is {limit}.",
-  'bound/too much stored data/bytes kept of what is over': [
+  'bound/too much stored data/bytes left by finished requests': [
     'The data on disk grew by {value} bytes, although the requests had finished and should have left ',
     'nothing behind. The limit is {limit}.',
   ],
-  'bound/too much stored data/bytes on the disk of a server that has no shard':
+  'bound/too much stored data/bytes on a server with no shards':
     'A server whose group owns no shards still stores {value} bytes. The limit is {limit}.',
-  'bound/too slow/ms for an operation on a shard that does not move':
+  'bound/too slow/ms per operation on an unmoved shard':
     "An operation took {value} ms, although its shard wasn't moving. The limit is {limit} ms.",
-  'bound/too many calls/calls a second of a server, while a group is down': [
+  'bound/too many calls/calls per second while a group is down': [
     "While a group was down, a server made {value} calls per second, not counting Raft's. The limit is ",
     '{limit}, however many handovers and transactions are waiting.',
   ],
-  'bound/too many calls/calls a second of a server, with everything in place': [
+  'bound/too many calls/calls per second after shards have moved': [
     "With no shards left to move, a server made {value} calls per second, not counting Raft's. ",
     'The limit is {limit}.',
   ],
-  'bound/too many calls/calls of a server in a second at rest':
+  'bound/too many calls/calls per second by an idle server':
     "An idle server made {value} calls per second, not counting Raft's. The limit is {limit}.",
   'must be served': 'the contract requires an answer in that time',
 } as const;

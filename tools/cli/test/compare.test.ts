@@ -31,10 +31,10 @@ test(
     const { labs, figures } = comparisonSchema.parse(JSON.parse(out));
     const valuesOf = (name: string): unknown => figures.find((figure) => figure.name === name)?.values;
     expect([status, labs]).toEqual([0, ['kv', 'dynamo']]);
-    expect(valuesOf('% of those where the network was cut off')).toEqual([0, 100]);
+    expect(valuesOf('% answered on the minority side')).toEqual([0, 100]);
     expect(valuesOf('stale reads')).toEqual([0, expect.toSatisfy((reads: number) => reads > 0)]);
-    expect(valuesOf('things that were lost')).toEqual([0, 0]);
-    expect(valuesOf('removed things that came back')).toEqual([0, expect.toSatisfy((n: number) => n > 0)]);
+    expect(valuesOf('lost items')).toEqual([0, 0]);
+    expect(valuesOf('removed items that came back')).toEqual([0, expect.toSatisfy((n: number) => n > 0)]);
   },
 );
 

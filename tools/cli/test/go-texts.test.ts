@@ -36,8 +36,8 @@ test('advice is printed once, and only if it says what to change', async () => {
   });
   const rows = [
     missed('raft/E/busy-costs', 'bounded work'),
-    missed('raft/B/latency', 'ms for each command'),
-    missed('raft/E/prompt', 'ms for each command'),
+    missed('raft/B/latency', 'ms per command'),
+    missed('raft/E/prompt', 'ms per command'),
     missed('raft/A/leader-crash', 'progress'),
   ];
   const all = listAdvice(rows, () => true, await otherLanguage());

@@ -73,6 +73,10 @@ function written({ test: id, seed, verdict, traceHash, counters }: Row): Written
   const total = traceHash === '' ? undefined : counters.events;
   const failure: Failure = {
     version: 'lockstep-failure/1',
+    revision: 3,
+    lockstepVersion: '2.0.0',
+    runIdentity: '',
+    why: [],
     lab: 'raft',
     contract: 'raft/1',
     nodeMajor: 20,

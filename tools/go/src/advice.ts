@@ -11,7 +11,7 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
       'several times in each election timeout.',
   },
   'raft/(?:B/latency|E/prompt)$': {
-    'ms for each command':
+    'ms per command':
       'Send an entry as soon as Start is called, and apply it as soon as it commits. The key/value lab ' +
       'needs that speed.',
   },

@@ -1,5 +1,5 @@
 import { discoverLabs, runJob } from '@lockstep/test-harness/runner';
-import { describeFailure, LineIndex, summaryOf } from '@lockstep/test-harness/trace';
+import { describeFailure, firstMistake, headline, LineIndex } from '@lockstep/test-harness/trace';
 import { beforeEach, expect, it } from 'vitest';
 import { go } from '../src/index.ts';
 import { exampleFiles, sourcesOf } from './example-files.ts';
@@ -23,7 +23,7 @@ it.each([
   const { rows } = await runJob({ ...job, record: true, recordLines: true, inspect: true }, () => undefined);
   const { verdict, lines } = rows[0] ?? {};
   if (verdict?.status !== 'fail') throw new Error("The run didn't fail.");
-  expect(summaryOf(verdict)).toBe(isNil ? 'nil channel' : 'stuck on a lock');
+  expect(headline(firstMistake(verdict) ?? verdict)).toBe(isNil ? 'nil channel' : 'stuck on a lock');
   const { summary, rows: evidence } = describeFailure({ verdict });
   const quoted = evidence
     .flatMap((row) => row.line ?? [])

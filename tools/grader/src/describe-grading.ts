@@ -1,9 +1,8 @@
-import { nodeMajor, roundPoints, sum, testsOf } from '@lockstep/runs';
+import { lockstepVersion, nodeMajor, roundPoints, sum, testsOf } from '@lockstep/runs';
 import { textOfPolicy } from './time/late.ts';
 import type { Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { RESULTS_VERSION, type Results } from './formats/results.ts';
-import { lockstepVersion } from './formats/version.ts';
 import { releaseNumberOf } from './migrations/terms.ts';
 
 /** The header of the results, which records the grading's settings. */

@@ -1,4 +1,4 @@
-import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
+import { lockstepVersion, otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
 import { BadGrading } from './formats/bad-grading.ts';
 import { ANY_EDITION } from './runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
@@ -19,7 +19,6 @@ import { termsOfPlan } from './config/plan-terms.ts';
 import { completeCatalogue } from './config/catalogue.ts';
 import { chooseCatalogue, gradedCatalogue } from './config/choose-catalogue.ts';
 import type { Catalogue } from './formats/terms.ts';
-import { lockstepVersion } from './formats/version.ts';
 import { suiteFiles } from './config/suite-files.ts';
 import { readClassLists } from './config/class-lists.ts';
 import { notesOnDeadlines } from './config/deadlines.ts';

@@ -33,3 +33,4 @@ export * from './sources/names.ts';
 // shares.ts has another type of this name.
 export type { Costs } from './running/deal.ts';
 export { findLayer, ownLayersOf } from './running/stand-ins.ts';
+export { lockstepVersion } from './running/version.ts';

@@ -3,7 +3,7 @@ import { assess } from '../src/points/score.ts';
 import { dividePoints, type UndividedScore } from '../src/points/shares.ts';
 import type { ScoredRun } from '../src/points/situations.ts';
 
-const COSTS = [['calls for a put', 'calls per put in any world'], ['bytes']];
+const COSTS = [['calls per put', 'calls per put in any world'], ['bytes']];
 const PASS: ScoredRun = { seed: '1', verdict: { status: 'pass' }, reached: [] };
 
 function failing(kind: 'safety' | 'liveness' | 'budget' | 'crash', property: string): ScoredRun {
@@ -62,7 +62,7 @@ describe('a general test of 8 points', () => {
 
 describe('a cost bound', () => {
   test('is charged by the special test, under any of its names', () => {
-    expect(pointsOf(general([COSTLY]), special('calls for a put'))).toEqual([8, 0]);
+    expect(pointsOf(general([COSTLY]), special('calls per put'))).toEqual([8, 0]);
   });
 
   test('is charged by the first general test if no special test fails on it', () => {
@@ -72,7 +72,7 @@ describe('a cost bound', () => {
   });
 
   test('is charged by the general test if the special test has no points', () => {
-    expect(pointsOf(special('calls for a put', 0), general([COSTLY]))).toEqual([0, 6]);
+    expect(pointsOf(special('calls per put', 0), general([COSTLY]))).toEqual([0, 6]);
   });
 });
 

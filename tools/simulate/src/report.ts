@@ -1,9 +1,9 @@
+import { ignoreInGit, writeWhole } from '@lockstep/files';
 import { describeFailure, failureFileName, makeFailure, type Failure } from '@lockstep/simulator/failure';
 import { formatMs } from '@lockstep/simulator/text';
 import { Phrases, renderTimeline } from '@lockstep/simulator/trace';
 import { renderRunPage, viewOf } from '@lockstep/viewer';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { REAL_MACHINE, type Run } from './run.ts';
 import { SimulationFailure } from './simulation-failure.ts';
 
@@ -22,6 +22,7 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
   const failure = makeFailure(
     { ...shown, seed, verdict: withoutIntended(shown) },
     {
+      lockstepVersion: null,
       lab: 'simulation',
       contract: '',
       nodeMajor: parseInt(process.versions.node),
@@ -86,8 +87,7 @@ async function writePage(shown: Run, failure: Failure): Promise<string> {
   const file = failureFileName(test.id.slice(0, MAX_NAME), traceHash.slice(0, 8)).replace(/json$/, 'html');
   const path = resolve('.lockstep/simulations', file);
   const facts = { lab, test, seed, implementation: implementation.name, layers: [], commands: [] };
-  mkdirSync(dirname(path), { recursive: true });
-  if (!existsSync('.lockstep/.gitignore')) writeFileSync('.lockstep/.gitignore', '*\n');
-  writeFileSync(path, await renderRunPage(viewOf(shown, facts, failure)));
+  ignoreInGit(path);
+  writeWhole(path, await renderRunPage(viewOf(shown, facts, failure)));
   return path;
 }

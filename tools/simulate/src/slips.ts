@@ -1,4 +1,4 @@
-/* Mistakes that released tests could pass with. So they are warnings, and the option `intended` silences them. */
+/* Likely mistakes that needn't make a run wrong. So they are warnings, and the option `intended` silences them. */
 import type { Audit } from './audit.ts';
 import { brief } from './brief.ts';
 
@@ -24,7 +24,7 @@ export function checkBytes(audit: Audit, method: string, value: unknown, origin?
     `A Buffer in ${method}() arrives as a plain Uint8Array, as on a real Host. ` +
     'Send new Uint8Array(buffer), and read it with Buffer.from(bytes).';
   const problem = { name: `Buffer in ${method}`, message, node: audit.node, origin: origin ?? audit.here() };
-  // No test of 1.5.0 used the globals, so we can refuse.
+  // A node that uses Node's globals probably also calls Buffer's methods on the bytes that it receives.
   if (audit.usesGlobals) audit.report(problem);
   else audit.warn(problem);
 }

@@ -49,6 +49,7 @@ async function overlapsAlong(tab: Tab, { id, contract, layers }: Lab, row: RunRe
   const facts = { lab: id, test: { id: row.test, title: '', about: '' }, seed: row.seed };
   const code = { implementation: { name: '', hash: '' }, source: { kind: 'folder' }, layers: {} } as const;
   const failure = makeFailure(row, {
+    lockstepVersion: null,
     ...facts,
     ...code,
     contract,

@@ -29,7 +29,7 @@ export interface RunView {
   readonly roles?: Readonly<Record<string, Role>>;
   /** The student's code behind the events. */
   readonly lines?: SourceLines;
-  /** The lab's pictures. Older failure files have none. */
+  /** The lab's pictures. Absent if none were recorded. */
   readonly film?: Film;
   /** The ids of the lower layers, which are also the scopes of their messages. */
   readonly layers?: readonly string[];
@@ -73,19 +73,7 @@ export interface FailureView extends Told, WordedFailure {
     readonly headline: string;
     readonly atMs: number;
     readonly node?: string | undefined;
-    /** @deprecated It's never set. */
-    readonly index?: number;
   };
   /** If the code was slow or stuck: the id of the line of its longest wait. */
   readonly waitLine?: number;
-  /** @deprecated Use `report.summary`. */
-  readonly summary?: string;
-  /** @deprecated Use `report.rows`. This has the rows before the violation. */
-  readonly earlier?: readonly Told[];
-  /** @deprecated Use `report.rows`. This has the other rows. */
-  readonly hints: readonly Told[];
-  /** @deprecated Use `report.stack`. */
-  readonly stack?: string;
-  /** @deprecated It's never set, because the waits are among the rows. */
-  readonly waits?: number;
 }

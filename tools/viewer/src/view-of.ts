@@ -9,7 +9,6 @@ import {
   roleOf,
   toldBy,
   type Failure,
-  type FailureReport,
   type PhraseOfText,
   type Reported,
   type Sentence,
@@ -161,22 +160,5 @@ function failureView(
       },
     }),
     ...(waitLine !== undefined && { waitLine }),
-    ...releasedFields(report),
-  };
-}
-
-/** Our pages read only the report, but the first releases promised these fields. */
-function releasedFields({
-  summary,
-  rows,
-  stack,
-}: FailureReport): Pick<FailureView, 'summary' | 'earlier' | 'hints' | 'stack'> {
-  const told = rows.map(({ text }) => ({ message: text }));
-  const violation = rows.findIndex(({ isViolation }) => isViolation === true);
-  return {
-    summary,
-    earlier: told.slice(0, Math.max(violation, 0)),
-    hints: told.slice(violation + 1),
-    ...(stack !== undefined && { stack }),
   };
 }

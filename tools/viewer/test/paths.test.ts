@@ -1,5 +1,6 @@
 import { buildReference, discoverLabs, runJob, type Bundle, type Row } from '@lockstep/test-harness/runner';
-import { makeFailure, MAX_STEPS, type FailureContext, type WhyStep } from '@lockstep/test-harness/trace';
+import { MAX_STEPS } from '@lockstep/test-harness/explain';
+import { makeFailure, type FailureContext, type WhyStep } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

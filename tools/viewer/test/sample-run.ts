@@ -1,5 +1,5 @@
 import { buildReference, discoverLabs, runJob, type Row } from '@lockstep/test-harness/runner';
-import { whyPath } from '@lockstep/test-harness/trace';
+import { whyPath } from '@lockstep/test-harness/explain';
 import { join } from 'node:path';
 import { viewOf, type RunView } from '../src/index.ts';
 

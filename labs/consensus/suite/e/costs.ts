@@ -36,11 +36,11 @@ async function aCommand(cluster: Cluster): Promise<void> {
   const leader = await cluster.checkOneLeader();
   const [calls, from] = [cluster.calls, world.now];
   for (let i = 0; i < COMMANDS; i++) await commit(cluster, leader, `${i}`);
-  world.bound('calls for a command', rounded((cluster.calls - calls) / COMMANDS), {
+  world.bound('calls per command', rounded((cluster.calls - calls) / COMMANDS), {
     atMost: COMMAND_CALLS,
     of: 'calls',
   });
-  world.bound('ms for a command', rounded((world.now - from) / COMMANDS), { atMost: COMMAND_MS });
+  world.bound('ms per command', rounded((world.now - from) / COMMANDS), { atMost: COMMAND_MS });
 }
 
 async function aNewLeader(cluster: Cluster): Promise<void> {
@@ -53,10 +53,10 @@ async function aNewLeader(cluster: Cluster): Promise<void> {
     everyMs: LOOK_MS,
     violation: () => cluster.liveness('leader election', 'another leader', from),
   });
-  world.bound('calls for a new leader', cluster.calls - calls, { atMost: FAILOVER_CALLS, of: 'calls' });
-  world.bound('ms until a new leader takes commands', rounded(world.now - from), { atMost: LEADER_MS });
+  world.bound('calls to elect a new leader', cluster.calls - calls, { atMost: FAILOVER_CALLS, of: 'calls' });
+  world.bound('ms until a new leader takes over', rounded(world.now - from), { atMost: LEADER_MS });
   await commit(cluster, leader, 'with a new leader');
-  world.bound('ms until it has committed one', rounded(world.now - from), { atMost: LEADER_MS });
+  world.bound('ms until a new leader commits', rounded(world.now - from), { atMost: LEADER_MS });
   cluster.restart(old);
   await cluster.agree('with all', cluster.size, { retry: true });
 }
@@ -73,15 +73,15 @@ async function anAbsence(cluster: Cluster): Promise<void> {
   cluster.restart(follower);
   await cluster.untilApplied(follower, last, { withinMs: LEADER_MS, everyMs: LOOK_MS });
   const after = world.counters();
-  world.bound('calls for a server that was away', after.calls - before.calls, {
+  world.bound('calls to catch up after a restart', after.calls - before.calls, {
     atMost: CATCH_UP_CALLS,
     of: 'calls',
   });
-  world.bound('bytes for a server that was away', after.bytes - before.bytes, {
+  world.bound('bytes to catch up after a restart', after.bytes - before.bytes, {
     atMost: RETURN_BYTES,
     of: 'bytes',
   });
-  world.bound('ms until it is up to date', rounded(world.now - from), { atMost: LEADER_MS });
+  world.bound('ms to catch up after a restart', rounded(world.now - from), { atMost: LEADER_MS });
 }
 
 async function commit(cluster: Cluster, leader: string, operation: string): Promise<void> {

@@ -57,7 +57,7 @@ export const costOfARestart = defineTest<Cluster>({
     cluster.crash(...servers);
     const before = world.counters().bytes;
     await cluster.settle([]);
-    world.bound('bytes sent to make ten keys equal', world.counters().bytes - before, {
+    world.bound('bytes sent to sync ten keys', world.counters().bytes - before, {
       atMost: DIFFERENCE_SHARE * (keys.length + contested.length) * valueBytes,
       of: 'bytes',
     });

@@ -71,7 +71,7 @@ const set = defineTest<Cluster>({
     for (const server of servers) await cluster.update(server, CART, { kind: 'erase', member: server });
     await cluster.settle([]);
     for (const { members } of await cluster.lookAtData([CART]))
-      world.bound('members that a set gives twice', members.length - new Set(members).size, { atMost: 0 });
+      world.bound('duplicate set members', members.length - new Set(members).size, { atMost: 0 });
     await boundData(cluster, CART, () => ({ kind: 'insert', member: 'lamp' }));
   },
 });

@@ -58,7 +58,7 @@ export async function boundRest(cluster: Cluster): Promise<void> {
   // Wait first, because slow replicas may still be replying to the last reads.
   await world.sleep(ANSWER_MS);
   const atMost = restBytes(cluster, REST_MS);
-  world.bound('bytes sent by equal copies', await idleBytes(cluster, REST_MS, atMost, [FORGET_MS]), {
+  world.bound('bytes sent between synced replicas', await idleBytes(cluster, REST_MS, atMost, [FORGET_MS]), {
     atMost,
     of: 'bytes',
     ...explainWithChanges(cluster.changes, []),
@@ -216,7 +216,7 @@ export function boundBalance({ cluster: { world, servers }, copies }: Stage, key
   if (keys * copies < 100 * servers.length) return;
   const bytes = servers.map((server) => world.diskBytes(server));
   const share = (Math.max(...bytes) * bytes.length) / bytes.reduce((sum, one) => sum + one, 0);
-  world.bound('fullest disk, by the mean of all', Math.round(share * 100) / 100, {
+  world.bound('times the average disk usage', Math.round(share * 100) / 100, {
     atMost: FULLEST_SHARE_AT_SCALE,
     of: 'disk',
   });

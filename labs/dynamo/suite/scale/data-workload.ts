@@ -118,7 +118,7 @@ export class DataWorkload implements Workload {
       if (key !== this.#keys.set) continue;
       for (const { members } of answers.flatMap((data) => data ?? [])) {
         this.#members = members.toSorted();
-        cluster.world.bound('members that a set gives twice', members.length - new Set(members).size, {
+        cluster.world.bound('duplicate set members', members.length - new Set(members).size, {
           atMost: 0,
         });
       }

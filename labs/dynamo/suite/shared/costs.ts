@@ -48,7 +48,7 @@ export async function boundDifference(cluster: Cluster, filling: Filling): Promi
   await cluster.repair();
   await world.uncut(() => world.sleep(SETTLE_MS));
   // A read may ask other servers, so the test's own reads must stay out of both measurements.
-  world.bound('bytes sent to make ten keys equal', world.counters().bytes - before, {
+  world.bound('bytes sent to sync ten keys', world.counters().bytes - before, {
     atMost: DIFFERENCE_SHARE * bytesOf(filling),
     of: 'bytes',
   });
@@ -82,13 +82,13 @@ export async function idleBytes(
 /** Replies to the last reads may still be on their way, so the second measurement follows at once. */
 async function boundIdle(cluster: Cluster, ms: number, atMost: number): Promise<void> {
   const bytes = await idleBytes(cluster, ms, atMost, [0, FORGET_MS]);
-  cluster.world.bound('bytes sent by equal copies', bytes, { atMost, of: 'bytes' });
+  cluster.world.bound('bytes sent between synced replicas', bytes, { atMost, of: 'bytes' });
 }
 
 /** Each key must be on no more than three disks. Metadata may add to that. */
 export function boundDisks(cluster: Cluster, filling: Filling): void {
   const total = disksOf(cluster).reduce((sum, bytes) => sum + bytes, 0);
-  cluster.world.bound('bytes on all disks, by those of the values', round(total / bytesOf(filling)), {
+  cluster.world.bound('disk bytes per byte of data', round(total / bytesOf(filling)), {
     atMost: 3 * (1 + OVERHEAD),
     of: 'disk',
     why: say('copies on disk', { size: bytesOf(filling), copies: 3 }),
@@ -99,7 +99,7 @@ export function boundDisks(cluster: Cluster, filling: Filling): void {
 export function boundShares(cluster: Cluster): void {
   const bytes = disksOf(cluster);
   const share = Math.max(...bytes) / (bytes.reduce((sum, one) => sum + one, 0) / bytes.length);
-  cluster.world.bound('fullest disk, by the mean of all', round(share), {
+  cluster.world.bound('times the average disk usage', round(share), {
     atMost: FULLEST_SHARE,
     of: 'disk',
   });

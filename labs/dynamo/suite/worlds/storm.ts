@@ -190,7 +190,7 @@ async function lookAtData(cluster: Cluster, wear: DynamoUpdate | undefined): Pro
   if (wear !== undefined) await boundData(cluster, DATA[wear.kind], (i) => again(wear, i));
   for (const { members } of await cluster.lookAtData(new Set(Object.values(DATA)))) {
     const others = members.length - new Set(members).size;
-    cluster.world.bound('members that a set gives twice', others, { atMost: 0 });
+    cluster.world.bound('duplicate set members', others, { atMost: 0 });
   }
 }
 

@@ -42,7 +42,7 @@ const plannedRestart = defineTest<Cluster, number[]>({
     await cluster.stop();
     await cluster.ended(begun, SETTLE_MS, ALWAYS_UP);
     await cluster.plannedRestart(server);
-    cluster.world.bound('bytes taken over a planned restart', cluster.savedBytes(server), {
+    cluster.world.bound('bytes saved for a planned restart', cluster.savedBytes(server), {
       atMost: cluster.clients.length * (CLIENT_BYTES + 200),
       of: 'disk',
     });
@@ -73,7 +73,7 @@ const pastClients = defineTest<Cluster>({
     });
     await cluster.plannedRestart(cluster.at(0));
     const perClient = (cluster.savedBytes(cluster.at(0)) - 1100) / PAST_CLIENTS;
-    cluster.world.bound('bytes kept of a past client', Math.round(perClient), {
+    cluster.world.bound('bytes kept per finished client', Math.round(perClient), {
       atMost: CLIENT_BYTES,
       of: 'disk',
     });

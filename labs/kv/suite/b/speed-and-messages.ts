@@ -25,7 +25,7 @@ const messages = defineTest<Cluster>({
     const before = world.counters().calls;
     await puts(cluster, 1, 100);
     const alone = (world.counters().calls - before) / 100;
-    world.bound('calls for a put, one at a time', Math.round(alone * 100) / 100, {
+    world.bound('calls per sequential put', Math.round(alone * 100) / 100, {
       atMost: 1 + FOLLOWERS * PUT_CALLS,
       of: 'calls',
     });
@@ -33,7 +33,7 @@ const messages = defineTest<Cluster>({
     const raftBefore = raftCalls(cluster);
     await puts(cluster, WIDTH, BATCHED);
     const batched = (raftCalls(cluster) - raftBefore) / BATCHED;
-    world.bound('Raft’s calls for a put, 64 at a time', Math.round(batched * 100) / 100, {
+    world.bound('Raft calls per concurrent put', Math.round(batched * 100) / 100, {
       atMost: FOLLOWERS * BATCHED_PUT_CALLS,
       of: 'calls',
     });

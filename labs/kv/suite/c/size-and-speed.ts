@@ -36,7 +36,7 @@ const size = defineTest<Cluster>({
     await cluster.sleep(ELECTION_MS);
     boundLog(cluster);
     const largest = Math.max(...cluster.servers.map((server) => cluster.snapshotBytes(server)));
-    cluster.world.bound('bytes of the snapshot', largest, { atLeast: 1, atMost: SNAPSHOT_BYTES, of: 'disk' });
+    cluster.world.bound('bytes in the snapshot', largest, { atLeast: 1, atMost: SNAPSHOT_BYTES, of: 'disk' });
   },
 });
 
@@ -62,7 +62,7 @@ const pastClients = defineTest<Cluster>({
     );
     const largest = Math.max(...cluster.servers.map((server) => cluster.snapshotBytes(server)));
     const perClient = Math.round(largest / PAST_CLIENTS);
-    cluster.world.bound('bytes of the snapshot for a past client', perClient, {
+    cluster.world.bound('snapshot bytes per finished client', perClient, {
       atLeast: 0,
       atMost: CLIENT_BYTES,
       of: 'disk',

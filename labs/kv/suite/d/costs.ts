@@ -69,14 +69,14 @@ const index = defineTest<Cluster>({
   async run(cluster) {
     await prepare(cluster);
     const alone = await costOfReads(cluster, 1, READS);
-    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: GET_WRITES, of: 'writes' });
-    cluster.world.bound('Raft’s calls for a read, one at a time', alone.raft, {
+    cluster.world.bound('disk writes per read', alone.writes, { atMost: GET_WRITES, of: 'writes' });
+    cluster.world.bound('Raft calls per sequential read', alone.raft, {
       atLeast: 0.5,
       atMost: FOLLOWERS * GET_CALLS,
       of: 'calls',
     });
     const together = await costOfReads(cluster, 64, 10 * 64);
-    cluster.world.bound('Raft’s calls for a read, 64 at a time', together.raft, {
+    cluster.world.bound('Raft calls per concurrent read', together.raft, {
       atMost: FOLLOWERS * BATCHED_GET_CALLS,
       of: 'calls',
     });
@@ -96,12 +96,12 @@ const lease = defineTest<Cluster>({
   async run(cluster) {
     await prepare(cluster);
     const alone = await costOfReads(cluster, 1, READS);
-    cluster.world.bound('writes to disks for a read', alone.writes, { atMost: GET_WRITES, of: 'writes' });
-    cluster.world.bound('Raft’s calls for a read', alone.raft, {
+    cluster.world.bound('disk writes per read', alone.writes, { atMost: GET_WRITES, of: 'writes' });
+    cluster.world.bound('Raft calls per read', alone.raft, {
       atMost: FOLLOWERS * LEASED_GET_CALLS,
       of: 'calls',
     });
-    cluster.world.bound('calls of any kind for a read', alone.all, {
+    cluster.world.bound('total calls per read', alone.all, {
       atMost: LEASED_GET_ALL_CALLS,
       of: 'calls',
     });

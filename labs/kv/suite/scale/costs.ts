@@ -71,7 +71,7 @@ export function boundOperation(
     const heartbeats = peers * (2 / OPERATIONS + (HEARTBEATS * cost.ms) / 1000);
     const calls = rounded(1 + PUT_CALLS * Math.max(2, peers) + heartbeats);
     const common: Measured[] = [
-      ['ms for an operation', cost.ms, { atMost: PUT_MS }],
+      ['ms per operation', cost.ms, { atMost: PUT_MS }],
       ['calls per operation', cost.calls, { atMost: calls, of: 'calls' }],
       ['non-Raft bytes per operation', cost.bytes, { atMost: servers * OPERATION_BYTES }],
     ];
@@ -82,8 +82,8 @@ export function boundOperation(
     );
     return [
       ...common,
-      ['writes to disks for a get', cost.diskWrites, { atMost: GET_WRITES, of: 'writes' }],
-      ['Raft’s calls for a get', cost.raftCalls, { atMost: raftCalls, of: 'calls' }],
+      ['disk writes per get', cost.diskWrites, { atMost: GET_WRITES, of: 'writes' }],
+      ['Raft calls per get', cost.raftCalls, { atMost: raftCalls, of: 'calls' }],
     ];
   });
 }

@@ -3,19 +3,15 @@
  * single read aren't here: meeting them is the work of part D, so a test that exceeds one keeps no points.
  */
 export const costBounds = [
-  ['Raft’s calls for a put, 64 at a time', 'round trips for concurrent operations'],
-  ['calls for a put, one at a time', 'calls for a put', 'calls per operation'],
-  ['milliseconds for a put', 'ms for a put', 'ms for an operation'],
-  ['Raft’s calls for a read, 64 at a time', 'Raft’s calls for a get, 64 at a time'],
+  ['Raft calls per concurrent put', 'round trips for concurrent operations'],
+  ['calls per sequential put', 'calls per put', 'calls per operation'],
+  ['ms per put', 'ms per operation'],
+  ['Raft calls per concurrent read', 'Raft calls per concurrent get'],
+  ['bytes in the snapshot', 'snapshot bytes added by 100 puts', 'snapshot bytes per finished client'],
   [
-    'bytes of the snapshot',
-    'bytes of the snapshot for 100 more puts',
-    'bytes of the snapshot for a past client',
-  ],
-  [
-    'bytes taken over a planned restart',
+    'bytes saved for a planned restart',
     'bytes added to the restart state by 50 puts',
-    'bytes kept of a past client',
+    'bytes kept per finished client',
   ],
   ['bytes of Raft state on disk'],
   ['bytes added to the saved state'],

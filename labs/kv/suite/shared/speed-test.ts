@@ -36,7 +36,7 @@ export function speedTest(part: 'B' | 'C'): Test<Cluster> {
         60_000,
       );
       const perPut = (cluster.world.now - from) / PUTS;
-      cluster.world.bound('milliseconds for a put', Math.round(perPut * 10) / 10, { atMost: PUT_MS });
+      cluster.world.bound('ms per put', Math.round(perPut * 10) / 10, { atMost: PUT_MS });
       if (isCompacted) boundLog(cluster);
     },
   });

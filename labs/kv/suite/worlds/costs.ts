@@ -102,13 +102,13 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   const { world } = cluster;
   const peers = cluster.servers.length - 1;
   const many = await meter.put(WIDTH, WIDTH);
-  world.bound('Raft’s calls for a put, 64 at a time', many.raftCalls, {
+  world.bound('Raft calls per concurrent put', many.raftCalls, {
     atMost: peers * BATCHED_PUT_CALLS,
     of: 'calls',
   });
   const puts = await meter.put(1, OPERATIONS);
-  world.bound('ms for a put', puts.ms, { atMost: PUT_MS });
-  world.bound('calls for a put', puts.calls, { atMost: 1 + peers * PUT_CALLS, of: 'calls' });
+  world.bound('ms per put', puts.ms, { atMost: PUT_MS });
+  world.bound('calls per put', puts.calls, { atMost: 1 + peers * PUT_CALLS, of: 'calls' });
   if (!isCompacted) return;
   const before = cluster.largestSnapshot;
   await meter.put(WIDTH, 80);
@@ -117,7 +117,7 @@ async function checkPuts(cluster: Cluster, meter: Meter, isCompacted: boolean): 
   const limit = { atMost: 100 * PUT_GROWTH_BYTES, of: 'disk' } as const;
   // A put needs only a majority, so a follower may still have a snapshot from the middle of the concurrent puts.
   await boundLowest(cluster, () =>
-    Promise.resolve([['bytes of the snapshot for 100 more puts', cluster.largestSnapshot - before, limit]]),
+    Promise.resolve([['snapshot bytes added by 100 puts', cluster.largestSnapshot - before, limit]]),
   );
 }
 
@@ -125,13 +125,13 @@ async function checkGets(cluster: Cluster, meter: Meter, reads: 'index' | 'lease
   const { world } = cluster;
   const peers = cluster.servers.length - 1;
   const many = await meter.get(WIDTH, WIDTH);
-  world.bound('Raft’s calls for a get, 64 at a time', many.raftCalls, {
+  world.bound('Raft calls per concurrent get', many.raftCalls, {
     atMost: peers * BATCHED_GET_CALLS,
     of: 'calls',
   });
   const gets = await meter.get(1, OPERATIONS);
-  world.bound('writes to disks for a get', gets.diskWrites, { atMost: GET_WRITES, of: 'writes' });
-  world.bound('Raft’s calls for a get', gets.raftCalls, {
+  world.bound('disk writes per get', gets.diskWrites, { atMost: GET_WRITES, of: 'writes' });
+  world.bound('Raft calls per get', gets.raftCalls, {
     atMost: peers * (reads === 'lease' ? LEASED_GET_CALLS + HEARTBEAT_CALLS : GET_CALLS),
     of: 'calls',
   });

@@ -100,7 +100,7 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
   });
   await cluster.run(one, 'a look', clients.look);
   await cluster.plannedRestart(server);
-  cluster.world.bound('bytes taken over a planned restart', cluster.savedBytes(server), {
+  cluster.world.bound('bytes saved for a planned restart', cluster.savedBytes(server), {
     atMost: clients.stateBytes,
     of: 'disk',
   });

@@ -160,5 +160,5 @@ function boundState(cluster: Cluster, clients: DrawnClients): void {
   if (maxLogBytes === undefined || reads !== 'log') return;
   boundLog(cluster);
   const atMost = clients.stateBytes + MEASURED_BYTES;
-  cluster.world.bound('bytes of the snapshot', cluster.largestSnapshot, { atMost, of: 'disk' });
+  cluster.world.bound('bytes in the snapshot', cluster.largestSnapshot, { atMost, of: 'disk' });
 }

@@ -105,7 +105,7 @@ export const silentReducer = defineTest<Cluster>({
     const lostCalls = Math.max(1, openCallsOf(watch, victim).length);
     cluster.crash(victim);
     await cluster.succeed(reduceMs + SLACK_MS + PER_FAILURE_MS);
-    cluster.world.bound('reduce calls for each key', watch.reduceCalls / 2, { atMost: (2 + lostCalls) / 2 });
+    cluster.world.bound('reduce calls per key', watch.reduceCalls / 2, { atMost: (2 + lostCalls) / 2 });
   },
 });
 

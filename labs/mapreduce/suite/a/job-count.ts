@@ -32,8 +32,8 @@ export const jobCount = defineTest<Cluster, Input[]>({
     const { calls } = cluster.world.counters();
     // A skipped record must not make up for a repeated one.
     const extra = Math.max(cluster.watch.mapCalls - records, cluster.watch.hasMappedAgain ? 1 : -Infinity);
-    cluster.world.bound('map calls beyond one for each record', extra, { atMost: 0 });
-    cluster.world.bound('reduce calls beyond one for each key', cluster.watch.reduceCalls - 2, { atMost: 0 });
+    cluster.world.bound('repeated map calls', extra, { atMost: 0 });
+    cluster.world.bound('repeated reduce calls', cluster.watch.reduceCalls - 2, { atMost: 0 });
     // Allow for 12 tasks, 8 x 4 fetches, and ten heartbeats per second from each worker.
     cluster.world.bound('calls', calls, {
       atMost: JOB_CALLS + 4 * WORKER_CALLS * (tookMs / 1000),

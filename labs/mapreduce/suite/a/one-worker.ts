@@ -75,7 +75,7 @@ export const taskStates = defineTest<Cluster>({
     // A worker may run both tasks at once.
     const open = cluster.watch.unfinished.size;
     cluster.world.bound('map tasks that are done', done, { atLeast: 2 - open, atMost: 2 - open });
-    cluster.world.bound('map tasks that run', running, { atLeast: open, atMost: open });
+    cluster.world.bound('running map tasks', running, { atLeast: open, atMost: open });
     cluster.world.bound('map attempts', attempts, { atLeast: 2, atMost: 2 });
     await cluster.succeed(mapMs + SLACK_MS);
     cluster.reached('the job was done');

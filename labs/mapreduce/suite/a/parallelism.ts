@@ -25,7 +25,7 @@ export const mapParallelism = defineTest<Cluster, Input[]>({
       job: { splitBytes: 100_000 },
     });
     const tookMs = await cluster.succeed(mapMs + SLACK_MS);
-    cluster.world.bound('map tasks of two workers, ms', tookMs, { atMost: mapMs / 2 + 1_500 });
+    cluster.world.bound('ms to map with two workers', tookMs, { atMost: mapMs / 2 + 1_500 });
     if (cluster.watch.mostMapping === 2) cluster.reached('both workers were mapping at the same time');
   },
 });
@@ -44,7 +44,7 @@ export const reduceParallelism = defineTest<Cluster, Input[]>({
     const { reduceMs } = cluster.post({ app: 'word-count', inputs, keyMs: 100, job: { reduceTasks: 8 } });
     const tookMs = await cluster.succeed(reduceMs + SLACK_MS);
     // Partitions differ in size, and one may be twice the average.
-    cluster.world.bound('reduce tasks of two workers, ms', tookMs, { atMost: 0.75 * reduceMs + 1_500 });
+    cluster.world.bound('ms to reduce with two workers', tookMs, { atMost: 0.75 * reduceMs + 1_500 });
     if (cluster.watch.mostReducing === 2) cluster.reached('both workers were reducing at the same time');
   },
 });

@@ -44,7 +44,7 @@ export const splits = defineTest<Cluster, Shape>({
   async run(cluster, { inputs, splitBytes }) {
     const { records } = cluster.post({ app: 'word-count', inputs, job: { splitBytes } });
     await cluster.succeed(20_000);
-    cluster.world.bound('map calls beyond one for each record', cluster.watch.mapCalls - records, {
+    cluster.world.bound('repeated map calls', cluster.watch.mapCalls - records, {
       atMost: 0,
     });
     cluster.reached('every record was mapped once');
@@ -71,7 +71,7 @@ export const splitAtLineEnd = defineTest<Cluster, number>({
       job: { splitBytes: 2 * length },
     });
     await cluster.succeed(20_000);
-    cluster.world.bound('map calls beyond one for each record', cluster.watch.mapCalls - records, {
+    cluster.world.bound('repeated map calls', cluster.watch.mapCalls - records, {
       atMost: 0,
     });
     cluster.reached('every record was mapped once');

@@ -43,7 +43,7 @@ export const coordinatorRestart = defineTest<Cluster, Cut>({
     await restart();
     await cluster.succeed(2 * (mapMs + reduceMs) + SLACK_MS + 2 * PER_FAILURE_MS);
     const again = cluster.reduceCallsOn(keys) - before;
-    cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
+    cluster.world.bound('reduce calls for committed keys', again, { atMost: 0 });
   },
 });
 
@@ -112,6 +112,6 @@ export const slowStart = defineTest<Cluster, Input[]>({
     await cluster.succeed(2 * (mapMs + reduceMs) + SLACK_MS + 2 * PER_FAILURE_MS);
     cluster.devices.shared.slow(COORDINATOR, 0);
     const again = cluster.reduceCallsOn(keys) - before;
-    cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
+    cluster.world.bound('reduce calls for committed keys', again, { atMost: 0 });
   },
 });

@@ -43,7 +43,7 @@ export const lostDisk = defineTest<Cluster, Victim>({
     if (restarts) cluster.restart(victim);
     await cluster.succeed(expected.mapMs + expected.reduceMs + SLACK_MS + PER_FAILURE_MS);
     cluster.boundMapCalls(expected.records, 1.8);
-    cluster.world.bound('reduce calls for each key', reduceCallsPerKey(cluster), { atMost: 3 });
+    cluster.world.bound('reduce calls per key', reduceCallsPerKey(cluster), { atMost: 3 });
   },
 });
 
@@ -140,6 +140,6 @@ export const lostAfterCommit = defineTest<Cluster>({
     await cluster.succeed(mapMs + reduceMs + SLACK_MS + PER_FAILURE_MS);
     const extra = cluster.reduceCallsOn(keys) - callsBefore;
     const why = say('committed before the loss', { victim });
-    cluster.world.bound('reduce calls beyond one for each key', extra, { atMost: 0, why });
+    cluster.world.bound('repeated reduce calls', extra, { atMost: 0, why });
   },
 });

@@ -37,7 +37,7 @@ export const lossy = defineTest<Cluster, Input[]>({
       await cluster.succeed(job.mapMs + job.reduceMs + SLACK_MS + 6 * PER_FAILURE_MS);
       sum += cluster.watch.mapCalls / job.records;
     } while (sum / jobs > LOSSY_MAP_CALLS && jobs < LOSSY_JOBS);
-    cluster.world.bound('map calls for each record', sum / jobs, { atMost: LOSSY_MAP_CALLS });
+    cluster.world.bound('map calls per record', sum / jobs, { atMost: LOSSY_MAP_CALLS });
     cluster.reached('the job was done');
   },
 });
@@ -223,7 +223,7 @@ export const lateDuplicates = defineTest<Cluster>({
     });
     const extra = currentRecord(watch, 'n3') === longRecord ? 1 : 0;
     const why = say('taken by a duplicate', {});
-    cluster.world.bound('map calls beyond one for each record', extra, { atMost: 0, why });
+    cluster.world.bound('repeated map calls', extra, { atMost: 0, why });
   },
 });
 

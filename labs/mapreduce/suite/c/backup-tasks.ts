@@ -54,7 +54,7 @@ interface Comparison {
 /** @param stretch multiplies the time of each call of map and reduce. */
 async function compare(cluster: Cluster, straggler: Straggler, stretch: number): Promise<Comparison> {
   const without = await withStraggler(cluster, straggler, false, stretch);
-  cluster.world.bound('backup tasks though none were asked for', backupsOf(cluster), { atMost: 0 });
+  cluster.world.bound('unrequested backup tasks', backupsOf(cluster), { atMost: 0 });
   const renewedMs = cluster.world.now;
   cluster.renew();
   const withThem = await withStraggler(cluster, straggler, true, stretch);
@@ -91,11 +91,11 @@ export const backups = defineTest<Cluster, Straggler>({
       comparison = await compare(cluster, straggler, Math.ceil((2 * SLOW_TASK_MS) / comparison.withoutMs));
     }
     const { percent, mapTasks, why } = comparison;
-    cluster.world.bound('time with backup tasks, % of that without', percent, {
+    cluster.world.bound('percent of the time without backup tasks', percent, {
       atMost: BACKUP_PERCENT,
       why,
     });
-    cluster.world.bound('attempts beyond one for each task', cluster.attempts - mapTasks - 4, { atMost: 5 });
+    cluster.world.bound('extra task attempts', cluster.attempts - mapTasks - 4, { atMost: 5 });
     if (backupsOf(cluster) > 0) cluster.reached('a backup task was begun');
   },
 });

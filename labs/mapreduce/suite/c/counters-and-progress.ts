@@ -61,7 +61,7 @@ export const progressReport = defineTest<Cluster, Input[]>({
     bound('map tasks', middle?.map.total ?? 0, { atLeast: expected.mapTasks, atMost: expected.mapTasks });
     // Four tasks started together and three are done. At least one is still running.
     const left = expected.mapTasks - (middle?.map.done ?? 0);
-    bound('map tasks that run', middle?.map.running ?? 0, { atLeast: 1, atMost: left });
+    bound('running map tasks', middle?.map.running ?? 0, { atLeast: 1, atMost: left });
     bound('input bytes', middle?.inputBytes.total ?? 0, {
       atLeast: expected.inputBytes,
       atMost: expected.inputBytes,
@@ -75,7 +75,7 @@ export const progressReport = defineTest<Cluster, Input[]>({
     cluster.crash(cluster.worker(0));
     await cluster.succeed(expected.mapMs + expected.reduceMs + SLACK_MS + PER_FAILURE_MS);
     const { progress } = cluster;
-    bound('input bytes done in the end', progress?.inputBytes.done ?? 0, {
+    bound('input bytes done after the job', progress?.inputBytes.done ?? 0, {
       atLeast: expected.inputBytes,
       atMost: expected.inputBytes,
     });

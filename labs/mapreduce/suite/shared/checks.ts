@@ -42,7 +42,7 @@ export function checkTries(
 export function checkMapBackups({ world, watch, progress }: Cluster, stuck: NodeId | undefined): void {
   const needed = stuck === undefined ? 0 : (watch.mappers.get(stuck) ?? 0);
   const more = watch.hasHeldSeveralTasks ? 0 : (progress?.map.backups ?? 0) - needed;
-  world.bound('backup tasks though none were needed', Math.max(0, more), { atMost: 0 });
+  world.bound('unnecessary backup tasks', Math.max(0, more), { atMost: 0 });
 }
 
 /** Runs a job and returns the bytes sent. */
@@ -81,5 +81,5 @@ export async function checkCombiner(
     result = await compare({ inputs: drawInputs(cluster.draw, LONG_TEXT), recordMs: SHARED_RECORD_MS });
   }
   const { percent } = result;
-  cluster.world.bound('bytes with the combiner, % of those without', percent, { atMost: COMBINED_PERCENT });
+  cluster.world.bound('percent of the traffic without a combiner', percent, { atMost: COMBINED_PERCENT });
 }

@@ -1,23 +1,19 @@
 /** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
   ['calls', 'calls in an idle second', 'calls while workers wait for one task'],
+  ['map calls per record', 'repeated map calls', 'map calls after the loss of a machine'],
+  ['reduce calls per key', 'repeated reduce calls'],
+  ['reduce calls for committed keys'],
+  ['extra task attempts'],
+  ['unnecessary backup tasks', 'unrequested backup tasks'],
   [
-    'map calls for each record',
-    'map calls beyond one for each record',
-    'map calls after the loss of a machine',
-  ],
-  ['reduce calls for each key', 'reduce calls beyond one for each key'],
-  ['reduce calls on keys whose output was committed'],
-  ['attempts beyond one for each task'],
-  ['backup tasks though none were needed', 'backup tasks though none were asked for'],
-  [
-    'ms of a job on several machines',
-    'map tasks of two workers, ms',
-    'reduce tasks of two workers, ms',
+    'ms for a job on several machines',
+    'ms to map with two workers',
+    'ms to reduce with two workers',
     'concurrent map workers',
     'concurrent reduce workers',
   ],
-  ['bytes of intermediate data in memory between two writes'],
-  ['bytes with the combiner, % of those without'],
+  ['bytes of buffered map output'],
+  ['percent of the traffic without a combiner'],
   ['input bytes read'],
 ];

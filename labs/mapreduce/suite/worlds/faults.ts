@@ -192,7 +192,7 @@ async function failPower(cluster: Cluster, withinMs: number): Promise<void> {
   repair(cluster, machines);
   await cluster.succeed(withinMs);
   const again = cluster.reduceCallsOn(keys) - before;
-  cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
+  cluster.world.bound('reduce calls for committed keys', again, { atMost: 0 });
 }
 
 export async function playFaults(cluster: Cluster, plan: FaultsPlan): Promise<void> {

@@ -40,7 +40,7 @@ export async function checkMidway(cluster: Cluster, job: Expected): Promise<void
   const { total, done, running, attempts } = progress.map;
   // A worker may hold several tasks, but each of them needs an attempt.
   const mostRunning = Math.max(workers.length, attempts - done);
-  if (done < total) world.bound('map tasks that run', running, { atLeast: 1, atMost: mostRunning });
+  if (done < total) world.bound('running map tasks', running, { atLeast: 1, atMost: mostRunning });
   const fetches = done < total ? 0 : fetchesOf(job);
   world.bound('calls in an idle second', world.counters().calls - calls, {
     atMost: WORKER_CALLS * workers.length + fetches,
@@ -71,7 +71,7 @@ export function checkReport(
   const done = progress?.inputBytes.done ?? 0;
   // Lost heartbeats reset a worker's map tasks, and the job may finish before they run again.
   const atLeast = isLossy && progress?.map.done !== job.mapTasks ? 0 : inputBytes;
-  world.bound('input bytes done in the end', done, { atLeast, atMost: inputBytes });
+  world.bound('input bytes done after the job', done, { atLeast, atMost: inputBytes });
   const records = inputs.flatMap(recordsOf).filter((record) => isBad?.(record) === true).length;
   const bad = isBad === undefined ? 0 : records + 1;
   world.bound('records and keys skipped', progress?.skipped ?? 0, { atLeast: bad, atMost: bad });

@@ -139,11 +139,9 @@ async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob
     const before = cluster.reduceCallsOn(keys);
     if (isPlain && again > 0 && since !== 'now') await cluster.mapsUndone(expected.mapTasks);
     await cluster.succeed(withinMs + expected.mapMs + expected.reduceMs + PER_FAILURE_MS);
-    cluster.world.bound(
-      'reduce calls on keys whose output was committed',
-      cluster.reduceCallsOn(keys) - before,
-      { atMost: 0 },
-    );
+    cluster.world.bound('reduce calls for committed keys', cluster.reduceCallsOn(keys) - before, {
+      atMost: 0,
+    });
     // Map output on the surviving machines must not be recomputed (paper §3.3).
     const atMost = Math.ceil(1.2 * (expected.records + again) + Math.max(0, ...recordsOfMaps(made)));
     if (isPlain)
@@ -181,7 +179,7 @@ async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob
   const atMost = Math.round(
     (expected.mapMs + expected.reduceMs) / machines + longestMs.map + longestMs.reduce + SLACK_MS,
   );
-  cluster.world.bound('ms of a job on several machines', Math.round(tookMs), { atMost });
+  cluster.world.bound('ms for a job on several machines', Math.round(tookMs), { atMost });
   checkCalls(cluster, expected, cluster.world.counters().calls - calls, tookMs);
 }
 
@@ -211,7 +209,7 @@ function checkAttempts(
 ): void {
   if (againMs > 0) return;
   const { backups = 0, attempts = 0 } = progress?.[phase] ?? {};
-  world.bound('attempts beyond one for each task', attempts - tasks - backups, { atLeast: 0, atMost: 0 });
+  world.bound('extra task attempts', attempts - tasks - backups, { atLeast: 0, atMost: 0 });
 }
 
 /** Checks that no work is repeated needlessly. */
@@ -230,11 +228,11 @@ function checkWork(cluster: Cluster, links: JobsPlan['world'], posted: Posted): 
   const check = (phase: 'map' | 'reduce', calls: number, ms: number, sizes: readonly number[]): void => {
     if (isPlain) checkAttempts(cluster, links, phase, sizes.length);
     if (!isShort(ms, sizes)) return;
-    world.bound('backup tasks though none were needed', progress?.[phase].backups ?? 0, { atMost: 0 });
+    world.bound('unnecessary backup tasks', progress?.[phase].backups ?? 0, { atMost: 0 });
     // Lost heartbeats can make a worker time out, and it may hold all map output. `B/unreliable` limits that cost.
     if (links.loses) return;
     const each = calls / Math.max(1, phase === 'map' ? expected.records : keys.reduce((a, b) => a + b, 0));
-    world.bound(phase === 'map' ? 'map calls for each record' : 'reduce calls for each key', each, {
+    world.bound(phase === 'map' ? 'map calls per record' : 'reduce calls per key', each, {
       atMost: 1.2,
     });
   };

@@ -64,7 +64,7 @@ async function checkBackups(cluster: Cluster): Promise<void> {
   cluster.renew();
   await cluster.finish(SLACK_MS + 4 * PER_FAILURE_MS, POLL_MS);
   const { attempts = 0, backups = 0 } = cluster.progress?.map ?? {};
-  cluster.world.bound('attempts beyond one for each task', attempts - mapTasks - backups, {
+  cluster.world.bound('extra task attempts', attempts - mapTasks - backups, {
     atLeast: 0,
     atMost: 0,
   });

@@ -34,7 +34,7 @@ export const delay = defineTest<Cluster>({
     // Allow for heartbeats while the guest waits for the next request.
     const heartbeats = ((ended.atMs - began.atMs) / 1000) * HEARTBEAT_BYTES;
     const ratio = (ended.bytes - began.bytes - heartbeats) / recorded;
-    world.bound('bytes on the channel for one of the log', round(ratio), {
+    world.bound('channel bytes per byte of log', round(ratio), {
       atMost: LOG_FACTOR,
       of: 'bytes',
       why: describeGuestTraffic(began, ended),

@@ -42,7 +42,7 @@ export const lag = defineTest<Cluster>({
       everyMs: 2,
       violation: () => broken('availability/not done', {}, { kind: 'liveness' }),
     });
-    world.bound('packets off the card that the guest did not have', most, { atMost: MAX_WAITING_PACKETS });
+    world.bound('packets waiting for the guest', most, { atMost: MAX_WAITING_PACKETS });
     cluster.checkNobodyWentLive();
   },
 });

@@ -35,7 +35,7 @@ export const serving = defineTest<Cluster>({
       longest = Math.max(longest, world.now - asked);
       await world.sleep(20);
     }
-    world.bound('ms that a client waited during the copy', Math.round(longest), { atMost: MAX_GAP_MS });
+    world.bound('ms of client delay during the copy', Math.round(longest), { atMost: MAX_GAP_MS });
     if ((await failOver(cluster)) === 'n3') world.reached('the spare went live');
     for (let i = 0; i < 5; i++) await kv.get(3, `log ${i}`);
     await kv.appendWords(1, 'after', 2);
@@ -79,7 +79,7 @@ export const stalledCopy = defineTest<Cluster>({
     const asked = world.now;
     const working = world.spawn(async () => {
       await kv.get(2, 'key 0');
-      world.bound('ms that a client waited during the copy', Math.round(world.now - asked), {
+      world.bound('ms of client delay during the copy', Math.round(world.now - asked), {
         atMost: MAX_GAP_MS,
       });
     });

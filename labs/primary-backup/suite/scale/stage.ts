@@ -230,7 +230,7 @@ export class Stage {
         waiting() > 0 ? say('packets ungiven', { live: cluster.live, count: waiting() }) : undefined,
       );
     }
-    cluster.world.bound('packets off the card that the guest did not have', most, {
+    cluster.world.bound('packets waiting for the guest', most, {
       atMost: this.setup.maxWaiting,
       why: say('most waiting', { live, at: formatMs(atMs) }),
       events: [{ atMs }],

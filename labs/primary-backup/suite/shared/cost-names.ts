@@ -1,10 +1,10 @@
 /** The cost limits. Each entry lists the names that one limit has in different tests. See `Lab.costs`. */
 export const costBounds = [
   ['ms to answer a client'],
-  ['ms that a client waited during the copy'],
-  ['messages of an idle second'],
-  ['bytes on the channel for one of the log', 'bytes of an idle second'],
-  ['packets off the card that the guest did not have'],
+  ['ms of client delay during the copy'],
+  ['messages per second while idle'],
+  ['channel bytes per byte of log', 'bytes per second while idle'],
+  ['packets waiting for the guest'],
   ['bounded lag'],
   ['bytes to make a new backup'],
 ];

@@ -23,8 +23,8 @@ export async function checkIdleTraffic(
   onIdle?.(cluster);
   const isQuiet = first.messages <= maxMessages && first.bytes <= maxBytes;
   const { messages, bytes } = isQuiet ? first : await trafficPerSecond(cluster, seconds);
-  world.bound('messages of an idle second', messages, { atMost: maxMessages, of: 'messages' });
-  world.bound('bytes of an idle second', bytes, { atMost: maxBytes, of: 'bytes' });
+  world.bound('messages per second while idle', messages, { atMost: maxMessages, of: 'messages' });
+  world.bound('bytes per second while idle', bytes, { atMost: maxBytes, of: 'bytes' });
 }
 
 /** Lets the guest idle for `seconds`, and checks and returns the messages per second. */
@@ -32,7 +32,7 @@ export async function checkIdleMessages({ world }: Cluster, seconds: number): Pr
   const before = world.counters().messages;
   await world.sleep(1_000 * seconds);
   const messages = (world.counters().messages - before) / seconds;
-  world.bound('messages of an idle second', messages, {
+  world.bound('messages per second while idle', messages, {
     atMost: IDLE_MESSAGES * world.servers.length,
     of: 'messages',
   });
@@ -59,7 +59,7 @@ export function checkAnswerTime({ world }: Cluster, ms: number): void {
 
 /** Checks the bytes on the channel, as a multiple of the log's minimum size. */
 export function checkLogBytes({ world }: Cluster, ratio: number, why: Sentence): void {
-  world.bound('bytes on the channel for one of the log', Math.round(100 * ratio) / 100, {
+  world.bound('channel bytes per byte of log', Math.round(100 * ratio) / 100, {
     atMost: LOG_FACTOR,
     of: 'bytes',
     why,

@@ -127,7 +127,7 @@ async function rejoin(cluster: Cluster, clients: Clients, guest: GuestName): Pro
   }
   await Promise.all(joining);
   if (guest === 'disk') return;
-  world.bound('ms that a client waited during the copy', Math.round(longest), { atMost: MAX_GAP_MS });
+  world.bound('ms of client delay during the copy', Math.round(longest), { atMost: MAX_GAP_MS });
 }
 
 /** Checks a healthy cluster: no failover, few messages, and quick answers. */

@@ -21,7 +21,7 @@ const REST_MS = { kv: 60, disk: 400, gauge: 400 } as const;
 const LONG_WORK = 1_000_000;
 
 /** See `ReplicaOptions.maxWaitingPackets`. */
-const WAITING = 'packets off the card that the guest did not have';
+const WAITING = 'packets waiting for the guest';
 
 /** The number of packets in an occasional burst to the gauge. */
 const BURST = 100;

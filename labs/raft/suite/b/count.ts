@@ -22,7 +22,7 @@ export const count = defineTest<Cluster>({
   situations: { 'a dozen commands were agreed on in one term': 'always' },
   async run(cluster) {
     await cluster.checkOneLeader();
-    cluster.world.bound('calls until the first leader is seen', cluster.calls, {
+    cluster.world.bound('calls to elect the first leader', cluster.calls, {
       atLeast: 1,
       atMost: FIRST_ELECTION_CALLS,
       of: 'calls',

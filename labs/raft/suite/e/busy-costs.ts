@@ -33,7 +33,7 @@ export const busyCosts = defineTest<Cluster>({
     }
     if (applied > 0) cluster.reached('many commands were under way at once');
     const each = (cluster.calls - before) / (TOGETHER * WAVES);
-    cluster.world.bound('calls for each of many commands', Math.round(each * 100) / 100, {
+    cluster.world.bound('calls per command in a burst', Math.round(each * 100) / 100, {
       atMost: BURST_CALLS * (cluster.size - 1),
       of: 'calls',
     });

@@ -44,7 +44,7 @@ async function overtakenRefusals(cluster: Cluster, follower: NodeId): Promise<vo
   await cluster.sleep(HEARD_MS);
   cluster.network.use(reliable());
   await cluster.agree('up to date', cluster.size, { retry: true });
-  await listen(cluster, 'bytes after a follower has caught up, while late refusals come in');
+  await listen(cluster, 'bytes sent after late rejections');
 }
 
 /** Returns true if the follower had applied all commands while its late replies could still be in flight. */
@@ -57,7 +57,7 @@ async function overtakenAcknowledgements(cluster: Cluster): Promise<boolean> {
   const lastReplyMs = cluster.world.now + LATE_MS;
   await agreeOnLarge(cluster, cluster.size);
   const isOvertaken = cluster.world.now < lastReplyMs;
-  await listen(cluster, 'bytes after thirty commands were acknowledged, while late acknowledgements come in');
+  await listen(cluster, 'bytes sent after late replies');
   return isOvertaken;
 }
 

@@ -24,6 +24,6 @@ export const oneByOne: Omit<TestDefinition<Cluster, undefined>, 'id' | 'title' |
       await cluster.untilApplied(leader, started.index, { withinMs: ELECTION_MS, everyMs: 1 });
     }
     cluster.reached('fifty commands were applied one after the other');
-    world.bound('ms for each command', (world.now - from) / PROMPT_COMMANDS, { atMost: COMMAND_MS });
+    world.bound('ms per command', (world.now - from) / PROMPT_COMMANDS, { atMost: COMMAND_MS });
   },
 };

@@ -128,7 +128,7 @@ function boundBurst({ world, size }: Cluster, { commands, miss }: Burst, { calls
   // Lost requests are retried, so there is no bound on calls.
   if (miss === 'large') return;
   const each = Math.max(0, calls - PIPELINE_CALLS * (size - 1) - idle.calls) / commands;
-  world.bound('calls for each of many commands', Math.round(each * 100) / 100, {
+  world.bound('calls per command in a burst', Math.round(each * 100) / 100, {
     atMost: BURST_CALLS * (size - 1),
     of: 'calls',
   });

@@ -71,7 +71,7 @@ async function checkInARow(cluster: Cluster, characters: number): Promise<void> 
     await cluster.untilApplied(leader, started.index, { withinMs: ELECTION_MS, everyMs: 1 });
   }
   const each = (world.now - from) / IN_A_ROW - applyMs;
-  world.bound('ms for each command', Math.round(each * 10) / 10, { atMost: COMMAND_MS });
+  world.bound('ms per command', Math.round(each * 10) / 10, { atMost: COMMAND_MS });
   const used = world.counters();
   world.bound(`disk writes for ${IN_A_ROW} commands`, used.diskWrites - before.diskWrites, {
     atMost: COMMAND_WRITES * IN_A_ROW * size,
@@ -92,7 +92,7 @@ async function checkIdle(cluster: Cluster, idleAtFirst: number): Promise<void> {
   const idle = await idleSecond(cluster);
   const followers = cluster.size - 1;
   world.bound('calls in an idle second', idle.calls, { atMost: IDLE_CALLS * followers, of: 'calls' });
-  world.bound('more calls in an idle second than at first', idle.calls - idleAtFirst, {
+  world.bound('extra calls per idle second', idle.calls - idleAtFirst, {
     atMost: MORE_IDLE_CALLS,
     of: 'calls',
   });

@@ -24,7 +24,7 @@ export const idleCalls = defineTest<Cluster>({
     for (const change of [() => cluster.join(2, 3), () => cluster.leave(2, 3)]) {
       cluster.crash(...others);
       await change();
-      await boundIdleCalls(cluster, 'calls a second of a server, while a group is down');
+      await boundIdleCalls(cluster, 'calls per second while a group is down');
       cluster.restart(...others);
       await cluster.run(client, 'a look at all shards', readAll());
     }
@@ -49,7 +49,7 @@ export const waitingCalls = defineTest<Cluster>({
     cluster.crash(...servers);
     await cluster.join(2);
     await cluster.join(3);
-    await boundIdleCalls(cluster, 'calls a second of a server, while a group is down');
+    await boundIdleCalls(cluster, 'calls per second while a group is down');
     cluster.restart(...servers);
     await cluster.run(client, 'a look at all shards', readAll());
   },

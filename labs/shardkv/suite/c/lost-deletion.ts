@@ -42,7 +42,7 @@ export const lostDeletion = defineTest<Cluster>({
     const bytes = (): number => Math.max(...mine.map((server) => cluster.world.diskBytes(server)));
     const latest = cluster.world.now + SETTLE_MS + DELETION_MS;
     while (bytes() > EMPTY_BYTES && cluster.world.now < latest) await cluster.sleep(QUIET_MS / 2);
-    cluster.world.bound('bytes on the disk of a server that has no shard', bytes(), {
+    cluster.world.bound('bytes on a server with no shards', bytes(), {
       atMost: EMPTY_BYTES,
       of: 'disk',
     });

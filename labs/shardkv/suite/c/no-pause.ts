@@ -44,7 +44,7 @@ export const noPause = defineTest<Cluster, number[]>({
     await cluster.ended([watching], "these shards hadn't moved");
     await cluster.stop();
     await cluster.ended(moving, 'the network had healed', BACKLOG_MS);
-    cluster.world.bound('ms for an operation on a shard that does not move', Math.ceil(watch.longestMs), {
+    cluster.world.bound('ms per operation on an unmoved shard', Math.ceil(watch.longestMs), {
       atMost: PROMPT_MS,
     });
     await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);

@@ -37,6 +37,9 @@ export const lateBegins = defineTest<Cluster>({
     cluster.network.heal();
     await cluster.ended([begun], 'replies could get through again');
     const after = await bytesAfterShortValues();
-    cluster.world.bound('bytes kept of what is over', after - before, { atMost: GROWTH_BYTES, of: 'disk' });
+    cluster.world.bound('bytes left by finished requests', after - before, {
+      atMost: GROWTH_BYTES,
+      of: 'disk',
+    });
   },
 });

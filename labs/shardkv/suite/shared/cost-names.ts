@@ -1,16 +1,16 @@
 /** The cost limits. Each entry lists all the names that different tests use for the same limit. See `Lab.costs`. */
 export const costBounds = [
   ['bytes of Raft state on disk'],
-  ['bytes kept of what is over'],
+  ['bytes left by finished requests'],
   [
-    'bytes on the disk of a server that has no shard',
+    'bytes on a server with no shards',
     'bytes on the disks of all groups',
     'bytes on the disk of a former owner',
   ],
-  ['ms for an operation on a shard that does not move'],
+  ['ms per operation on an unmoved shard'],
   [
-    'calls of a server in a second at rest',
-    'calls a second of a server, with everything in place',
-    'calls a second of a server, while a group is down',
+    'calls per second by an idle server',
+    'calls per second after shards have moved',
+    'calls per second while a group is down',
   ],
 ];

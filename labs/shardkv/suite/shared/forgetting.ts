@@ -27,5 +27,5 @@ export async function forgetting(
   };
   const few = await after(FIRST);
   const many = await after(FURTHER);
-  cluster.world.bound('bytes kept of what is over', many - few, { atMost: GROWTH_BYTES, of: 'disk' });
+  cluster.world.bound('bytes left by finished requests', many - few, { atMost: GROWTH_BYTES, of: 'disk' });
 }

@@ -125,7 +125,7 @@ async function checkWithoutOne({ cluster, client, kept, load, part }: Repaired):
   watch.isOver = true;
   await endsWithin(cluster, [watching], SETTLE_MS);
   if (demands(part, 'serves unmoved shards promptly'))
-    cluster.world.bound('ms for an operation on a shard that does not move', Math.ceil(watch.longestMs), {
+    cluster.world.bound('ms per operation on an unmoved shard', Math.ceil(watch.longestMs), {
       atMost: PROMPT_MS,
     });
   if (demands(part, 'stays quiet while a group is down')) await checkRest(cluster);
@@ -239,7 +239,7 @@ async function checkForgotten({ cluster, client, kept, load, part }: Repaired): 
   if (!demands(part, 'deletes old data')) return;
   // The moves came in quick succession, so a shard may still be on its way.
   if (many - few > GROWTH_BYTES) await cluster.sleep(BACKLOG_MS);
-  cluster.world.bound('bytes kept of what is over', cluster.groupBytes() - few, {
+  cluster.world.bound('bytes left by finished requests', cluster.groupBytes() - few, {
     atMost: GROWTH_BYTES,
     of: 'disk',
   });
@@ -283,7 +283,7 @@ async function checkLastGroup(
   await cluster.run(client, 'another look at the last group', readAll());
   if (hasBytes && demands(part, 'deletes old data')) {
     const bytes = Math.max(...gone.map((server) => cluster.world.diskBytes(server)));
-    cluster.world.bound('bytes on the disk of a server that has no shard', bytes, {
+    cluster.world.bound('bytes on a server with no shards', bytes, {
       atMost: EMPTY_BYTES,
       of: 'disk',
     });
@@ -309,7 +309,7 @@ async function checkLastGroup(
 
 /** Bounds the calls of idle servers. */
 async function checkRest(cluster: Cluster): Promise<void> {
-  cluster.world.bound('calls of a server in a second at rest', await restingCalls(cluster), {
+  cluster.world.bound('calls per second by an idle server', await restingCalls(cluster), {
     atMost: CALLS_AT_REST,
     of: 'calls',
   });

@@ -123,7 +123,7 @@ async function checkRefusals(cluster: Cluster, shard: number, owner: number): Pr
   const { servers } = cluster.group(3 - owner);
   cluster.cut(servers, cluster.controllers);
   await cluster.move(shard, 3 - owner);
-  await boundIdleCalls(cluster, 'calls of a server in a second at rest');
+  await boundIdleCalls(cluster, 'calls per second by an idle server');
   cluster.network.heal();
   await cluster.run(cluster.client(0), 'a look', readAll([keyOf(shard)]));
 }

@@ -44,7 +44,7 @@ export default definePart<Cluster>({
         await beginInterrupted(stage, owners);
         cluster.network.block('g2a', 'g1a');
         cluster.world.pause(cluster.client(2));
-        cluster.world.bound('calls a second of a server', await stage.idle(N.IDLE_MS), {
+        cluster.world.bound('calls per second per server', await stage.idle(N.IDLE_MS), {
           atMost: N.CALLS_AT_REST,
         });
       },

@@ -12,13 +12,6 @@ export interface Begun<Machine> {
   readonly number: number;
 }
 
-/** @deprecated Reports now find these details in the record of the run. */
-export interface Needs {
-  readonly text?: string | undefined;
-  readonly key?: string | undefined;
-  readonly ifRejected?: Sentence | undefined;
-}
-
 /** Lets a script start tasks on client machines and wait for them. */
 export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
   readonly #world: ScriptWorld<Driver>;
@@ -50,13 +43,11 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
    * Waits until each task has finished or its machine has crashed.
    *
    * @param why the reason why the tasks should have finished. A function can add details about the waiting machines.
-   * @param _needs is ignored. Suites for earlier releases may pass it.
    */
   async ended(
     tasks: readonly Begun<Machine>[],
     withinMs: number,
     why: string | Sentence | ((waiting: readonly Machine[]) => string | Sentence) = say('awaited tasks', {}),
-    _needs?: (waiting: readonly Machine[]) => string | Needs | undefined,
   ): Promise<void> {
     const from = this.#world.now;
     await this.#world.until(() => tasks.every((task) => this.isOver(task)), {

@@ -2,7 +2,7 @@
 export { ClientMachine } from './client-machine.ts';
 export type { Task } from './client-machine.ts';
 export { ClientTasks } from './client-tasks.ts';
-export type { Begun, Needs } from './client-tasks.ts';
+export type { Begun } from './client-tasks.ts';
 export { readEntry, RecordedClerk } from './recorded-clerk.ts';
 export { historyEventOf, machineOf, Recorder } from './recorder.ts';
 export type { Called, Returned } from './recorder.ts';

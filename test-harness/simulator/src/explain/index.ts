@@ -55,7 +55,6 @@ export { historyOf, lostValue } from './follow/history.ts';
 export { noteAt, requestBehind, stepOf } from './follow/step.ts';
 export { describeDeposed, lastConfirmation, successorOf } from './leaders.ts';
 export { outagesOf, withMajority } from './outages.ts';
-export { paragraph } from './paragraph.ts';
 export { largestFirst } from './shares.ts';
 export { findAnomaly, namedOperations, valueOf, versionMade, type Anomaly } from './store/anomaly.ts';
 export { findPart, findText, fingerprint, hasString } from './store/data.ts';
@@ -66,10 +65,5 @@ export { describeRestore, explainAnswer, explainDivergence, restoresOf } from '.
 export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
 export { slowRequest, type Timed } from './time/critical-path.ts';
 export { contains, fieldsOf, membersOf, quote, quoteBriefly, shapeOf } from './values.ts';
+export { MAX_STEPS, whyPath } from './path/path.ts';
 export { LineIndex } from '../trace/source-lines.ts';
-export {
-  describeAnswer,
-  describeDivergence,
-  describeOutcomes,
-  describePending,
-} from '../released/explain-store.ts';

@@ -75,7 +75,7 @@ export function mistakesIn(
 }
 
 function mistakeOfFinding({ violation }: FailedRun, finding: Finding): Mistake | undefined {
-  const { wrong, sentence, summary = sentence } = finding;
+  const { wrong, summary } = finding;
   if (wrong === undefined || summary === undefined) return undefined;
   const { node, atMs, event } = wrong.at;
   // A fact of a device or of the test has no node.

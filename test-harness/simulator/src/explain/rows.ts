@@ -23,11 +23,9 @@ const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'retur
 const FILE_AND_LINE = /\.\w+:\d/;
 
 /** Returns a finding's rows. */
-export function evidenceOf({ evidence = [], sentence, wrong }: Finding): Evidence[] {
-  // In a finding about a wrong step, `sentence` is the summary.
-  const items = wrong === undefined ? [sentence, ...evidence] : evidence;
+export function evidenceOf({ evidence = [] }: Finding): Evidence[] {
   const rows: Evidence[] = [];
-  for (const item of items) {
+  for (const item of evidence) {
     if (!item) continue;
     rows.push('sentence' in item ? item : { sentence: item });
   }

@@ -2,7 +2,6 @@ import { sentences } from '@lockstep/sentences';
 
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN = sentences('explain', {
-  sentences: '{parts }',
   // The parts of a stored explanation.
   summary: '{what}',
   dated: '{at}: {what}',

@@ -6,8 +6,7 @@ import { filmAt, textsOfFilm } from '../picture/film.ts';
 import { linesSchema } from './lines-schema.ts';
 import { linesOfEvents } from '../trace/source-lines.ts';
 import { profileIn } from './profile.ts';
-import { contradictsSchema, phraseSchema, phraseSchemaOf } from './phrase-schema.ts';
-import { MAX_OLD_DEPTH, REVISION, upgradeFailure } from '../released/upgrade-failure.ts';
+import { contradictsSchema, phraseSchema } from './phrase-schema.ts';
 import type { TraceEvent, WhyStep } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
 import { propertyOf } from '../suite/properties.ts';
@@ -22,6 +21,9 @@ import { whyPath } from '../explain/path/path.ts';
 
 /** The format of failure files. Increase it when an old reader would misread a new file. */
 export const FAILURE_VERSION = 'lockstep-failure/1';
+
+/** Counts the changes within that format. Each one has a step in `migrations/failure-file.ts`. */
+export const REVISION = 3;
 
 /** A file keeps the pictures of its path, and of this many of its last events. A class has thousands of files. */
 const LAST_PICTURES = 60;
@@ -113,13 +115,11 @@ const change = z.union([
 /** Validates the file that a failing run writes and `lockstep replay` reads. */
 export const failureSchema = z.strictObject({
   version: z.literal(FAILURE_VERSION),
-  revision: z
-    .literal(REVISION)
-    .exactOptional()
-    .describe(
-      'Absent in files written by the first three releases. Lockstep upgrades those files when it reads ' +
-        'them.',
-    ),
+  revision: z.literal(REVISION).describe('Lockstep upgrades a file with a lower revision when it reads it.'),
+  lockstepVersion: z
+    .string()
+    .nullable()
+    .describe('The version of Lockstep that recorded the run. Null in an upgraded file of 1.9.0 or before.'),
   lab: z.string(),
   contract: z.string().describe("The version of the lab's contract that the run used."),
   nodeMajor: z
@@ -127,10 +127,9 @@ export const failureSchema = z.strictObject({
     .describe('The major version of Node. Versions 20, 22, 24 and 26 produce the same run; others may not.'),
   runIdentity: z
     .string()
-    .exactOptional()
     .describe(
       'The Node version and the hashes of the harness and the suite. Together with the code, the test and ' +
-        'the seed, they determine the run. Absent in older files.',
+        'the seed, they determine the run.',
     ),
   test: z.strictObject({
     id: z.string(),
@@ -203,24 +202,23 @@ export const failureSchema = z.strictObject({
         text: z.string().describe("A description of what the node did. It doesn't include the node's name."),
       }),
     )
-    .exactOptional()
-    .describe('The events that led to the failure, in order. Absent in older files.'),
+    .describe('The events that led to the failure, in order.'),
   states: z
     .array(change)
     .exactOptional()
     .describe(
       "Changes in the nodes' states. Each change starts with the sequence number and virtual time (in µs) " +
         'of its event. The remaining elements are the node, the name of the state, its new value (null if ' +
-        'removed) and a description. Absent in older files, or if there are none.',
+        'removed) and a description. Absent if there are none.',
     ),
   phrases: z
-    .array(z.tuple([z.string(), phraseSchemaOf(MAX_OLD_DEPTH)]).readonly())
+    .array(z.tuple([z.string(), phraseSchema]).readonly())
     .exactOptional()
     .describe('The descriptions of steps and states, each paired with a structured form for translation.'),
   lines: linesSchema
     .exactOptional()
-    .describe("The submission's lines behind the events. Absent for a reference and in older files."),
-  film: filmSchema.exactOptional().describe('Pictures of the system over time. Absent in older files.'),
+    .describe("The submission's lines behind the events. Absent for a reference."),
+  film: filmSchema.exactOptional().describe('Pictures of the system over time.'),
   trace: z
     .strictObject({
       nodes: z.array(z.string()).describe('All nodes that took part.'),
@@ -241,6 +239,7 @@ export type Failure = z.infer<typeof failureSchema>;
 /** The parts of a failure file that don't come from the run's result. */
 export type FailureContext = Pick<
   Failure,
+  | 'lockstepVersion'
   | 'lab'
   | 'contract'
   | 'nodeMajor'
@@ -251,8 +250,8 @@ export type FailureContext = Pick<
   | 'suites'
   | 'overrides'
   | 'dialect'
-> &
-  Required<Pick<Failure, 'runIdentity'>>;
+  | 'runIdentity'
+>;
 
 /** Makes the contents of a failure file. Returns `undefined` if the run passed. */
 export function makeFailure(run: RunResult, context: FailureContext): Failure | undefined {
@@ -266,6 +265,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
   return {
     version: FAILURE_VERSION,
     revision: REVISION,
+    lockstepVersion: context.lockstepVersion,
     lab: context.lab,
     contract: context.contract,
     nodeMajor: context.nodeMajor,
@@ -350,35 +350,6 @@ function thrownIn(trace: readonly TraceEvent[]): Pick<Failure, 'threw'> {
   const [first] = all;
   if (first?.node === undefined) return {};
   return { threw: { times: all.length, node: first.node, atMs: first.atUs / 1000, message: first.text } };
-}
-
-/**
- * Thrown if a text isn't a valid failure file. The message is worded to follow the file's name, as in "is not JSON".
- */
-export class NotAFailureFile extends Error {
-  override readonly name = 'NotAFailureFile';
-}
-
-/**
- * Parses a failure file of any release. Throws {@link NotAFailureFile} if the text is invalid or has another format.
- */
-export function parseFailure(text: string): Failure {
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch {
-    throw new NotAFailureFile('is not JSON');
-  }
-  const version = z.object({ version: z.string() }).safeParse(json).data?.version;
-  if (version?.startsWith('lockstep-failure/') !== true) throw new NotAFailureFile('is not a failure file');
-  if (version !== FAILURE_VERSION) {
-    throw new NotAFailureFile(`has version "${version}", but this release reads ${FAILURE_VERSION}`);
-  }
-  const result = failureSchema.safeParse(json);
-  if (result.success) return upgradeFailure(result.data);
-  const issue = result.error.issues[0];
-  const path = issue?.path.join('.') ?? '';
-  throw new NotAFailureFile(`is damaged at "${path}": ${issue?.message ?? 'unknown'}`);
 }
 
 /** Returns the name of a failure's file: `raft-B-backup-3.json`. */

@@ -1,28 +1,17 @@
 /** Failure files, which replay a failing run. */
 export {
   FAILURE_VERSION,
-  NotAFailureFile,
   explanationSchema,
   failureFileName,
   failureSchema,
   failureVerdictSchema,
   makeFailure,
-  parseFailure,
 } from './failure-file.ts';
 export type { Failure, FailureContext } from './failure-file.ts';
 export { contradictsSchema, phraseSchema, quickPhraseSchema } from './phrase-schema.ts';
-export {
-  causesOf,
-  failedAt,
-  describeExplanation,
-  firstBroken,
-  reportOf,
-  summaryOf,
-  handlersThrew,
-  threwSentence,
-  type Report,
-  type WaitRow,
-} from '../released/failure-sentences.ts';
+export { NotAFailureFile, parseFailure } from './parse-failure.ts';
+export { upgradeBoundName } from '../migrations/bound-names.ts';
+export { upgradeViolation, type StoredViolation } from '../migrations/violation.ts';
 export { BROKEN_LOG, expectationOf, headline, propertyOf } from '../suite/properties.ts';
 export { describeFailure, firstMistake, MAX_SUMMARY_WORDS, toldBy } from './report.ts';
 export type { FailureReport, Reported, ReportRow } from './report.ts';

@@ -1,6 +1,6 @@
 import type { RunResult } from '../suite/run.ts';
 import type { Violation } from '../suite/verdict.ts';
-import { cutFamily, cutsProtectedPart } from '../world/cuts.ts';
+import { cutFamily } from '../world/cuts.ts';
 import type { Cut } from '../world/cuts.ts';
 import { reduceList } from './reduce-list.ts';
 import { reducePlan } from './reduce-plan.ts';
@@ -320,21 +320,14 @@ class Shrinking {
       this.#take(candidates[found], results[found]);
   }
 
-  /**
-   * Runs the candidates, and returns the results of those that fail in the same way. Candidates that cut a protected
-   * part of the script are rejected.
-   */
+  /** Runs the candidates, and returns the results of those that fail in the same way. */
   async #try(batch: readonly ShrunkRun[]): Promise<(RunResult | undefined)[]> {
     const runs = batch.slice(0, this.#options.maxRuns - this.#runs);
     const maxEvents = Math.min(this.#weight, Number.MAX_SAFE_INTEGER);
     const results = await this.#options.run(runs.map((one) => ({ ...one, maxEvents })));
     this.#runs += runs.length;
     this.#tell();
-    return results.map((result) =>
-      result !== undefined && this.#isSame(result) && !cutsProtectedPart(result.choices ?? [])
-        ? result
-        : undefined,
-    );
+    return results.map((result) => (result !== undefined && this.#isSame(result) ? result : undefined));
   }
 
   #take(run: ShrunkRun | undefined, result: RunResult | undefined): void {

@@ -50,8 +50,6 @@ export interface Finding {
   readonly evidence?: readonly (Evidence | Sentence | undefined | false)[];
   /** The rule that the code broke. It's shown if this finding opens the report. */
   readonly rule?: Sentence | undefined;
-  /** @deprecated Use `summary` and `evidence`. This is the summary of a `wrong` finding, and evidence otherwise. */
-  readonly sentence?: Sentence;
   /**
    * Set this if the summary is about a step that was wrong, and isn't merely a symptom. `at` is that step: pass the
    * fact itself. `title` names the kind of mistake in stored results, in a few lower-case words. The report shows

@@ -1,4 +1,3 @@
-import { RELEASED_PROPERTIES, wasLimit } from '../released/properties.ts';
 import { visibleText } from '../trace/visible-text.ts';
 import { labelOf, type Labeled, type Properties, type Property } from './verdict.ts';
 
@@ -41,7 +40,7 @@ const COMMON = {
 /** The name of a property that a lab needn't declare. */
 export type CommonProperty = keyof typeof COMMON;
 
-const KNOWN = new Map<string, Property>(Object.entries({ ...RELEASED_PROPERTIES, ...COMMON }));
+const KNOWN = new Map<string, Property>(Object.entries(COMMON));
 
 /** Returns what was declared about a violated property. An undeclared property is its own headline. */
 export function propertyOf(violation: Labeled): Property {
@@ -54,7 +53,7 @@ export function propertyOf(violation: Labeled): Property {
   return {
     ...known,
     ...(typeof blame === 'number' && { blame: blame === 1 }),
-    ...((isLimit === 1 || wasLimit(violation)) && { isLimit: true }),
+    ...(isLimit === 1 && { isLimit: true }),
     headline: label === violation.property ? (known?.headline ?? label) : label,
   };
 }

@@ -1,7 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
 import { cut, cutPhrase, MAX_NAME } from '../trace/bounded.ts';
-import { plainName } from '../released/plain-name.ts';
 import { labelOfBound } from './bound-labels.ts';
 
 /**
@@ -103,7 +102,7 @@ export interface Property {
   readonly blame?: boolean | undefined;
   /**
    * True if the violation only exceeds a stated limit, and nobody got a wrong result. It fails its test, but the code
-   * doesn't count as unsafe. Prefer the kind `budget` in a new test; a released test can't change its kind.
+   * doesn't count as unsafe. A limit on a cost is simpler to state with `ScriptWorld.bound`.
    */
   readonly isLimit?: boolean | undefined;
 }
@@ -139,10 +138,10 @@ export interface Labeled {
  * `headline`.
  */
 export function labelOf({ property, phrase }: Labeled): string {
-  if (phrase === undefined) return plainName(property);
+  if (phrase === undefined) return property;
   return phrase.id.endsWith('/exactly once/lacking')
     ? 'lost write or stale read'
-    : (labelOfBound(phrase) ?? plainName(property));
+    : (labelOfBound(phrase) ?? property);
 }
 
 /** Adds a property's declaration to a phrase's values, so that a stored failure can be shown without its lab. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Violation } from './verdict.ts';
+import type { Properties } from './verdict.ts';
 import { violations } from './violations.ts';
 
 const ENGLISH = {
@@ -130,8 +131,10 @@ const ENGLISH = {
   only: 'only {servers, } (of {count} servers)',
 } as const;
 
+const PROPERTIES: Properties = { 'check/no message': { headline: 'not reached' } };
+
 /** The harness's messages about a run that all labs share. */
-export const WORLD = violations('world', ENGLISH);
+export const WORLD = violations('world', ENGLISH, PROPERTIES);
 
 export const { broken, say } = WORLD;
 

@@ -1,7 +1,6 @@
 // Text helpers. They are separate so that a command can print a line without loading the simulator.
 export { firstSentence } from './first-sentence.ts';
 export { junitXml, type JUnitCase } from './junit.ts';
-export { plainName } from '../released/plain-name.ts';
 export {
   displayWidth,
   fit,

@@ -23,8 +23,8 @@ const SPLIT_CHARACTER = /\p{Surrogate}(?=…)|(?<=…)\p{Surrogate}/gu;
 const SURROGATE = /[\uD800-\uDFFF]/;
 
 /**
- * Removes the leftover half of an emoji that was split by truncation. We can't fix the labs' truncation itself,
- * because its results go into trace hashes.
+ * Removes the leftover half of an emoji that was split by truncation. Labs and the code under test cut texts
+ * with `slice`.
  */
 export function withoutSplitCharacters(text: string): string {
   return SURROGATE.test(text) ? text.replace(SPLIT_CHARACTER, '') : text;

@@ -15,11 +15,6 @@ export interface TraceHints {
   readonly unbegun?: UnbegunFinder<never, never>;
   /** Set this if the lab uses another lab's sentences, but its handout has other words for the same things. */
   readonly vocabulary?: Vocabulary;
-  /**
-   * @deprecated Has no effect. The lab's `explainers` choose the timeline's steps about shards, also for the tests of
-   * a teacher's suite.
-   */
-  readonly sharding?: { readonly field: string; readonly reassigned: string };
 }
 
 /** Reports whether a phrase is a note of `noteScales`, which starts a round of a test. */

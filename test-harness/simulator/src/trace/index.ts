@@ -15,12 +15,9 @@ export type { PhraseOfText } from './phrases.ts';
 export { shownTexts } from './shown-texts.ts';
 export { RECEIVED } from './states.ts';
 export type { StateChange } from './states.ts';
-// Earlier releases exported these two from here.
-export { MAX_STEPS, whyPath } from '../explain/path/path.ts';
 export { Works, messageOf } from './works.ts';
 export type { Work } from './works.ts';
 export type { TraceHints } from './hints.ts';
-export { messageShape } from '../released/upgrade-event.ts';
 export type { Blocked } from './record.ts';
 export { packetOf } from './packets.ts';
 export { roleOf } from './roles.ts';

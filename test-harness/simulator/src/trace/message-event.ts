@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import type { Phrase, Sentence } from '@lockstep/sentences';
 import { cut } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
-import { upgradeEvent } from '../released/upgrade-event.ts';
 import { endsOf, rpcOf, sayLoss, sayRpc, type Rpc } from './rpc.ts';
 import { say } from './words.ts';
 
@@ -24,7 +23,7 @@ export function readMessage(event: TraceEvent): MessagePart | undefined {
   if (event.message === undefined) return undefined;
   const known = parts.get(event);
   if (known !== undefined) return known;
-  const part = partOf(event.message, event.phrase ?? upgradeEvent(event).phrase);
+  const part = partOf(event.message, event.phrase);
   if (part !== undefined) parts.set(event, part);
   return part;
 }

@@ -14,16 +14,12 @@ export type PhraseOfText = readonly [text: string, phrase: Phrase];
 /** The maximum number of texts. It exceeds what one recording can hold. */
 const CAPACITY = 1_000_000;
 
-/** Each instance's map, for {@link removePhrase}. A released class gains no members. */
-const maps = new WeakMap<Phrases, Map<string, Phrase>>();
-
 /** Maps the texts of states, steps and rows to their phrases, so that they can be translated. */
 export class Phrases {
   readonly #byText: Map<string, Phrase>;
 
   constructor(known: Iterable<PhraseOfText> = []) {
     this.#byText = new Map(known);
-    maps.set(this, this.#byText);
   }
 
   /**
@@ -41,6 +37,11 @@ export class Phrases {
       this.#byText.delete(oldest);
     }
     return text;
+  }
+
+  /** Removes the phrase of a text. */
+  remove(text: string): void {
+    this.#byText.delete(text);
   }
 
   /** Stores the phrases of these events. For a lost message it stores the reason. */
@@ -88,11 +89,6 @@ export class Phrases {
       return phrase === undefined ? [] : [[text, phrase] as const];
     });
   }
-}
-
-/** Removes the phrase of a text. */
-export function removePhrase(phrases: Phrases, text: string): void {
-  maps.get(phrases)?.delete(text);
 }
 
 /** Returns the text of a violation event. */

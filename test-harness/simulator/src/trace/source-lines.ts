@@ -123,11 +123,7 @@ export class LineIndex {
   readonly #writes: readonly Action['stack'][];
   readonly #events: ReadonlyMap<number, SourceLines['events'][number]>;
 
-  /** @param _trace is ignored. Earlier releases took it. */
-  constructor(
-    { files, steps, events }: SourceLines = { files: [], steps: [], events: [] },
-    _trace?: readonly TraceEvent[],
-  ) {
+  constructor({ files, steps, events }: SourceLines = { files: [], steps: [], events: [] }) {
     this.files = files.map(({ path, text }) => ({ path, lines: text.split(/\r\n|[\n\r\u2028\u2029]/) }));
     this.#steps = steps;
     const writes = steps.flatMap(({ actions }) => actions.filter(({ kind }) => kind === 'write'));

@@ -4,7 +4,6 @@ import { cut, withEnd } from './bounded.ts';
 import type { ContentText } from './content-texts.ts';
 import { detailOf, MAX_DETAIL } from './detail.ts';
 import type { TraceEvent } from './event.ts';
-import { removePhrase } from './phrases.ts';
 import type { Recorder } from './recorder.ts';
 import { say } from './words.ts';
 
@@ -149,7 +148,7 @@ export class StateRecorder {
     const kept = folded(this.#changes, this.#changes.at(-CAPACITY)?.[0] ?? 0);
     const used = new Set(kept.flatMap(textsOf));
     for (const text of this.#changes.flatMap(textsOf))
-      if (!used.has(text)) removePhrase(this.#recorder.phrases, text);
+      if (!used.has(text)) this.#recorder.phrases.remove(text);
     this.#changes = kept;
     // Little is saved if the values are all still set, or if one event has set them.
     this.#foldAt = 2 * Math.max(CAPACITY, kept.length);

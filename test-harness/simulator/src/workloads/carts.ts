@@ -146,10 +146,10 @@ function figuresOfTimes(times: readonly number[], alone: readonly number[]): Rec
   const sorted = times.toSorted((a, b) => a - b);
   return {
     requests: times.length,
-    '% of them answered within a second': answered(times),
-    '% of those where the network was cut off': answered(alone),
-    'ms for an answer': sorted[Math.floor(times.length / 2)] ?? 0,
-    'ms for the slowest in a hundred': sorted[Math.floor(times.length * 0.99)] ?? 0,
+    '% answered within a second': answered(times),
+    '% answered on the minority side': answered(alone),
+    'median latency in ms': sorted[Math.floor(times.length / 2)] ?? 0,
+    '99th percentile latency in ms': sorted[Math.floor(times.length * 0.99)] ?? 0,
   };
 }
 
@@ -178,8 +178,7 @@ function figuresOfSteps(steps: readonly Step[], last: ReadonlySet<string>): Reco
   return {
     'stale reads': steps.filter(isStale).length,
     'conflicts that clients had to merge': steps.filter(({ versions }) => versions > 1).length,
-    'things that were lost': inserts.filter(({ thing = '' }) => !removed.has(thing) && !last.has(thing))
-      .length,
-    'removed things that came back': [...removed.keys()].filter((thing) => last.has(thing)).length,
+    'lost items': inserts.filter(({ thing = '' }) => !removed.has(thing) && !last.has(thing)).length,
+    'removed items that came back': [...removed.keys()].filter((thing) => last.has(thing)).length,
   };
 }

@@ -1,5 +1,5 @@
 import { familyName, SITE } from './chooser.ts';
-import type { Choice, Chooser } from './chooser.ts';
+import type { Chooser } from './chooser.ts';
 
 /** What the shrinker can cut from a test's script. The value is the last number of the site. */
 export const CUTS = {
@@ -15,21 +15,6 @@ export const CUTS = {
 
 /** See {@link CUTS}. */
 export type Cut = keyof typeof CUTS;
-
-/** Pseudo-choices that mark the start and the end of a protected part of the script. */
-const UNCUT = { begin: 4, end: 5 } as const;
-
-/** Reports whether these choices cut anything from a part that `ScriptWorld.uncut` protects. */
-export function cutsProtectedPart(choices: readonly Choice[]): boolean {
-  let depth = 0;
-  for (const { site, value } of choices) {
-    if (!site.startsWith('cut:')) continue;
-    if (site.endsWith(`:${UNCUT.begin}`)) depth++;
-    else if (site.endsWith(`:${UNCUT.end}`)) depth--;
-    else if (depth > 0 && value !== 0) return true;
-  }
-  return false;
-}
 
 /** Returns the name of the override that applies every cut of one kind. */
 export function cutFamily(cut: Cut): string {
@@ -50,6 +35,8 @@ export class Cuts {
   #faults = 0;
   #calls = 0;
   #sleeps = 0;
+  /** How many protected parts are running. */
+  #protectedParts = 0;
 
   constructor(chooser: Chooser) {
     this.#chooser = chooser;
@@ -57,36 +44,36 @@ export class Cuts {
 
   /** Reports whether to skip the script's next fault. */
   skipsFault(): boolean {
-    return this.#chooser.choose(SITE.cut, ++this.#faults, 0, CUTS.fault, 2) === 1;
+    return this.#choose('fault', ++this.#faults, 2) === 1;
   }
 
   /** Reports whether to skip the script's next call. */
   skipsCall(): boolean {
-    return this.#chooser.choose(SITE.cut, ++this.#calls, 0, CUTS.call, 2) === 1;
+    return this.#choose('call', ++this.#calls, 2) === 1;
   }
 
   /** Reports whether to leave a node out. */
   skipsNode(index: number): boolean {
-    return this.#chooser.choose(SITE.cut, index, 0, CUTS.node, 2) === 1;
+    return this.#choose('node', index, 2) === 1;
   }
 
   /** Returns the length of the script's next sleep. */
   pauseMs(ms: number): number {
-    return (ms * (100 - this.#chooser.choose(SITE.cut, ++this.#sleeps, 0, CUTS.sleep, 100))) / 100;
+    return (ms * (100 - this.#choose('sleep', ++this.#sleeps, 100))) / 100;
   }
 
-  /**
-   * This only marks the part for the shrinker. Overrides still apply inside it, so that stored failures can be
-   * replayed.
-   */
+  /** Runs a part of the script. Nothing is cut until it ends. */
   protect(part: () => Promise<void>): Promise<void> {
-    const mark = (purpose: number): void => void this.#chooser.choose(SITE.cut, 0, 0, purpose, 1);
-    const end = (): void => mark(UNCUT.end);
-    mark(UNCUT.begin);
+    const end = (): void => void this.#protectedParts--;
+    this.#protectedParts++;
     // Return the original promise, because chaining another one would change the order of microtasks.
     const running = part();
     void running.then(end, end);
     return running;
+  }
+
+  #choose(cut: Cut, step: number, domain: number): number {
+    return this.#protectedParts > 0 ? 0 : this.#chooser.choose(SITE.cut, step, 0, CUTS[cut], domain);
   }
 
   /** Wraps fault methods so that each call can be cut. */

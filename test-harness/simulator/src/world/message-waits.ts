@@ -115,9 +115,7 @@ export class MessageWaits {
           ? say('no messages', {})
           : say('other messages', { methods: [...wait.methods] }),
     };
-    // Stored failures have the property `check`, so only the headline can say more.
-    const violation = { ...broken('check/no message', values), declared: { headline: 'not reached' } };
-    this.#scheduler.failed(new ViolationError(violation), wait.origin);
+    this.#scheduler.failed(new ViolationError(broken('check/no message', values)), wait.origin);
   }
 }
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { ViolationError } from '../../src/suite/verdict.ts';
 import { quote, shapeOf, type Finding } from '../../src/explain/index.ts';
 import { textOf } from '../../src/suite/words.ts';
-import { causesOf, describeExplanation, describeFailure, summaryOf } from '../../src/failure/index.ts';
+import { describeFailure, firstMistake, headline } from '../../src/failure/index.ts';
 import { compose, disk, labrpc, silentLoss, slowDirection, uniformDelay } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import type { RunResult, ScriptWorld, Violation } from '../../src/suite/index.ts';
@@ -58,30 +58,23 @@ async function explain(script: (world: World) => Promise<void>, program = store)
 
 const LOST = { kind: 'lost', text: '<v7>' } as const;
 
-it('labels an explanation as earlier only if it is another violation', () => {
-  const found = { kind: 'liveness', property: 'progress', message: 'c1 kept retrying.', atMs: 9 } as const;
-  expect(String(describeExplanation({ property: 'progress', atMs: 9 }, found))).toBe('c1 kept retrying.');
-  expect(String(describeExplanation({ property: 'durability', atMs: 12 }, found))).toMatch(
-    /^First, at 9.0 ms/,
-  );
+it('counts an explanation as the first mistake only if it is another violation', () => {
+  const explanation = {
+    kind: 'liveness',
+    property: 'progress',
+    message: 'c1 kept retrying.',
+    atMs: 9,
+  } as const;
+  expect(firstMistake({ property: 'progress', atMs: 9, explanation })).toBeUndefined();
+  expect(firstMistake({ property: 'durability', atMs: 12, explanation })).toBe(explanation);
 });
 
-it("puts a handler's error first only if it can't have been thrown on purpose", () => {
-  const verdict = { status: 'fail', kind: 'budget', property: 'calls', message: '', atMs: 9 } as const;
-  const firstOf = (message: string): unknown =>
-    causesOf({ verdict, threw: { times: 1, node: 'n1', atMs: 1, message } }).before;
-  expect(firstOf('the handler of fetch threw TypeError: oops')).toHaveLength(1);
-  expect(firstOf('the handler of fetch threw FileError: no such file')).toEqual([]);
-});
-
-it('describes a network by its effects, and hashes only its name', async () => {
+it('describes a network by its effects', async () => {
   const model = compose(silentLoss(0.1), slowDirection('n1', 'n2', 30));
-  const { effects: _, ...named } = model;
   const shown = await run(async (world) => world.network.use(model));
   expect(shown.trace?.find(({ kind }) => kind === 'fault')?.text).toBe(
     'change the network (messages are lost with probability 0.1; messages from n1 to n2 are delayed by 30 ms)',
   );
-  expect(shown.traceHash).toBe((await run(async (world) => world.network.use(named))).traceHash);
 });
 
 it.each<readonly [string, (network: World['network']) => void]>([
@@ -244,15 +237,15 @@ describe('a timeout', () => {
       await on(world, 'n1', poll(100));
       await timeOut(world);
     });
-    expect(verdict.status === 'fail' && summaryOf(verdict)).toBe(summary);
+    expect(verdict.status === 'fail' && headline(firstMistake(verdict) ?? verdict)).toBe(summary);
   });
 });
 
 it("opens with the earliest of a lab's mistakes, and keeps its background in order", async () => {
-  const finding = (title: string, atMs?: number): Finding => ({
-    sentence: textOf(title),
-    ...(atMs === undefined ? {} : { wrong: { title, at: { node: 'n1', atMs, event: 1 } } }),
-  });
+  const finding = (title: string, atMs?: number): Finding =>
+    atMs === undefined
+      ? { evidence: [textOf(title)] }
+      : { summary: textOf(title), wrong: { title, at: { node: 'n1', atMs, event: 1 } } };
   const lab = {
     explainers: [
       () => [
@@ -266,14 +259,11 @@ it("opens with the earliest of a lab's mistakes, and keeps its background in ord
   };
   const options = { record: true, inspect: true };
   const { verdict } = await runSimulation(toyRun(store, async (world) => fail(world), { lab, options }));
-  const { before = [], after = [] } = verdict.status === 'fail' ? causesOf({ verdict }) : {};
-  expect([...before, ...after].map(String)).toEqual([
-    'First, at 0.1 ms: first: first',
-    '0.2 ms: second',
-    '0.3 ms: third',
-    'a',
-    'b',
-  ]);
+  if (verdict.status === 'pass') throw new Error('the run passed');
+  const { summary, rows } = describeFailure({ verdict });
+  expect(summary).toBe('first.');
+  const background = rows.filter(({ isViolation }) => isViolation !== true);
+  expect(background.map(({ text }) => text)).toEqual(['second.', 'third.', 'a.', 'b.']);
 });
 
 it("quotes every outer field of a long message, and counts the entries that don't fit", () => {

@@ -10,7 +10,7 @@ import { describeRows } from '../../src/explain/rows.ts';
 import { swallowedErrors } from '../../src/explain/swallowed.ts';
 import { longestWaits } from '../../src/explain/time/open-waits.ts';
 import type { Evidence, FailedRun, Finding } from '../../src/suite/explainer.ts';
-import { lineBeside, LineIndex, type CodeNote, type TraceEvent } from '../../src/trace/index.ts';
+import { lineBeside, LineIndex, type CodeNote } from '../../src/trace/index.ts';
 import type { Fact, Line, Received, Sent, Wait } from '../../src/trace/record.ts';
 
 const files = [{ path: 'a.ts', text: 'if (isStale) { // old\n' }];
@@ -362,8 +362,7 @@ test("a write after a history's wrong reply isn't the value's origin", () => {
 
 test("a delivery without lines doesn't get its sender's line", () => {
   const steps = [{ ran: [1], partly: [], actions: [{ kind: 'send', stack: [1] }] }] as const;
-  const delivery: TraceEvent = { kind: 'deliver', sequence: 2, parent: 1, atUs: 0, text: '' };
-  const index = new LineIndex({ files, steps, events: [[1, 0, 0]] }, [delivery]);
+  const index = new LineIndex({ files, steps, events: [[1, 0, 0]] });
   expect([index.lineOf(1), index.lineOf(2)]).toEqual([1, undefined]);
 });
 

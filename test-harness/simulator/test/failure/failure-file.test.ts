@@ -4,7 +4,7 @@ import {
   failureFileName,
   makeFailure,
   parseFailure,
-  threwSentence,
+  describeFailure,
   type FailureContext,
 } from '../../src/failure/index.ts';
 import { TraceWriter, twoLeaders } from '../trace/sample-trace.ts';
@@ -33,6 +33,7 @@ const run: RunResult = {
 };
 
 const context: FailureContext = {
+  lockstepVersion: '2.0.0',
   lab: 'raft',
   contract: 'raft/1',
   nodeMajor: 20,
@@ -49,6 +50,10 @@ describe('a failure file', () => {
   test('is read as it was written', () => {
     const failure = makeFailure(run, context);
     expect(parseFailure(JSON.stringify(failure))).toEqual(failure);
+  });
+
+  test('names the version of Lockstep that recorded it', () => {
+    expect(parseFailure(JSON.stringify(makeFailure(run, context))).lockstepVersion).toBe('2.0.0');
   });
 
   test('can be read when many steps have the same text', () => {
@@ -81,11 +86,11 @@ describe('a failure file', () => {
     if (failure === undefined) throw new Error('no failure');
     expect(failure.threw).toMatchObject({ times: 2, node: 'n3', atMs: 812.34 });
     expect(failure.trace?.events[0]).toMatchObject({ kind: 'threw', node: 'n3' });
-    expect(threwSentence(failure)).toBe(
-      'Handlers threw 2 times, first at 812.3 ms on n3: ' +
-        'the handler of vote threw TypeError: x is undefined at vote (raft.ts:12:5)',
-    );
-    expect(threwSentence(makeFailure(run, context) ?? failure)).toBeUndefined();
+    expect(describeFailure(failure).rows).toContainEqual({
+      atMs: 812.34,
+      text: expect.stringContaining('the handler of vote threw TypeError: x is undefined') as unknown,
+    });
+    expect(makeFailure(run, context)?.threw).toBeUndefined();
   });
 
   test('has no trace if the run crashed its process', () => {

@@ -62,10 +62,6 @@ describe('a stored failure', () => {
     expect(headline(stored(broken('progress/none', { node: 'n1' })))).toBe('no progress');
   });
 
-  test('keeps its headline and its line if an earlier release wrote it', () => {
-    expect(propertyOf({ property: 'one primary' })).toMatchObject({ headline: 'split brain', blame: true });
-  });
-
   test('is named after its property if nobody has declared it', () => {
     expect(headline(stored({ kind: 'safety', property: 'constructor', message: '' }))).toBe('constructor');
   });

@@ -2,9 +2,17 @@ import { readFileSync } from 'node:fs';
 import { sentences, type Phrase } from '@lockstep/sentences';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseFailure, phraseSchema, quickPhraseSchema, type Failure } from '../../src/failure/index.ts';
+import {
+  headline,
+  parseFailure,
+  phraseSchema,
+  propertyOf,
+  quickPhraseSchema,
+  upgradeViolation,
+  type Failure,
+} from '../../src/failure/index.ts';
 import { cutPhrase, readMessage, withMessageText, withoutMessageText } from '../../src/trace/index.ts';
-import { upgradeEvent } from '../../src/released/upgrade-event.ts';
+import { upgradeEvent } from '../../src/migrations/event.ts';
 import { describeMessage } from '../../src/trace/message-event.ts';
 import type { Rpc } from '../../src/trace/rpc.ts';
 
@@ -14,7 +22,7 @@ const STORED = JSON.parse(TEXT) as Failure;
 describe('a failure file of an earlier release', () => {
   test('keeps all its data', () => {
     const failure = parseFailure(TEXT);
-    expect(failure).toMatchObject(STORED);
+    expect(failure).toMatchObject({ ...STORED, lockstepVersion: null });
   });
 
   test('is upgraded only once', () => {
@@ -46,6 +54,57 @@ describe('a failure file of an earlier release', () => {
   ])('has data for the message %s', (text, kind, rpc) => {
     const { phrase } = upgradeEvent({ sequence: 1, atUs: 0, kind, message: 'n1>n2#1', text });
     expect(phrase).toEqual(describeMessage(kind, rpc, { from: 'n1', to: 'n2' }).phrase);
+  });
+});
+
+describe('a violation of an earlier release', () => {
+  const stored = (property: string, phrase?: Phrase) =>
+    upgradeViolation({ kind: 'safety', property, message: 'It happened.', ...(phrase && { phrase }) });
+
+  test("gets its lab's declaration, with or without a phrase", () => {
+    const declared = { headline: 'split brain', blame: true };
+    expect(propertyOf(stored('one primary'))).toMatchObject(declared);
+    expect(propertyOf(stored('one primary', { id: 'primary-backup/gone', values: {} }))).toMatchObject(
+      declared,
+    );
+  });
+
+  test('keeps the declaration that it has stored', () => {
+    const phrase = { id: 'tickets/durability', values: { headline: 'lost ticket' } };
+    expect(stored('durability', phrase).phrase).toEqual(phrase);
+    expect(propertyOf(stored('one primary', { id: 'a/b', values: { blame: 0 } })).blame).toBe(false);
+  });
+
+  test('is recognized as a missed limit', () => {
+    const late = { id: 'primary-backup/no packet twice/late', values: {} };
+    const limits = [stored('shutdown'), stored('bounded lag'), stored('no packet twice', late)];
+    expect(limits.map((one) => propertyOf(one).isLimit)).toEqual([true, true, true]);
+    expect(propertyOf(stored('no packet twice')).isLimit).toBeUndefined();
+  });
+
+  test("names its bound and that bound's sentence as today's code does", () => {
+    const missed = (name: string): Phrase => ({
+      id: 'world/bound/missed',
+      values: { parts: [{ id: `kv/bound/too slow/${name}`, values: { value: 9, limit: 8 } }] },
+    });
+    expect(stored('ms for a put', missed('ms for a put'))).toMatchObject({
+      property: 'ms per put',
+      phrase: missed('ms per put'),
+    });
+  });
+
+  test('has its explanation upgraded too', () => {
+    const explanation = { kind: 'safety', property: 'election safety', message: '' };
+    const upgraded = upgradeViolation({ property: 'progress', message: '', explanation });
+    expect(headline(upgraded.explanation)).toBe('conflicting leaders');
+  });
+
+  test('stays as it is if no lab of ours had its property', () => {
+    expect(stored('constructor')).toEqual({
+      kind: 'safety',
+      property: 'constructor',
+      message: 'It happened.',
+    });
   });
 });
 

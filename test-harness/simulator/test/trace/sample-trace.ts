@@ -1,7 +1,7 @@
 import type { TraceEvent, TraceKind } from '../../src/trace/event.ts';
-import { upgradeEvent } from '../../src/released/upgrade-event.ts';
+import { upgradeEvent } from '../../src/migrations/event.ts';
 
-/** Builds traces from short texts, in the released wording. */
+/** Builds traces from short texts. The migration of old events adds their data. */
 export class TraceWriter {
   readonly events: TraceEvent[] = [];
   #atUs = 0;

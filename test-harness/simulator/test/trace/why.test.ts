@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { whyPath, Works, type StateChange, type TraceEvent } from '../../src/trace/index.ts';
+import { whyPath } from '../../src/explain/index.ts';
+import { upgradeEvent } from '../../src/migrations/event.ts';
+import { Works, type StateChange, type TraceEvent } from '../../src/trace/index.ts';
 import { TraceWriter } from './sample-trace.ts';
 
 /** n2 votes for n1, forgets the vote in a crash, and votes for n3. An unrelated timer fires on n4. */
-const TRACE: readonly TraceEvent[] = [
+const EVENTS: readonly TraceEvent[] = [
   { sequence: 1, atUs: 1_000, kind: 'timer', node: 'n1', text: 'a timer fires' },
   { sequence: 2, atUs: 1_000, kind: 'send', node: 'n1', parent: 1, message: 'n1>n2#1', text: 'vote → n2' },
   { sequence: 3, atUs: 1_100, kind: 'deliver', node: 'n2', parent: 2, message: 'n1>n2#1', text: 'vote ← n1' },
@@ -69,6 +71,7 @@ const TRACE: readonly TraceEvent[] = [
     contradicts: [{ node: 'n1', atUs: 1_200 }],
   },
 ];
+const TRACE = EVENTS.map((event) => upgradeEvent(event));
 
 const STATES: readonly StateChange[] = [
   [3, 1_100, 'n2', 'raft/vote', 'n1', 'votes for n1'],

@@ -35,15 +35,8 @@ describe('a missed bound', () => {
     expect(shown(violation)).toBe('too slow: A put took 9 ms. The limit is 8 ms. Look at n1.');
   });
 
-  it('is stored under its released name, and shown under a plain one', () => {
-    const violation = missedBound(WORDS, 'writes to disks for a read', 2, { atMost: 1 });
-    expect(violation?.property).toBe('writes to disks for a read');
+  it('is labeled with its name if it has no sentence of its own', () => {
+    const violation = missedBound(WORDS, 'disk writes per read', 2, { atMost: 1 });
     expect(shown(violation)).toBe('disk writes per read: The test measured 2. The limit is 1.');
-    expect(labelOf({ property: 'constructor' })).toBe('constructor');
-  });
-
-  it('is labeled with its name if an earlier release stored it', () => {
-    const phrase = { id: 'world/bound/at most', values: { value: 9, limit: 8 } };
-    expect(labelOf({ property: 'ms of a put', phrase })).toBe('ms of a put');
   });
 });

@@ -74,7 +74,7 @@ describe('a script', () => {
   it.each([NaN, Infinity])('counts a share of nothing (%d) as within no bound', async (value) => {
     const options = toyRun(silent, async (world) => {
       await world.sleep(1);
-      world.bound('calls for a put', value, { atMost: 30 });
+      world.bound('calls per put', value, { atMost: 30 });
     });
     const { verdict, bounds } = await runSimulation(options);
     expect(bounds).toEqual([]);

@@ -5,7 +5,8 @@
  */
 import { pageWords, translate } from '@lockstep/cli/language/translate';
 import { CHINESE } from '@lockstep/cli/language/zh-cn';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeWhole } from '@lockstep/files';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkText, documentsIn } from '../documents.ts';
@@ -66,7 +67,7 @@ const versions = JSON.parse(read(VERSIONS)) as Versions;
 
 if (values.accept === true) {
   const now = accepted(originals, versions, positionals.length === 0 ? [''] : positionals);
-  writeFileSync(VERSIONS, `${JSON.stringify(now, undefined, 2)}\n`);
+  writeWhole(VERSIONS, `${JSON.stringify(now, undefined, 2)}\n`);
 } else {
   const problems = [
     ...checkTables(tables, CHINESE.tables),

@@ -178,7 +178,7 @@ function showTimeline(
   }
   io.out('');
   const nodes = failure.trace?.nodes ?? nodesOf(events);
-  const { why = [] } = failure;
+  const { why } = failure;
   const phrases = new Phrases([...(recorded?.phrases ?? []), ...(failure.phrases ?? [])]);
   if (window !== undefined)
     showWindow(io, events, window, { nodes, phrases, node, code: recorded && windowCodeOf(recorded) });

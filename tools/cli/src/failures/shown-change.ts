@@ -23,7 +23,6 @@ function changesIn(value: Value): NodeField[] {
   if (typeof value !== 'object') return [];
   if (!('id' in value)) return value.flatMap(changesIn);
   const { node, name } = value.values;
-  // The files of earlier releases have the name only inside a text.
   const isChange = CHANGES.includes(value.id) && typeof node === 'string' && typeof name === 'string';
   return isChange ? [{ node, field: askableName(name) }] : changesIn(Object.values(value.values));
 }

@@ -1,4 +1,5 @@
-import { toJson, writeWhole, type Loaded } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { toJson, type Loaded } from '@lockstep/runs';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { rmSync } from 'node:fs';

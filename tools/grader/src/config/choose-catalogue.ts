@@ -3,7 +3,7 @@ import { BadGrading } from '../formats/bad-grading.ts';
 import type { Results } from '../formats/results.ts';
 import type { Catalogue } from '../formats/terms.ts';
 import { FROZEN_VERSIONS, frozenCatalogue } from '../migrations/frozen-list.ts';
-import { lockstepVersion } from '../formats/version.ts';
+import { lockstepVersion } from '@lockstep/runs';
 
 /** The catalogues that an assignment could have, by their source. */
 export interface Evidence {

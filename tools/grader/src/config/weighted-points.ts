@@ -1,11 +1,10 @@
 /* A weighted catalogue has an assignment's final points, so the settings mustn't weigh them again. */
-import { partOfTest, sum, testsOf } from '@lockstep/runs';
+import { lockstepVersion, partOfTest, sum, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { BadGrading } from '../formats/bad-grading.ts';
 import { fitsPattern, lastFitting } from '../formats/patterns.ts';
 import type { LabConfig } from '../formats/schema.ts';
 import type { Catalogue } from '../formats/terms.ts';
-import { lockstepVersion } from '../formats/version.ts';
 
 /** What a plan takes its points from. */
 export interface Weights {

@@ -1,8 +1,7 @@
-import { digestSuites, testsOf, type Engine, type EngineOutcome } from '@lockstep/runs';
+import { digestSuites, lockstepVersion, testsOf, type Engine, type EngineOutcome } from '@lockstep/runs';
 import type { Job, Row } from '@lockstep/test-harness/runner';
 import { searchOf } from '../config/search-plan.ts';
 import { digest } from '../formats/digest.ts';
-import { lockstepVersion } from '../formats/version.ts';
 import { runsUpTo190 } from '../migrations/stored-runs.ts';
 import { Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';

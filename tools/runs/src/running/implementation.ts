@@ -3,6 +3,7 @@ import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
 import type { Engine } from './engine.ts';
 import type { RunsOutcome } from './run-many.ts';
 import { findLayer } from './stand-ins.ts';
+import { lockstepVersion } from './version.ts';
 
 /** Where an implementation's code comes from: a folder, or the lab's reference with an optional bug. */
 export type Source = Failure['source'];
@@ -62,6 +63,7 @@ export async function failureContext(
     },
   ]);
   return {
+    lockstepVersion: lockstepVersion(),
     lab: loaded.lab.id,
     contract: loaded.lab.contract,
     nodeMajor: nodeMajor(),

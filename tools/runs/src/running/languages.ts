@@ -11,7 +11,6 @@ import {
   type Row,
   type TestInfo,
 } from '@lockstep/test-harness/runner';
-import { plainName } from '@lockstep/test-harness/text';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
@@ -177,7 +176,7 @@ export function describeAdvice(
   { test, property, seed, sentence }: Advice,
   say: (text: string) => string,
 ): string {
-  return `${seed === undefined ? `${test}: ` : say(`${test}, seed ${seed}: `)}${say(sentence ?? plainName(property))}`;
+  return `${seed === undefined ? `${test}: ` : say(`${test}, seed ${seed}: `)}${say(sentence ?? property)}`;
 }
 
 /** Returns a sentence for each reason why tests were skipped. */

@@ -150,6 +150,7 @@ function view(
     lab,
     contract,
     test,
+    lockstepVersion: null,
     nodeMajor: 0,
     runIdentity: '',
     implementation: { name, hash: '' },

@@ -72,7 +72,7 @@ export async function playCalm(stage: Stage): Promise<void> {
   world.resume(paused);
   await cluster.succeedEventually(jobMs + conditions.workerTimeoutMs, { sinceMs: now });
   cluster.boundExtraMapCalls(expected.records);
-  cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
+  cluster.world.bound('repeated reduce calls', watch.reduceCalls - watch.reduced.size, {
     atMost: 0,
   });
 }

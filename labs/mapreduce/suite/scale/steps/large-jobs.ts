@@ -61,7 +61,12 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
   const lossMs = victim === undefined ? 0 : workMs + stretch(PER_FAILURE_MS, workerTimeoutMs);
   await cluster.succeedEventually(jobMs + lossMs, { sinceMs: before.now, mostAttempts });
   await cluster.exit(nodes, stretch(EXIT_MS, workerTimeoutMs));
-  checkEqual(cluster, 'input bytes done in the end', cluster.progress?.inputBytes.done, expected.inputBytes);
+  checkEqual(
+    cluster,
+    'input bytes done after the job',
+    cluster.progress?.inputBytes.done,
+    expected.inputBytes,
+  );
   checkEqual(cluster, 'records and keys skipped', cluster.progress?.skipped, badRecords + badKeys);
   if (badRecords > 0 && victim === undefined) checkTries(cluster, 2, options.isBad);
   const { spills = 0 } = drawn.sizes;
@@ -99,7 +104,7 @@ async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): 
 function checkOnce(cluster: Cluster, built: BuiltJob, expected: Expected, bytesRead: number): void {
   const { watch } = cluster;
   cluster.boundExtraMapCalls(expected.records);
-  cluster.world.bound('reduce calls beyond one for each key', watch.reduceCalls - watch.reduced.size, {
+  cluster.world.bound('repeated reduce calls', watch.reduceCalls - watch.reduced.size, {
     atMost: 0,
   });
   const beyondSplit = built.longestLineBytes + EXTRA_BLOCKS * built.options.blockBytes.shared;
@@ -123,7 +128,7 @@ async function checkRestart(
   for (const node of [COORDINATOR, ...nodes]) cluster.restart(node);
   await cluster.succeedEventually(stretch(SLACK_MS, timeoutMs) + mapTasks * TASK_MS);
   const again = cluster.watch.reduceCalls - before;
-  cluster.world.bound('reduce calls on keys whose output was committed', again, { atMost: 0 });
+  cluster.world.bound('reduce calls for committed keys', again, { atMost: 0 });
 }
 
 /** The slowdown of the application on a stuck machine. */
@@ -155,7 +160,7 @@ export async function playEven(
     const busy = new Set([...watch.unfinished.values()].map(({ of }) => of));
     const done = inputs.filter(({ path }) => !busy.has(path));
     checkEqual(cluster, 'workers', progress?.workers, workers);
-    checkEqual(cluster, 'map tasks that run', progress?.map.running, running);
+    checkEqual(cluster, 'running map tasks', progress?.map.running, running);
     checkEqual(
       cluster,
       'input bytes done',

@@ -109,13 +109,13 @@ async function checkAlone({ cluster }: Stage, ms: number): Promise<void> {
   await endure(cluster, ms);
   if (ms < 2_000) return;
   const messages = Math.round((1_000 * (world.counters().messages - before.messages)) / ms);
-  world.bound('messages of an idle second', messages, {
+  world.bound('messages per second while idle', messages, {
     atMost: IDLE_MESSAGES * world.servers.length,
     of: 'messages',
   });
   if (ms < 10_000) return;
   const bytes = Math.round((1_000 * (cluster.channelBytes - before.bytes)) / ms);
-  world.bound('bytes of an idle second', bytes, {
+  world.bound('bytes per second while idle', bytes, {
     atMost: SEARCH_BYTES * (world.servers.length - 1),
     of: 'bytes',
   });

@@ -121,7 +121,7 @@ async function slowFollower(cluster: Cluster, plan: ClusterPlan): Promise<void> 
   const last = await commit(cluster, 'caught up slowly', { withinMs: PATIENCE_MS });
   // The slow server may have won an election after its restart.
   const each = await timeCommands(cluster, cluster.servers);
-  if (wasPrompt && leads(cluster, first)) world.bound('ms for each command', each, { atMost: COMMAND_MS });
+  if (wasPrompt && leads(cluster, first)) world.bound('ms per command', each, { atMost: COMMAND_MS });
   await readSlowly(cluster, last);
   if (plan.snapshots) await boundDiskUse(cluster, PATIENCE_MS);
   if (fast.length < majorityOf(cluster)) return;

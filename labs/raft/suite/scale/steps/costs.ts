@@ -169,7 +169,7 @@ export async function watchCommands(cluster: Cluster): Promise<CheckCommands> {
       if (isLast || ((ms <= COMMAND_MS || !wasPrompt) && diskWrites <= writes)) {
         world.bound('disk writes for 5 commands', diskWrites, { atMost: writes, of: 'writes' });
         if (wasPrompt)
-          world.bound('ms for each command', ms, {
+          world.bound('ms per command', ms, {
             atMost: COMMAND_MS,
             why: say('slower than before', {}),
           });

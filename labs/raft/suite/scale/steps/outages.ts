@@ -58,7 +58,7 @@ export async function playOutages(cluster: Cluster, plan: OutagePlan): Promise<v
   // Also check for leaks right after the elections, because a later step that restarts every server would hide
   // them.
   const checkLeaks = async (): Promise<void> =>
-    cluster.world.bound('more calls in an idle second than at first', (await checkIdle(cluster)) - atFirst, {
+    cluster.world.bound('extra calls per idle second', (await checkIdle(cluster)) - atFirst, {
       atMost: MORE_IDLE_CALLS,
       of: 'calls',
     });

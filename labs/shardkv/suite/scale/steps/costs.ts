@@ -168,7 +168,7 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
   const before = await bytesAfter(WARM_UP, 'first', 0);
   const gaps = Math.ceil(GAPS / cluster.group(HOME).servers.length);
   const growth = (await bytesAfter(step, 'later', gaps)) - before;
-  cluster.world.bound('bytes kept of what is over', growth, { atMost: GROWTH_BYTES, of: 'disk' });
+  cluster.world.bound('bytes left by finished requests', growth, { atMost: GROWTH_BYTES, of: 'disk' });
 }
 
 /**
@@ -197,7 +197,7 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
   if (isIncoming) await cluster.leave(DEAD);
   else await owners.move(stage, to(DEAD, waiting));
   const calls = await stage.idle(IDLE_MS);
-  cluster.world.bound('calls a second of a server, while a group is down', calls, {
+  cluster.world.bound('calls per second while a group is down', calls, {
     atMost: CALLS_AT_REST,
     of: 'calls',
   });
@@ -243,7 +243,7 @@ async function checkDeletion(stage: Stage): Promise<void> {
     return Math.max(...servers.map((server) => cluster.world.diskBytes(server)));
   });
   await cluster.run(client, 'a look at the last writes', readAll(written.slice(-3)));
-  cluster.world.bound('bytes on the disk of a server that has no shard', bytes, {
+  cluster.world.bound('bytes on a server with no shards', bytes, {
     atMost: EMPTY_BYTES,
     of: 'disk',
   });

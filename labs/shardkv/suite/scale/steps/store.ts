@@ -33,12 +33,12 @@ export async function playStore(
     calls = Math.max(calls, await playStep(stage, owners));
   }
   if (demands(part, 'stays quiet while a group is down'))
-    cluster.world.bound('calls a second of a server, while a group is down', calls, {
+    cluster.world.bound('calls per second while a group is down', calls, {
       atMost: CALLS_AT_REST,
     });
   const resting = await stage?.restingCalls();
   if (resting !== undefined)
-    cluster.world.bound('calls a second of a server, with everything in place', resting, {
+    cluster.world.bound('calls per second after shards have moved', resting, {
       atMost: CALLS_AT_REST,
       of: 'calls',
     });

@@ -23,10 +23,6 @@ export interface Anomaly {
   /** For a guess: all writes with a copy that may have made that version. `repeated` is the first. */
   readonly suspects?: readonly Operation[];
   readonly missed?: Operation | undefined;
-  /** @deprecated It's never set. */
-  readonly mismatch?: Pick<Anomaly, 'key' | 'operation'> & { readonly expected: Operation['output'] };
-  /** @deprecated It's never set. */
-  readonly isOnce?: boolean;
 }
 
 /** Returns the operations that a violation points at. */

@@ -9,7 +9,6 @@ import {
   type Loaded,
 } from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
-import { plainName } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import { renderRunPage } from '@lockstep/viewer';
 import { existsSync } from 'node:fs';
@@ -196,7 +195,7 @@ function show(io: Io, titles: readonly string[], figures: readonly Figure[], leg
     ...titles.map((title) => ({ title: said(io, title), align: 'right' as const })),
   ];
   const rows = figures.map(({ name, values }) => [
-    said(io, plainName(name)),
+    said(io, name),
     ...values.map((value) => value?.toString() ?? '–'),
   ]);
   io.out(renderTable(io, columns, rows));
@@ -235,8 +234,7 @@ async function writePages(
     runs.push({ title: lab.title, page });
   }
   const index = join(folder, 'index.html');
-  const named = figures.map(({ name, values }) => ({ name: plainName(name), values }));
-  writeWhole(resolve(index), renderComparisonPage({ figures: named, runs, about }));
+  writeWhole(resolve(index), renderComparisonPage({ figures, runs, about }));
   const report = json === true ? io.err : io.out;
   report(said(io, `To see the pages, open ${shortPath(resolve(index))}`));
 }

@@ -1,6 +1,6 @@
 import type { ExploreReport } from '@lockstep/test-harness/explore';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { fit, plainName, visibleText } from '@lockstep/test-harness/text';
+import { fit, visibleText } from '@lockstep/test-harness/text';
 import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
 import { isStated } from '../../failures/kill-rate.ts';
 import { readCatalogue, type CataloguedBug } from '../../labs/catalogue.ts';
@@ -76,7 +76,7 @@ async function findBug(
     const stated = report.found.find(({ result }) => isStated(bug, result));
     if (stated?.result.verdict.status !== 'fail') continue;
     const { property, message } = stated.result.verdict;
-    return { scenario, report, message: `${plainName(property)}: ${message}` };
+    return { scenario, report, message: `${property}: ${message}` };
   }
   return undefined;
 }

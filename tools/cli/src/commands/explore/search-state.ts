@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
 import type { SearchState } from '@lockstep/test-harness/explore';
 import { existsSync, readFileSync } from 'node:fs';
 import * as z from 'zod';

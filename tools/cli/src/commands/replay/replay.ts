@@ -204,7 +204,7 @@ function show(io: Io, failure: Failure, row: Row, file: string, { choice, listin
     isRecorded: choice.recorded === true,
   };
   const listed = window === undefined ? {} : { window };
-  const rows = last ?? ((failure.why?.length ?? 0) > 1 && node === undefined ? undefined : LAST_ROWS);
+  const rows = last ?? (failure.why.length > 1 && node === undefined ? undefined : LAST_ROWS);
   const end = rows === undefined ? {} : { rows };
   showFailure(io, failure, { file, next: 'shrink', ...end, ...listed, recorded: row, node, ...code });
 }

@@ -1,5 +1,6 @@
+import { writeWhole } from '@lockstep/files';
 import type { Files } from '@lockstep/handouts/files';
-import { engine, failureContext, toJson, writeWhole } from '@lockstep/runs';
+import { engine, failureContext, toJson } from '@lockstep/runs';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
 import { decodeLossy } from '@lockstep/test-harness/decode';
 import { digestSources } from '@lockstep/test-harness/load';

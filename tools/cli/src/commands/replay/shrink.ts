@@ -1,4 +1,5 @@
-import { engine, failureContext, toJson, writeWhole, type Loaded } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { engine, failureContext, toJson, type Loaded } from '@lockstep/runs';
 import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
 import {
   readingSizeOf,
@@ -7,7 +8,6 @@ import {
   type ShrinkProgress,
   type Shrunk,
 } from '@lockstep/test-harness/shrink';
-import { plainName } from '@lockstep/test-harness/text';
 import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { resolve } from 'node:path';
 import { isShrinkable, showFailure } from '../../failures/failure-view.ts';
@@ -60,7 +60,7 @@ export async function shrinkAndShow(
     return EXIT.failed;
   }
   if (shrunk === undefined) {
-    const what = visibleText(plainName(failure.verdict.property));
+    const what = visibleText(failure.verdict.property);
     io.out(said(io, `The run no longer violates "${what}", so there is nothing to shrink.`));
     return EXIT.ok;
   }

@@ -1,4 +1,5 @@
-import { toJson, writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
+import { toJson } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { makeFailure, type FailureContext } from '@lockstep/test-harness/trace';
 import { renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/viewer';

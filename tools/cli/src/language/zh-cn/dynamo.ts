@@ -89,15 +89,15 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   after: '{operation}，此前读到 {seen}',
   confirmed: '{operation}：已确认',
   nothing: '无',
-  'bound/too much traffic/bytes sent to make ten keys equal':
+  'bound/too much traffic/bytes sent to sync ten keys':
     '为了同步十个键，服务器发送了 {value} 字节。上限是 {limit}。',
-  'bound/too much traffic/bytes sent by equal copies':
+  'bound/too much traffic/bytes sent between synced replicas':
     '副本已经一致，服务器却发送了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/bytes on all disks, by those of the values':
+  'bound/too much stored data/disk bytes per byte of data':
     '磁盘总占用是值的总大小的 {value} 倍。上限是 {limit}。',
-  'bound/uneven load/fullest disk, by the mean of all':
+  'bound/uneven load/times the average disk usage':
     '占用最高的磁盘达到了平均值的 {value} 倍。上限是 {limit}。',
   'bound/too many calls/calls per second to each server while a request waits':
     '每个等待中的请求每秒向每台服务器发起 {value} 次调用。上限是 {limit}。',
-  'bound/wrong result/members that a set gives twice': '集合返回了 {value} 个重复的元素。',
+  'bound/wrong result/duplicate set members': '集合返回了 {value} 个重复的元素。',
 };

@@ -3,7 +3,6 @@ import type { EXPLAIN as ENGLISH } from '../../../../../test-harness/simulator/s
 
 /** The sentences of the explainers that all labs share. */
 export const EXPLAIN: Translation<typeof ENGLISH> = {
-  sentences: '{parts}',
   summary: '{what}',
   dated: '{at}：{what}',
   'with a line': '{what}{place}',

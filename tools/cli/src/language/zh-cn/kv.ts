@@ -29,44 +29,43 @@ export const KV: Translation<typeof ENGLISH> = {
   'padded write': '{op}({key}, {value}{condition})',
   acquired: '获得锁 {lock}',
   releasing: '释放锁 {lock}',
-  'bound/too many calls/Raft’s calls for a put, 64 at a time':
+  'bound/too many calls/Raft calls per concurrent put':
     '一个 clerk 并发执行 64 个 put 时，Raft 平均为每个 put 发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/Raft’s calls for a get, 64 at a time':
+  'bound/too many calls/Raft calls per concurrent get':
     '64 个 get 并发时，Raft 平均为每个 get 发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/Raft’s calls for a read, 64 at a time':
+  'bound/too many calls/Raft calls per concurrent read':
     '64 个读操作并发时，Raft 平均为每次读取发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/Raft’s calls for a read, one at a time':
+  'bound/too many calls/Raft calls per sequential read':
     '逐个读取时，Raft 平均为每次读取发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/Raft’s calls for a read': 'Raft 平均为每次读取发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/Raft’s calls for a get': 'Raft 平均为每个 get 发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/calls of any kind for a read':
+  'bound/too many calls/Raft calls per read': 'Raft 平均为每次读取发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/Raft calls per get': 'Raft 平均为每个 get 发起 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/total calls per read':
     '每次读取平均用了 {value} 次调用（包括客户端的调用）。上限是 {limit}。',
-  'bound/too many calls/calls for a put': '每个 put 平均用了 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/calls for a put, one at a time':
+  'bound/too many calls/calls per put': '每个 put 平均用了 {value} 次调用。上限是 {limit}。',
+  'bound/too many calls/calls per sequential put':
     '逐个写入时，每个 put 平均用了 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/calls per operation': '每次操作平均用了 {value} 次调用。上限是 {limit}。',
-  'bound/too slow/ms for a put': '每个 put 平均耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/milliseconds for a put': '每个 put 平均耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/ms for an operation': '每次操作平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms per put': '每个 put 平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms per operation': '每次操作平均耗时 {value} ms。上限是 {limit} ms。',
   'bound/too slow/round trips for concurrent operations':
     '同时发起的操作用了 {value} 次往返才完成。上限是 {limit}。',
   'bound/too much traffic/non-Raft bytes per operation':
     '不计 Raft 的消息，每次操作平均发送了 {value} 字节。上限是 {limit}。',
-  'bound/too many disk writes/writes to disks for a get': '平均每个 get 写盘 {value} 次。上限是 {limit}。',
-  'bound/too many disk writes/writes to disks for a read': '平均每次读取写盘 {value} 次。上限是 {limit}。',
+  'bound/too many disk writes/disk writes per get': '平均每个 get 写盘 {value} 次。上限是 {limit}。',
+  'bound/too many disk writes/disk writes per read': '平均每次读取写盘 {value} 次。上限是 {limit}。',
   'bound/too many disk writes/snapshots per server': '有一台服务器生成了 {value} 次快照。上限是 {limit}。',
-  'bound/too much stored data/bytes of the snapshot': '快照占用了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/bytes of the snapshot for 100 more puts':
+  'bound/too much stored data/bytes in the snapshot': '快照占用了 {value} 字节。上限是 {limit}。',
+  'bound/too much stored data/snapshot bytes added by 100 puts':
     '再执行 100 次 put 后，快照增大了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/bytes of the snapshot for a past client':
+  'bound/too much stored data/snapshot bytes per finished client':
     '快照为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/bytes kept of a past client':
+  'bound/too much stored data/bytes kept per finished client':
     '服务器为每个已退出的客户端保留了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes added to the saved state':
     '保存的状态在这一步增长了 {value} 字节，上限是 {limit}。',
   'bound/too much stored data/bytes of Raft state on disk':
     '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/bytes taken over a planned restart':
+  'bound/too much stored data/bytes saved for a planned restart':
     '服务器在计划内重启时保存了 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes added to the restart state by 50 puts':
     '对同一个键再执行 50 次 put 后，计划内重启时保存的状态增大了 {value} 字节。上限是 {limit}。',

@@ -114,33 +114,29 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'phase as held': '{total} 个中完成了 {done} 个，{running} 个在执行',
   finished: '已经结束',
   'bound/repeated work/input bytes read': '作业读取了 {value} 字节的输入。上限是 {limit}。',
-  'bound/too much buffered data/bytes of intermediate data in memory between two writes':
+  'bound/too much buffered data/bytes of buffered map output':
     '一个 worker 在内存中缓存了 {value} 字节的中间数据。上限是 {limit}。',
-  'bound/repeated work/map calls for each record': '平均每条记录调用了 {value} 次 map。上限是 {limit}。',
-  'bound/repeated work/reduce calls for each key': '平均每个键调用了 {value} 次 reduce。上限是 {limit}。',
+  'bound/repeated work/map calls per record': '平均每条记录调用了 {value} 次 map。上限是 {limit}。',
+  'bound/repeated work/reduce calls per key': '平均每个键调用了 {value} 次 reduce。上限是 {limit}。',
   'bound/repeated work/map calls after the loss of a machine':
     '作业期间有一台机器损坏，总共调用了 {value} 次 map。上限是 {limit}。',
-  'bound/repeated work/map calls beyond one for each record':
-    '对同一条记录重复调用了 map（多出 {value} 次）。',
-  'bound/repeated work/reduce calls beyond one for each key':
-    '对同一个键重复调用了 reduce（多出 {value} 次）。',
-  'bound/repeated work/reduce calls on keys whose output was committed': [
+  'bound/repeated work/repeated map calls': '对同一条记录重复调用了 map（多出 {value} 次）。',
+  'bound/repeated work/repeated reduce calls': '对同一个键重复调用了 reduce（多出 {value} 次）。',
+  'bound/repeated work/reduce calls for committed keys': [
     '输出已经提交，却又对其中的键调用了 reduce（多出 {value} 次）。协调者重启后，必须先查找已提交的输出，',
     '再分配 reduce 任务。',
   ],
-  'bound/repeated work/backup tasks though none were needed': '协调者启动了 {value} 个不必要的备份任务。',
-  'bound/repeated work/backup tasks though none were asked for':
-    '作业关闭了备份任务，协调者却启动了 {value} 个。',
-  'bound/repeated work/attempts beyond one for each task':
-    '协调者重复启动了任务（多出 {value} 次）。上限是 {limit}。',
-  'bound/too slow/ms of a job on several machines': '作业在多台机器上耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/map tasks of two workers, ms':
+  'bound/repeated work/unnecessary backup tasks': '协调者启动了 {value} 个不必要的备份任务。',
+  'bound/repeated work/unrequested backup tasks': '作业关闭了备份任务，协调者却启动了 {value} 个。',
+  'bound/repeated work/extra task attempts': '协调者重复启动了任务（多出 {value} 次）。上限是 {limit}。',
+  'bound/too slow/ms for a job on several machines': '作业在多台机器上耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms to map with two workers':
     '两个 worker 应当并行执行 map 任务，但作业耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/reduce tasks of two workers, ms':
+  'bound/too slow/ms to reduce with two workers':
     '两个 worker 应当并行执行 reduce 任务，但作业耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/time with backup tasks, % of that without':
+  'bound/too slow/percent of the time without backup tasks':
     '启用备份任务后，作业的耗时是未启用时的 {value}%。上限是 {limit}%。',
-  'bound/too much traffic/bytes with the combiner, % of those without':
+  'bound/too much traffic/percent of the traffic without a combiner':
     '使用 combiner 后，作业的流量是不使用时的 {value}%。上限是 {limit}%。',
   'bound/too many calls/calls': '协调者和 worker 共发起了 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/calls in an idle second':
@@ -153,13 +149,13 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'bound/wrong count/workers after a crash':
     'progress() 仍把已崩溃的 worker 计算在内。它报告 workers = {value}，上限是 {limit}。',
   'bound/wrong count/map tasks': 'progress() 报告 map.total = {value}，应为 {limit}。',
-  'bound/wrong count/map tasks that run': 'progress() 报告 map.running = {value}，应为 {limit}。',
+  'bound/wrong count/running map tasks': 'progress() 报告 map.running = {value}，应为 {limit}。',
   'bound/wrong count/map tasks that are done': 'progress() 报告 map.done = {value}，应为 {limit}。',
   'bound/wrong count/map attempts': 'progress() 报告 map.attempts = {value}，应为 {limit}。',
   'bound/wrong count/map backups': 'progress() 报告 map.backups = {value}，应为 {limit}。',
   'bound/wrong count/input bytes': 'progress() 报告 inputBytes.total = {value}，应为 {limit}。',
   'bound/wrong count/input bytes done': 'progress() 报告 inputBytes.done = {value}，应为 {limit}。',
-  'bound/wrong count/input bytes done in the end':
+  'bound/wrong count/input bytes done after the job':
     '作业结束后，progress() 报告 inputBytes.done = {value}，应为 {limit}。',
   'bound/wrong count/records and keys skipped':
     'progress() 报告 skipped = {value}，但坏记录和坏键共有 {limit} 个。',

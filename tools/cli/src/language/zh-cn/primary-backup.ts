@@ -203,18 +203,18 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'answers lost': '{server} 已断开：给它的回复会丢失',
   connected: '{server} 已连接',
   'answered late': '客户端 {client} 等了 {waited} ms 才收到回复',
-  'bound/too much buffered data/packets off the card that the guest did not have':
+  'bound/too much buffered data/packets waiting for the guest':
     '主节点从网卡取出了 {value} 个包而没有交给虚拟机程序，但 maxWaitingPackets 是 {limit}。',
-  'bound/too slow/ms that a client waited during the copy': [
+  'bound/too slow/ms of client delay during the copy': [
     '主节点把机器复制给新备节点期间，客户端等待了 {value} ms。上限是 {limit} ms。复制期间，',
     '虚拟机程序必须继续运行和发包（§3.1）。',
   ],
   'bound/too slow/ms to answer a client': '客户端请求平均耗时 {value} ms，上限是 {limit} ms。',
-  'bound/too much traffic/messages of an idle second':
+  'bound/too much traffic/messages per second while idle':
     '虚拟机程序空闲时，服务器每秒发送 {value} 条消息。上限是 {limit}。',
-  'bound/too much traffic/bytes of an idle second':
+  'bound/too much traffic/bytes per second while idle':
     '虚拟机程序空闲时，服务器每秒发送 {value} 字节。上限是 {limit}。',
-  'bound/too much traffic/bytes on the channel for one of the log':
+  'bound/too much traffic/channel bytes per byte of log':
     '每个字节的日志在通道上产生了 {value} 字节的流量。上限是 {limit}。',
   'bound/too much traffic/bytes to make a new backup':
     '为了建立新的备节点，服务器发送了 {value} 字节。上限是 {limit}。',

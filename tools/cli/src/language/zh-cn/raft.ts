@@ -234,35 +234,35 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '五条命令用了 {value} 次磁盘写入。上限是 {limit}。',
   'bound/too many calls/calls for reads': '这些读操作用了 {value} 次调用。上限是 {limit}。',
   'bound/too many disk writes/disk writes for reads': '这些读操作用了 {value} 次磁盘写入。上限是 {limit}。',
-  'bound/too many calls/calls for a command': '平均每条命令用了 {value} 次调用。上限是 {limit}。',
-  'bound/too slow/ms for a command': '每条命令平均耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too slow/ms for each command': '每条命令平均耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too many calls/calls for a new leader': '选出新领导者用了 {value} 次调用。上限是 {limit}。',
-  'bound/too slow/ms until a new leader takes commands':
+  'bound/too many calls/calls per command': '平均每条命令用了 {value} 次调用。上限是 {limit}。',
+  'bound/too slow/ms per command': '每条命令平均耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too many calls/calls to elect a new leader': '选出新领导者用了 {value} 次调用。上限是 {limit}。',
+  'bound/too slow/ms until a new leader takes over':
     '旧领导者崩溃 {value} ms 后，新领导者才接任。上限是 {limit} ms。',
-  'bound/too slow/ms until it has committed one':
+  'bound/too slow/ms until a new leader commits':
     '旧领导者崩溃 {value} ms 后，新领导者才提交第一条命令。上限是 {limit} ms。',
-  'bound/too many calls/calls for a server that was away':
+  'bound/too many calls/calls to catch up after a restart':
     '重启的服务器追赶日志期间，共发起了 {value} 次调用。上限是 {limit}。',
-  'bound/too much traffic/bytes for a server that was away':
+  'bound/too much traffic/bytes to catch up after a restart':
     '重启的服务器追赶日志期间，共发送了 {value} 字节。上限是 {limit}。',
-  'bound/too slow/ms until it is up to date': '重启的服务器用了 {value} ms 才追上日志。上限是 {limit} ms。',
-  'bound/too many calls/calls for each of many commands':
+  'bound/too slow/ms to catch up after a restart':
+    '重启的服务器用了 {value} ms 才追上日志。上限是 {limit} ms。',
+  'bound/too many calls/calls per command in a burst':
     '大量命令同时到达时，平均每条命令用了 {value} 次调用。上限是 {limit}。',
   'bound/too many calls/calls to catch up': '跟随者追赶日志期间，共发起了 {value} 次调用。上限是 {limit}。',
   'bound/too many disk writes/disk writes to catch up': '跟随者追赶日志用了 {value} 次写盘。上限是 {limit}。',
   'bound/too much traffic/bytes to catch up': '跟随者追赶日志期间，共发送了 {value} 字节。上限是 {limit}。',
-  'bound/too many calls/calls until the first leader is seen':
+  'bound/too many calls/calls to elect the first leader':
     '测试看到领导者之前，服务器发起了 {value} 次调用（包括心跳）。上限是 {limit}。',
   'bound/too many calls/calls in an idle second': '集群空闲时每秒发起 {value} 次调用。上限是 {limit}。',
-  'bound/too many calls/more calls in an idle second than at first':
+  'bound/too many calls/extra calls per idle second':
     '集群空闲时，每秒的调用比测试开始时多了 {value} 次。上限是 {limit}。',
   'bound/too many calls/calls per second without a majority':
     '没有多数派时，服务器每秒发起 {value} 次调用。上限是 {limit}。',
   'bound/too many disk writes/disk writes per second without a majority':
     '没有多数派时，服务器每秒写盘 {value} 次。上限是 {limit}。',
-  'bound/too much traffic/bytes after a follower has caught up, while late refusals come in':
+  'bound/too much traffic/bytes sent after late rejections':
     '跟随者已经追上日志，但迟到的拒绝消息到达期间，服务器又发送了 {value} 字节。上限是 {limit}。',
-  'bound/too much traffic/bytes after thirty commands were acknowledged, while late acknowledgements come in':
+  'bound/too much traffic/bytes sent after late replies':
     '三十条命令都已确认，但迟到的回复到达期间，服务器又发送了 {value} 字节。上限是 {limit}。',
 };

@@ -67,19 +67,19 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '各组的磁盘共存有 {value} 字节。上限是 {limit}。',
   'bound/too much stored data/bytes of Raft state on disk':
     '有一台服务器的 Raft 日志占用了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/bytes kept of what is over':
+  'bound/too much stored data/bytes left by finished requests':
     '请求已经结束，不应留下任何数据，但磁盘占用增加了 {value} 字节。上限是 {limit}。',
-  'bound/too much stored data/bytes on the disk of a server that has no shard':
+  'bound/too much stored data/bytes on a server with no shards':
     '服务器所在的组已不负责任何分片，它却仍存有 {value} 字节。上限是 {limit}。',
-  'bound/too slow/ms for an operation on a shard that does not move':
+  'bound/too slow/ms per operation on an unmoved shard':
     '分片并未迁移，对它的一次操作却耗时 {value} ms。上限是 {limit} ms。',
-  'bound/too many calls/calls a second of a server, while a group is down': [
+  'bound/too many calls/calls per second while a group is down': [
     '一个组停机期间，某台服务器每秒发起 {value} 次调用（不含 Raft 的调用）。无论有多少交接和事务在等待，',
     '上限都是 {limit}。',
   ],
-  'bound/too many calls/calls a second of a server, with everything in place':
+  'bound/too many calls/calls per second after shards have moved':
     '分片已全部就位，一台服务器仍每秒发起 {value} 次调用（不计 Raft 的调用）。上限是 {limit}。',
-  'bound/too many calls/calls of a server in a second at rest':
+  'bound/too many calls/calls per second by an idle server':
     '空闲的服务器每秒发起 {value} 次调用（不计 Raft 的调用）。上限是 {limit}。',
   'must be served': '契约要求在这段时间内应答',
 };

@@ -1,5 +1,4 @@
 import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
-import { plainName } from '@lockstep/test-harness/text';
 import { displayWidth, headline, unbegunIn, visibleText, worded, wrap } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { said, type Io } from '../../terminal/io.ts';
@@ -241,7 +240,7 @@ function boundsOf(io: Io, test: TestReport): string {
       if (atMost === undefined || atMost === 0) continue;
       const share = value / atMost;
       if (tightest === undefined || share > tightest.share) {
-        tightest = { text: outOf(io, formatPoints(value), formatPoints(atMost), plainName(name)), share };
+        tightest = { text: outOf(io, formatPoints(value), formatPoints(atMost), name), share };
       }
     }
   }

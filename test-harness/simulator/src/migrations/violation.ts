@@ -1,8 +1,11 @@
-import type { Labeled, Properties } from '../suite/verdict.ts';
+import type { Phrase, Value } from '@lockstep/sentences';
+import { withDeclaration, type Property } from '../suite/verdict.ts';
+import { isPhrase } from '../trace/bounded.ts';
+import { upgradeBoundName } from './bound-names.ts';
 
 type Row = readonly [headline: string, expected?: string];
 
-/** A stored failure has its headline, unless an earlier release wrote it. Don't add to this table. */
+/** The labs' properties, from the time before a violation stored its lab's declaration. */
 const ROWS: Readonly<Record<string, Row>> = {
   agreement: ['no agreement', 'a majority commits and applies each command in time'],
   'agreement on the term': ['servers disagree on the term', 'connected servers settle on one term'],
@@ -80,16 +83,51 @@ const ROWS: Readonly<Record<string, Row>> = {
 
 const BLAMED = /^(?:apply order|atomic commit|genuine .*|one primary|output rule|whole records)$/;
 
-/** The labs' properties, as earlier releases knew them. */
-export const RELEASED_PROPERTIES: Properties = Object.fromEntries(
-  Object.entries(ROWS).map(([name, [headline, expected]]) => [
-    name,
-    { headline, expected, blame: BLAMED.test(name) || undefined },
-  ]),
-);
+/** These properties only exceed a limit, which a violation didn't always store. So does {@link LATE_PACKET}. */
+const LIMITS = ['size of metadata', 'bounded lag', 'shutdown'];
+const LATE_PACKET = 'primary-backup/no packet twice/late';
 
-/** Recognizes a limit in a run that was stored before sentences declared `isLimit`. Don't add to this. */
-export function wasLimit({ property, phrase }: Labeled): boolean {
-  if (phrase?.id === 'primary-backup/no packet twice/late') return true;
-  return ['size of metadata', 'bounded lag', 'shutdown'].includes(property);
+/** A violation in a failure file or in a grader's results. */
+export interface StoredViolation {
+  readonly property: string;
+  readonly message: string;
+  readonly phrase?: Phrase | undefined;
+  readonly explanation?: StoredViolation | undefined;
+}
+
+/**
+ * Upgrades a violation that 1.9.0 or an earlier release stored, and its explanation. A bound gets today's name, and a
+ * property gets the declaration that its lab had then.
+ */
+export function upgradeViolation<Stored extends StoredViolation>(stored: Stored): Stored {
+  const { property, message, explanation } = stored;
+  const renamed = stored.phrase && withBoundNames(stored.phrase);
+  const missing = missingDeclaration(stored);
+  const plain = { id: 'world/text', values: { text: message } };
+  const phrase = Object.keys(missing).length === 0 ? renamed : withDeclaration(renamed ?? plain, missing);
+  return {
+    ...stored,
+    property: upgradeBoundName(property),
+    ...(phrase && { phrase }),
+    ...(explanation && { explanation: upgradeViolation(explanation) }),
+  };
+}
+
+function missingDeclaration({ property, phrase }: StoredViolation): Partial<Property> {
+  const limit = LIMITS.includes(property) || phrase?.id === LATE_PACKET ? { isLimit: true } : {};
+  const row = Object.hasOwn(ROWS, property) ? ROWS[property] : undefined;
+  if (row === undefined || phrase?.values['headline'] !== undefined) return limit;
+  const [headline, expected] = row;
+  const isBlamed = BLAMED.test(property) && phrase?.values['blame'] === undefined;
+  return { headline, expected, ...(isBlamed && { blame: true }), ...limit };
+}
+
+/** The id of a bound's own sentence ends with the bound's name. */
+function withBoundNames({ id, values }: Phrase): Phrase {
+  const inner = (value: Value): Value =>
+    typeof value !== 'object' ? value : isPhrase(value) ? withBoundNames(value) : value.map(inner);
+  return {
+    id: id.replace(/(?<=\/bound\/[^/]+\/).+/, upgradeBoundName),
+    values: Object.fromEntries(Object.entries(values).map(([name, value]) => [name, inner(value)])),
+  };
 }

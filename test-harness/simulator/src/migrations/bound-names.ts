@@ -1,8 +1,5 @@
-/**
- * Plainer names for bounds. Configurations, results and bug files refer to a released bound by its name, so that name
- * can't change. Give a new bound a plain name instead of adding it here.
- */
-const PLAIN_NAMES: Readonly<Record<string, string>> = {
+/** Up to 1.9.0, these bounds were stored under the first name, and shown under the second. */
+const RENAMED: Readonly<Record<string, string>> = {
   // Raft, Paxos and Zab.
   'bytes after a follower has caught up, while late refusals come in': 'bytes sent after late rejections',
   'bytes after thirty commands were acknowledged, while late acknowledgements come in':
@@ -85,7 +82,7 @@ const PLAIN_NAMES: Readonly<Record<string, string>> = {
   'things that were lost': 'lost items',
 };
 
-/** Returns the name that people see for a bound. Any other property's name is returned unchanged. */
-export function plainName(name: string): string {
-  return (Object.hasOwn(PLAIN_NAMES, name) ? PLAIN_NAMES[name] : undefined) ?? name;
+/** Returns today's name of a bound that 1.9.0 or an earlier release stored. Any other name is returned unchanged. */
+export function upgradeBoundName(name: string): string {
+  return (Object.hasOwn(RENAMED, name) ? RENAMED[name] : undefined) ?? name;
 }

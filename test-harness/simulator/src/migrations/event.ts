@@ -47,12 +47,3 @@ function parseMessage(kind: TraceEvent['kind'], text: string, message: string): 
   });
   return { id, values };
 }
-
-/**
- * Returns the method in a message's text, followed by ` reply` for a reply. This is kept for backward compatibility;
- * `readMessage` now returns `method` and `isReply`.
- */
-export function messageShape(content: string): string {
-  const [method = '', second] = content.split(' ', 2);
-  return second === 'reply' ? `${method} reply` : method;
-}
