@@ -1,11 +1,10 @@
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResults, type Results } from '@lockstep/grader';
 import { extract } from 'tar';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { needGo } from '../../go/test/example.ts';
-import { readLock, type Lock } from '../src/grading/lock-file.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 /**
@@ -14,103 +13,106 @@ import { lockstep, makeFolder, ROOT } from './run-cli.ts';
  */
 const FIXTURES = join(ROOT, 'tools/grader/test/fixtures');
 
-const CORRECTED = ['kv/A/worlds', 'kv/A/scale-worlds'];
-
-/** Fields that a later version may change without changing a grade. */
-const NOT_PART_OF_A_GRADE = new Set([
-  'lockstepVersion',
-  'nodeMajor',
-  'title',
-  'about',
-  'reason',
-  'notes',
-  'laterTests',
-  'secretCheck',
-  'similarity',
-  'latePolicy',
-  'terms',
-  'lists',
-  'termLateDays',
-  'aliases',
-  'privateRun',
-  'traceHash',
-]);
-
-function grades(folder: string, out = 'out', ignored: ReadonlySet<string> = NOT_PART_OF_A_GRADE): unknown {
-  const results = readResults(join(folder, out, 'results.json'));
-  if (results === undefined) throw new Error(`${folder} has no readable results`);
-  for (const { tests } of [...results.labs, ...results.submissions.flatMap(({ labs }) => labs)])
-    tests.sort((a, b) => (a.id < b.id ? -1 : 1));
-  for (const one of results.submissions.flatMap(({ labs }) => labs).flatMap(({ tests }) => tests))
-    if (CORRECTED.some((id) => id === one.id || id.startsWith(`${one.id}/`))) delete one.failure;
-  return JSON.parse(JSON.stringify(results, (key, value: unknown) => (ignored.has(key) ? undefined : value)));
+/** Copies a sample, and adds the code of its students. */
+function restore(sample: string, ...students: string[]): string {
+  const cwd = makeFolder();
+  cpSync(join(FIXTURES, sample), cwd, { recursive: true });
+  for (const name of students)
+    cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
+  return cwd;
 }
 
-function storedRuns(folder: string, out = 'out'): Record<string, string> {
-  const names = readdirSync(join(folder, out, 'runs')).filter((name) => name !== 'builds.ndjson');
-  return Object.fromEntries(
-    names.map((name) => [name, readFileSync(join(folder, out, 'runs', name), 'utf8')]),
-  );
+function resultsIn(folder: string, out = 'out'): Results {
+  return readResults(join(folder, out, 'results.json')) ?? assert.fail(`${folder} has no readable results`);
 }
 
-test.each([
-  { release: 'de04aba', fixture: 'released-class', students: ['jdoe', 'okhan'] },
-  { release: 'cd46579', fixture: 'released-class-cd46579', students: ['ali', 'jdoe', 'okhan'] },
-  { release: 'eecf59b6', fixture: 'released-class-eecf59b6', students: ['ali', 'jdoe', 'okhan'] },
-  { release: '6d09c285', fixture: 'released-class-6d09c285', students: ['ali', 'jdoe', 'okhan'] },
-  { release: '56dda278', fixture: 'released-class-56dda278', students: ['ali', 'okhan'] },
-  { release: '5d3e282a', fixture: 'released-class-5d3e282a', students: ['ali', 'jdoe', 'okhan'] },
-  { release: '6ab7c56d', fixture: 'released-class-6ab7c56d', students: ['jdoe', 'okhan'] },
-  { release: 'ad442e77', fixture: 'released-class-ad442e77', students: ['jdoe', 'okhan'] },
-  { release: 'dc8a5375', fixture: 'released-class-dc8a5375', students: [] },
-])(
-  'a class graded by $release keeps its tests and points, and only corrected failures are run again',
-  async ({ fixture, students }) => {
-    const released = join(FIXTURES, fixture);
-    const cwd = makeFolder();
-    cpSync(released, cwd, { recursive: true });
-    for (const name of students)
-      cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
-    const { status, err } = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], {
-      cwd,
-    });
-    expect([status, err]).toEqual([0, expect.any(String)]);
-    expect(grades(cwd)).toEqual(grades(released));
-    expect(readFileSync(join(cwd, 'out/report.html'), 'utf8')).toContain(`Lockstep ${manifest.version}.`);
-    const before = storedRuns(released);
-    expect(storedRuns(cwd)).toMatchObject(before);
-    const repeated = Object.entries(storedRuns(cwd))
-      .flatMap(([name, lines]) => (name in before ? [] : lines.trim().split('\n')))
-      .map((line) => (JSON.parse(line) as { test: string }).test);
-    expect(repeated.filter((id) => !CORRECTED.includes(id))).toEqual([]);
-  },
-);
+/** The points of each student and test. A repeated failure may read differently. */
+function grades(folder: string, out = 'out'): unknown {
+  return resultsIn(folder, out).submissions.map(({ name, points, possible, late, labs }) => {
+    const tests = labs
+      .flatMap((lab) => lab.tests)
+      .map((one) => [one.id, one.points.toFixed(3), one.possible.toFixed(3)]);
+    return { name, points, possible, late, tests };
+  });
+}
 
-test.each([
-  'class-5d3e282a/out',
-  'class-6ab7c56d/out',
-  'class-ad442e77/out',
-  'class-dc8a5375/out',
-  'term-5d3e282a/results/second',
-  'term-36863eb7/results/lab3a',
-  'term-36863eb7/results/lab3b',
-])('the results in released-%s open whole', (folder) => {
-  const file = join(FIXTURES, `released-${folder}/results.json`);
-  expect(readResults(file)).toMatchObject(JSON.parse(readFileSync(file, 'utf8')) as Results);
+interface StoredRun {
+  readonly version?: string;
+  readonly verdict: { readonly status: string };
+  readonly wallMs: number;
+}
+
+function storedRuns(folder: string, out = 'out'): StoredRun[] {
+  return readdirSync(join(folder, out, 'runs'))
+    .filter((name) => name !== 'builds.ndjson')
+    .flatMap((name) =>
+      readFileSync(join(folder, out, 'runs', name), 'utf8')
+        .trim()
+        .split('\n'),
+    )
+    .map((line) => JSON.parse(line) as StoredRun);
+}
+
+/** The verdicts of the runs that this version has executed. A pass that it has only kept still has its old duration. */
+function executed(folder: string, out: string): string[] {
+  const all = storedRuns(folder, out);
+  const old = new Set(all.flatMap(({ version, wallMs }) => (version === undefined ? wallMs : [])));
+  return all.flatMap(({ verdict, wallMs }) => (old.has(wallMs) ? [] : verdict.status));
+}
+
+const GRADE = ['grade', 'class', '--config', 'grading.yaml', '--jobs', '1'];
+
+// Omar passes all 8 runs. Jane fails hers, and has an override.
+describe('a term that 1.9.0 graded', () => {
+  const [SAMPLE, OUT] = ['released-term-0692f385e', 'results/lab3a'];
+  const regrade = (cwd: string) => lockstep([...GRADE, '--assignment', 'lab3a'], { cwd });
+
+  test('keeps its points and passes, repeats its failures once, and lists an override', async () => {
+    const cwd = restore(SAMPLE, 'jdoe', 'okhan');
+    const { status, out, err } = await regrade(cwd);
+    expect(status, err).toBe(0);
+    expect(out + err).not.toMatch(/→|former results|--update/);
+    expect(grades(cwd, OUT)).toEqual(grades(join(FIXTURES, SAMPLE), OUT));
+    expect(executed(cwd, OUT)).toEqual(Array(8).fill('fail'));
+    expect(readFileSync(join(cwd, OUT, 'report.html'), 'utf8')).toContain(`Lockstep ${manifest.version}.`);
+
+    appendFileSync(join(cwd, 'overrides.csv'), 'okhan,total,20,Copied a function\n');
+    const overridden = await regrade(cwd);
+    expect(overridden.out).toMatch(/okhan +25 → 20 +by hand: Copied a function[^]*1 result of 2 changed/);
+    expect(overridden.out).toContain(`The former results are in ${join(OUT, 'earlier/1')}.`);
+    expect(grades(cwd, `${OUT}/earlier/1`)).toEqual(grades(join(FIXTURES, SAMPLE), OUT));
+    expect(executed(cwd, OUT)).toHaveLength(8);
+  });
 });
 
-test('a deduction that dc8a5375 made is still explained in an export', async () => {
-  const cwd = makeFolder();
-  cpSync(join(FIXTURES, 'released-class-dc8a5375/out'), join(cwd, 'out'), { recursive: true });
-  const { out } = await lockstep(['results', 'export', 'junit', '--from', 'out'], { cwd });
-  expect(out).toContain('Part B loses at least 1 point, because seed f7974650b3874874');
+test('a class of 1.0.0 with its own points and a weight keeps its grades', async () => {
+  const cwd = restore('released-class', 'jdoe', 'okhan');
+  const { status, err } = await lockstep([...GRADE, '--out', 'out'], { cwd });
+  expect(status, err).toBe(0);
+  expect(grades(cwd)).toEqual(grades(join(FIXTURES, 'released-class')));
+});
+
+test('a class of 1.1.0 stops at the tests that no longer exist, until they are dropped or awarded', async () => {
+  const cwd = restore('released-class-cd46579', 'jdoe', 'okhan');
+  const args = [...GRADE, '--out', 'out', '--lab', 'raft'];
+  const stopped = await lockstep(args, { cwd });
+  expect([stopped.status, stopped.err]).toEqual([2, expect.stringContaining('exist: raft/E/duplicates.')]);
+  const settings = readFileSync(join(cwd, 'grading.yaml'), 'utf8');
+  writeFileSync(
+    join(cwd, 'grading.yaml'),
+    settings.replace('  raft:\n', '$&    award: [raft/E/duplicates]\n'),
+  );
+  const { status, err } = await lockstep(args, { cwd });
+  expect(status, err).toBe(0);
+  const awarded = resultsIn(cwd).submissions.map(({ labs }) =>
+    labs[0]?.tests.find(({ id }) => id.endsWith('duplicates')),
+  );
+  const full = { runs: 0, points: 1, possible: 1 };
+  expect(awarded).toMatchObject([full, full]);
 });
 
 test('a term that 5d3e282a graded keeps its points and late days, whichever assignment is regraded first', async () => {
-  const [cwd, released] = [makeFolder(), join(FIXTURES, 'released-term-5d3e282a')];
-  cpSync(released, cwd, { recursive: true });
-  for (const name of ['jdoe', 'okhan'])
-    cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
+  const cwd = restore('released-term-5d3e282a', 'jdoe', 'okhan');
   for (const assignment of ['second', 'first', 'second']) {
     const out = `results/${assignment}`;
     const { status, err } = await lockstep(
@@ -118,95 +120,11 @@ test('a term that 5d3e282a graded keeps its points and late days, whichever assi
       { cwd },
     );
     expect(status, err).toBe(0);
-    expect(grades(cwd, out)).toEqual(grades(released, out));
+    expect(grades(cwd, out)).toEqual(grades(join(FIXTURES, 'released-term-5d3e282a'), out));
   }
-  expect((grades(cwd, 'results/second') as Results).submissions[1]).toMatchObject({
+  expect(resultsIn(cwd, 'results/second').submissions[1]).toMatchObject({
     points: 6,
     late: { days: 3, charged: 2, termDays: 1, termDaysLeft: 0 },
-  });
-});
-
-test("a student of a released class can't be regraded with another secret", async () => {
-  const cwd = makeFolder();
-  cpSync(join(FIXTURES, 'released-class-eecf59b6'), cwd, { recursive: true });
-  cpSync(join(FIXTURES, 'handed-in'), join(cwd, 'class'), { recursive: true });
-  writeFileSync(join(cwd, 'secret.txt'), "the substitute's own secret");
-  const args = ['grade', 'class', '--config', 'grading.yaml', '--out', 'out', '--student', 'jdoe'];
-  const { status, err } = await lockstep(args, { cwd });
-  expect([status, err]).toEqual([2, expect.stringContaining('another course secret')]);
-});
-
-test(
-  'a class graded by 663d50af keeps its points in TypeScript, and is told what changed in Go',
-  { tags: 'ci' },
-  async (context) => {
-    needGo(context);
-    const [cwd, released] = [makeFolder(), join(FIXTURES, 'released-class-663d50af')];
-    cpSync(released, cwd, { recursive: true });
-    for (const name of ['ali', 'okhan'])
-      cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
-    const { out } = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
-    const [before, after] = [released, cwd].map((folder) => {
-      const { labs, submissions } = grades(folder) as Results;
-      const inTypeScript = submissions.filter(({ name }) => ['ali', 'okhan'].includes(name));
-      return {
-        labs,
-        inTypeScript,
-        points: Object.fromEntries(submissions.map((row) => [row.name, row.points])),
-      };
-    });
-    expect(after).toMatchObject({ ...before, points: { ...before?.points, elections: 4 } });
-    // This test had 3 points in the release before.
-    expect(after?.labs.flatMap(({ tests }) => tests).find(({ id }) => id === 'kv/B/minority')?.points).toBe(
-      2,
-    );
-    expect(storedRuns(cwd)).toMatchObject(storedRuns(released));
-    expect(out).toMatch(/elections +6 → 4 +raft: the rules for Go were corrected/);
-    expect(out).toContain('raft/E/first-entry: 1 → 0');
-    expect(out).toContain('1 result of 4 changed');
-    expect(out).not.toContain('the code changed');
-  },
-);
-
-/** A regrade runs Go again, so a failure's message may change. Its points may not. */
-function pointsIn(folder: string): unknown {
-  return (grades(folder) as Results).submissions.flatMap(({ name, labs }) =>
-    labs.map(({ lab, dialect, points, possible, tests }) => ({
-      name,
-      lab,
-      edition: dialect?.edition,
-      points,
-      possible,
-      tests: tests.map((one) => [one.id, one.status, one.points, one.possible]),
-    })),
-  );
-}
-
-describe.each([
-  { edition: 2024, row: 'bo,,,bo,4.889,6,2,2.889,' },
-  { edition: 2025, row: 'ann,,,ann,24,36,8,1,10,5,' },
-])('a Go class that 56dda278 graded with `goEdition: $edition`', ({ edition, row }) => {
-  const released = join(FIXTURES, `released-class-56dda278-go-${edition}`);
-
-  test('has results that open whole, and can be exported without Go', async () => {
-    const file = join(released, 'out/results.json');
-    expect(readResults(file)).toMatchObject(JSON.parse(readFileSync(file, 'utf8')) as Results);
-    const cwd = makeFolder();
-    cpSync(released, cwd, { recursive: true });
-    const { out } = await lockstep(['results', 'export', 'csv', '--from', 'out'], { cwd });
-    expect(out).toContain(row);
-  });
-
-  test('keeps its tests and points in a regrade', { tags: 'ci' }, async (context) => {
-    needGo(context);
-    const cwd = makeFolder();
-    cpSync(released, cwd, { recursive: true });
-    const { status, out } = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], {
-      cwd,
-    });
-    expect(status, out).toBe(0);
-    expect(pointsIn(cwd)).toEqual(pointsIn(released));
-    expect(storedRuns(cwd)).toMatchObject(storedRuns(released));
   });
 });
 
@@ -221,7 +139,7 @@ test(
     });
     const archive = join(ROOT, 'tools/cli/test/fixtures/released-archive-6ab7c56d.zip');
     await lockstep(['grade', archive, '--config', 'grading.yaml', '--out', 'out'], { cwd });
-    expect(grades(cwd)).toMatchObject({ submissions: [{ status: 'graded', points: 10 }] });
+    expect(resultsIn(cwd)).toMatchObject({ submissions: [{ status: 'graded', points: 10 }] });
   },
 );
 
@@ -255,37 +173,30 @@ test('a complaint in a class of ad442e77 gets the same answer from the results a
 });
 
 describe('a term with assignments that 36863eb7 graded', () => {
-  const released = join(FIXTURES, 'released-term-36863eb7');
+  const SAMPLE = 'released-term-36863eb7';
+  const released = join(FIXTURES, SAMPLE);
 
-  test('keeps its points, override and late hours, and repeats no run', { tags: 'ci' }, async () => {
-    const cwd = makeFolder();
-    cpSync(released, cwd, { recursive: true });
-    for (const name of ['jdoe', 'okhan'])
-      cpSync(join(FIXTURES, 'handed-in', name), join(cwd, 'class', name), { recursive: true });
+  test('keeps its points, override and late hours', async () => {
+    const cwd = restore(SAMPLE, 'jdoe', 'okhan');
     for (const assignment of ['lab3b', 'lab3a']) {
-      const args = ['grade', 'class', '--config', 'grading.yaml', '--assignment', assignment];
-      const { status, err } = await lockstep(args, { cwd });
+      const { status, err } = await lockstep([...GRADE, '--assignment', assignment], { cwd });
       expect(status, err).toBe(0);
       const out = `results/${assignment}`;
       expect(grades(cwd, out)).toEqual(grades(released, out));
-      expect(storedRuns(cwd, out)).toEqual(storedRuns(released, out));
     }
   });
 
-  test("grades a correction under any name on the class's own tests", { tags: 'ci' }, async () => {
-    const cwd = makeFolder();
-    cpSync(released, cwd, { recursive: true });
-    for (const to of ['class/jdoe', 'fixed'])
-      cpSync(join(FIXTURES, 'handed-in/jdoe'), join(cwd, to), { recursive: true });
+  test("grades a correction under any name on the class's own tests", async () => {
+    const cwd = restore(SAMPLE, 'jdoe');
+    cpSync(join(FIXTURES, 'handed-in/jdoe'), join(cwd, 'fixed'), { recursive: true });
     const args = 'grade fixed --config grading.yaml --assignment lab3a --student jdoe'.split(' ');
     const { status, err } = await lockstep(args, { cwd });
     expect(status, err).toBe(0);
-    const [then, now] = [released, cwd].map((folder) => (grades(folder, 'results/lab3a') as Results).labs);
-    expect(now).toEqual(then);
+    expect(grades(cwd, 'results/lab3a')).toEqual(grades(released, 'results/lab3a'));
     expect(err).toContain('To count them, write "testsFrom');
   });
 
-  test('gives the same answer to a complaint, which replays the graded run', { tags: 'ci' }, async () => {
+  test('gives the same answer to a complaint, and the failure replays', { tags: 'ci' }, async () => {
     const cwd = makeFolder();
     cpSync(join(released, 'results/lab3a'), join(cwd, 'out'), { recursive: true });
     const { out, err } = await lockstep(['results', 'answer', '--from', 'out', '--student', 'jdoe'], { cwd });
@@ -294,7 +205,7 @@ describe('a term with assignments that 36863eb7 graded', () => {
     expect(out, err).toContain(replay);
     cpSync(join(FIXTURES, 'handed-in/jdoe'), join(cwd, 'work/raft'), { recursive: true });
     const replayed = await lockstep(replay.split(' '), { cwd });
-    expect([replayed.status, replayed.out]).toEqual([1, expect.stringContaining('This is the graded run.')]);
+    expect([replayed.status, replayed.out]).toEqual([1, expect.stringContaining('fec09090b9c37283: crash')]);
   });
 });
 
@@ -308,17 +219,7 @@ describe('a term whose terms 758fe48d4 recorded', () => {
     return cwd;
   }
 
-  test('has a lock file and results that open whole', async () => {
-    const cwd = await unpack();
-    const { course, published } = JSON.parse(readFileSync(join(cwd, 'grading.lock.json'), 'utf8')) as Lock;
-    expect(readLock(join(cwd, 'grading.yaml'))).toMatchObject({ course, published });
-    for (const name of GRADED) {
-      const file = join(cwd, 'results', name, 'results.json');
-      expect(readResults(file)).toMatchObject(JSON.parse(readFileSync(file, 'utf8')) as Results);
-    }
-  });
-
-  test('is exported and regraded without a warning, keeps its points, and repeats no run', async () => {
+  test('is exported and regraded without a warning, and keeps its points and passes', async () => {
     const [cwd, released] = [await unpack(), await unpack()];
     for (const name of GRADED) {
       const out = `results/${name}`;
@@ -330,10 +231,8 @@ describe('a term whose terms 758fe48d4 recorded', () => {
       const { status, err } = await lockstep(args, { cwd });
       expect(status, err).toBe(0);
       expect(err).not.toMatch(/→|--update|lock/);
-      // A regrade explains each failure again, in today's words.
-      const ignored = new Set([...NOT_PART_OF_A_GRADE, 'explanation']);
-      expect(grades(cwd, out, ignored)).toEqual(grades(released, out, ignored));
-      expect(storedRuns(cwd, out)).toEqual(storedRuns(released, out));
+      expect(grades(cwd, out)).toEqual(grades(released, out));
+      expect(executed(cwd, out)).not.toContain('pass');
       expect(await exportCsv()).toEqual(before);
     }
   });

@@ -48,7 +48,7 @@ function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
     edition: release,
     ...(dropped.length === 0 ? {} : { droppedTests: [...dropped] }),
     ...(laterTests.length === 0 ? {} : { laterTests: [...laterTests] }),
-    terms: { release, ...terms },
+    terms: { ...terms, release },
   };
 }
 

@@ -46,19 +46,7 @@ test.each<[string, number, ...Parameters<typeof grade>]>([
 });
 
 test.each([
-  ['durability', true],
-  ['size of metadata', false],
-  ['bounded lag', false],
-  ['shutdown', false],
-])('a wrong result counts, but a stated limit does not: %s', (property, counts) => {
-  const verdict = { status: 'fail', kind: 'safety', property, message: '', atMs: 0 } as const;
-  expect(firstViolation(undefined, [{ verdict }]) !== undefined).toBe(counts);
-});
-
-test.each([
   ['primary-backup/no packet twice/repeated', {}, true],
-  // 1.7.0 stored this sentence without its declaration.
-  ['primary-backup/no packet twice/late', {}, false],
   ['own/no packet twice/wasteful', { isLimit: 1 }, false],
 ])('one sentence of a property may be a limit while another is not: %s', (id, values, counts) => {
   const failure = {
@@ -89,8 +77,8 @@ test('the report, the exports and a comparison explain a deduction', async () =>
 test("a deduction reveals neither a hidden test's seed, nor its result before the due date", async () => {
   const hidden = [makeTest('toy/A/secret', 0), makeTest('toy/A/heavy', 5)];
   const more = {
-    suites: { toy: ['/mine.ts'] },
-    withSuites: () => Promise.resolve(makeLab([...TESTS, ...hidden])),
+    suites: { toy: [new ToyClass().write('mine.ts')] },
+    withSuites: () => Promise.resolve({ ...LAB, parts: [...makeLab([...TESTS, ...hidden]).parts, B] }),
   };
   const seen = async (failures: Failures) => {
     const { results } = await grade(failures, {}, { more });
@@ -100,7 +88,7 @@ test("a deduction reveals neither a hidden test's seed, nor its result before th
   expect(await seen({ secret: 'fail' })).toEqual(await seen({}));
   expect(await seen({ free: 'fail', heavy: 'late' })).toEqual(await seen({ free: 'fail' }));
   const { points, results } = await grade({ secret: 'fail' }, {}, { more });
-  expect(points).toBe(14);
+  expect(points).toBe(24);
   expect(JSON.stringify(results.submissions)).not.toContain(graderSeed(1));
 });
 

@@ -19,7 +19,7 @@ beforeEach(() => {
 
 async function grade(overrides = ''): Promise<Results> {
   toy.write('overrides.csv', `student,test,points,reason\n${overrides}`);
-  const more = { suites: { toy: ['/mine.ts'] }, withSuites: () => Promise.resolve(WHOLE) };
+  const more = { suites: { toy: [toy.write('mine.ts')] }, withSuites: () => Promise.resolve(WHOLE) };
   const { results } = await toy.grade({
     labs: [LAB],
     script,
@@ -31,7 +31,7 @@ async function grade(overrides = ''): Promise<Results> {
 }
 
 test('a hidden test that the reference fails stops the grading and the dry run, before any student runs', async () => {
-  const more = { suites: { toy: ['/mine.ts'] }, withSuites: () => Promise.resolve(WHOLE) };
+  const more = { suites: { toy: [toy.write('mine.ts')] }, withSuites: () => Promise.resolve(WHOLE) };
   const engine = new ScriptedEngine([LAB], ({ test: id }) => (id === 'toy/H/mine' ? 'fail' : 'pass'));
   const message = 'The reference fails the hidden test toy/H/mine';
   await expect(toy.preview({ labs: [LAB], engine, more })).rejects.toThrow(message);

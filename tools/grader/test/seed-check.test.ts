@@ -66,10 +66,11 @@ describe('a seed that our own solution fails', () => {
     expect(pointsOf(graded)).toEqual({ ann: 15, slow: 5 });
   });
 
-  test('stays in a class of 1.3.0, until the teacher asks for the whole class', async () => {
+  test('stays if the catalogue says so, until the teacher asks for the whole class', async () => {
     const toy = new ToyClass('ann', 'fast');
-    const { results } = await toy.grade({ script });
-    const more = { before: { ...results, labs: results.labs.map((lab) => ({ ...lab, edition: 8 })) } };
+    const more = {
+      catalogues: { toy: { version: '1.3.0', deductions: false, unfairSeeds: 'kept' } },
+    } as const;
     expect(pointsOf(await toy.grade({ script, buildWorked, more }))).toEqual({ ann: 5, fast: 15 });
     const asked: How = { script, buildWorked, more, config: { unfairSeeds: 'replaced' } };
     await expect(toy.grade({ ...asked, students: ['ann'] })).rejects.toThrow('another "unfairSeeds"');

@@ -35,14 +35,21 @@ describe('the next assignment in the same folder', () => {
     await toy.grade({ ...part('toy/A/one'), paths: ['fixed'], students: ['ann'] });
     const first = toy.read('out/results.json');
     expect(rowOf(await toy.grade(part('toy/A/two')), 'ann').points).toBe(0);
-    expect(toy.read('out/earlier/1/results.json')).toBe(first);
+    expect(toy.read('out/earlier/2/results.json')).toBe(first);
   });
 
   test('is not assumed when only the points change', async () => {
     await toy.grade();
     await toy.grade({ config: { labs: { toy: { weight: 40 } } } });
-    expect(existsSync(toy.in('out/earlier'))).toBe(false);
+    expect(toy.said).toEqual([]);
   });
+});
+
+test("one student can't be regraded if the results don't record their secret", async () => {
+  const config = { secret: { env: 'COURSE_SECRET' } };
+  const { secretCheck: _, ...results } = (await toy.grade({ config })).results;
+  toy.write('out/results.json', JSON.stringify(results));
+  await expect(toy.grade({ config, students: ['ann'] })).rejects.toThrow("don't record their course secret");
 });
 
 describe('another course secret', () => {

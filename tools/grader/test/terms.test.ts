@@ -96,7 +96,7 @@ describe("a plan's terms", () => {
   });
 
   test("don't name a hidden test that has its own seeds", async () => {
-    const whole = makeLab([makeTest('toy/A/one', 10), makeTest('toy/A/secret', 5)]);
+    const whole = makeLab([makeTest('toy/A/one', 10), makeTest('toy/A/two', 5), makeTest('toy/A/secret', 5)]);
     const hidden = { suites: { toy: ['/hidden.ts'] }, withSuites: () => Promise.resolve(whole) };
     const terms = await termsWith({ seeds: { 'toy/*': 2 } }, hidden);
     expect(terms).toMatchObject({ hiddenPoints: 5, testSeeds: { 'toy/A/one': 2 } });

@@ -231,7 +231,7 @@ class ClassList {
       );
     this.file = file;
     this.#input = input;
-    this.table = readTable(file, { known: ROSTER_HEADERS, encoding });
+    this.table = readTable(file, { known: ROSTER_HEADERS, encoding, setting: '--encoding' });
     this.#roster = readRoster(file, {}, encoding).roster;
   }
 

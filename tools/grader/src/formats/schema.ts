@@ -194,7 +194,10 @@ export const gradingSchema = z.strictObject({
   encoding: z
     .string()
     .exactOptional()
-    .describe('The encoding of the roster and overrides if it is not Unicode, such as `windows-1252`.'),
+    .describe(
+      'The encoding of the roster and overrides if it is not UTF-8, such as `windows-1252`. A byte order ' +
+        'mark takes precedence.',
+    ),
   late: late.exactOptional(),
   termLateDays: z
     .strictObject({

@@ -1,6 +1,13 @@
-/* Upgrades `results.json` where it's read. All releases wrote `lockstep-results/2`, so each step goes by a missing field. */
+/* Upgrades `results.json`. All releases wrote `lockstep-results/2`, so we know an old file by its lack of catalogues. */
 import { roundPoints, sum } from '@lockstep/runs';
-import { resultsSchema, type LabResult, type Results, type SubmissionResult } from '../formats/results.ts';
+import { upgradeBoundName, upgradeViolation } from '@lockstep/test-harness/trace';
+import {
+  resultsSchema,
+  type LabResult,
+  type Results,
+  type SubmissionResult,
+  type TestResult,
+} from '../formats/results.ts';
 import { lateTerms, type LatePolicy } from '../time/late.ts';
 import { isZone } from '../time/zones.ts';
 import { upgradeTerms, type NumberedTerms } from './terms.ts';
@@ -10,8 +17,10 @@ type OldLab = Omit<Results['labs'][number], 'terms' | 'edition'> & {
   readonly terms?: NumberedTerms;
 };
 
+type OldLabResult = LabResult & { readonly rules?: number };
+
 type OldScore = Omit<SubmissionResult, 'labs' | 'members'> & {
-  readonly labs: readonly (LabResult & { readonly rules?: number })[];
+  readonly labs: readonly OldLabResult[];
   readonly members?: readonly OldScore[];
 };
 
@@ -24,9 +33,11 @@ interface OldResults extends Omit<Results, 'lockstepVersion' | 'labs' | 'submiss
 /** Oldest first. */
 const STEPS: readonly ((results: OldResults) => OldResults)[] = [
   withVersion,
+  withZoneNames,
   withOwnDueDates,
   withTerms,
   withoutGoRules,
+  withTodaysViolations,
   withCatalogues,
 ];
 
@@ -40,6 +51,18 @@ export function parseResults(data: unknown): Results {
 /** 1.0.0 didn't name itself. */
 function withVersion(results: OldResults): OldResults {
   return { lockstepVersion: '1.0.0', ...results };
+}
+
+/** Up to 1.9.0, a zone could be an abbreviation such as `PST`, which meant what `Intl` made of it. */
+function withZoneNames(results: OldResults): OldResults {
+  const nameOf = (timeZone: string): string =>
+    isZone(timeZone) ? timeZone : new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
+  const labs = results.labs.map((lab) =>
+    lab.latePolicy === undefined
+      ? lab
+      : { ...lab, latePolicy: lab.latePolicy.replace(/(?<=zone )[^,]+/, nameOf) },
+  );
+  return { ...results, labs };
 }
 
 /**
@@ -99,9 +122,31 @@ function policyIn(text = ''): LatePolicy | undefined {
 
 /** Up to 1.9.0, a result in Go numbered the rules that graded it. `lockstepVersion` tells the same. */
 function withoutGoRules(results: OldResults): OldResults {
+  return mapLabResults(results, ({ rules: _, ...lab }) => lab);
+}
+
+/** Up to 1.9.0, some bounds had other names, and a violation didn't always carry its headline. */
+function withTodaysViolations(results: OldResults): OldResults {
+  const upgrade = (test: TestResult): TestResult => {
+    if (test.failure === undefined || test.failure.kind === 'not-reached') return test;
+    const { privateRun } = test.failure;
+    const explanation = privateRun?.explanation && upgradeViolation(privateRun.explanation);
+    const own = privateRun && explanation && { privateRun: { ...privateRun, explanation } };
+    return { ...test, failure: { ...upgradeViolation(test.failure), ...own } };
+  };
+  return mapLabResults(results, (lab) => ({
+    ...lab,
+    tests: lab.tests.map(upgrade),
+    ...(lab.advice && {
+      advice: lab.advice.map((one) => ({ ...one, property: upgradeBoundName(one.property) })),
+    }),
+  }));
+}
+
+function mapLabResults(results: OldResults, change: (lab: OldLabResult) => OldLabResult): OldResults {
   const upgrade = (row: OldScore): OldScore => ({
     ...row,
-    labs: row.labs.map(({ rules: _, ...lab }) => lab),
+    labs: row.labs.map(change),
     ...(row.members && { members: row.members.map(upgrade) }),
   });
   return { ...results, submissions: results.submissions.map(upgrade) };
