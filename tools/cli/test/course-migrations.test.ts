@@ -53,9 +53,10 @@ test.each(['dc8a5375', '758fe48d4', '0692f385e'])(
     const locked = readLock(join(cwd, 'grading.yaml'))?.published ?? [];
     const published = publishedIn(await readPrevious(join(cwd, 'course'), labs));
     const { published: stored } = JSON.parse(readFileSync(join(cwd, 'grading.lock.json'), 'utf8')) as {
-      published: { release: number }[];
+      published: { release?: number }[];
     };
-    expect(locked).toMatchObject(stored.map(({ release: _, ...fields }) => fields));
+    for (const one of stored) delete one.release;
+    expect(locked).toMatchObject(stored);
     for (const one of locked) {
       const own = publicationOf(published, one.lab, one.assignment);
       expect(one.catalogue).toEqual(own?.catalogue);

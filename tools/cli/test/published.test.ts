@@ -113,6 +113,18 @@ describe('a catalogue that another version has published', async () => {
     expect(() => refuseMissingTests(outdated, 'raft', today)).toThrow(`no longer exist: ${GONE}.`);
   });
 
+  test.each(['mapreduce: {}', 'shardkv: {}', 'kv: { tests: [kv/R/*] }'])(
+    "doesn't take Go's tests for missing in %s",
+    async (setting) => {
+      writeFiles(cwd, { 'grading.yaml': `version: lockstep-grading/1\nlabs: { ${setting} }` });
+      const [entry] = await termsOf(readGradingConfig(join(cwd, 'grading.yaml')), labs);
+      const [id, terms] = entry ?? assert.fail('The lab has no terms.');
+      const catalogues = await stockCatalogues(labs);
+      expect(terms.otherSuites).not.toEqual({});
+      expect(() => refuseMissingTests(terms, id, catalogues.get(id))).not.toThrow();
+    },
+  );
+
   test('gives students the points of such a test once it is awarded, if they run its whole part', async () => {
     const terms = await termsWith({ [KEPT]: 7, [NEWER]: 1, [GONE]: 3 }, `award: [${GONE}]`);
     const lab = withCourseTerms(raft, terms);

@@ -69,16 +69,14 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
   }
 }
 
-const TITLE = 'after an upgrade from %s, a student earns the same as before, at home and from the grader';
-
 test.each([
   ['36863eb7-f9bf7f42', { election: 20, log: 40 }],
   ['758fe48d4', { election: 12, log: 24 }],
   ['0692f385e', { election: 12, log: 24 }],
-])(TITLE, upgrade);
+])('after an upgrade from %s, a student earns the same as before, at home and from the grader', upgrade);
 
 test.each([
   ['36863eb7', { election: 20, log: 40 }],
   ['f9bf7f42', { election: 12, log: 24 }],
   ['dc8a5375', { election: 12, log: 24 }],
-])(TITLE, { tags: 'full' }, upgrade);
+])('so does a student whose course is from %s', { tags: 'full' }, upgrade);
