@@ -46,6 +46,7 @@ describe('the package for the students of a course', () => {
     'dist/lib/simulate.js',
     'dist/lib/types/libs/host/src/options.d.ts',
     'libs/api/src/host.ts',
+    'libs/files/src/file.ts',
   ])('has what its labs need: %s', (path) => expect(isInEdition(path, { own, below: [] })).toBe(true));
 
   test.each([

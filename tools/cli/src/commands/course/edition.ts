@@ -34,10 +34,10 @@ const FOR_OTHER_SUITES =
 const NOT_FOR_STUDENTS = [
   /^(\.github|docs|examples|tools\/go\/example)\//,
   /^(CHANGELOG|labs\/README|tools\/go\/README)\.md$/,
-  /^libs\/(?!(api|sentences|linearizability|guest-machine)\/)/,
+  /^libs\/(?!(api|files|sentences|linearizability|guest-machine)\/)/,
   /^labs\/[^/]+\/(bugs|steps|mutants\.json|starter\/\.)/,
   /^dist\/programs\/(reference|log)-/,
-  /^dist\/lib\/(systems\/|types\/libs\/(?!(api|sentences|linearizability|host)\/))/,
+  /^dist\/lib\/(systems\/|types\/libs\/(?!(api|files|sentences|linearizability|host)\/))/,
 ];
 
 /**
