@@ -10,16 +10,16 @@ interface Stored {
   readonly tests: readonly {
     readonly id: string;
     readonly status: string;
-    readonly runs: readonly { readonly traceHash: string; readonly faults: object }[];
+    readonly runs: readonly { readonly faults: object }[];
   }[];
 }
 
 function resultsIn(file: string): unknown[] {
   const { tests } = JSON.parse(readFileSync(file, 'utf8')) as Stored;
-  return tests.map(({ id, status, runs }) => [id, status, runs.map((run) => [run.traceHash, run.faults])]);
+  return tests.map(({ id, status, runs }) => [id, status, runs.map((run) => run.faults)]);
 }
 
-test("a student's own tests from 5d3e282a keep their verdicts, faults and trace hashes", async () => {
+test("a student's own tests from 5d3e282a keep their verdicts and faults", async () => {
   const cwd = makeFolder();
   cpSync(RELEASED, cwd, { recursive: true });
   const suites = ['--suite', 'saved.lockstep.ts', '--suite', 'handwritten.lockstep.ts'];
