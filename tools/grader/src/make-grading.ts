@@ -124,6 +124,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     notes: [
       ...notes,
       ...notesOnPlans(plans, roster, read),
+      ...plans.flatMap((plan) => noteOnEditedPoints(plan, labs)),
       ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
       ...(earlier !== undefined && !namesSeeds(earlier)
         ? ['The earlier results name no failing seeds, so the seeds run in their usual order.']
@@ -220,6 +221,19 @@ function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
   return [
     `${lab.title} has newer tests that don't count for this class: ${laterTests.join(', ')}. To count them, write ` +
       `"testsFrom: ${lockstepVersion()}" in grading.yaml under ${key}.`,
+  ];
+}
+
+/** Without an upgrade, only the teacher can have changed a test's points, and may expect that to count. */
+function noteOnEditedPoints({ lab, catalogue }: LabPlan, labs: readonly LabInfo[]): string[] {
+  const { version, tests = {} } = catalogue;
+  if (version !== lockstepVersion() || lab.course !== undefined) return [];
+  const today = labs.flatMap((one) => (one.id === lab.id ? testsOf(one) : []));
+  const edited = today.flatMap(({ id, points }) => ((tests[id] ?? points) === points ? [] : id));
+  if (edited.length === 0) return [];
+  return [
+    `${lab.title} has changed, but this class keeps the former points of these tests: ${edited.join(', ')}. To use ` +
+      `the new ones, add "testsFrom: ${version}" to its settings.`,
   ];
 }
 

@@ -92,6 +92,13 @@ describe('a newer test', () => {
     });
   });
 
+  test('is named, and so are changed points, if the teacher has edited the lab since', async () => {
+    const { notes } = await plan(CHANGED, { ...catalogue, version: lockstepVersion() });
+    expect(notes).toContainEqual(
+      expect.stringContaining(`keeps the former points of these tests: ${TWO}, ${ONE}.`),
+    );
+  });
+
   test("is told from a hidden test, which counts and isn't recorded", async () => {
     const { terms, plans } = await plan(TOY, RULES, {}, makeLab([...testsOf(TOY), makeTest(HIDDEN, 2)]));
     expect(pointsIn(plans[0]?.lab.parts)).toEqual({ ...catalogue.tests, [HIDDEN]: 2 });
@@ -202,6 +209,25 @@ describe('terms that record only their final points', () => {
   });
 });
 
+describe('terms of 1.9.0', () => {
+  test('that counted a replaced test keep their final points, so that the test is named', async () => {
+    const points = { 'raft/E/duplicates': 1, 'raft/E/worlds': 2 };
+    const { catalogue } = upgradeTerms('raft', { release: 14, points, hiddenPoints: 0 });
+    expect(catalogue).toMatchObject({ version: '1.9.0', deductions: true, tests: points });
+    await expect(plan(makeLab([], 'raft'), catalogue)).rejects.toThrow('exist: raft/E/duplicates,');
+  });
+
+  test("of a teacher's own lab take its present tests", async () => {
+    const { catalogue } = upgradeTerms('toy', { release: 14, points: { [ONE]: 40 } });
+    expect(await planned(TOY, catalogue)).toEqual({ [ONE]: 10, [TWO]: 5 });
+  });
+});
+
+test("old terms with only Go's tests don't record those as the lab's", () => {
+  const { catalogue } = upgradeTerms('mapreduce', { release: 6, points: { 'mapreduce/B/late-map': 5 } });
+  expect(catalogue).toEqual({ version: '1.1.0', deductions: false, unfairSeeds: 'kept' });
+});
+
 describe('with our labs', async () => {
   const [labs, go] = [await discoverLabs(), await otherLanguage()];
   const shardkv = labs.find(({ id }) => id === 'shardkv') ?? assert.fail('There is no shardkv lab.');
@@ -223,8 +249,8 @@ describe('with our labs', async () => {
   test("each of Go's own suites keeps its recorded tests and points", async () => {
     const today = (await plan(shardkv, RULES)).plans[0]?.catalogue.goSuites ?? [];
     const [, ...suites] = today;
-    const [[newer = ''] = [], ...rest] = Object.entries(today[0] ?? {});
-    const recorded = { ...Object.fromEntries(rest.map(([id]) => [id, 1])), 'shardkv/A/gone': 1 };
+    const [newer = '', ...rest] = Object.keys(today[0] ?? {});
+    const recorded = { ...Object.fromEntries(rest.map((id) => [id, 1])), 'shardkv/A/gone': 1 };
     const [own] = (await plan(shardkv, { ...RULES, goSuites: [...suites, recorded] })).plans;
     const chosen = own?.choose?.(go.suitesOf?.(shardkv)[0] ?? []) ?? [];
     const points = pointsIn(chosen);

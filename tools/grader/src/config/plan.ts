@@ -88,32 +88,14 @@ export interface PlanInput {
 /** Plans the grading of a lab. Throws {@link BadGrading} if a test or part is unknown, or no longer exists. */
 export function planLab(input: PlanInput): LabPlan {
   const { suites, testsBySuite, seeds, secret, catalogue = installedCatalogue() } = input;
-  const {
-    lab,
-    whole,
-    config,
-    newer,
-    otherSuites: recordedSuites,
-    extraPart,
-    asRecorded,
-  } = withCatalogue(input, catalogue);
-  const patterns = config.tests ?? ['*'];
-  const all = testsOf(whole);
-  const extra = namedExtra(extraPart, whole, config);
-  const otherSuites = extraPart === undefined ? recordedSuites : [extra];
-  const anyTests = [...all, ...otherSuites.flatMap(testsIn)];
-  // The teacher's own settings still have the patterns that weighted points make unnecessary.
-  checkNames({ ...whole, parts: [...whole.parts, ...extra] }, anyTests, input.config);
-  const planned = planSearch(lab, config);
-  const { dropped, awarded } = remediesOf(
-    lab,
-    [...anyTests, ...searchTargets(planned, lab, catalogue)],
-    config,
+  const recorded = withCatalogue(input, catalogue);
+  const { lab, whole, config, newer, asRecorded } = recorded;
+  const { extra, otherSuites, wantedSearch, dropped, awarded, moved, isListed } = select(
+    recorded,
+    catalogue,
+    input.config,
   );
-  const moved = movedTests(lab, patterns);
-  const isListed = (id: string): boolean =>
-    !dropped.includes(id) &&
-    (moved.find((test) => test.id === id)?.isListed ?? patterns.some((pattern) => fitsPattern(id, pattern)));
+  const all = testsOf(whole);
   const late = latePolicy(config.late);
   const { safetyCeiling = 100, raceCeiling = 100 } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
@@ -124,8 +106,7 @@ export function planLab(input: PlanInput): LabPlan {
   const inOther = extra.length > 0 ? [...inTypeScript, ...planOther(extra)] : named && planOther(named);
   const graded = inOther === undefined ? inTypeScript : alignedWith(inTypeScript, inOther);
   if (graded.length === 0) throw new BadGrading(`${lab.title} has no tests left to grade.`);
-  const wanted = planned && dropped.includes(planned.test.id) ? undefined : planned;
-  const search = wanted && narrowSearch(wanted, lab, testsIn(graded));
+  const search = wantedSearch && narrowSearch(wantedSearch, lab, testsIn(graded));
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
   const weighted = testsIn(parts).find(({ id }) => id === search?.test.id);
@@ -192,9 +173,38 @@ function withCatalogue(input: PlanInput, catalogue: Catalogue): Recorded {
   };
 }
 
-/** `drop` and `award` may name the search, and those of its scenarios that no longer exist. */
-function searchTargets(search: SearchPlan | undefined, lab: LabInfo, catalogue: Catalogue): TestInfo[] {
-  return search === undefined ? [] : [search.test, ...missingScenarios(lab, catalogue)];
+/** What the settings choose from a lab, whatever its points. */
+interface Selection {
+  /** The other language's extra part, if the settings name it. */
+  readonly extra: PartInfo[];
+  readonly otherSuites: readonly (readonly PartInfo[])[];
+  readonly wantedSearch: SearchPlan | undefined;
+  readonly dropped: readonly string[];
+  readonly awarded: readonly string[];
+  readonly moved: readonly MovedTest[];
+  readonly isListed: (test: string) => boolean;
+}
+
+/** @param written the settings as the teacher wrote them, whose names must all exist. */
+function select(recorded: Recorded, catalogue: Catalogue, written: LabConfig): Selection {
+  const { lab, whole, config, extraPart } = recorded;
+  const extra = namedExtra(extraPart, whole, written);
+  const otherSuites = extraPart === undefined ? recorded.otherSuites : [extra];
+  const tests = [...testsOf(whole), ...otherSuites.flatMap(testsIn)];
+  checkNames({ ...whole, parts: [...whole.parts, ...extra] }, tests, written);
+
+  // `drop` and `award` may also name the search, and those of its scenarios that no longer exist.
+  const search = planSearch(lab, config);
+  const ofSearch = search === undefined ? [] : [search.test, ...missingScenarios(lab, catalogue)];
+  const { dropped, awarded } = remediesOf(lab, [...tests, ...ofSearch], config);
+  const wantedSearch = search && dropped.includes(search.test.id) ? undefined : search;
+
+  const patterns = config.tests ?? ['*'];
+  const moved = movedTests(lab, patterns);
+  const isListed = (id: string): boolean =>
+    !dropped.includes(id) &&
+    (moved.find((test) => test.id === id)?.isListed ?? patterns.some((pattern) => fitsPattern(id, pattern)));
+  return { extra, otherSuites, wantedSearch, dropped, awarded, moved, isListed };
 }
 
 /** Returns the plan. Throws {@link BadGrading} if it depends on a test or a scenario that no longer exists. */

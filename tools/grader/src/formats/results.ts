@@ -398,7 +398,8 @@ export const timesSchema = z.strictObject({
         .record(z.string(), z.string())
         .exactOptional()
         .describe(
-          "A hash of each lab's code that ignores comments and white space. A correction uses it to notice a newer submission.",
+          "A hash of each lab's code that ignores comments and white space. A correction uses it to " +
+            'notice a newer submission.',
         ),
       wallMs: z.int(),
       runs: z.int(),

@@ -94,7 +94,8 @@ export function compareTerms(before: Compared, after: Compared): TermsDifference
 }
 
 /** What a catalogue does to an assignment shows in its `points`, so its version stands for it, under that setting. */
-function fieldsOf({ catalogue: own, release: _, ...fields }: Compared): Fields {
+function fieldsOf(terms: Compared): Fields {
+  const { catalogue: own, release: _, ...fields } = terms;
   return { testsFrom: own?.version, ...(fields as Fields) };
 }
 

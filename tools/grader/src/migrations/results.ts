@@ -1,4 +1,4 @@
-/* Upgrades `results.json`. All releases wrote `lockstep-results/2`, so we know an old file by its lack of catalogues. */
+/* Upgrades `results.json`. All releases wrote `lockstep-results/2`, but old files have no catalogue. */
 import { roundPoints, sum } from '@lockstep/runs';
 import { upgradeBoundName, upgradeViolation } from '@lockstep/test-harness/trace';
 import {
@@ -122,7 +122,10 @@ function policyIn(text = ''): LatePolicy | undefined {
 
 /** Up to 1.9.0, a result in Go numbered the rules that graded it. `lockstepVersion` tells the same. */
 function withoutGoRules(results: OldResults): OldResults {
-  return mapLabResults(results, ({ rules: _, ...lab }) => lab);
+  return mapLabResults(results, (old) => {
+    const { rules: _, ...lab } = old;
+    return lab;
+  });
 }
 
 /** Up to 1.9.0, some bounds had other names, and a violation didn't always carry its headline. */

@@ -1,7 +1,7 @@
 /*
  * Up to 1.9.0, a file of stored runs was named after a hash that mixed Lockstep's programs with the student's code and
- * the teacher's suites. The frozen list lets us compute that name, unless the runs had hidden suites. Runs that we can't
- * find are repeated once.
+ * the teacher's suites. The frozen list lets us compute that name, unless the runs had hidden suites. Runs that we
+ * can't find are repeated once.
  */
 import type { Job } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';

@@ -26,18 +26,28 @@ export function releaseNumberOf(version: string): number {
   return minor === undefined ? SINCE_2_0_0 : LAST_OF_1_0_0 + Number(minor);
 }
 
-/** Gives terms the catalogue of their release. Before the frozen list, only their final points are known. */
+/** Gives terms the catalogue of their release. */
 export function upgradeTerms(lab: string, { release, catalogue, ...terms }: NumberedTerms): KnownTerms {
-  if (catalogue !== undefined) return { catalogue, ...terms };
+  return { catalogue: catalogue ?? catalogueOf(lab, release, terms), ...terms };
+}
+
+function catalogueOf(lab: string, release: number, terms: Omit<KnownTerms, 'catalogue'>): Catalogue {
   const version = versionOfRelease(release);
+  const frozen = frozenCatalogue(lab, version);
+  const ids = Object.keys(terms.points);
+  const { tests, goSuites = [] } = frozenCatalogue(lab, '1.9.0') ?? {};
+  const isOfGo = (id: string): boolean => goSuites.some((suite) => id in suite) && tests?.[id] === undefined;
+
+  // Settings could bring back a replaced test, which then took points from others. The frozen list has no such test.
+  const hasReplaced = tests !== undefined && ids.some((id) => !(id in tests) && !isOfGo(id));
+  if (frozen !== undefined && !hasReplaced) return frozen;
+
+  const unfairSeeds = release >= FIRST_WITH_SEED_CHECK ? 'replaced' : 'kept';
+  const rules = { version, deductions: frozen?.deductions ?? false, unfairSeeds } as const;
+  // If the settings chose none of TypeScript's tests, the terms listed Go's in their place.
+  if (ids.length > 0 && ids.every(isOfGo)) return rules;
+
   const publicPoints = sum(Object.values(terms.points));
   const hiddenPoints = terms.hiddenPoints ?? roundPoints((terms.total ?? publicPoints) - publicPoints);
-  const weighted: Catalogue = {
-    version,
-    deductions: false,
-    unfairSeeds: release >= FIRST_WITH_SEED_CHECK ? 'replaced' : 'kept',
-    tests: terms.points,
-    weighted: { hiddenPoints },
-  };
-  return { catalogue: frozenCatalogue(lab, version) ?? weighted, ...terms };
+  return { ...rules, tests: terms.points, weighted: { hiddenPoints } };
 }
