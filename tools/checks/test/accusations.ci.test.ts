@@ -1,6 +1,5 @@
 /* What correct code does too is no evidence. So we fail its runs at their very end, and read the explanations. */
-import { jobBase, testsOf } from '@lockstep/grader';
-import { engine } from '@lockstep/runs';
+import { engine, jobBase, testsOf } from '@lockstep/runs';
 import { ChildKeeper, runJob, type Job, type Row } from '@lockstep/test-harness/runner';
 import { firstMistake } from '@lockstep/test-harness/trace';
 import { inThisTurn } from '@lockstep/test-harness/vitest';

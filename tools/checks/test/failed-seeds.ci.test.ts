@@ -1,4 +1,4 @@
-import { jobBase } from '@lockstep/grader';
+import { jobBase } from '@lockstep/runs';
 import { ChildKeeper, discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import { afterAll, expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';

@@ -1,4 +1,4 @@
-import type { Loaded } from '@lockstep/grader';
+import type { Loaded } from '@lockstep/runs';
 import { discoverLabs, runJob, type Job, type Row } from '@lockstep/test-harness/runner';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

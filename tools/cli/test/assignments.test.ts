@@ -1,5 +1,5 @@
-import { readGradingConfig, testsOf } from '@lockstep/grader';
-import { engine, inDialect, otherLanguage, sum } from '@lockstep/runs';
+import { readGradingConfig } from '@lockstep/grader';
+import { engine, inDialect, otherLanguage, sum, testsOf } from '@lockstep/runs';
 import {
   suiteKey,
   withCourseTerms,

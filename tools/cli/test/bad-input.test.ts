@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/grader';
+import { writeWhole } from '@lockstep/files';
 import { existsSync, lstatSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

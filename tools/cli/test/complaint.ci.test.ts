@@ -1,8 +1,8 @@
+import { secretSeed } from '@lockstep/runs';
 import {
   EXPORT_FORMATS,
   exportResults,
   ResultsFolder,
-  secretSeed,
   type ExportFormat,
   type Results,
 } from '@lockstep/grader';

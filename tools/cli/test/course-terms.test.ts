@@ -1,4 +1,5 @@
-import { makeGrading, readGradingConfig, testsOf } from '@lockstep/grader';
+import { testsOf } from '@lockstep/runs';
+import { makeGrading, readGradingConfig } from '@lockstep/grader';
 import { siteText } from '@lockstep/handouts/site-text';
 import { stepsOf } from '@lockstep/handouts/steps';
 import { discoverLabs, withCourseTerms, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';

@@ -1,5 +1,4 @@
-import { failureContext } from '@lockstep/grader';
-import { engine } from '@lockstep/runs';
+import { engine, failureContext } from '@lockstep/runs';
 import { makeFailure, readMessage, shownTexts, type Failure } from '@lockstep/test-harness/trace';
 import type { Row } from '@lockstep/test-harness/runner';
 import { viewOf } from '@lockstep/viewer';

@@ -1,5 +1,4 @@
-import { testsOf } from '@lockstep/grader';
-import { describeAdvice, inDialect, listAdvice, otherLanguage, usefulAdvice } from '@lockstep/runs';
+import { describeAdvice, inDialect, listAdvice, otherLanguage, testsOf, usefulAdvice } from '@lockstep/runs';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { YEARS } from '../../go/src/years.ts';

@@ -1,5 +1,5 @@
-import { graderSeed, homeSeed, readGradingConfig, testsOf, toJson } from '@lockstep/grader';
-import { engine, inDialect, otherLanguage } from '@lockstep/runs';
+import { readGradingConfig } from '@lockstep/grader';
+import { engine, graderSeed, homeSeed, inDialect, otherLanguage, testsOf, toJson } from '@lockstep/runs';
 import { discoverLabs, withCourseTerms, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import fc from 'fast-check';
 import { createHash } from 'node:crypto';

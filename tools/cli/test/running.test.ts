@@ -1,5 +1,4 @@
-import { failureContext, jobBase } from '@lockstep/grader';
-import { engine } from '@lockstep/runs';
+import { engine, failureContext, jobBase } from '@lockstep/runs';
 import { discoverLabs, runJob, type Row } from '@lockstep/test-harness/runner';
 import { makeFailure, type Failure } from '@lockstep/test-harness/trace';
 import { readFileSync, writeFileSync } from 'node:fs';

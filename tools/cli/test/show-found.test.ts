@@ -1,4 +1,4 @@
-import { jobBase } from '@lockstep/grader';
+import { jobBase } from '@lockstep/runs';
 import { discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
-import { readResults, testsOf } from '@lockstep/grader';
-import { engine } from '@lockstep/runs';
+import { readResults } from '@lockstep/grader';
+import { engine, testsOf } from '@lockstep/runs';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import { afterEach, beforeEach, vi } from 'vitest';

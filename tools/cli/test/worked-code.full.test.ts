@@ -1,5 +1,5 @@
-import { makeGrading, NO_CONFIG, ReferenceShelf, testsOf } from '@lockstep/grader';
-import { engine, inDialect, otherLanguage } from '@lockstep/runs';
+import { makeGrading, NO_CONFIG } from '@lockstep/grader';
+import { engine, inDialect, otherLanguage, ReferenceShelf, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';

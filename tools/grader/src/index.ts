@@ -1,56 +1,4 @@
 export {
-  shrinkFailure,
-  type FailingRun,
-  type ShrinkFailureOptions,
-} from '@lockstep/runs/failures/shrink-failure';
-export {
-  assess,
-  changedByLooks,
-  checkRaces,
-  creditFor,
-  describeRaceCheck,
-  failureContext,
-  firstDifference,
-  graderSeed,
-  homeSeed,
-  isVoid,
-  jobBase,
-  keyOf,
-  locateEntry,
-  nodeMajor,
-  raceCheckOf,
-  recordFailures,
-  ReferenceShelf,
-  runMany,
-  safeFolderName,
-  sampleForRaces,
-  secretSeed,
-  testsOf,
-  toJson,
-  wilson95,
-  workFolder,
-  writeWhole,
-  type Assessment,
-  type Costs,
-  type Credit,
-  type Engine,
-  type Evidence,
-  type Interval,
-  type Loaded,
-  type LoadedLayer,
-  type Located,
-  type RaceCheck,
-  type Recordings,
-  type RecordOptions,
-  type RunManyOptions,
-  type RunRequest,
-  type RunsOutcome,
-  type ScoredFailure,
-  type ScoredRun,
-  type Source,
-  type TestScore,
-} from '@lockstep/runs';
-export {
   adjustmentsOf,
   adjustmentsOfLab,
   adjustmentsOfTotal,
@@ -65,7 +13,6 @@ export type { PointsChange } from './report/compare.ts';
 export { copySources } from './export/copy-sources.ts';
 export { makeGrading, NO_CONFIG, type GradingInput } from './make-grading.ts';
 export type { Grading } from './config/grading.ts';
-export type { Override } from './config/overrides.ts';
 export { noteOnMoved } from './config/needed-parts.ts';
 export type { LabPlan } from './config/plan.ts';
 export { findAssignment, forAssignment, type Assignment } from './config/assignments.ts';
@@ -77,16 +24,14 @@ export {
   refuseLostResults,
 } from './class/history.ts';
 export { checkTermDays, notesOnOutdatedTerm, resultsIn } from './config/term-days.ts';
-export { plainKey } from './formats/tables.ts';
 export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';
 export type { ReadConfig } from './config/read.ts';
-export type { Roster, RosterEntry } from './config/roster.ts';
 export { GRADING_VERSION, gradingSchema } from './formats/schema.ts';
-export type { GradingConfig, LabConfig, RosterColumns } from './formats/schema.ts';
+export type { GradingConfig, LabConfig } from './formats/schema.ts';
 export { BadGrading } from './formats/bad-grading.ts';
 export { findSubmissions, NothingToGrade } from './class/submissions.ts';
-export type { ClassList, Person, Submission } from './class/submissions.ts';
+export type { ClassList, Submission } from './class/submissions.ts';
 export { matchClass, meantPerhaps } from './class/match.ts';
 export { fullName, fullNameIn, rowsOfStudent } from './class/row-names.ts';
 export { causeOf, forTeacher } from './report/cause.ts';
@@ -100,23 +45,21 @@ export type { Exported, ExportInput, GradebookChange } from './export/export-inp
 export { gradeClass } from './grade-class.ts';
 export { gradeIntoFolder } from './grade-folder.ts';
 export { scoreLab } from './score-lab.ts';
-export type { LabScores, ScoringOptions } from './score-lab.ts';
+export type { ScoringOptions } from './score-lab.ts';
 export { classBefore, gradedAgain, isGradedForReal } from './regrade.ts';
 export type { FolderGrade, FolderOptions } from './grade-folder.ts';
 export { readResults, ResultsFolder } from './output/results-folder.ts';
-export type { Graded, GradeOptions, GradeProgress } from './grade-class.ts';
+export type { GradeOptions, GradeProgress } from './grade-class.ts';
 export { lateness } from './time/late.ts';
-export type { Lateness, LatePolicy } from './time/late.ts';
 export { previewClass } from './preview.ts';
 export type { Preview } from './preview.ts';
 export { renderComparisonPage } from './report/comparison-page.tsx';
-export type { Comparison } from './report/comparison-page.tsx';
 export type { PageSpeech } from './report/language.ts';
 export { renderAnswers, renderSheet } from './report/oral-pages.tsx';
 export type { Question, Sheet } from './report/oral-pages.tsx';
 export { renderReport } from './report/page.tsx';
 export { RESULTS_VERSION, resultsSchema, TIMES_VERSION, timesSchema } from './formats/results.ts';
-export type { LabResult, Results, SubmissionResult, TestResult, Times } from './formats/results.ts';
+export type { LabResult, Results, SubmissionResult, TestResult } from './formats/results.ts';
 export { withStoredRuns } from './stored-runs/stored-runs.ts';
 export { ownCode } from './similarity/own-code.ts';
 export type { Baseline, KnownCode, Similarity } from './similarity/similarity.ts';

@@ -1,17 +1,11 @@
+import { locateEntry } from '@lockstep/runs';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { discoverLabs, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
 import { readRoster } from '../src/config/roster.ts';
-import {
-  expectedSchema,
-  findSubmissions,
-  locateEntry,
-  matchClass,
-  type Expected,
-  type Submission,
-} from '../src/index.ts';
+import { expectedSchema, findSubmissions, matchClass, type Expected, type Submission } from '../src/index.ts';
 import { CLASS_SIZE, makeCanvasClass } from './canvas-class.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-canvas-'));

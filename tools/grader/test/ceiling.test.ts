@@ -1,10 +1,9 @@
-import { findCeiling } from '@lockstep/runs';
+import { findCeiling, graderSeed } from '@lockstep/runs';
 import { strFromU8, unzipSync } from 'fflate';
 import { beforeEach, expect, test } from 'vitest';
 import {
   comparePoints,
   exportResults,
-  graderSeed,
   gradingSchema,
   GRADING_VERSION,
   renderReport,

@@ -1,6 +1,6 @@
-import { firstViolation } from '@lockstep/runs';
+import { firstViolation, graderSeed } from '@lockstep/runs';
 import { expect, test } from 'vitest';
-import { comparePoints, exportResults, graderSeed, renderReport, type GradingConfig } from '../src/index.ts';
+import { comparePoints, exportResults, renderReport, type GradingConfig } from '../src/index.ts';
 import { makeLab, makeTest, rowOf, ToyClass, type How, type Script } from './helpers.ts';
 
 const TESTS = [makeTest('toy/A/big', 9.75), makeTest('toy/A/small', 0.25), makeTest('toy/A/free', 0)];

@@ -1,3 +1,4 @@
+import { jobBase, ReferenceShelf, type Engine } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { applyBug, parseBug } from '@lockstep/test-harness/load';
@@ -14,15 +15,8 @@ import { inThisTurn } from '@lockstep/test-harness/vitest';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { bundleOwnSources } from '../../../test-harness/runner/src/bundle/bundle.ts';
 import { shareChildren } from '../../../test-harness/runner/src/process/child-keeper.ts';
-import {
-  compareWithExpected,
-  expectedSchema,
-  findSubmissions,
-  gradeClass,
-  jobBase,
-  ReferenceShelf,
-} from '../src/index.ts';
-import type { Difference, Engine, Expected } from '../src/index.ts';
+import { compareWithExpected, expectedSchema, findSubmissions, gradeClass } from '../src/index.ts';
+import type { Difference, Expected } from '../src/index.ts';
 import { makeToyGrading } from './helpers.ts';
 
 const EXAMPLES = join(REPO_ROOT, 'examples/submissions');

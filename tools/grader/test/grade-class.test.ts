@@ -1,6 +1,7 @@
+import { graderSeed } from '@lockstep/runs';
 import { mkdirSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { findSubmissions, graderSeed, NothingToGrade, resultsSchema, ResultsFolder } from '../src/index.ts';
+import { findSubmissions, NothingToGrade, resultsSchema, ResultsFolder } from '../src/index.ts';
 import {
   makeLab,
   makeTest,

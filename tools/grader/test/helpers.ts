@@ -1,3 +1,4 @@
+import type { Engine } from '@lockstep/runs';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +16,6 @@ import {
   ResultsFolder,
 } from '../src/index.ts';
 import type {
-  Engine,
   FolderGrade,
   FolderOptions,
   Grading,

@@ -1,5 +1,6 @@
+import { graderSeed } from '@lockstep/runs';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { exportResults, graderSeed, type Results } from '../src/index.ts';
+import { exportResults, type Results } from '../src/index.ts';
 import { makeLab, makeTest, ScriptedEngine, ToyClass, type Script } from './helpers.ts';
 
 const OWN = [makeTest('toy/A/one', 9), makeTest('toy/A/two', 5)];

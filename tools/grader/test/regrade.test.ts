@@ -1,9 +1,9 @@
+import { secretSeed } from '@lockstep/runs';
 import { beforeEach, describe, expect, test } from 'vitest';
 import {
   findSubmissions,
   gradeClass,
   resultsSchema,
-  secretSeed,
   withStoredRuns,
   type GradingConfig,
 } from '../src/index.ts';

@@ -1,3 +1,4 @@
+import { graderSeed, secretSeed } from '@lockstep/runs';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { renderStudentPage } from '../src/export/student-pages.tsx';
 import {
@@ -5,9 +6,7 @@ import {
   comparePoints,
   exportResults,
   fullName,
-  graderSeed,
   rowsOfStudent,
-  secretSeed,
   type LabConfig,
 } from '../src/index.ts';
 import {

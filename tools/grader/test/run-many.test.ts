@@ -1,5 +1,5 @@
+import { runMany, type RunRequest } from '@lockstep/runs';
 import { describe, expect, test } from 'vitest';
-import { runMany, type RunRequest } from '../src/index.ts';
 import { makeLab, makeTest, ScriptedEngine, type Script } from './helpers.ts';
 
 const TESTS = ['toy/A/one', 'toy/A/two', 'toy/A/three', 'toy/A/four', 'toy/A/five'];

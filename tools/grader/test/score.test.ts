@@ -1,15 +1,15 @@
-import { scoreBroken } from '@lockstep/runs';
-import { describe, expect, test } from 'vitest';
 import {
   assess,
   graderSeed,
   homeSeed,
+  scoreBroken,
   secretSeed,
   wilson95,
   type Assessment,
   type Evidence,
   type ScoredRun,
-} from '../src/index.ts';
+} from '@lockstep/runs';
+import { describe, expect, test } from 'vitest';
 import { makeRow, type Outcome as AnyOutcome } from './helpers.ts';
 
 type Outcome = Exclude<AnyOutcome, 'test-throws'>;

@@ -1,6 +1,7 @@
+import { graderSeed } from '@lockstep/runs';
 import { describe, expect, test, vi } from 'vitest';
 import { allowanceOf } from '../src/config/allowance.ts';
-import { exportResults, graderSeed } from '../src/index.ts';
+import { exportResults } from '../src/index.ts';
 import type { BuildWorked } from '../src/runs/seed-check.ts';
 import {
   makeTest,

@@ -1,7 +1,7 @@
+import type { Engine } from '@lockstep/runs';
 import type { Job, Row } from '@lockstep/test-harness/runner';
 import { setImmediate as tick } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import type { Engine } from '../src/index.ts';
 import { withSpareCores } from '../src/runs/spare-cores.ts';
 import { makeLab, makeRow, ScriptedEngine, type Outcome } from './helpers.ts';
 

@@ -1,6 +1,7 @@
+import { graderSeed } from '@lockstep/runs';
 import { cpSync, existsSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { gradeIntoFolder, graderSeed, ResultsFolder, type SubmissionResult } from '../src/index.ts';
+import { gradeIntoFolder, ResultsFolder, type SubmissionResult } from '../src/index.ts';
 import {
   makeLab,
   makeTest,

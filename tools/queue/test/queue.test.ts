@@ -1,8 +1,9 @@
+import { toJson, type Engine } from '@lockstep/runs';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findSubmissions, gradeClass, toJson, type Engine, type GradeOptions } from '@lockstep/grader';
+import { findSubmissions, gradeClass, type GradeOptions } from '@lockstep/grader';
 import type { Job } from '@lockstep/test-harness/runner';
 import { UnrecoverableError, Worker } from 'bullmq';
 import { Redis } from 'ioredis';

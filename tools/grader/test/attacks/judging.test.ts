@@ -1,3 +1,4 @@
+import { graderSeed, homeSeed, secretSeed } from '@lockstep/runs';
 import * as esbuild from 'esbuild';
 import { join } from 'node:path';
 import { discoverLabs, runJob, type JobOutcome, type LabInfo } from '@lockstep/test-harness/runner';
@@ -12,7 +13,6 @@ import {
   RECOVERS_THE_SEED,
   type FakeRaft,
 } from '../fixtures/attacks/judging.ts';
-import { graderSeed, homeSeed, secretSeed } from '../../src/index.ts';
 import {
   attackLab,
   ATTACKS,
