@@ -73,14 +73,27 @@ async function inUtf8(
   place: string,
   { encoding, replacesInvalid }: InputOptions,
 ): Promise<string> {
-  const text = decodeStream(piecesOf(path), { encoding, isLossy: replacesInvalid });
-  if (encodingOf(await startOf(path), encoding) !== 'utf-8') {
-    await writeStreamWhole(place, text, SCRATCH);
-    return place;
+  const text = (): AsyncIterable<string> =>
+    decodeStream(piecesOf(path), { encoding, isLossy: replacesInvalid });
+  // This also checks the whole file.
+  const isMac = await hasOnlyReturns(text());
+  if (!isMac && encodingOf(await startOf(path), encoding) === 'utf-8') return path;
+  await writeStreamWhole(place, isMac ? withLineFeeds(text()) : text(), SCRATCH);
+  return place;
+}
+
+/** A spreadsheet on a Mac may end its lines with carriage returns alone. The workers would see a single line. */
+async function hasOnlyReturns(text: AsyncIterable<string>): Promise<boolean> {
+  let [hasReturn, hasLineFeed] = [false, false];
+  for await (const piece of text) {
+    hasReturn ||= piece.includes('\r');
+    hasLineFeed ||= piece.includes('\n');
   }
-  // Decoding the file checks it.
-  for await (const _ of text);
-  return path;
+  return hasReturn && !hasLineFeed;
+}
+
+async function* withLineFeeds(text: AsyncIterable<string>): AsyncGenerator<string> {
+  for await (const piece of text) yield piece.replaceAll('\r', '\n');
 }
 
 function piecesOf(path: string): ReadStream {

@@ -29,6 +29,11 @@ describe('the input of a job', () => {
     expect(await count(bytes, how)).toEqual(COUNTS);
   });
 
+  it.each(['\n', '\r\n', '\r'])('may end its lines with %j', async (end) => {
+    const input = folder.write('text.txt', `one${end}two${end}`);
+    expect((await folder.runHere('sort', [input])).sort()).toEqual(['one', 'two']);
+  });
+
   it('is read in the code page that is named, and in no other', async () => {
     await expect(count(latin('Pe\xf1a\n'))).rejects.toThrow(/text\.txt, line 1, .*"--encoding windows-1252"/);
     expect(await count(latin('Pe\xf1a\n'), { encoding: 'windows-1250' })).toEqual(['Peńa 1']);
