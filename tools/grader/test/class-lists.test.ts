@@ -1,4 +1,5 @@
 import { Buffer } from 'node:buffer';
+import { stringify } from 'csv-stringify/sync';
 import fc from 'fast-check';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -89,6 +90,21 @@ describe('a CSV list', () => {
     );
   });
 
+  test('gives back any cells that a spreadsheet can save, on the right lines', () => {
+    const inner = fc.string({ unit: fc.constantFrom('é', ' ', '"', ',', ';', '\t', '|', '\n') });
+    const pairs = fc.array(fc.tuple(inner, inner).map((both) => both.map((text) => `a${text}z`)));
+    const [separators, ends] = [fc.constantFrom(',', ';', '\t', '|'), fc.constantFrom('\n', '\r\n', '\r')];
+    fc.assert(
+      fc.property(pairs, separators, ends, (all, delimiter, end) => {
+        const text = stringify([['id', 'name'], ...all], { delimiter });
+        const read = readTable(file(text.replaceAll('\n', end)), { known: ['id', 'name'] });
+        expect(read.rows).toEqual(all.map(([id, name]) => ({ id, name })));
+        expect(read.lines.at(-1) ?? 1).toBe(text.split('\n').length - 1);
+      }),
+      { seed: 1, numRuns: 150 },
+    );
+  });
+
   test('may mix line endings', () => {
     const ends = fc.array(fc.constantFrom('\r\n', '\n'), { minLength: 3, maxLength: 12 });
     fc.assert(
@@ -103,6 +119,37 @@ describe('a CSV list', () => {
   test('is refused if two lines run together', () => {
     const glued = 'student,test,points,reason\r\n1001,total,5,agreed1002,total,4,Oral exam\n';
     expect(() => readOverrides(file(glued))).toThrow(/line 2, has more cells than the header \("total"\)/);
+  });
+
+  test.each(['3,total,3,Ill', '3,total,3,"Ill"'])(
+    'is refused if a quote swallows the lines up to %s',
+    (last) => {
+      const text = `student,test,points,reason\n0,total,1,"Fine"\n\n1,total,5,"Oral exam\n2,total,4,Late\n${last}\n`;
+      expect(() => readOverrides(file(text))).toThrow("line 4, opens a quote that isn't closed");
+    },
+  );
+
+  test('may have a stray quote within a line, and a space before a quoted cell', () => {
+    expect(rows('id, name, email\n1,"Bo" Berg\n2, "Doe, Jane"\n')).toEqual([
+      ['1', '"Bo" Berg', undefined],
+      ['2', 'Doe, Jane', undefined],
+    ]);
+    expect(rows('id\tname\temail\n1\t\ta@uni.edu\n')).toEqual([['1', undefined, 'a@uni.edu']]);
+  });
+
+  test('may be joined from two, if they have the same separator and columns', () => {
+    expect(rows(`${table(',')}\ufeff${table(',')}`)).toEqual(clean);
+    expect(() => rows(table(',') + table(';'))).toThrow('line 3, has another separator than the header');
+    expect(() => rows('id,name\n1,Ann\nname,id\nBo,2\n')).toThrow(
+      'line 3, repeats the header in another order',
+    );
+  });
+
+  test.each([
+    ['a title with a comma', 'Distributed Systems, 2026\nid;name\n1;Doe, Jane\n2;Berg, Bo\n'],
+    ['a comma on every line', 'id;name;Room, floor\n1;Doe, Jane;\n2;Berg, Bo;\n'],
+  ])('is read with semicolons despite %s', (_, text) => {
+    expect(roster(text).roster.map(({ name }) => name)).toEqual(['Doe, Jane', 'Berg, Bo']);
   });
 
   test('may use a decimal comma, unless it could be a thousands separator', () => {
@@ -187,10 +234,13 @@ describe('a roster', () => {
     expect(rows('id,name\naB3,Ann\nAb3,Bob\n')).toHaveLength(2);
   });
 
-  test('may have one column for extra days and another for dates', () => {
-    const list = 'id,extra days,extended due date\n1,2,\n2,0,2026-10-14\n';
-    expect(roster(list).roster).toMatchObject([{ extraDays: 2 }, { extendedTo: '2026-10-14' }]);
-  });
+  test.each(['', '-', '0', '0.0', '0.00E+00', '0 days'])(
+    'takes the new date if the extra days are "%s"',
+    (none) => {
+      const list = `id,extra days,extended due date\n1,1.3333,\n2,${none},2026-10-14\n`;
+      expect(roster(list).roster).toMatchObject([{ extraDays: 1.3333 }, { extendedTo: '2026-10-14' }]);
+    },
+  );
 
   test("reads extensions as days, as dates, and from Moodle's status", () => {
     const extensions = (text: string): unknown[] =>

@@ -263,9 +263,10 @@ function timesOf(
   at: Places,
 ): Pick<RosterEntry, 'handedIn' | 'extraDays' | 'extendedTo'> {
   const [handedIn, days] = [cell(row, at.handedIn), cell(row, at.extraDays)];
-  const extra = NO_TIME.test(days) || days === '0' ? cell(row, at.extendedTo) : days;
-  const isDate = /\d{4}/.test(extra);
-  const extraDays = NO_TIME.test(extra) || isDate ? 0 : parseAmount(extra.replace(/ days?$/i, ''));
+  const extra = daysIn(days) === 0 ? cell(row, at.extendedTo) : days;
+  // Four digits are a year, or the number that a spreadsheet keeps for a date, unless they are decimals.
+  const isDate = /\d{4}/.test(extra) && (daysIn(extra) ?? Infinity) >= 1000;
+  const extraDays = isDate ? 0 : daysIn(extra);
   if (extraDays === undefined || extraDays < 0)
     throw new BadGrading(`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
   if (extraDays > 0 && /hours|\bhrs\b|\(h\)/i.test(at.extraDays ?? ''))
@@ -281,6 +282,10 @@ function timesOf(
     ...(extraDays > 0 ? { extraDays } : {}),
     ...(extendedTo === undefined ? {} : { extendedTo }),
   };
+}
+
+function daysIn(text: string): number | undefined {
+  return NO_TIME.test(text) ? 0 : parseAmount(text.replace(/ days?$/i, ''));
 }
 
 /** Finds the date in `Submitted - Extension granted until: Monday, 5 October 2026, 11:59 PM`, in any language. */

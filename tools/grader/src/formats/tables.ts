@@ -1,6 +1,7 @@
 import { decodeText, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
-import { parse } from 'csv-parse/sync';
+import { CsvError, parse, type Options } from 'csv-parse/sync';
 import { readFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { BadGrading } from './bad-grading.ts';
 
 /** A row of a CSV file, keyed by header. */
@@ -27,6 +28,7 @@ export interface TableOptions {
   readonly setting?: 'encoding:' | '--encoding';
 }
 
+const SEPARATORS = [',', ';', '\t', '|'];
 /** How many lines to search for the header. A title or a few notes may come before it. */
 const TITLE_LINES = 12;
 
@@ -40,29 +42,27 @@ export function readTable(
 ): Table {
   const text = withoutEmptyRows(decoded(file, encoding, setting));
   // Excel may name the separator on the first line.
-  const [, own] = /^sep=(.)\r?\n/.exec(text) ?? [];
+  const [, own] = /^sep=(.)\n/.exec(text) ?? [];
   const body = own === undefined ? text : text.replace(/^.*/, '');
   const names = new Set(known.map(plainHeader));
   // A general detector only counts cells, so a title or "Doe, Jane" misleads it. We know which headers to expect.
-  const parsed = (own === undefined ? [',', ';', '\t', '|'] : [own]).map((mark) =>
-    parseWith(body, mark, names),
-  );
+  const parsed = (own === undefined ? SEPARATORS : [own]).map((mark) => parseWith(body, mark, names));
   const best = parsed.reduce((one, other) => (other.score > one.score ? other : one));
-  if (best.error !== undefined) throw new BadGrading(`Can't read ${file} as CSV: ${best.error}.`);
-  const [first = NO_RECORD, ...rest] = best.records.slice(best.header);
+  if (best.hasOpenQuote) {
+    const before = best.records.at(-1)?.line ?? 0;
+    const line = body.split('\n').findIndex((one, i) => i >= before && one.includes('"')) + 1;
+    throw new BadGrading(`${file}, line ${line}, opens a quote that isn't closed. Close it, or remove it.`);
+  }
+  const [first = NO_RECORD, ...below] = best.records.slice(best.header);
   const titles = first.cells;
+  // A list that was joined from several repeats its header.
+  const rest = below.filter(({ cells }) => !isDeepStrictEqual(cells, titles));
   const headers = titles.map((title, i) => {
     const before = titles.slice(0, i).filter((other) => other === title).length;
     return before === 0 ? title : `${title} [${before + 1}]`;
   });
   const rows = rest.map(({ cells, line }) => {
-    const beyond = cells.slice(headers.length).find((cell) => cell !== '');
-    if (beyond !== undefined) {
-      throw new BadGrading(
-        `${file}, line ${line}, has more cells than the header (${JSON.stringify(beyond.slice(0, 60))}). ` +
-          'Check for a missing line break, or for missing quotes around a cell that contains the separator.',
-      );
-    }
+    refuseMisfit(`${file}, line ${line}`, cells, titles);
     return Object.fromEntries(headers.map((header, i) => [header, cells[i] ?? '']));
   });
   return {
@@ -71,6 +71,22 @@ export function readTable(
     rows,
     lines: rest.map(({ line }) => line),
   };
+}
+
+/** Refuses a line whose cells would end up under the wrong titles. */
+function refuseMisfit(where: string, cells: readonly string[], titles: readonly string[]): void {
+  const beyond = cells.slice(titles.length).find((cell) => cell !== '');
+  if (beyond !== undefined) {
+    throw new BadGrading(
+      `${where}, has more cells than the header (${JSON.stringify(beyond.slice(0, 60))}). ` +
+        'Check for a missing line break, or for missing quotes around a cell that contains the separator.',
+    );
+  }
+  if (titles.length === 1) return;
+  if (cells.length === 1 && SEPARATORS.some((mark) => cells[0]?.split(mark).length === titles.length))
+    throw new BadGrading(`${where}, has another separator than the header. Use the same one on every line.`);
+  if (isDeepStrictEqual(cells.toSorted(), titles.toSorted()))
+    throw new BadGrading(`${where}, repeats the header in another order. Give all lines the same columns.`);
 }
 
 interface TableRecord {
@@ -86,33 +102,37 @@ interface Parsed {
   readonly header: number;
   /** How well this delimiter fits the file. */
   readonly score: number;
-  readonly error?: string;
+  /** The records end where a quote would have swallowed the next lines. */
+  readonly hasOpenQuote: boolean;
 }
 
 function parseWith(text: string, delimiter: string, known: ReadonlySet<string>): Parsed {
+  const dialect: Options = { delimiter, ltrim: true, skip_empty_lines: true, relax_column_count: true };
+  const records: TableRecord[] = [];
+  let hasOpenQuote = false;
   try {
-    // Appended lines may have different line endings.
-    const parsed: unknown = parse(text, {
-      info: true,
-      delimiter,
-      record_delimiter: ['\r\n', '\n', '\r'],
-      relax_column_count: true,
+    parse(text, {
+      ...dialect,
+      raw: true,
       relax_quotes: true,
-      skip_empty_lines: true,
       skip_records_with_empty_values: true,
+      on_record: (parsed, { lines }) => {
+        // The library's types don't reflect the `raw` option.
+        const { record, raw } = parsed as unknown as { record: string[]; raw: string };
+        // A stray quote is harmless within a line. A row of several lines must follow the rules, or this throws.
+        if (record.some((cell) => cell.includes('\n'))) parse(raw, { ...dialect, rtrim: true });
+        records.push({ cells: record.map(plainCell), line: lines });
+        return null;
+      },
     });
-    // The library's types don't reflect the `info` option.
-    const records = (parsed as { record: string[]; info: { lines: number } }[]).map(({ record, info }) => ({
-      cells: record.map(plainCell),
-      line: info.lines,
-    }));
-    const counts = records.slice(0, TITLE_LINES).map(({ cells }) => knownIn(cells, known));
-    const most = Math.max(0, ...counts);
-    const header = most === 0 ? 0 : counts.indexOf(most);
-    return { records, header, score: most * 1000 + (records[header]?.cells.length ?? 0) };
   } catch (error) {
-    return { records: [], header: 0, score: -1, error: (error as Error).message };
+    if (!(error instanceof CsvError)) throw error;
+    hasOpenQuote = true;
   }
+  const counts = records.slice(0, TITLE_LINES).map(({ cells }) => knownIn(cells, known));
+  const most = Math.max(0, ...counts);
+  const header = most === 0 ? 0 : counts.indexOf(most);
+  return { records, header, hasOpenQuote, score: most * 1000 + (records[header]?.cells.length ?? 0) };
 }
 
 function knownIn(cells: readonly string[], known: ReadonlySet<string>): number {
@@ -181,7 +201,7 @@ export function plainKey(key: string): string {
 
 /** Reads YAML or JSON, which allow only Unicode. Throws {@link BadGrading}. */
 export function readText(file: string): string {
-  return decoded(file).replace(/\r\n?/g, '\n');
+  return decoded(file);
 }
 
 /** Matches a row of empty cells, or captures a quoted cell, whose lines aren't rows. */
@@ -189,7 +209,7 @@ const EMPTY_ROW = /^(?:[,;\t| ]|"")+$|(?<=^|[,;\t|])("[^"]*(?:""[^"]*)*")/gm;
 
 /** Excel may save a million empty rows, which take the parser minutes. The other rows keep their line numbers. */
 function withoutEmptyRows(text: string): string {
-  return text.replace(EMPTY_ROW, '$1').replace(/(?<![\r\n])[\r\n]+$/, '\n');
+  return text.replace(EMPTY_ROW, '$1').replace(/(?<!\n)\n+$/, '\n');
 }
 
 /** The first bytes of zip-based spreadsheets (.xlsx, .ods) and of the older .xls. */
@@ -209,7 +229,8 @@ function decoded(file: string, encoding?: string, setting?: string): string {
       `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
     );
   try {
-    return decodeText(bytes, encoding);
+    // Appended lines may have different line endings.
+    return decodeText(bytes, encoding).replace(/\r\n?/g, '\n');
   } catch (error) {
     if (!(error instanceof UnreadableText)) throw error;
     const message = error.describe(file, setting);

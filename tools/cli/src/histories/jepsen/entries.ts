@@ -34,7 +34,7 @@ export function jepsenSyntax(head: string): Syntax | undefined {
 export function entriesOf(text: string, syntax: Syntax): Entry[] {
   if (syntax === 'log')
     throw new UnusableEntry('line 1', "this is Jepsen's log; check the history.edn in the same folder");
-  const lines = text.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
+  const lines = text.split(/\r\n|\r|\n/);
   if (syntax === 'edn') return ednEntries(withoutBrackets(lines));
   const isArray =
     lines
