@@ -47,8 +47,6 @@ export function ownModule(specifier: string): string | undefined {
   const { exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
     exports: Readonly<Record<string, unknown>>;
   };
-  const direct = exports[`.${path}`];
-  if (typeof direct === 'string') return join(folder, direct);
-  const pattern = exports['./*'];
-  return typeof pattern === 'string' ? join(folder, pattern.replace('*', path.slice(1))) : undefined;
+  const file = exports[`.${path}`];
+  return typeof file === 'string' ? join(folder, file) : undefined;
 }
