@@ -42,9 +42,11 @@ interface StoredRun {
   readonly wallMs: number;
 }
 
+/** The students' runs, without those of the reference. */
 function storedRuns(folder: string, out = 'out'): StoredRun[] {
+  const hashes = resultsIn(folder, out).submissions.flatMap(({ labs }) => labs[0]?.hash ?? []);
   return readdirSync(join(folder, out, 'runs'))
-    .filter((name) => name !== 'builds.ndjson')
+    .filter((name) => hashes.some((hash) => name.includes(hash.slice(0, 12))))
     .flatMap((name) =>
       readFileSync(join(folder, out, 'runs', name), 'utf8')
         .trim()
@@ -92,7 +94,7 @@ test('a class of 1.0.0 with its own points and a weight keeps its grades', async
   expect(grades(cwd)).toEqual(grades(join(FIXTURES, 'released-class')));
 });
 
-test('a class of 1.1.0 stops at the tests that no longer exist, until they are dropped or awarded', async () => {
+test('a class of 1.0.0 stops at the tests that no longer exist, until they are dropped or awarded', async () => {
   const cwd = restore('released-class-cd46579', 'jdoe', 'okhan');
   const args = [...GRADE, '--out', 'out', '--lab', 'raft'];
   const stopped = await lockstep(args, { cwd });
@@ -107,7 +109,7 @@ test('a class of 1.1.0 stops at the tests that no longer exist, until they are d
   const awarded = resultsIn(cwd).submissions.map(({ labs }) =>
     labs[0]?.tests.find(({ id }) => id.endsWith('duplicates')),
   );
-  const full = { runs: 0, points: 1, possible: 1 };
+  const full = { runs: 0, points: 0.5, possible: 0.5 };
   expect(awarded).toMatchObject([full, full]);
 });
 

@@ -55,6 +55,7 @@ export function withoutReweighing(
         `can't change. Undo the change, or add "testsFrom: ${lockstepVersion()}".`,
     );
 
+  const finalParts = Object.entries(parts).map(([part, worth]) => [part, totalOf(part) || worth] as const);
   const isApplied = (pattern: string): boolean => Object.keys(final).some((id) => fitsPattern(id, pattern));
   return {
     whole: {
@@ -67,7 +68,8 @@ export function withoutReweighing(
     config: {
       ...config,
       points: Object.fromEntries(Object.entries(points).filter(([pattern]) => !isApplied(pattern))),
-      parts: Object.fromEntries(Object.entries(parts).map(([part, worth]) => [part, totalOf(part) || worth])),
+      // Without a weight, a part's setting is its final total, and isn't rounded.
+      parts: config.weight === undefined ? parts : Object.fromEntries(finalParts),
       ...(search && { search: { ...search, points: (search.points ?? 0) * factor } }),
     },
   };

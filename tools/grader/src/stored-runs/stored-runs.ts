@@ -11,7 +11,7 @@ import { StoredBuilds } from './stored-builds.ts';
  * Runs are stored next to the results, and a regrade executes only the new ones. The files identify runs by hash and
  * never contain a seed.
  *
- * After an upgrade, the stored passes stay and the stored failures are repeated. So a corrected test helps by itself,
+ * After an upgrade, a run that passed stays, and one that failed is repeated. So a corrected test helps by itself,
  * and no grade falls because the same seed now gives another run.
  */
 
