@@ -146,7 +146,7 @@ test("the failure of deleted code isn't replayed on a folder of the same name hi
   rmSync(join(cwd, 'mine'), { recursive: true });
   const file = '.lockstep/failures/raft-A-initial-election-1.json';
   const { status, err } = await lockstep(['replay', file], { cwd });
-  expect([status, err]).toEqual([2, expect.stringContaining("came from mine, which wasn't found")]);
+  expect([status, err]).toEqual([4, expect.stringContaining("came from mine, which wasn't found")]);
 });
 
 test.each([

@@ -278,6 +278,13 @@ describe('a test that fails', () => {
     expect((await replay({ nodeMajor: 18 })).err).toContain('was recorded on Node 18');
   });
 
+  test('shows its record if another version gives another run, and its run if that is the same', async () => {
+    const other = await replay({ lockstepVersion: '0.1.0', traceHash: '0123456789abcdef' });
+    expect(other.err).toContain('was recorded with Lockstep 0.1.0');
+    expect(other.out).toContain('This is the stored record');
+    expect((await replay({ lockstepVersion: '0.1.0' })).out).toContain('the same as when it was recorded');
+  });
+
   test('may replay differently after the harness or the suite has changed, without an internal error', async () => {
     const traceHash = '0123456789abcdef';
     expect((await replay({ traceHash })).status).toBe(3);

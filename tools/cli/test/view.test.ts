@@ -29,7 +29,7 @@ test('a failure is listed starting from its cause, along with its page', () => {
 test('view replays a failure and writes its page to the given path', async () => {
   const cwd = makeFolder({ [FILE]: recorded });
   const { status, out } = await lockstep(['view', FILE, '--out', 'page.html'], { cwd });
-  expect(out).toBe('Wrote the page to page.html\n');
+  expect(out).toMatch(/the same as when it was recorded\.\nWrote the page to page\.html\n$/);
   expect(existsSync(join(cwd, 'page.html'))).toBe(true);
   expect(status).toBe(0);
 });
@@ -37,8 +37,8 @@ test('view replays a failure and writes its page to the given path', async () =>
 test('view opens a failure whose folder is gone, unless it was asked to run that code', async () => {
   const moved = { ...(JSON.parse(recorded) as object), source: { kind: 'folder', path: 'gone' } };
   const cwd = makeFolder({ [FILE]: JSON.stringify(moved) });
-  const { status, err } = await lockstep(['view', FILE, '--out', 'page.html'], { cwd });
-  expect(err).toContain("The run isn't replayed");
+  const { status, out } = await lockstep(['view', FILE, '--out', 'page.html'], { cwd });
+  expect(out).toContain('The page shows the stored record');
   expect([status, existsSync(join(cwd, 'page.html'))]).toEqual([0, true]);
   expect((await lockstep(['view', FILE, '--impl', 'gone'], { cwd })).status).toBe(2);
 });
@@ -89,5 +89,5 @@ test('the code that failed can be replayed after its folder has changed or been 
   rmSync(join(cwd, '.lockstep/failures/code'), { recursive: true });
   const without = await lockstep(['replay', file, '--recorded'], { cwd });
   expect(without.err).toContain("isn't saved next to");
-  expect(without.status).toBe(2);
+  expect([without.status, without.out]).toEqual([4, expect.stringMatching(/first version.*stored record/s)]);
 });

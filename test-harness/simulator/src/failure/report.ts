@@ -82,7 +82,7 @@ export function firstMistake({ property, atMs, explanation }: Explained): Explan
 }
 
 /**
- * Puts a failure of any release into words.
+ * Puts a failure into words.
  *
  * @param say translates a text.
  */
@@ -170,7 +170,8 @@ export function toldBy(sentence: Sentence): Told {
 function rowOf({ message, phrase }: Told, show: (text: string | Sentence) => string): ReportRow {
   const { atMs, at, what, line: id, minor, order } = phrase?.values ?? {};
   const line = typeof id === 'number' && id > 0 ? id : undefined;
-  if (phrase?.id === 'explain/dated' && typeof atMs === 'number' && typeof at === 'string' && isPhrase(what))
+  const isDated = phrase?.id === 'explain/dated' && typeof at === 'string' && message.startsWith(`${at}: `);
+  if (isDated && typeof atMs === 'number' && isPhrase(what))
     return {
       text: asSentence(show(worded(message.slice(`${at}: `.length), what))),
       atMs,
@@ -193,7 +194,9 @@ function plainly({ message, phrase }: Message): string | Sentence {
   const { key = '', why } = phrase?.values ?? {};
   if (phrase?.id !== NOT_LINEARIZABLE || !isPhrase(why) || why.id.endsWith('/no order'))
     return worded(message, phrase);
-  return worded(message.slice(String(sayWorld('linearizability/broken', { key, why: '' })).length), why);
+  const start = String(sayWorld('linearizability/broken', { key, why: '' }));
+  // The stored English may have another wording than today's sentence.
+  return message.startsWith(start) ? worded(message.slice(start.length), why) : worded(message, phrase);
 }
 
 /** Splits a sentence that is too long to open a report, at a colon or a semicolon if it has one. */

@@ -3,6 +3,7 @@ import { sentences, type Phrase } from '@lockstep/sentences';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
+  describeFailure,
   headline,
   parseFailure,
   phraseSchema,
@@ -169,4 +170,12 @@ describe('a phrase that we write', () => {
     for (let i = 0; i < 13; i++) sentence = say('wrapped', { inner: sentence });
     expect(JSON.stringify(reread(sentence))).toContain('"inner":"((core))"');
   });
+});
+
+test('a report keeps the stored English of a sentence that has since been reworded', () => {
+  const why = { id: 'history/stale', values: {} };
+  const phrase = { id: 'world/linearizability/broken', values: { key: 'k', why } };
+  const message = 'No order explains the operations on k, because c1 has read a value that was overwritten.';
+  const verdict = { kind: 'safety', property: 'linearizability', message, phrase };
+  expect(describeFailure({ verdict }).summary).toBe(message);
 });

@@ -45,13 +45,14 @@ export function checkTranslations(root: string, documents: readonly string[]): s
 export function originalOf(path: string): string | undefined {
   const language = languageOf(path);
   if (language === undefined) return undefined;
-  const beside = path.replace(`.${language}.`, '.');
-  return beside === path ? join(dirname(dirname(path)), basename(path)) : beside;
+  const name = basename(path).replace(`.${language}.`, '.');
+  const isBeside = name !== basename(path);
+  return join(isBeside ? dirname(path) : dirname(dirname(path)), name);
 }
 
 /** The language of a translated document; `undefined` for an English one. */
 export function languageOf(path: string): string | undefined {
-  return LANGUAGES.find((tag) => path.includes(`.${tag}.`) || basename(dirname(path)) === tag);
+  return LANGUAGES.find((tag) => basename(path).includes(`.${tag}.`) || basename(dirname(path)) === tag);
 }
 
 /** Returns the path of a file's translation, or the file itself if it has none. */

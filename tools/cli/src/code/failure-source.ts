@@ -149,8 +149,28 @@ function hasOtherCode(failure: Failure, now: Context, bundle: Bundle | undefined
   );
 }
 
+/**
+ * True if the code under test and the user's own layers are the ones that failed. Our references count as the same in
+ * every version, because the user can't choose another one.
+ */
+export function isCodeThatFailed(failure: Failure, now: Context, bundle?: Bundle): boolean {
+  const { source, layers } = failure;
+  const isOurs = source.kind === 'reference' && now.source.kind === 'reference';
+  const isSame = isOurs
+    ? (source.patch === undefined) === (now.source.patch === undefined)
+    : !hasOtherCode(failure, now, bundle);
+  const hasSameLayers = Object.entries(layers).every(([id, was]) => {
+    const { path, lab, hash } = now.layers[id] ?? {};
+    return was.path === undefined ? path === undefined && lab === was.lab : hash === was.hash;
+  });
+  return isSame && hasSameLayers && hasSameEnv(failure, now);
+}
+
 /** Lists what has changed since the failure was recorded. If nothing has, the replay must be identical. */
 export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): string[] {
+  // Our references may have changed too, but that isn't the user's doing.
+  if (failure.lockstepVersion !== now.lockstepVersion && isCodeThatFailed(failure, now, bundle))
+    return [otherVersion(failure, now)];
   const changed: string[] = [];
   if (!hasSameEnv(failure, now))
     changed.push('The failure was recorded with other values for --env, so runs may differ.');
@@ -169,7 +189,9 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
     else if (hash !== layer.hash) changed.push(`The ${id} layer has changed since the failure was recorded.`);
   }
   const uncompared = [failure.nodeMajor, now.nodeMajor].filter((major) => !COMPARED_MAJORS.includes(major));
-  if (failure.nodeMajor !== now.nodeMajor && uncompared.length > 0) {
+  if (failure.lockstepVersion !== now.lockstepVersion) {
+    changed.push(otherVersion(failure, now));
+  } else if (failure.nodeMajor !== now.nodeMajor && uncompared.length > 0) {
     changed.push(
       `The failure was recorded on Node ${failure.nodeMajor} and this is Node ${now.nodeMajor}, so runs ` +
         'may differ.',
@@ -189,6 +211,11 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
     );
   }
   return changed;
+}
+
+function otherVersion({ lockstepVersion: then }: Failure, { lockstepVersion: now }: Context): string {
+  if (then === null) return 'An earlier version of Lockstep recorded the failure, so runs may differ.';
+  return `The failure was recorded with Lockstep ${then} and this is ${now}, so runs may differ.`;
 }
 
 /** The part of a failure file that identifies the code and the suite. */

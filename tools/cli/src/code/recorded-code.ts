@@ -2,7 +2,7 @@ import { writeWhole } from '@lockstep/files';
 import { engine, otherLanguage, ReferenceShelf, type Loaded } from '@lockstep/runs';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimes } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, statSync, utimes } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
 import { testIds } from '../labs/choose.ts';
@@ -56,7 +56,7 @@ export async function loadRecorded(
     else if (other !== undefined) layers[id] = { bundle: await shelf.bundle(other), lab: other, ...spare };
     else layers[id] = { bundle: await shelf.bundle(id) };
   }
-  const bundle = readCode(file, failure.implementation.hash);
+  const bundle = await readRunnable(file, failure.implementation.hash, failure);
   const [whole, { dialect, source }] = [await loadSuites(lab, suites), failure];
   const language = dialect && (await otherLanguage());
   const extra = language?.extraPartOf?.(lab, dialect?.edition);
@@ -76,17 +76,18 @@ function pathFromHere(path: string, file: string): string {
   return found === undefined ? path : shortPath(resolve(found));
 }
 
-/** Replaces the student's code with the version that had a failure. Returns nothing if that isn't saved. */
-export function withRecordedCode(
+/** Replaces the student's code with the version that had a failure. Returns nothing if that can't run. */
+export async function withRecordedCode(
   now: Loaded,
   { implementation, layers, file }: KnownFailure,
-): Loaded | undefined {
+): Promise<Loaded | undefined> {
   try {
     const below = Object.entries(now.layers).map(([id, layer]) => [
       id,
       layer.path === undefined ? layer : { ...layer, bundle: readCode(file, layers[id]?.hash ?? '') },
     ]);
-    return { ...now, bundle: readCode(file, implementation.hash), layers: Object.fromEntries(below) };
+    const bundle = await readRunnable(file, implementation.hash, now.lab);
+    return { ...now, bundle, layers: Object.fromEntries(below) };
   } catch {
     return undefined;
   }
@@ -98,9 +99,12 @@ export function keepLonger({ implementation, layers, file }: KnownFailure): void
     utimes(codePath(file, hash), new Date(), new Date(), () => undefined);
 }
 
-/** True if the code that failed is saved next to the failure's file. */
-export function hasKeptCode({ implementation }: Failure, file: string): boolean {
-  return existsSync(codePath(file, implementation.hash));
+/** True if the code that failed is saved next to the failure's file, and can run. */
+export function hasKeptCode(failure: Failure, file: string): Promise<boolean> {
+  return readRunnable(file, failure.implementation.hash, failure).then(
+    () => true,
+    () => false,
+  );
 }
 
 function codePath(file: string, hash: string): string {
@@ -116,4 +120,17 @@ function readCode(file: string, hash: string): Bundle {
         'where the test ran. Leave out --recorded to run the current code.',
     );
   }
+}
+
+/** A saved program in another language contains the runtime of the version that compiled it. */
+async function readRunnable(
+  file: string,
+  hash: string,
+  { dialect }: Pick<LabInfo, 'dialect'>,
+): Promise<Bundle> {
+  const bundle = readCode(file, hash);
+  if (dialect === undefined || (await otherLanguage()).canRun(bundle)) return bundle;
+  throw new UsageError(
+    'Another version of Lockstep compiled the code that failed. Leave out --recorded to run the current code.',
+  );
 }

@@ -16,7 +16,7 @@ export async function checkExactly(
   const runs = new Map(known.map((one) => [keyOf(one), one]));
   let answer: VersionComparison = { kind: 'unknown' };
   for (const one of runs.values()) {
-    const old = withRecordedCode(now, one);
+    const old = await withRecordedCode(now, one);
     if (old === undefined || runs.size > MOST_RUNS) return { kind: 'unknown' };
     const { test, seed, overrides, plan }: AskedRun & KnownFailure = one;
     answer = await compareVersions(engine, { old, now }, { test, seed, overrides, plan }, signal);

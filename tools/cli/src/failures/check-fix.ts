@@ -140,11 +140,9 @@ interface Pair {
   failed: number;
 }
 
-function pairsOf(loaded: Loaded, known: readonly KnownFailure[], oldWeight: number): Pair[] {
-  const recorded = known.reduce<Loaded | undefined>(
-    (old, one) => old ?? withRecordedCode(loaded, one),
-    undefined,
-  );
+async function pairsOf(loaded: Loaded, known: readonly KnownFailure[], oldWeight: number): Promise<Pair[]> {
+  const versions = await Promise.all(known.map((one) => withRecordedCode(loaded, one)));
+  const recorded = versions.find((version) => version !== undefined);
   return [...new Set(known.map(({ test }) => test))]
     .flatMap((test) => allTests(loaded.lab).find(({ id }) => id === test) ?? [])
     .map((test) => {
@@ -167,7 +165,7 @@ async function countSeeds(
 ): Promise<Findings> {
   const [{ verdict: was }] = known;
   const version = versionOf(loaded);
-  const pairs = pairsOf(loaded, known, isConfirmed ? 0 : 1);
+  const pairs = await pairsOf(loaded, known, isConfirmed ? 0 : 1);
   let nextSeed = Math.max(...known.map(({ evidence }) => evidence?.nextSeed ?? FIRST_SEED));
   const tests = (): Evidence[] =>
     pairs.map(({ now, old, failed }) => ({

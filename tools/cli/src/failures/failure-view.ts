@@ -228,12 +228,17 @@ export function viewCommands(
 ): { name: string; command: string }[] {
   const again = replayCommand(io, file, impl);
   return [
-    { name: 'View all events', command: again.replace(' replay ', ' view ') },
+    { name: 'View all events', command: viewCommand(io, file, impl) },
     { name: 'Replay it', command: again },
     ...(failure !== undefined && isShrinkable(failure)
       ? [{ name: 'Shrink it', command: `${again} --shrink` }]
       : []),
   ];
+}
+
+/** Returns the command that opens this run as a page. */
+export function viewCommand(io: Io, file: string, impl?: string): string {
+  return replayCommand(io, file, impl).replace(' replay ', ' view ');
 }
 
 /** Returns the command that replays this run. */

@@ -142,11 +142,12 @@ export function askedRun(failure: Failure): AskedRun {
 
 /** Returns a failure file's context, updated to the current code. */
 export function contextOf(failure: Failure, now: Context): FailureContext {
-  const { contract, nodeMajor, runIdentity, implementation, layers, dialect } = now;
+  const { lockstepVersion, contract, nodeMajor, runIdentity, implementation, layers, dialect } = now;
   return {
     ...failure,
     source: now.source,
     ...(dialect && { dialect }),
+    lockstepVersion,
     contract,
     nodeMajor,
     runIdentity,

@@ -32,6 +32,15 @@ export interface RunChoice extends Pick<
   readonly graded?: string;
   /** Runs the code as it was when it failed. */
   readonly recorded?: true;
+  /** Shows the new run of a failure, even if it differs from the stored one. */
+  readonly rerun?: true;
+}
+
+/** The test of a failure file no longer exists, so no code can repeat its run. */
+export class MissingTest extends UsageError {
+  constructor(id: string) {
+    super(`The test ${id} no longer exists.`);
+  }
 }
 
 /** A run that `replay` or `view` executes. */
@@ -49,6 +58,7 @@ export function isTestId(argument: string, options: RunChoice): boolean {
     !existsSync(resolve(argument)) &&
     (/^[\w-]+\/[\w-]+\/[\w-]+$/.test(argument) || COURSE_NAME.test(argument));
   if (isTest && options.recorded === true) throw new UsageError('--recorded works only with a failure file.');
+  if (isTest && options.rerun === true) throw new UsageError('--rerun works only with a failure file.');
   for (const name of ['seed', 'suite'] as const)
     if (!isTest && options[name] !== undefined)
       throw new UsageError(`--${name} works only with a test id. A failure file already has its own.`);
@@ -66,6 +76,9 @@ export async function runOfFile(
 ): Promise<WantedRun> {
   const labs = await usableLabs();
   const lab = labFor(findLab(labs, failure.lab), { pattern: failure.test.id });
+  // Another language or a suite adds tests when it's loaded.
+  const isBuiltIn = failure.dialect === undefined && failure.suites.length === 0;
+  if (isBuiltIn && !testIds(lab).includes(failure.test.id)) throw new MissingTest(failure.test.id);
   const loadCurrent = async (): Promise<Loaded> => {
     const [chosen] = await chooseCode(labs, lab.id, codeFor(io, lab, failure, file, options), {
       code: 'ours',
@@ -82,7 +95,7 @@ export async function runOfFile(
   };
   const loaded =
     options.recorded === true ? await loadRecorded(labs, lab, failure, file) : await loadCurrent();
-  chooseTests(loaded.lab, { pattern: failure.test.id });
+  if (!testIds(loaded.lab).includes(failure.test.id)) throw new MissingTest(failure.test.id);
   const now = await failureContext(engine, loaded);
   for (const line of whatChanged(failure, now, loaded.bundle))
     io.err(io.errColors.yellow(visibleText(said(io, line))));

@@ -38,6 +38,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     .option('--graded <id>', "with a test id: check that this is the run from your teacher's answer")
     .option('--suite <file>', 'with a test id: the file that defines the test', collect)
     .addOption(new Option('--recorded', 'run the version of the code that failed').conflicts(OTHER_CODE))
+    .option('--rerun', 'show the new run, even if another version of Lockstep has stored a different one')
     .addOption(
       new Option(
         '--field <name>',

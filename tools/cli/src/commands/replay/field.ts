@@ -47,15 +47,15 @@ export async function listField(
   return row;
 }
 
-/** Prints the few changes that a failure file holds. That's all we can do without the code. */
+/** Prints the few changes that a failure file holds. That's all we can do without a run. */
 export function listStoredField(io: Io, failure: Failure, query: HistoryQuery): void {
   const history = storedHistory(failure, query);
   showProse(
     io,
     said(
       io,
-      "The code that failed is gone, so this list has gaps: the file keeps only the run's last changes, " +
-        'and not all of those. Use --impl FOLDER to say where the code is.',
+      "The run can't be repeated, so this list has gaps: the file keeps only the run's last changes, " +
+        'and not all of those.',
     ),
     io.colors.yellow,
   );

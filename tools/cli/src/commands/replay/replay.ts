@@ -1,4 +1,4 @@
-import { runId } from '@lockstep/runs';
+import { lockstepVersion } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import {
   headline,
@@ -8,20 +8,27 @@ import {
   type Failure,
   type HistoryQuery,
 } from '@lockstep/test-harness/trace';
-import { lookFor, readFailure, whatChanged } from '../../code/failure-source.ts';
+import { lookFor, readFailure } from '../../code/failure-source.ts';
 import { findFailure } from '../../code/output-folder.ts';
 import { hasKeptCode } from '../../code/recorded-code.ts';
 import { showWhose } from '../../code/whose.ts';
 import { showEvents, showLogs } from '../../failures/events.ts';
-import { replayCommand, showFailure } from '../../failures/failure-view.ts';
+import { replayCommand, showFailure, type FailureViewOptions } from '../../failures/failure-view.ts';
 import { compareWithGraded } from '../../failures/graded-run.ts';
 import { checkNode } from '../../failures/listing.ts';
+import { compareWithRecord, openFailure, showOtherRun, type NewRun } from '../../failures/open-failure.ts';
 import { runAgain, runDebugged, runRecorded, type DebuggerStop } from '../../failures/run-again.ts';
 import { showPass } from '../../failures/show-pass.ts';
-import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
+import {
+  isTestId,
+  MissingTest,
+  runOfFile,
+  runOfTest,
+  type RunChoice,
+  type WantedRun,
+} from '../../failures/wanted-run.ts';
 import { writeFailures } from '../../failures/write-failures.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
-import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { whileRecording } from '../../testing/explaining/early-verdict.ts';
@@ -34,8 +41,6 @@ import { shrinkAndShow } from './shrink.ts';
 /** How many rows to print if we don't know which events led to the failure. */
 const LAST_ROWS = 80;
 
-const NOT_COMPARED = 'Not compared with the recording: a run that kills its process has no hash.';
-
 /** Replays a failure's file, or runs a test with one seed. */
 export async function replay(io: Io, typed: string, options: ReplayOptions): Promise<number> {
   const source = findFailure(typed);
@@ -45,7 +50,7 @@ export async function replay(io: Io, typed: string, options: ReplayOptions): Pro
 }
 
 async function replayAny(io: Io, source: string, request: ReplayRequest): Promise<number> {
-  const { choice, listing, stop, history } = request;
+  const { choice, history } = request;
   if (isTestId(source, choice)) {
     const wanted = await runOfTest(io, source, choice);
     const status = await (history === undefined
@@ -59,25 +64,68 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
   if (typeof file === 'number') return file;
   const failure = readFailure(file);
   if (history !== undefined) return fieldOfFile(io, failure, file, choice, history);
-  const wanted = await runOfFile(io, failure, file, choice);
-  if (request.shrinks)
-    return interruptible((signal) => shrinkAndShow(io, failure, wanted.loaded, file, signal));
-  const row = await execute(io, wanted, stop, (signal, onVerdict) =>
-    runAgain(failure, wanted.loaded, { signal, listing, onVerdict }),
-  );
-  if (row === undefined) return EXIT.interrupted;
+  if (!request.shrinks) return replayFile(io, failure, file, request, shared !== undefined);
+  const { loaded } = await runOfFile(io, failure, file, choice);
+  return interruptible((signal) => shrinkAndShow(io, failure, loaded, file, signal));
+}
+
+async function replayFile(
+  io: Io,
+  failure: Failure,
+  file: string,
+  request: ReplayRequest,
+  isShared: boolean,
+): Promise<number> {
+  const { choice, listing, stop } = request;
+  // A record can't stop in a debugger, and has only the last few prints.
+  const needsRun = stop !== undefined || listing.isOfLogs;
+  const opened = await openFailure(io, failure, file, {
+    choice: needsRun ? { ...choice, rerun: true } : choice,
+    isEditing: failure.lockstepVersion === lockstepVersion(),
+    execute: (wanted) =>
+      execute(io, wanted, stop, (signal, onVerdict) =>
+        runAgain(failure, wanted.loaded, { signal, listing, onVerdict }),
+      ),
+  });
+  if (opened.shows === 'nothing') return EXIT.interrupted;
+  if (opened.shows === 'record') return showRecord(io, failure, file, request, opened.other);
+  const { wanted, row } = opened;
   checkNode(listing.node, nodesOf(row.trace ?? []));
   const again = makeFailure(row, wanted.context);
   if (again !== undefined) show(io, again, row, file, request);
   else showRows(io, row, listing);
   const status = again === undefined ? showPass(io, wanted.loaded.lab, row, 'passes now.') : EXIT.failed;
-  compare(io, failure, wanted, row);
-  if (choice.recorded !== true && shared === undefined)
+  await compareWithRecord(io, failure, opened);
+  if (choice.recorded !== true && !isShared)
     await (again === undefined
       ? checkReplayed(io, wanted, request, failure)
       : rememberReplayed(io, wanted, again));
   showWhose(io, wanted);
   return status;
+}
+
+/** Prints the record in a failure file. Only a run that fails now can tell whether the code still has the bug. */
+async function showRecord(
+  io: Io,
+  failure: Failure,
+  file: string,
+  { choice, listing }: ReplayRequest,
+  other: NewRun | undefined,
+): Promise<number> {
+  const { trace } = failure;
+  if (trace !== null) checkNode(listing.node, trace.nodes);
+  showFailure(io, failure, { next: 'shrink', ...partOf(failure, listing) });
+  io.out('');
+  io.out(io.colors.yellow(said(io, "This is the stored record, because its run can't be repeated.")));
+  if (trace !== null && trace.events.length < trace.total)
+    io.out(said(io, `It has ${trace.events.length} of the run's ${trace.total} events.`));
+  if (other === undefined) return EXIT.unknown;
+  const again = replayCommand(io, file, choice.impl, choice.with);
+  showOtherRun(io, other, choice.recorded === true ? `${again} --recorded` : again);
+  const current = makeFailure(other.row, other.wanted.context);
+  if (current === undefined) return EXIT.unknown;
+  if (choice.recorded !== true) await rememberReplayed(io, other.wanted, current);
+  return EXIT.failed;
 }
 
 async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Promise<number> {
@@ -122,10 +170,13 @@ async function fieldOfFile(
   choice: RunChoice,
   query: HistoryQuery,
 ): Promise<number> {
-  const wanted = await runOfFile(io, failure, file, choice).catch((error: unknown) => {
-    if (!(error instanceof UsageError) || !isCodeGone(failure, file, choice)) throw error;
-    if (hasKeptCode(failure, file)) return runOfFile(io, failure, file, { ...choice, recorded: true });
+  const wanted = await runOfFile(io, failure, file, choice).catch(async (error: unknown) => {
+    const isTestGone = error instanceof MissingTest;
+    if (!(error instanceof UsageError) || !(isTestGone || isCodeGone(failure, file, choice))) throw error;
+    if (!isTestGone && (await hasKeptCode(failure, file)))
+      return runOfFile(io, failure, file, { ...choice, recorded: true });
     if (failure.lines?.changes === undefined) throw error;
+    io.err(said(io, error.message));
     return undefined;
   });
   if (wanted === undefined) {
@@ -139,7 +190,7 @@ async function fieldOfFile(
     row.verdict.status === 'fail'
       ? showHeadline(io, row, row.verdict)
       : showPass(io, wanted.loaded.lab, row, 'passes now.');
-  compare(io, failure, wanted, row);
+  await compareWithRecord(io, failure, { wanted, row });
   showWhose(io, wanted);
   return status;
 }
@@ -192,7 +243,7 @@ function showRows(io: Io, row: Row, { isOfLogs, window, last, node, printRaw }: 
 }
 
 function show(io: Io, failure: Failure, row: Row, file: string, { choice, listing }: ReplayRequest): void {
-  const { isOfLogs, window, last, node, printRaw } = listing;
+  const { isOfLogs, window, node, printRaw } = listing;
   if (isOfLogs) {
     showLogs(io, row, window, printRaw, node);
     showHeadline(io, row, failure.verdict);
@@ -203,25 +254,11 @@ function show(io: Io, failure: Failure, row: Row, file: string, { choice, listin
     layers: choice.with,
     isRecorded: choice.recorded === true,
   };
-  const listed = window === undefined ? {} : { window };
-  const rows = last ?? (failure.why.length > 1 && node === undefined ? undefined : LAST_ROWS);
-  const end = rows === undefined ? {} : { rows };
-  showFailure(io, failure, { file, next: 'shrink', ...end, ...listed, recorded: row, node, ...code });
+  showFailure(io, failure, { file, next: 'shrink', ...partOf(failure, listing), recorded: row, ...code });
 }
 
-/** Says whether the run is the one in the file. */
-function compare(io: Io, failure: Failure, { context, file }: WantedRun, { traceHash }: Row): void {
-  const remark = (text: string): void => io.out(io.colors.dim(`  ${said(io, text)}`));
-  if (failure.traceHash === '') remark(NOT_COMPARED);
-  else if (traceHash === failure.traceHash)
-    remark(`Trace hash: ${traceHash}, the same as when it was recorded.`);
-  else if (whatChanged(failure, context).length === 0)
-    throw asInternalError(
-      `${failure.test.id} with seed ${failure.seed} gave ${traceHash}, and ${failure.traceHash} when recorded`,
-    );
-  else if (
-    runId({ ...context, traceHash }) !== runId({ ...failure, traceHash }) &&
-    hasKeptCode(failure, file)
-  )
-    remark(`To see the run that failed: ${replayCommand(io, file)} --recorded`);
+/** Chooses the events to list below a report. */
+function partOf({ why }: Failure, { window, last, node }: Listing): FailureViewOptions {
+  const rows = last ?? (why.length > 1 && node === undefined ? undefined : LAST_ROWS);
+  return { node, ...(rows !== undefined && { rows }), ...(window !== undefined && { window }) };
 }

@@ -24,6 +24,7 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
     .option('--out <page.html>', 'write the page to this file instead of opening it')
     .option('--serve', 'serve the page, so that you can experiment with "what if" changes')
     .option('--recorded', 'run the version of the code that failed, instead of the current code')
+    .option('--rerun', 'show the new run, even if another version of Lockstep has stored a different one')
     .addHelpText('after', `\n${closing}`)
     .action(async (file: string, options: ViewOptions) => {
       const { view } = await import('./view.ts');

@@ -6,19 +6,19 @@ import { renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import { awaitsRecording, readFailure } from '../../code/failure-source.ts';
+import { readFailure } from '../../code/failure-source.ts';
 import { findFailure } from '../../code/output-folder.ts';
-import { hasKeptCode } from '../../code/recorded-code.ts';
 import { showWhose } from '../../code/whose.ts';
-import { replayCommand, viewCommands } from '../../failures/failure-view.ts';
-import { runRecorded } from '../../failures/run-again.ts';
+import { replayCommand, viewCommand } from '../../failures/failure-view.ts';
+import { compareWithRecord, openFailure, showOtherRun, type NewRun } from '../../failures/open-failure.ts';
+import { runAgain, runRecorded } from '../../failures/run-again.ts';
 import { showPass } from '../../failures/show-pass.ts';
 import { viewFor } from '../../failures/view-for.ts';
-import { isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
+import { isTestId, runOfTest, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
 import { inLanguage } from '../../language/page-language.ts';
 import { openInBrowser } from '../../system/open.ts';
 import { writeOutput } from '../../system/write-output.ts';
-import { BrokenWork, EXIT, UsageError } from '../../terminal/exit.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { whileSaying } from '../../terminal/progress.ts';
@@ -37,49 +37,57 @@ export async function view(io: Io, typed: string, options: ViewOptions): Promise
   const what = findFailure(typed);
   if (isServed && out !== undefined)
     throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
-  const wanted = isTestId(what, choice)
-    ? await runOfTest(io, what, choice)
-    : await fromFile(io, what, choice, isServed);
-  if ('failure' in wanted) return write(io, what, inLanguage(io, wanted.failure), out);
-  return interruptible(async (signal) => {
-    const row = await whileSaying(
-      io,
-      `recording ${wanted.asked.test}`,
-      runRecorded(wanted.loaded, wanted.asked, signal),
-    );
-    if (row === undefined) return EXIT.interrupted;
-    const shown = viewOfRow(io, wanted, row, choice.impl);
-    if (isServed) return serve(io, wanted, shown, choice.impl, signal);
-    if (shown.failure === undefined) showPass(io, wanted.loaded.lab, row, 'passes.');
-    const status = await write(io, wanted.file, shown, out);
-    showWhose(io, wanted);
-    return status;
-  });
+  const output = { out, isServed, impl: choice.impl };
+  if (!isTestId(what, choice)) return viewFile(io, what, choice, output);
+  const wanted = await runOfTest(io, what, choice);
+  const row = await record(io, wanted, (signal) => runRecorded(wanted.loaded, wanted.asked, signal));
+  return row === undefined ? EXIT.interrupted : viewRun(io, { wanted, row }, output);
 }
 
-/** A failure opens even without its code or its compiler, but then it isn't replayed. */
-async function fromFile(
-  io: Io,
-  file: string,
-  choice: RunChoice,
-  isServed: boolean,
-): Promise<WantedRun | { readonly failure: RunView }> {
+/** Where a page goes, and the code that its commands name. */
+interface Output {
+  readonly out: string | undefined;
+  readonly isServed: boolean;
+  readonly impl: string | undefined;
+}
+
+async function viewFile(io: Io, file: string, choice: RunChoice, output: Output): Promise<number> {
   const failure = readFailure(file);
-  try {
-    return await runOfFile(io, failure, file, choice);
-  } catch (error) {
-    const isUnavailable = error instanceof UsageError && !(error instanceof BrokenWork);
-    // TypeScript needs no compiler, so the error is about the code that the user asked for.
-    const isAskedFor = failure.dialect === undefined && (choice.impl ?? choice.recorded) !== undefined;
-    if (!isUnavailable || isAskedFor || isServed) throw error;
-    io.err(said(io, error.message));
-    if (awaitsRecording(failure) && choice.recorded !== true && hasKeptCode(failure, file)) {
-      io.err(said(io, 'The page shows the code as it was when it failed.'));
-      return runOfFile(io, failure, file, { recorded: true });
-    }
-    io.err(said(io, "The run isn't replayed, so the page shows only the events that the file has."));
-    return { failure: viewOfFailure(failure, viewCommands(io, failure, file).slice(1)) };
+  const opened = await openFailure(io, failure, file, {
+    // "What if" changes a run, so a record won't do.
+    choice: output.isServed ? { ...choice, rerun: true } : choice,
+    execute: (wanted) => record(io, wanted, (signal) => runAgain(failure, wanted.loaded, { signal })),
+  });
+  if (opened.shows === 'nothing') return EXIT.interrupted;
+  if (opened.shows === 'run') {
+    await compareWithRecord(io, failure, opened);
+    return viewRun(io, opened, output);
   }
+  io.out(io.colors.yellow(said(io, "The page shows the stored record, because its run can't be repeated.")));
+  const command = `${viewCommand(io, file, choice.impl)}${choice.recorded === true ? ' --recorded' : ''}`;
+  if (opened.other !== undefined) showOtherRun(io, opened.other, command);
+  const stored = viewOfFailure(failure, [
+    { name: 'Replay it', command: replayCommand(io, file, choice.impl) },
+  ]);
+  const notes = ["This is the stored record, because its run can't be repeated.", ...stored.notes];
+  return write(io, file, inLanguage(io, { ...stored, notes }), output.out);
+}
+
+function record(
+  io: Io,
+  { asked }: WantedRun,
+  run: (signal: AbortSignal) => Promise<Row | undefined>,
+): Promise<Row | undefined> {
+  return interruptible((signal) => whileSaying(io, `recording ${asked.test}`, run(signal)));
+}
+
+async function viewRun(io: Io, { wanted, row }: NewRun, { out, isServed, impl }: Output): Promise<number> {
+  const shown = viewOfRow(io, wanted, row, impl);
+  if (isServed) return interruptible((signal) => serve(io, wanted, shown, impl, signal));
+  if (shown.failure === undefined) showPass(io, wanted.loaded.lab, row, 'passes.');
+  const status = await write(io, wanted.file, shown, out);
+  showWhose(io, wanted);
+  return status;
 }
 
 function viewOfRow(io: Io, { context, file }: WantedRun, row: Row, impl: string | undefined): RunView {
