@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,7 +1,5 @@
 import { createHash } from 'node:crypto';
 
-export { ignoreInGit, writeWhole } from '@lockstep/files';
-
 /** Formats JSON with indentation and a final newline. */
 export function toJson(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;

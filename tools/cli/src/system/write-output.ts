@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/runs';
+import { writeWhole } from '@lockstep/files';
 import { lstatSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../terminal/exit.ts';
