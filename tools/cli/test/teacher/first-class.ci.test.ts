@@ -42,12 +42,13 @@ test('the guide leads through two weeks without a warning, until a second grader
 
   const commands = blocksOf('sh').flatMap((block) => block.match(/(?<=npx lockstep ).*/g) ?? []);
   const exported: string[] = [];
-  for (const command of commands) {
+  for (const [i, command] of commands.entries()) {
     if (command.endsWith('--dry-run')) {
       cli.writeFiles(cwd, { 'lab3a-times.csv': times, 'lab3a-overrides.csv': noOverrides });
       for (const week of ['lab3a', 'lab3b']) handIn(join(cwd, 'submissions', week));
     }
-    if (command.includes('--compare')) write('lab3a-overrides.csv', overrides);
+    // The guide repeats a command after the complaint.
+    if (commands.indexOf(command) < i) write('lab3a-overrides.csv', overrides);
     if (command.endsWith('--update')) write('grading.yaml', released);
     expect(await warningsOf(command), command).toEqual([]);
     if (command.endsWith('import.csv')) exported.push(readFileSync(join(cwd, 'import.csv'), 'utf8'));
