@@ -1,15 +1,16 @@
 import { readGradingConfig, readResults } from '@lockstep/grader';
 import { lockstepVersion, type Catalogue } from '@lockstep/grader/terms';
 import { testsOf } from '@lockstep/runs';
-import { withCourseTerms } from '@lockstep/test-harness/runner';
+import { withCourseTerms, type TestInfo } from '@lockstep/test-harness/runner';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
+import { loadImplementation } from '../src/code/load.ts';
 import { refuseMissingTests, stockCatalogues, termsOf } from '../src/commands/course/terms.ts';
 import { withUngradedTests } from '../src/commands/course/whole-lab.ts';
 import { publicationsIn, type Publication, type RecordedCourseTerms } from '../src/grading/course-terms.ts';
 import { writeLock } from '../src/grading/lock-file.ts';
-import { pointsOfMissing } from '../src/labs/course-scoring.ts';
+import { makeReport } from '../src/testing/report/suite-report.ts';
 import { writeFiles } from './run-cli.ts';
 import { cwd, grade, labs, raft, run, TERM, useTerm } from './small-term.ts';
 
@@ -129,7 +130,9 @@ describe('a catalogue that another version has published', async () => {
     const terms = await termsWith({ [KEPT]: 7, [NEWER]: 1, [GONE]: 3 }, `award: [${GONE}]`);
     const lab = withCourseTerms(raft, terms);
     expect(() => refuseMissingTests(terms, 'raft', today)).not.toThrow();
-    expect(pointsOfMissing(lab, testsOf(lab))).toBe(3);
-    expect(pointsOfMissing(lab, testsOf(lab).slice(1))).toBe(0);
+    const loaded = await loadImplementation(labs, lab, { impl: join(cwd, 'work/raft') });
+    const pointsOf = (tests: readonly TestInfo[]) => makeReport(loaded, tests, ['1'], []).points;
+    expect(pointsOf(testsOf(lab))).toEqual({ earned: 3, possible: 11 });
+    expect(pointsOf(testsOf(lab).filter(({ id }) => id === KEPT))).toEqual({ earned: 0, possible: 7 });
   });
 });
