@@ -54,7 +54,10 @@ test('a student of 1.9.0 finds their code, own test, History, ticks, failure and
 }) => {
   await (await open('#/course')).read(`void Object.assign(localStorage, ${JSON.stringify(SAVED_BY_1_9_0)})`);
   const tab = await openLab('#/lab/raft');
-  expect(await tab.text('.sheet h1 .number')).toBe('2');
+  // The student had left the timeline open.
+  await tab.timeline('raft/A/re-election');
+  await tab.click('Handout');
+  await tab.text('.sheet h1', 'Step down');
   expect(await tab.text('.cm-content', MY_TEST)).toContain('三台服务器');
   expect(await ticksIn(tab)).toEqual(['0.1', '0.2', '1']);
   expect(await tab.text('.results .failure')).toContain("n3 accepted n1's appendEntries of term 1");
@@ -73,7 +76,7 @@ test('a student of 1.9.0 finds their code, own test, History, ticks, failure and
 test('a link that 1.9.0 shared shows its code and its failure', async ({ open }) => {
   const tab = await open(readFileSync(new URL('samples/link-1.9.0.txt', import.meta.url), 'utf8').trim());
   expect(await tab.text('aside')).toContain('this.beat(this.currentTerm);');
-  await tab.text('.verdict', 'servers disagree on the term', await tab.timeline());
+  await tab.text('.verdict', 'Servers disagree on the term', await tab.timeline());
 });
 
 test('a link to a test that no longer exists still shows its code, and names the test', async ({
