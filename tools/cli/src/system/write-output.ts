@@ -9,6 +9,7 @@ import { UsageError } from '../terminal/exit.ts';
  */
 export function writeOutput(file: string, contents: string | Uint8Array): void {
   try {
+    // oxlint-disable-next-line house/whole-writes -- a rename would replace the link, pipe or device
     if (lstatSync(file, { throwIfNoEntry: false })?.isFile() === false) writeFileSync(file, contents);
     else writeWhole(resolve(file), contents);
   } catch (error) {

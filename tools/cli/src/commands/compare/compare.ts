@@ -1,13 +1,6 @@
+import { writeWhole } from '@lockstep/files';
 import { renderComparisonPage } from '@lockstep/grader';
-import {
-  engine,
-  failureContext,
-  jobBase,
-  ReferenceShelf,
-  runMany,
-  writeWhole,
-  type Loaded,
-} from '@lockstep/runs';
+import { engine, failureContext, jobBase, ReferenceShelf, runMany, type Loaded } from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { renderRunPage } from '@lockstep/viewer';
