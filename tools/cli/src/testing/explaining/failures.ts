@@ -10,17 +10,23 @@ import type { Io } from '../../terminal/io.ts';
 import { blameLayer } from './blame-layer.ts';
 import { whileRecording } from './early-verdict.ts';
 import { isOwnRun, type SuiteRun } from '../plan/prepare.ts';
-import type { Tested } from '../results/results.ts';
 
 /** After Ctrl-C, the user waits at most this long for a report. */
 const AFTER_INTERRUPT_MS = 10_000;
 
+/** What failed in one run of a suite. */
+export interface SuiteFailures {
+  readonly suite: SuiteRun;
+  /** One failing run of each test, beginning with the one to start with. */
+  readonly failing: readonly Row[];
+  /** The files of those runs, in the same order. */
+  readonly failures: readonly WrittenFailure[];
+  /** The first failure's report is already printed. */
+  readonly isExplained?: boolean;
+}
+
 /** Records the failure to start with, and prints its report, unless that is done. */
-export async function explainFirst(
-  io: Io,
-  tested: Pick<Tested, 'suite' | 'failing' | 'failures' | 'isExplained'>,
-  signal: AbortSignal,
-): Promise<void> {
+export async function explainFirst(io: Io, tested: SuiteFailures, signal: AbortSignal): Promise<void> {
   const {
     suite,
     failing: [row],

@@ -15,7 +15,7 @@ import { said, type Io } from '../../terminal/io.ts';
 import { count } from '../../terminal/table.ts';
 import { showAdvice, showCourseNotes, showSkipped } from './advice.ts';
 import { showCostlyFailures } from '../explaining/costly-failures.ts';
-import { explain, saveFailures } from '../explaining/failures.ts';
+import { explain, saveFailures, type SuiteFailures } from '../explaining/failures.ts';
 import { toJUnit } from '../report/junit.ts';
 import { showAllLogs } from '../explaining/logs.ts';
 import { scriptedFirst, shortestFailures } from '../report/pick-failure.ts';
@@ -30,20 +30,13 @@ import { showUnexecuted } from '../explaining/unexecuted.ts';
 import { firstUnwritten, type Unwritten } from '../explaining/unwritten.ts';
 
 /** The outcome of one run of a suite. */
-export interface Tested {
-  readonly suite: SuiteRun;
+export interface Tested extends SuiteFailures {
   /** The exit status. */
   readonly status: number;
   readonly report: SuiteReport;
-  /** One failing run of each test, beginning with the one to start with. */
-  readonly failing: readonly Row[];
-  /** The files of those runs, in the same order. */
-  readonly failures: readonly WrittenFailure[];
   readonly rows: readonly Row[];
   /** `--bail` or Ctrl-C has left out runs, so the points say nothing about the code. */
   readonly isPartial: boolean;
-  /** The first failure's report is already printed. */
-  readonly isExplained?: boolean;
 }
 
 /** Waits for a suite's runs, and prints their table. Returns `undefined` if the code has changed in the meantime. */
