@@ -1,4 +1,4 @@
-/** `npm run record-solutions` adds each lab's worked solution to its past ones, so that later versions notice copies. */
+/** `npm run record-solutions` adds each lab's worked solution to its past ones, for the search for copies. */
 import { recordSolution } from '@lockstep/cli/labs/worked-parts';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import manifest from '../../../package.json' with { type: 'json' };
