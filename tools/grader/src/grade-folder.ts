@@ -173,14 +173,18 @@ function rowsWithOtherPoints(earlier: Results | undefined, results: Results): st
   );
   const names = new Set(changes.map(({ name }) => name));
   const renamed = results.submissions.filter(({ name }) => names.has(name));
-  return earlier.submissions
-    .filter(
-      (row) =>
-        names.has(row.name) ||
-        row.students?.some(({ id }) => names.has(id)) ||
-        renamed.some((one) => isSameRow(one, row)),
-    )
-    .map(({ name }) => name);
+  const hasChanged = (row: SubmissionResult): boolean =>
+    names.has(row.name) ||
+    row.students?.some(({ id }) => names.has(id)) === true ||
+    renamed.some((one) => isSameRow(one, row));
+  return earlier.submissions.filter((row) => hasChanged(row) && !isUnfinished(row)).map(({ name }) => name);
+}
+
+/** True if an interrupt or an internal error left the row without points. */
+function isUnfinished({ status, labs }: SubmissionResult): boolean {
+  return (
+    status === 'not-graded' && labs.some((lab) => lab.status === 'not-graded' && lab.needsReview !== true)
+  );
 }
 
 /** The rows that stay were graded by the earlier terms. With today's, an export would call them up to date. */

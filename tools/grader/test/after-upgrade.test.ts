@@ -216,6 +216,13 @@ describe('a regrade', () => {
     expect((await toy.grade({ config: override(toy) })).former?.results.submissions[0]?.points).toBe(15);
   });
 
+  test('that finishes an interrupted grading changes no points', async () => {
+    const toy = new ToyClass('ann', 'bob');
+    await toy.grade({ signal: AbortSignal.abort() });
+    const graded = await toy.grade();
+    expect([graded.former, pointsOf(graded)]).toEqual([undefined, [15, 15]]);
+  });
+
   test('that only adds a student keeps no copy', async () => {
     const toy = new ToyClass('ann', 'bob');
     await toy.grade();
