@@ -14,7 +14,6 @@ const PROPERTIES = {
   'job completion': { headline: "job doesn't finish", expected: 'the job succeeds in time' },
   'job failure': { headline: 'job failure not reported' },
   output: { headline: 'wrong output' },
-  'reduce input': { headline: 'wrong input to reduce' },
   'whole records': {
     headline: 'wrong input to map',
     expected: "map gets whole lines of the job's inputs",
@@ -69,42 +68,14 @@ const ENGLISH = {
     'tasks until you have the sizes of all inputs.',
   ],
   'counters/other': 'the counter "{name}" is {count}, but a sequential run counts {expected}',
-  'empty lines skipped': 'Map was never called for the empty lines of {file}. An empty line is a record too.',
-  'counter overflow': [
-    'That is the correct value truncated to a 32-bit integer. A counter can be any number, so avoid `| 0` and ',
-    'integer arrays.',
-  ],
   'output/foreign': "{path} isn't one of the job's outputs",
   'output/wrong line': 'Line {number} of {path} is {given}, but a sequential run has {wanted}',
-  'other partition':
-    "The other partitions haven't all been committed yet, so those pairs may be in one of them.",
-  sources: 'Values that map emitted for this key: {parts, }.',
-  'values from': '{count} from {file}',
-  'maps not done': [
-    'At that time, the coordinator counted only {done} of {total} map tasks as done. A reduce task needs the ',
-    'output of all of them.',
-  ],
-  'output lost': [
-    '{node} had lost its disk after running map, and no map task had run again, but the coordinator counted ',
-    'all {total} map tasks as done. A task whose output is lost must stop counting as done (§3.3).',
-  ],
-  'nothing ran twice': 'No record was mapped twice.',
-  'ran twice': [
-    'The first map task to run twice reads {path}: {first} ran it at {firstAt}, and {second} ran it again at ',
-    '{secondAt}.',
-  ],
   'output/wrong file': '{path} has the line {line}, which belongs in {home}',
-  'own partition': 'This application has a partition function, which replaces the default (§4.1).',
-  'default partition':
-    'This job uses the default partition function, which the contract defines for all workers.',
   'output/mixed': '{path} mixes the output of two different map calls for record {record} of {file}',
   'output/lacks': '{path} lacks {count} of its {total} lines, including {line}',
-  'reduce input/other': '{node} called reduce for "{key}" with {count} values, but map emits {expected}',
   'whole records/foreign': "map was called for {path}, which isn't an input of the job",
   'whole records/no line': "{node} called map with {line}, which isn't a line of {path}",
   // Failures that the tests report.
-  sentences: '{parts }',
-  'first crashed': '{first} crashed during the job, so that repeat may have been necessary.',
   held: [
     'On {node}, map emitted {pairs} pairs, but the worker wrote none of them to deps.local. The latest pairs ',
     'came from {path} (earlier writes: {writes}). Write the buffer to disk whenever it reaches ',
@@ -145,11 +116,6 @@ const ENGLISH = {
   'outputs committed': '{count} committed outputs',
   'no answer': "The coordinator isn't running.",
   counted: 'The coordinator counts {phases; }; and {workers} workers.',
-  stuck:
-    ' {node} called {phase} for "{of}" at {at} ms. That call never returned, and no worker has repeated it.',
-  'idle workers':
-    ' No running worker has called map or reduce since its last restart. During this job: {parts; }.{recent}',
-  'restarts of': '{count} on {node}',
   phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',
   // Timeline events.
   job: '{job}: {app}, {maps} map tasks, {reduces} reduce tasks',

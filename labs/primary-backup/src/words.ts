@@ -113,10 +113,6 @@ const ENGLISH = {
     'primary may resend only the packets that were still in doubt at the failover.',
   ],
   'no packet lost/never out': 'the guest produced packet {number}, but no server ever sent it',
-  'never tried': '{node} never called network.send for it.',
-  'tried once': "{node} called network.send for it once, at {at}. The call failed, and {node} didn't retry.",
-  'tried often':
-    '{node} called network.send for it {count} times, most recently at {at}, and each call failed.',
   'output rule/too early': [
     '{node} sent packet {number} before {backup} had acknowledged the log up to that packet (the Output ',
     'Rule, §2.2)',
@@ -239,10 +235,6 @@ const ENGLISH = {
   'awaited/successor': 'no server has won epoch {epoch}.',
   'awaited/address': "{live} is live, but hasn't taken the service's address.",
   'awaited/role': "{live} has won epoch {epoch}, but doesn't report that it's the primary of that epoch.",
-  'slow claims': [
-    '{node} has called storage.testAndSet for that epoch {count} times, and an answer takes {ms} ms. Wait ',
-    'for the answer, however long it takes.',
-  ],
   'awaited/packets': "{live} hasn't sent {count} of the guest's packets.",
   'packets untaken': [
     "{live} isn't taking packets from the switch with network.receive ({count} waiting), although its guest ",
@@ -255,34 +247,12 @@ const ENGLISH = {
   'no request': "the guest on {live} isn't getting the clients' requests.",
   'redundancy/no backup':
     '{live} has no backup that keeps up with it, although a spare has been available for at least {waited} ms',
-  'copied in vain': [
-    "{server} restored a snapshot at {at} (restores since it booted: {times}), but didn't keep up with ",
-    'the primary afterward.',
-  ],
-  'restored again': 'In {repeats} of those restores, the snapshot was the same as the one before.',
   'timers/late': 'a key that should expire after {ttl} ms still exists {waited} ms after it was due',
   'a completion': 'the completion of disk request {id}',
   'an input: packet': 'the packet {value}',
   'an input: timer': 'the timer interrupt',
   'an input: clock': 'the clock value {value}',
   'an input: entropy': 'the random word {value}',
-  read: 'read {id}',
-  write: 'write {id}',
-  'fate of requests': 'For {first}: {fate} The same goes for {others, }.',
-  'fate of a packet': 'For packet {number}: {fate}',
-  'never called': '{node} never called {method}.',
-  'never called again':
-    '{earlier} had called {method} before the failover, but {node} never repeated the call.',
-  'call pending': "{node} called {method} at {at} ms, and the call hasn't returned yet.",
-  'call failed':
-    "{node} called {method} at {at} ms (attempt {count}), but the device was unreachable. {node} hasn't retried since.",
-  'call lost':
-    "{method} took effect at {at} ms, but {node} was cut off and got an error. {node} hasn't retried since.",
-  'call done': '{method} returned its result to {node} at {at} ms.',
-  'call refused': '{method} returned won: false to {node} at {at} ms.',
-  'call fenced': "{method} returned `fenced` at {at} ms, because {node} doesn't hold the newest epoch.",
-  'call completed': '{method} returned the completion at {at} ms, but {node} never injected it.',
-  'fate of a request': 'For {first}: {fate}',
   // Events of servers, machines and devices.
   is: 'is {held}',
   role: '{role} in epoch {epoch}',

@@ -340,8 +340,6 @@ const ENGLISH = {
   'one lost request': 'only one request was lost',
   'just voted':
     'it had only just begun. A server that has voted, even for itself, must restart its election timer',
-  'only a snapshot': "sending a snapshot to a lagging server shouldn't cause an election",
-  'only an old message': "a message from an earlier term shouldn't cause an election",
   'leader began a term': [
     "At {at} ms, {node} started term {term} while it was leader. A leader doesn't start elections, and steps ",
     'down only when it sees a later term.',

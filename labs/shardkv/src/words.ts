@@ -1,10 +1,6 @@
 import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 
 const PROPERTIES = {
-  'answers need a majority': {
-    headline: 'answer without a majority',
-    expected: 'a server answers only with a majority behind it',
-  },
   atomicity: {
     headline: 'partial transaction',
     expected: 'a transaction takes effect completely or not at all',
@@ -27,8 +23,6 @@ const ENGLISH = {
   'leader election/none': 'None of {servers, } became leader within {limit} s',
   'only the owner serves/others':
     'A server answered for shard {shards, }, which should have been unavailable: {why}',
-  'answers need a majority/cut off':
-    '{leader} answered while it was cut off from the other controller servers',
   'knows its groups': 'only the controller was unreachable, and the clerk had already used every shard',
   'knows these shards': [
     'only the controller and one server of each group were unavailable, and the clerk had already used these ',

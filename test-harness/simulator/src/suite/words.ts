@@ -7,11 +7,6 @@ import { violations } from './violations.ts';
 const ENGLISH = {
   text: '{text}',
   // Failure reports.
-  'failed at': 'at {at}: {what}',
-  'failed on': 'at {at} on {node}: {what}',
-  'first broken': 'First, at {at}: {property}: {what}',
-  'a handler threw': 'A handler threw at {at} ms on {node}: {error}',
-  'handlers threw': 'Handlers threw {times} times, first at {at} ms on {node}: {error}',
   'busy loop': 'A goroutine on {node} keeps looping at {place}, while others wait for a lock.',
   'threw once': 'On {node}, {error}',
   'threw often': 'On {node}, {error}. Handlers threw {times} times in all.',

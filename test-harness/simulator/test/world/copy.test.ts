@@ -90,7 +90,7 @@ describe('a copied value', () => {
     expect(hashes.size).toBe(values.length);
   });
 
-  it('has the released size and hash for a long string, whether or not it is ASCII', () => {
+  it('has the pinned size and hash for a long string, whether or not it is ASCII', () => {
     const long = 'abc'.repeat(20_000);
     const copies = [long, `${long}é`, `é${long}`].map((text) => copyValue(text, 'value'));
     expect(copies.map(({ bytes, hash }) => [bytes, hash])).toEqual([

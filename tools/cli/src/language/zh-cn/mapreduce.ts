@@ -33,35 +33,13 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'no map tasks':
     '作业成功时只有 {total} 个 map 任务，但输入有 {expected} 个分片。取得所有输入的大小之前，不要分配任务。',
   'counters/other': '计数器 "{name}" 是 {count}，顺序执行的结果却是 {expected}',
-  'empty lines skipped': '{file} 中的空行从未传给 map。空行也是一条记录。',
-  'counter overflow':
-    '这正是正确值截成 32 位整数的结果。计数器可以是任意数值，所以不要使用 `| 0` 或整数数组。',
   'output/foreign': '{path} 不是这个作业的输出',
   'output/wrong line': '{path} 的第 {number} 行是 {given}，顺序执行的结果却是 {wanted}',
-  'other partition': '其他分区尚未全部提交，这些键值对可能在其中某个分区里。',
-  sources: 'map 为这个键产生的值：{parts，}。',
-  'values from': '{file} {count} 个',
-  'maps not done':
-    '当时协调者认为 {total} 个 map 任务只完成了 {done} 个。reduce 任务需要所有 map 任务的输出。',
-  'output lost': [
-    '{node} 执行过 map 之后丢失了磁盘，此后没有任何 map 任务重做过，协调者却认为 {total} 个 map 任务都已完成。',
-    '输出丢失的任务不能再算作已完成（§3.3）。',
-  ],
-  'nothing ran twice': '没有任何记录被 map 处理两次。',
-  'ran twice': [
-    '最先重复执行的 map 任务来自 {path}：{first} 在 {firstAt} 执行过，',
-    '{second} 在 {secondAt} 又执行了一次。',
-  ],
   'output/wrong file': '{path} 中的行 {line} 应该在 {home} 中',
-  'own partition': '这个应用程序提供了 partition 函数，必须用它代替默认的分区函数（§4.1）。',
-  'default partition': '这个作业使用默认的分区函数，契约为所有 worker 规定了该函数。',
   'output/mixed': '{file} 的第 {record} 条记录执行过两次 map，{path} 混用了两次的结果',
   'output/lacks': '{path} 应有 {total} 行，缺少 {count} 行，其中包括 {line}',
-  'reduce input/other': '{node} 对 "{key}" 调用 reduce 时传入了 {count} 个值，而 map 产生了 {expected} 个',
   'whole records/foreign': '对 {path} 调用了 map，但它不是作业的输入',
   'whole records/no line': '{node} 用 {line} 调用了 map，但它不是 {path} 中的一行',
-  sentences: '{parts}',
-  'first crashed': '{first} 在作业期间崩溃过，所以这次重做可能是必要的。',
   held: [
     '在 {node} 上，map 连续产生了 {pairs} 个键值对（最后一个来自 {path}），其间没有写过 deps.local（此前写过 {writes} 次）。',
     '缓冲区一达到 deps.memoryBytes（这里是 {memoryBytes}）就应该写盘。',
@@ -90,12 +68,6 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
   'outputs committed': '{count} 个已提交的输出',
   'no answer': '协调者没有在运行。',
   counted: '协调者的计数：{phases；}；worker {workers} 个。',
-  stuck: '{node} 在 {at} ms 对 "{of}" 调用了 {phase}。这次调用一直没有返回，也没有其他 worker 重做该任务。',
-  'idle workers': [
-    '运行中的 worker 自上次重启后都没有调用过 map 或 reduce。本次作业期间：{parts; }。',
-    '{recent}',
-  ],
-  'restarts of': '{node} {count} 次',
   'bad record':
     '{node} 在 {at} 第一次对 "{record}" 调用 map。只失败一次可能是机器的问题，所以应在第二次失败后跳过这条记录（§4.6）。',
   'two jobs': [

@@ -208,8 +208,6 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'majority stayed': '它的领导者始终能连上多数派',
   'one lost request': '只丢失了一个请求',
   'just voted': '它才刚刚开始。服务器投票后（包括投给自己）必须重置选举定时器',
-  'only a snapshot': '向落后的服务器发送快照不应引发选举',
-  'only an old message': '旧任期的消息不应引发选举',
   'leader began a term':
     '在 {at} ms，领导者 {node} 发起了任期 {term} 的选举。领导者不应发起选举，只在发现更大的任期时退位。',
   'follower began a term': '在 {at} ms，{node} 开始了任期 {term}。',

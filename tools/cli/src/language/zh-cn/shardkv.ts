@@ -5,7 +5,6 @@ import type { SHARDKV as ENGLISH } from '../../../../../labs/shardkv/src/words.t
 export const SHARDKV: Translation<typeof ENGLISH> = {
   'leader election/none': '{limit} s 内，{servers、} 中没有一台成为领导者',
   'only the owner serves/others': '分片 {shards、} 此时应当不可用，却有服务器作了回复：{why}',
-  'answers need a majority/cut off': '{leader} 与控制器的其他服务器都已断开，却仍然作了回复',
   'knows its groups': '只有控制器连不上，而这个 clerk 之前已经访问过所有分片',
   'knows these shards': '只有控制器和每组的一台服务器不可用，而这个 clerk 之前已经访问过这些分片',
   'one server isolated': '每个组和控制器中都只有一台服务器与同组断开',

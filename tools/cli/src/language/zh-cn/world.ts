@@ -4,14 +4,9 @@ import type { WORLD as ENGLISH } from '../../../../../test-harness/simulator/src
 /** The harness's sentences about a run, shared by all labs. */
 export const WORLD: Translation<typeof ENGLISH> = {
   text: '{text}',
-  'failed at': '{at}：{what}',
-  'failed on': '{at}，在 {node} 上：{what}',
-  'first broken': '最早的问题出现在 {at}：{property}：{what}',
   'busy loop': '{node} 上的一个 goroutine 一直在 {place} 处循环，其他 goroutine 则在等锁。',
   'threw once': '{node} 上：{error}',
   'threw often': '{node} 上：{error}。处理函数共抛出了 {times} 次异常。',
-  'a handler threw': '{node} 的处理函数在 {at} ms 抛出了异常：{error}',
-  'handlers threw': '处理函数抛出了 {times} 次异常，第一次发生在 {at} ms，节点为 {node}：{error}',
   scales: '本阶段的随机参数：{values、}。',
   round: '第 {number} 轮，始于 {at}：{parts；}。',
   'round/majority': '多数派是 {nodes、}',
