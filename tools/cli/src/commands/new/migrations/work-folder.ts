@@ -1,4 +1,4 @@
-/* The settings that earlier releases generated in a work folder. `lockstep new` replaces those that nobody has edited. */
+/* The settings that earlier releases generated in a work folder. `lockstep new` replaces the unedited ones. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { readText } from '../../../system/read-files.ts';
