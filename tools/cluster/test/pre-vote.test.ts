@@ -41,7 +41,7 @@ test(
     const [m1, m2, m3] = await findFreeAddresses(3);
     const peers = { m1, m2, m3 } as Machines['peers'];
     const start = (node: string, its: typeof code, folder = node): RunningCluster => {
-      const size = { system: 'kv', servers: 3, isEmbedded: true, machines: { node, peers } };
+      const size = { system: 'kv', servers: 3, isEmbedded: true, machines: { node, peers } } as const;
       const cluster = new RunningCluster(clusters.in(folder), its, 0, size);
       clusters.opened(() => cluster.stop());
       return cluster;
