@@ -38,6 +38,7 @@ import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { listDigests } from './class/list-digests.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
+import { hold } from './formats/holds.ts';
 import { type Graded, TIMES_VERSION } from './formats/results.ts';
 import type { LabResult, SubmissionResult, TestResult, Times } from './formats/results.ts';
 import { anyPolicy, checkLists, refuseUnknownStudents } from './points/check-lists.ts';
@@ -54,12 +55,21 @@ import { isShown, type Grading } from './config/grading.ts';
 import type { LabPlan } from './config/plan.ts';
 import { allowanceOf, describeOutOfTime, ranOutOfTime } from './config/allowance.ts';
 import { SeedCheck, type BuildWorked } from './runs/seed-check.ts';
-import { emptyFileIn, forReview, nothing, refusal, resultOf, unscored } from './unscored.ts';
+import {
+  emptyFileIn,
+  held,
+  nothing,
+  refusal,
+  resultOf,
+  unfinished,
+  unscored,
+  type LabOutcome,
+} from './unscored.ts';
 import { isAtStake, withAward } from './points/remedies.ts';
 
 export type { Graded };
 
-const NO_TESTS = 'None of the graded tests applies.';
+const NO_TESTS = hold('no-tests', 'None of the graded tests applies.');
 
 /** Callbacks that report a grading's progress. */
 export interface GradeProgress {
@@ -227,7 +237,7 @@ class SubmissionGrader {
   /** Returns the result before ceilings, overrides and lateness. */
   async grade(): Promise<SubmissionResult> {
     const { grading, submission, options } = this.#task;
-    const labs: LabResult[] = [];
+    const labs: LabOutcome[] = [];
     const read = await this.#read();
     for (const plan of grading.plans) {
       const result = await this.#gradeLab(plan, read);
@@ -251,13 +261,13 @@ class SubmissionGrader {
     }
   }
 
-  async #gradeLab(plan: LabPlan, read: ReadOutcome | Error): Promise<LabResult> {
+  async #gradeLab(plan: LabPlan, read: ReadOutcome | Error): Promise<LabOutcome> {
     const { lab } = plan;
     let hash: string | undefined;
     try {
       refuseFault(this.#task.options.signal, undefined);
       if (read instanceof Error) throw read;
-      if (!read.ok) return forReview(lab, 'refused', read.message);
+      if (!read.ok) return held(lab, 'refused', hold('unreadable', read.message));
       const language = await languageOf(read.sources);
       if (language !== undefined) return await this.#gradeIn(language, plan, read.sources);
       const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);
@@ -265,16 +275,17 @@ class SubmissionGrader {
         const work = misplacedWork(lab, read.sources, this.#task.allLabs);
         const { identity, grading } = this.#task;
         const extension = runningExtension(identity.entries, plan.late ?? grading.late, Date.now());
-        const doubt = work ?? (extension && `${missing} ${extension}`);
-        return doubt === undefined ? unscored(lab, 'missing', missing) : forReview(lab, 'missing', doubt);
+        if (work !== undefined) return held(lab, 'missing', hold('unclear-files', work));
+        if (extension !== undefined) return held(lab, 'missing', hold('not-due', `${missing} ${extension}`));
+        return unscored(lab, 'missing', missing);
       }
-      if (plan.excludesTypeScript === true) return forReview(lab, 'not-graded', NO_TESTS);
+      if (plan.excludesTypeScript === true) return held(lab, 'not-graded', NO_TESTS);
       const { problem, notes } = otherVersions(
         lab,
         read.sources,
         spelled ?? posix.join(folder ?? '', lab.entry),
       );
-      if (problem !== undefined) return forReview(lab, 'missing', problem);
+      if (problem !== undefined) return held(lab, 'missing', hold('unclear-files', problem));
       if (spelled !== undefined) this.notes.push(ROUTINE_NOTES.spelled(lab.entry, spelled));
       if (folder !== undefined) this.notes.push(ROUTINE_NOTES.found(lab.entry, folder));
       this.notes.push(...notes);
@@ -290,42 +301,43 @@ class SubmissionGrader {
         this.notes.push(`${show(empty)} is empty. The upload may have failed.`);
       return this.#besideGo(lab, read.sources, result);
     } catch (error) {
-      return unscored(lab, 'not-graded', error instanceof Error ? error.message : String(error), hash);
+      return unfinished(lab, error instanceof Error ? error.message : String(error), hash);
     }
   }
 
   /** The TypeScript next to a Raft in Go may be only the course's starter. */
-  #besideGo(lab: LabInfo, { ignored = [] }: Sources, result: LabResult): LabResult {
+  #besideGo(lab: LabInfo, { ignored = [] }: Sources, result: LabOutcome): LabOutcome {
     const go = ignored.find(isOtherEntry);
     if (go === undefined) return result;
     const note = `There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
-    if (result.points === 0) return forReview(lab, 'missing', note);
+    if (result.points === 0) return held(lab, 'missing', hold('unclear-files', note));
     this.notes.push(note);
     return result;
   }
 
   /** If the compiler is missing or broken, this throws, and the submission stays ungraded. */
-  async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabResult> {
+  async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabOutcome> {
     const common = await this.#task.editionOf(plan.lab, language);
     const dialect = recognizeIn(common, language, plan.lab, sources);
-    if (typeof dialect === 'string') return forReview(plan.lab, 'refused', dialect);
+    if (typeof dialect === 'string') return held(plan.lab, 'refused', hold('unclear-files', dialect));
     const other = otherEdition(dialect, common);
-    if (other !== undefined) return { ...forReview(plan.lab, 'refused', other), dialect };
+    if (other !== undefined) return { ...held(plan.lab, 'refused', hold('no-tests', other)), dialect };
     const lab = labInDialect(plan, language, dialect);
-    if (lab.parts.length === 0) return forReview(plan.lab, 'not-graded', NO_TESTS);
+    if (lab.parts.length === 0) return held(plan.lab, 'not-graded', NO_TESTS);
     // Only now do we know which of Go's own suites applies.
     const missing = testsOf(lab).flatMap((test) =>
       isMissing(test) && isAtStake(plan, test.id) ? test.id : [],
     );
-    if (missing.length > 0) return forReview(plan.lab, 'not-graded', describeMissing(lab, missing));
+    if (missing.length > 0)
+      return held(plan.lab, 'not-graded', hold('no-tests', describeMissing(lab, missing)));
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources, lab)];
     const facts = { dialect, ...(warnings.length === 0 ? {} : { warnings }) };
     const built = await language.build(sources, lab, { tests: testsOf(lab).map(({ id }) => id) });
     if (!built.ok) {
       // Only a compile error is certain to be the student's fault.
-      const refuse = built.code === 'syntax' ? unscored : forReview;
-      return { ...refuse(plan.lab, 'refused', built.message), ...facts };
+      if (built.code === 'syntax') return { ...unscored(plan.lab, 'refused', built.message), ...facts };
+      return { ...held(plan.lab, 'refused', hold('unreadable', built.message)), ...facts };
     }
     const skippedTests =
       lab.skipped?.filter(({ id }) => testsOf(plan.lab).some((test) => test.id === id)) ?? [];
@@ -340,7 +352,7 @@ class SubmissionGrader {
     return { ...result, ...facts, ...own, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
   }
 
-  async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers'], inGo?: Sources): Promise<LabResult> {
+  async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers'], inGo?: Sources): Promise<LabOutcome> {
     const { options, submission, ...rest } = this.#task;
     const { lab, suites } = plan;
     const { progress, signal } = options;
@@ -364,7 +376,10 @@ class SubmissionGrader {
     this.runs += tested.runs + searched.runs;
     const rows = [...tested.rows, ...searched.rows];
     if (ranOutOfTime(rows))
-      return { ...forReview(lab, 'not-graded', describeOutOfTime(wallMs)), hash: bundle.hash };
+      return {
+        ...held(lab, 'not-graded', hold('out-of-time', describeOutOfTime(wallMs))),
+        hash: bundle.hash,
+      };
     const failures = [...tested.failures, ...searched.failures];
     const tests: TestResult[] = [];
     const scores = [...tested.scores, ...searched.scores].map((score) => withAward(plan, score));
@@ -411,7 +426,7 @@ class SubmissionGrader {
   async #layersOf(
     plan: LabPlan,
     everything: Sources,
-  ): Promise<{ loaded: Loaded['layers'] } | { refused: LabResult }> {
+  ): Promise<{ loaded: Loaded['layers'] } | { refused: LabOutcome }> {
     const { engine, references, allLabs } = this.#task;
     if (plan.layers !== 'own') return { loaded: await references.layersOf(plan.lab) };
     const layers: Record<string, LoadedLayer> = {};
@@ -425,7 +440,7 @@ class SubmissionGrader {
       const why = `${plan.lab.title} is graded on top of the student's own implementation.`;
       // The student may have written the layer, and only left it out of the upload.
       if (doubt !== undefined || sources === undefined)
-        return { refused: forReview(plan.lab, 'refused', `${doubt ?? missing} ${why}`) };
+        return { refused: held(plan.lab, 'refused', hold('unclear-files', `${doubt ?? missing} ${why}`)) };
       const built = await engine.buildSources(sources, below);
       if (!built.ok) return { refused: refusal(plan.lab, below, sources, built) };
       const reference = await references.bundleIfThere(id);

@@ -6,7 +6,11 @@ import { runningExtension } from './class/evidence.ts';
 import type { Absent } from './class/match.ts';
 import { followImports } from './class/plain-code.ts';
 import type { Grading } from './config/grading.ts';
+import { hold, type Hold, type HoldReason } from './formats/holds.ts';
 import type { LabResult, SubmissionResult } from './formats/results.ts';
+
+/** A lab's result on its way into a row, which takes over its hold. */
+export type LabOutcome = LabResult & { readonly hold?: Hold };
 
 /** Code that doesn't build earns 0, unless one of its files is empty. That usually means that the upload failed. */
 export function refusal(
@@ -14,10 +18,10 @@ export function refusal(
   built: LabInfo,
   sources: Sources,
   { code, message }: BuildOutcome & { ok: false },
-): LabResult {
+): LabOutcome {
   const empty = code === 'syntax' ? undefined : emptyFileIn(built, sources);
   if (empty === undefined) return unscored(lab, 'refused', message);
-  return forReview(lab, 'refused', `${show(empty)} is empty. The upload may have failed.`);
+  return held(lab, 'refused', hold('unreadable', `${show(empty)} is empty. The upload may have failed.`));
 }
 
 /** Returns an empty file that the entry file reaches. */
@@ -42,26 +46,31 @@ export function nothing(
   const labs = plans.map(({ lab, late: own = late }) => {
     const reason = evidence ?? runningExtension(identity.entries, own, Date.now());
     if (reason === undefined) return unscored(lab, 'missing', NOTHING);
-    return forReview(lab, isUnreadable === true ? 'refused' : 'not-graded', reason);
+    if (isUnreadable === true) return held(lab, 'refused', hold('unreadable', reason));
+    const id: HoldReason = absent.evidence === undefined ? 'class-list' : 'maybe-handed-in';
+    return held(lab, 'not-graded', hold(evidence === undefined ? 'not-due' : id, reason));
   });
   return resultOf(name, labs);
 }
 
-/** The result of a lab that gets no score until the teacher has reviewed it. */
-export function forReview(
-  lab: LabInfo,
-  status: 'missing' | 'refused' | 'not-graded',
-  reason: string,
-): LabResult {
-  return { ...unscored(lab, status, reason), needsReview: true };
+/** The result of a lab that has no score until the teacher has settled a doubt. */
+export function held(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded', doubt: Hold): LabOutcome {
+  return { ...unscored(lab, status, doubt.text), needsReview: true, hold: doubt };
+}
+
+/** The result of a lab that an internal error or an interrupt left without a score. */
+export function unfinished(lab: LabInfo, message: string, hash: string | undefined): LabOutcome {
+  const reason = message === 'Interrupted.' ? 'interrupted' : 'internal-error';
+  return { ...unscored(lab, 'not-graded', message, hash), hold: hold(reason, message) };
 }
 
 /** Adds up the results of the labs. */
-export function resultOf(name: string, labs: LabResult[]): SubmissionResult {
-  const isGraded = labs.every(({ status }) => status !== 'not-graded');
+export function resultOf(name: string, outcomes: readonly LabOutcome[]): SubmissionResult {
+  const holds = outcomes.flatMap(({ lab, hold: doubt }) => (doubt === undefined ? [] : { ...doubt, lab }));
+  const labs = outcomes.map(({ hold: _, ...lab }) => lab);
   return {
     name,
-    status: isGraded ? 'graded' : 'not-graded',
+    ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),
     points: sum(labs.map(({ points }) => points)),
     possible: sum(labs.map(({ possible }) => possible)),
     labs,

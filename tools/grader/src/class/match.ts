@@ -1,6 +1,7 @@
 import { squeeze, UNREADABLE_WORK, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
+import type { Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
 import { evidenceInList, mentions, noteOnIgnored } from './evidence.ts';
 import { hasName, mayBeSame, personFinder, type PersonFinder } from '../config/find-people.ts';
@@ -20,6 +21,8 @@ export interface Identity {
   readonly entries: readonly RosterEntry[];
   /** Notes for the teacher about the match. */
   readonly notes: readonly string[];
+  /** Doubts about the match. They hold the grade. */
+  readonly holds?: readonly Hold[];
 }
 
 /** A student who has no submission that can be graded. */

@@ -7,6 +7,7 @@ import {
 } from '@lockstep/runs';
 import { explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
+import { holdSchema } from './holds.ts';
 import { recordedTermsSchema } from './terms.ts';
 
 /** The version of `results.json`. It changes when an old reader would misread the new format. */
@@ -54,7 +55,8 @@ const failure = z
 const override = z
   .strictObject({
     earned: z.number().describe('The points without the override.'),
-    reason: z.string(),
+    reason: z.string().describe("The teacher's reason. Students never see it."),
+    note: z.string().exactOptional().describe("The teacher's note for the student."),
   })
   .describe('Present if the teacher overrode the points.');
 
@@ -211,7 +213,11 @@ const score = z.strictObject({
   aliases: z.array(z.string()).exactOptional().describe('Their other ids on the roster, for `--student`.'),
   status: z
     .enum(['graded', 'not-graded'])
-    .describe("`not-graded` if any lab wasn't graded or needs review, and no override sets the total."),
+    .describe('`graded`: the grade is settled. `not-graded`: it is held, and no export states it.'),
+  holds: z
+    .array(holdSchema)
+    .exactOptional()
+    .describe('Why the grade is held. Present if it is `not-graded`.'),
   handedInAt: z.string().exactOptional().describe('ISO 8601, UTC.'),
   exportName: z
     .string()
@@ -234,7 +240,7 @@ const score = z.strictObject({
     .number()
     .describe(
       "The total after overrides and late penalties. The points of the individual labs don't include late " +
-        'penalties.',
+        'penalties. For a held grade, these are the points that it would get.',
     ),
   possible: z.number(),
   labs: z.array(labResult),

@@ -1,6 +1,7 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Handin } from '@lockstep/test-harness/runner';
 import type { ExportName } from './export-names.ts';
+import type { Hold } from './holds.ts';
 
 /** A student. */
 export interface Person {
@@ -42,6 +43,10 @@ export interface Submission {
   readonly strays?: readonly string[];
   /** True if the teacher passed this submission on the command line, rather than its class folder. */
   readonly isNamedAlone?: true;
-  /** Notes for the teacher. */
+  /** When the graded commit was pushed, in ISO 8601, if the platform recorded that apart from the submission time. */
+  readonly pushedAt?: string;
+  /** Doubts that hold the grade. The work is still graded, so that the teacher sees what it would get. */
+  readonly holds?: readonly Hold[];
+  /** Notes for the teacher. What could change the points belongs in `holds`. */
   readonly notes?: readonly string[];
 }

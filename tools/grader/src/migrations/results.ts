@@ -1,6 +1,7 @@
 /* Upgrades `results.json`. All releases wrote `lockstep-results/2`, but old files have no catalogue. */
 import { roundPoints, sum } from '@lockstep/runs';
 import { upgradeBoundName, upgradeViolation } from '@lockstep/test-harness/trace';
+import { hold, type Hold } from '../formats/holds.ts';
 import {
   resultsSchema,
   type LabResult,
@@ -45,7 +46,9 @@ const STEPS: readonly ((results: OldResults) => OldResults)[] = [
 export function parseResults(data: unknown): Results {
   const results = data as OldResults;
   const isCurrent = results.labs.every(({ terms }) => terms?.catalogue !== undefined);
-  return resultsSchema.parse(isCurrent ? results : STEPS.reduce((older, step) => step(older), results));
+  return resultsSchema.parse(
+    withHolds(isCurrent ? results : STEPS.reduce((older, step) => step(older), results)),
+  );
 }
 
 /** 1.0.0 didn't name itself. */
@@ -163,4 +166,19 @@ function withCatalogues(results: OldResults): OldResults {
     ...(terms && { terms: { release: terms.release, ...upgradeTerms(lab.id, terms) } }),
   }));
   return { ...results, labs };
+}
+
+/** Up to 1.9.0, only its labs told why a row wasn't graded. */
+function withHolds(results: OldResults): OldResults {
+  const holdsOf = ({ lab, status, needsReview, reason = '' }: OldLabResult): Hold[] => {
+    if (needsReview === true) return [{ ...hold('needs-review', reason), lab }];
+    if (status !== 'not-graded') return [];
+    return [{ ...hold(reason === 'Interrupted.' ? 'interrupted' : 'internal-error', reason), lab }];
+  };
+  const upgrade = (row: OldScore): OldScore => ({
+    ...row,
+    ...(row.status === 'not-graded' && { holds: row.holds ?? row.labs.flatMap(holdsOf) }),
+    ...(row.members && { members: row.members.map(upgrade) }),
+  });
+  return { ...results, submissions: results.submissions.map(upgrade) };
 }

@@ -5,6 +5,7 @@ import type { Identity } from '../class/match.ts';
 import type { Person, Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
+import type { Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
 import { daysLeft } from '../config/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
@@ -32,7 +33,16 @@ import { noteOnRemedy, supersededNote } from './remedies.ts';
 /** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
   Submission,
-  'handedInAt' | 'handedIn' | 'extendedTo' | 'classDue' | 'isMarkedLate' | 'notes' | 'exportName' | 'platform'
+  | 'holds'
+  | 'pushedAt'
+  | 'handedInAt'
+  | 'handedIn'
+  | 'extendedTo'
+  | 'classDue'
+  | 'isMarkedLate'
+  | 'notes'
+  | 'exportName'
+  | 'platform'
 > {
   /** Other submissions by the same students. */
   readonly others?: readonly string[];
@@ -139,7 +149,10 @@ class Settlement {
     this.#time = handedInMs(identity, handin, grading);
   }
 
-  settle({ name, labs: given }: SubmissionResult, remarks: readonly string[]): SubmissionResult {
+  settle(
+    { name, labs: given, holds: ofLabs = [] }: SubmissionResult,
+    remarks: readonly string[],
+  ): SubmissionResult {
     const { students } = this.#identity;
     const known = keysOfRow({ name, students: [...students] });
     const aliases = [...this.#identity.keys].filter((key) => !known.includes(key)).sort();
@@ -152,6 +165,9 @@ class Settlement {
     const earned = roundPoints(before * (late?.factor ?? 1));
     const final = this.#overrideOf('total');
     const isGraded = labs.some((lab) => lab.status === 'graded');
+    const isOpen = ({ lab: id }: Hold): boolean => labs.some((lab) => lab.lab === id && !hasScore(lab));
+    const doubts = [...ofLabs.filter(isOpen), ...(this.#identity.holds ?? []), ...(this.#handin.holds ?? [])];
+    const holds = final === undefined ? doubts : [];
     const notes = [
       ...this.#notes(isGraded),
       ...this.#overrides.flatMap((override) => this.#noteOnOverride(override, labs)),
@@ -164,7 +180,7 @@ class Settlement {
       name,
       ...(students.length === 0 ? {} : { students: [...students] }),
       ...(aliases.length === 0 ? {} : { aliases }),
-      status: final !== undefined || labs.every(hasScore) ? 'graded' : 'not-graded',
+      ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),
       ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
       ...(exportName === undefined ? {} : { exportName }),
       ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),

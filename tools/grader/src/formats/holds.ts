@@ -1,0 +1,111 @@
+/* A grade is settled or held. A held grade has the status `not-graded`, and no export states it. */
+import * as z from 'zod';
+
+/** What the teacher reads about a reason to hold a grade. */
+interface ReasonText {
+  /** The heading of the students who are held for this reason. */
+  readonly title: string;
+  /** The step that settles the grade. */
+  readonly advice: string;
+}
+
+/** The reasons to hold a grade, in the order of the teacher's list. Results store the ids, so never rename one. */
+export const HOLD_REASONS = {
+  'internal-error': { title: 'Lockstep failed', advice: 'Grade again.' },
+  interrupted: { title: 'Grading was interrupted', advice: 'Grade again.' },
+  'class-list': {
+    title: "The class list doesn't fit the submissions",
+    advice: 'Correct the class list.',
+  },
+  'unclear-owner': {
+    title: "It's unclear whose work this is",
+    advice: "Correct the class list or the submission's name.",
+  },
+  'several-submissions': {
+    title: 'A student has several submissions',
+    advice: "Move those that don't count out of the class's folder.",
+  },
+  'maybe-handed-in': {
+    title: 'Work may have been handed in',
+    advice: "Put the work into the class's folder, with the student's id in its name.",
+  },
+  unreadable: {
+    title: "The work can't be read",
+    advice: 'Replace the submission with a complete copy.',
+  },
+  'unclear-files': {
+    title: "It's unclear which files to grade",
+    advice: 'Leave only the files that count in the submission, under the names that the lab expects.',
+  },
+  'no-tests': {
+    title: "The graded tests don't fit the work",
+    advice: 'Grade the work by hand, and override the total.',
+  },
+  'out-of-time': {
+    title: 'Grading ran out of time',
+    advice: 'Raise `seconds` under `limits` in grading.yaml.',
+  },
+  draft: {
+    title: 'The work was never submitted',
+    advice: "If it doesn't count, override the total with 0.",
+  },
+  'marked-late': {
+    title: 'The work is late by an unknown time',
+    advice: 'Add the time to the roster, in a column "handed in".',
+  },
+  'no-time': {
+    title: 'The submission time is unknown',
+    advice: 'Add the times to the roster, in a column "handed in".',
+  },
+  'disputed-lateness': {
+    title: 'Gradescope may have granted an extension',
+    advice: 'Add the student\'s own due date to the roster, in a column "extension".',
+  },
+  'late-push': {
+    title: 'The graded commit is later than the submission time',
+    advice: 'Add the time that counts to the roster, in a column "handed in".',
+  },
+  'odd-time': {
+    title: 'A date is probably mistyped',
+    advice: 'Correct the date.',
+  },
+  'outdated-override': {
+    title: 'The work now earns more than its override',
+    advice: 'Remove the override, or change its points.',
+  },
+  'not-due': {
+    title: "The work isn't due yet",
+    advice: 'Grade again after the deadline.',
+  },
+  'needs-review': {
+    title: 'An earlier version asked for a review',
+    advice: 'Grade again.',
+  },
+} as const satisfies Record<string, ReasonText>;
+
+/** The id of a reason to hold a grade. */
+export type HoldReason = keyof typeof HOLD_REASONS;
+
+/** Accepts the id of a reason. */
+export const holdReasonSchema = z.enum(Object.keys(HOLD_REASONS) as [HoldReason, ...HoldReason[]]);
+
+/** One doubt about a student's grade. */
+export const holdSchema = z.strictObject({
+  reason: holdReasonSchema.describe('A stable id, which `accept` in `grading.yaml` uses too.'),
+  text: z.string().describe("What is doubtful. It's for the teacher, and may name other students."),
+  advice: z.string().describe('The step that settles the grade.'),
+  lab: z.string().exactOptional().describe('Present if the doubt concerns only this lab.'),
+});
+
+/** See {@link holdSchema}. */
+export type Hold = z.infer<typeof holdSchema>;
+
+/**
+ * Describes a doubt about a grade. Any stage holds a student by adding one to the `holds` of their `Submission` or
+ * `Identity`.
+ *
+ * @param advice replaces the reason's usual advice.
+ */
+export function hold(reason: HoldReason, text: string, advice: string = HOLD_REASONS[reason].advice): Hold {
+  return { reason, text, advice };
+}
