@@ -19,19 +19,19 @@ export type { LabPlan } from './config/plan.ts';
 export { findAssignment, forAssignment, type Assignment } from './config/assignments.ts';
 export { readGradingConfig } from './config/read.ts';
 export {
-  notesOnTermDays,
-  refuseLostCorrections,
-  refuseLostDays,
-  refuseLostResults,
+  doubtOnExtraDays,
+  doubtsOnLostCorrections,
+  doubtsOnLostDays,
+  doubtsOnLostResults,
 } from './class/history.ts';
 export { checkTermDays, notesOnOutdatedTerm, resultsIn } from './config/term-days.ts';
-export { notesOnUnnamedConfigs, notesOnUnnamedLists } from './config/unnamed-files.ts';
+export { describeUnnamedConfigs, doubtsOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';
 export type { ReadConfig } from './config/read.ts';
 export { GRADING_VERSION, gradingSchema } from './formats/schema.ts';
 export type { GradingConfig, LabConfig } from './formats/schema.ts';
 export { BadGrading } from './formats/bad-grading.ts';
-export { findSubmissions, NothingToGrade } from './class/submissions.ts';
+export { findSubmissions, labsWithoutWork, NothingToGrade } from './class/submissions.ts';
 export type { ClassList, Submission } from './class/submissions.ts';
 export { matchClass, meantPerhaps } from './class/match.ts';
 export { fullName, fullNameIn, rowsOfStudent } from './class/row-names.ts';

@@ -1,4 +1,4 @@
-import { lockstepVersion, otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
+import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
 import { BadGrading } from './formats/bad-grading.ts';
 import { ANY_EDITION } from './runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
@@ -11,7 +11,6 @@ import type { Grading } from './config/grading.ts';
 import { hardestFirst, namesSeeds } from './config/hardest-first.ts';
 import { asNamed, readOverrides } from './config/overrides.ts';
 import { patternsOf } from './formats/patterns.ts';
-import { noteOnMoved } from './config/needed-parts.ts';
 import { overrideTargets, planAssignment, planLab, type LabPlan } from './config/plan.ts';
 import { atSetting } from './config/places.ts';
 import { readSecret, type ReadConfig } from './config/read.ts';
@@ -21,12 +20,11 @@ import { chooseCatalogue, gradedCatalogue } from './config/choose-catalogue.ts';
 import type { Catalogue } from './formats/terms.ts';
 import { suiteFiles } from './config/suite-files.ts';
 import { readClassLists } from './config/class-lists.ts';
-import { notesOnDeadlines } from './config/deadlines.ts';
+import { doubtsOnPlans, notesOnPlans } from './config/plan-notes.ts';
 import { isSameAssignment } from './points/same-assignment.ts';
-import { lineCheck } from './config/other-assignments.ts';
+import { doubtsOnLists, type UsedList } from './config/list-doubts.ts';
 import { readTermDays } from './config/term-days.ts';
-import type { Roster } from './config/roster.ts';
-import { GRADING_VERSION, type GradingConfig } from './formats/schema.ts';
+import { GRADING_VERSION, type GradingConfig, type LabConfig } from './formats/schema.ts';
 
 /** The input of {@link makeGrading}. */
 export interface GradingInput {
@@ -66,14 +64,14 @@ type Late = NonNullable<GradingConfig['late']>;
 
 /** Reads the files that a configuration names and plans each lab. Throws `BadGrading`. */
 export async function makeGrading(input: GradingInput): Promise<Grading> {
-  const { labs, read, seeds, suites = {}, below = 'reference', env = {}, before, withSuites } = input;
+  const { labs, read, seeds, suites = {}, below = 'reference', env = {}, withSuites } = input;
   const { config, folder, locate, assignment } = read;
   const secret = readSecret(config.secret, folder, env);
   const credit = config.credit ?? 'all-seeds';
   const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
   const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
-  const { roster, overrides, notes } = readLists(read, labs, before !== undefined);
+  const { roster, overrides, notes, doubts } = readLists(read, labs);
   const language = await otherLanguage();
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
   const plans: LabPlan[] = [];
@@ -90,7 +88,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
         layers: below,
         safetyCeiling: config.safetyCeiling ?? 100,
         raceCeiling: config.raceCeiling ?? 100,
-        ...(locate === undefined && awardsOfCourse(lab)),
+        ...(locate === undefined && settingsOfCourse(lab)),
         ...own,
         ...(own.late && { late: withZoneOf(config, own.late) }),
       },
@@ -123,13 +121,13 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     roster,
     notes: [
       ...notes,
-      ...notesOnPlans(plans, roster, read),
-      ...plans.flatMap((plan) => noteOnEditedPoints(plan, labs)),
+      ...notesOnPlans(plans, labs, read),
       ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
       ...(earlier !== undefined && !namesSeeds(earlier)
         ? ['The earlier results name no failing seeds, so the seeds run in their usual order.']
         : []),
     ],
+    doubts: [...doubts, ...doubtsOnPlans(plans, roster, read)],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
     ...(late === undefined ? {} : { late }),
   });
@@ -145,107 +143,39 @@ function catalogueOf(lab: string, { read, before, catalogues }: GradingInput): C
   return catalogues?.[lab] ?? chooseCatalogue(lab, evidence, 'grading').catalogue;
 }
 
-/** Without a file of settings, a students' edition awards the tests that its teacher does. */
-function awardsOfCourse(lab: LabInfo): { award: string[] } {
-  return { award: testsOf(lab).flatMap(({ id }) => (lab.course?.scoring?.awarded?.includes(id) ? id : [])) };
-}
-
-function notesOnPlans(
-  plans: readonly LabPlan[],
-  roster: Roster,
-  { config, assignment }: ReadConfig,
-): string[] {
-  const keyOf = ({ lab }: LabPlan): string =>
-    assignment ? `assignments: ${assignment.name}` : `labs: ${lab.id}`;
-  const policies = plans.flatMap((plan) => plan.late ?? latePolicy(config.late) ?? []);
-  return [
-    ...notesOnDeadlines(roster, policies),
-    ...plans.flatMap((plan) => noteOnOwnPolicy(plan, config)),
-    ...plans.flatMap((plan) => notesOnNoPoints(plan, config, keyOf(plan))),
-    ...plans.flatMap(noteOnMoved),
-    ...[noteOnLater, noteOnLeftOut].flatMap((note) => plans.flatMap((plan) => note(plan, keyOf(plan)))),
-  ];
+/** Without a file of settings, a students' edition has its teacher's ceilings and awards. */
+function settingsOfCourse(lab: LabInfo): LabConfig {
+  const { awarded = [], safetyCeiling, raceCeiling } = lab.course?.scoring ?? {};
+  return {
+    award: testsOf(lab).flatMap(({ id }) => (awarded.includes(id) ? id : [])),
+    ...(safetyCeiling !== undefined && { safetyCeiling }),
+    ...(raceCeiling !== undefined && { raceCeiling }),
+  };
 }
 
 function withTermDays({ read, out, submissions = [], isDryRun }: GradingInput, grading: Grading): Grading {
   const isOwn = (results: Results): boolean => isSameAssignment(results, grading, submissions);
   const termDays = readTermDays(read, out, { roster: grading.roster, isOwn, isDryRun });
-  return { ...grading, termDays, notes: [...grading.notes, ...(termDays?.notes ?? [])] };
+  const { notes = [], doubts = [] } = termDays ?? {};
+  return {
+    ...grading,
+    termDays,
+    notes: [...grading.notes, ...notes],
+    doubts: [...grading.doubts, ...doubts],
+  };
 }
 
 /** Returns the reason why a test can't stop at its first failing seed, if there is one. */
 function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string | undefined {
   const { credit = 'all-seeds', safetyCeiling = 100 } = config;
   if (credit !== 'all-seeds') return `With "credit: ${credit}", every seed counts, so all of them are run.`;
-  const hasCeiling = labs.some(({ id }) => (config.labs?.[id]?.safetyCeiling ?? safetyCeiling) < 100);
+  const hasCeiling = labs.some(
+    ({ id, course }) =>
+      (config.labs?.[id]?.safetyCeiling ?? course?.scoring.safetyCeiling ?? safetyCeiling) < 100,
+  );
   return hasCeiling
     ? 'With "safetyCeiling", any seed may reveal a violation, so all of them are run.'
     : undefined;
-}
-
-/** A teacher who gives a lab only a date probably expects the rest of the class's policy to apply. */
-function noteOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string[] {
-  const [own, shared] = [config.labs?.[lab.id]?.late, latePolicy(config.late)];
-  if (own === undefined || shared === undefined) return [];
-  const rate = shared.penaltyPerHour === undefined ? 'penaltyPerDay' : 'penaltyPerHour';
-  const lost = (['graceMinutes', 'freeDays', rate, 'maxPenalty', 'lastDay'] as const).filter(
-    (key) => own[key] === undefined && late?.[key] !== shared[key],
-  );
-  if (lost.length === 0) return [];
-  return [
-    `${lab.id} has its own late policy, so these settings of the class don't apply to it: ${lost.join(', ')}. ` +
-      "To use them, repeat them next to the lab's due date.",
-  ];
-}
-
-/** A total only scales the tests' own points, so it has no effect on tests that have none. */
-function notesOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string): string[] {
-  const { weight, parts = {} } = config.labs?.[lab.id] ?? {};
-  if (weight === 0) return [];
-  const empty = lab.parts.filter(({ tests }) => tests.every(({ points }) => points === 0));
-  const isWholeLab = empty.length === lab.parts.length;
-  return empty
-    .filter(({ id }) => (parts[id] === undefined ? isWholeLab : parts[id] > 0))
-    .map(({ id }) => {
-      const setting = `points: { ${lab.id}/${id}/*: 1 }`;
-      return (
-        `${lab.title}: part ${id} is worth 0 points, because none of its graded tests has any. ` +
-        `To count them, write "${setting}" in grading.yaml under ${key}. Use "weight" for the total.`
-      );
-    });
-}
-
-/** Names the newer tests that a plan leaves out. `key` is the place of its settings. */
-function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
-  if (laterTests.length === 0) return [];
-  return [
-    `${lab.title} has newer tests that don't count for this class: ${laterTests.join(', ')}. To count them, write ` +
-      `"testsFrom: ${lockstepVersion()}" in grading.yaml under ${key}.`,
-  ];
-}
-
-/** Without an upgrade, only the teacher can have changed a test's points, and may expect that to count. */
-function noteOnEditedPoints({ lab, catalogue }: LabPlan, labs: readonly LabInfo[]): string[] {
-  const { version, tests = {} } = catalogue;
-  if (version !== lockstepVersion() || lab.course !== undefined) return [];
-  const today = labs.flatMap((one) => (one.id === lab.id ? testsOf(one) : []));
-  const edited = today.flatMap(({ id, points }) => ((tests[id] ?? points) === points ? [] : id));
-  if (edited.length === 0) return [];
-  return [
-    `${lab.title} has changed, but this class keeps the former points of these tests: ${edited.join(', ')}. To use ` +
-      `the new ones, add "testsFrom: ${version}" to its settings.`,
-  ];
-}
-
-/** Warns if the `tests` list excludes a private suite's tests. The teacher probably forgot to update the list. */
-function noteOnLeftOut({ lab, hidden, dropped = [] }: LabPlan, key: string): string[] {
-  const graded = new Set(testsOf(lab).map(({ id }) => id));
-  const left = [...hidden].filter((id) => !graded.has(id) && !dropped.includes(id));
-  if (left.length === 0) return [];
-  return [
-    `${lab.title} has hidden tests that are not graded: ${left.join(', ')}. To grade them, list them in ` +
-      `grading.yaml under ${key}: tests.`,
-  ];
 }
 
 /** Finds the tests that each private suite file adds, so that editing a file invalidates only its own runs. */
@@ -281,17 +211,16 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
 function readLists(
   read: ReadConfig,
   labs: readonly LabInfo[],
-  isGraded: boolean,
-): Pick<Grading, 'roster' | 'overrides' | 'notes'> {
+): Pick<Grading, 'roster' | 'overrides' | 'notes' | 'doubts'> {
   const { config, folder, assignment } = read;
-  const notes: string[] = [];
-  const onNote = (note: string): void => void notes.push(note);
   const ids = labs.map(({ id }) => id);
-  const checkLines = lineCheck(read, ids, isGraded, onNote);
-  const { roster, notes: ofRoster } = readClassLists(config, folder, assignment?.sharedLists, checkLines);
-  notes.push(...ofRoster);
-  if (config.overrides === undefined) return { roster, overrides: [], notes };
-  const options = { roster, id: config.roster?.columns?.id, ignored: config.ignoreColumns, onNote };
+  const { roster, notes, ...ofClass } = readClassLists(config, folder, assignment?.sharedLists);
+  const lists: UsedList[] = [...ofClass.lists];
+  const doubts = (): string[] => [
+    ...ofClass.doubts,
+    ...doubtsOnLists(read, lists, assignment?.name ?? ids.join(', ')),
+  ];
+  if (config.overrides === undefined) return { roster, overrides: [], notes, doubts: doubts() };
   // With `--lab`, one file serves all assignments of a term.
   const others = Object.keys(config.labs ?? {}).filter((id) => !ids.includes(id));
   const counts = (target: string): boolean => !others.includes(target.toLowerCase().split('/')[0] ?? '');
@@ -299,22 +228,19 @@ function readLists(
   const isOpen = (target: string): boolean => (labs.length > 1 ? target === 'total' : counts(target));
   const file = resolve(folder, config.overrides);
   const overrides = readOverrides(file, config.encoding, {
-    ...options,
-    check: (table, targets, used) =>
-      checkLines(
-        file,
-        table,
-        targets.flatMap((one, i) => (isOpen(one) ? i : [])),
-        used,
-      ),
+    roster,
+    id: config.roster?.columns?.id,
+    check: (table, targets, columns = []) => {
+      const counted = targets.flatMap((one, i) => (isOpen(one) ? i : []));
+      const isForOneAssignment = assignment === undefined ? targets.includes('total') : targets.length > 0;
+      lists.push({ file, table, kind: 'overrides', columns, counted, isForOneAssignment });
+    },
   }).filter(({ target }) => counts(target));
   const totals = overrides.filter(({ target }) => others.length > 0 && target.toLowerCase() === 'total');
-  if (totals.length > 0)
-    notes.push(
-      'An override of the total applies to every assignment that you grade with these settings: ' +
-        `${totals.map(({ student }) => student).join(', ')}. For one assignment, override its lab instead.`,
-    );
-  return { roster, overrides, notes };
+  const ofTotals =
+    `${file}: an override of the total would count for every lab that you grade with these settings: ` +
+    `${totals.map(({ student }) => student).join(', ')}. Write the lab's id instead of "total".`;
+  return { roster, overrides, notes, doubts: [...doubts(), ...(totals.length > 0 ? [ofTotals] : [])] };
 }
 
 async function readEdition(given: string): Promise<string> {

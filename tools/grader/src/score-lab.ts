@@ -112,6 +112,7 @@ function gradingOf(plan: LabPlan, { credit, untilDecided = false, limits = {} }:
     limits,
     roster: [],
     notes: [],
+    doubts: [],
     overrides: [],
   };
 }

@@ -109,12 +109,12 @@ describe('grading.yaml', () => {
     expect(plans[0]?.suites).toEqual([toy.in('extra.ts')]);
   });
 
-  test('warns about hidden tests that its list of tests excludes', async () => {
+  test('raises a doubt about hidden tests that its list of tests excludes', async () => {
     write('extra.ts', '');
-    const { notes } = await gradingOf('labs: { toy: { suites: [extra.ts], tests: [toy/A/one] } }');
-    expect(notes).toEqual([expect.stringMatching(/hidden tests that are not graded: toy\/A\/hidden\./)]);
+    const { doubts } = await gradingOf('labs: { toy: { suites: [extra.ts], tests: [toy/A/one] } }');
+    expect(doubts).toEqual([expect.stringMatching(/hidden tests that are not graded: toy\/A\/hidden\./)]);
     const all = await gradingOf('labs: { toy: { suites: [extra.ts], tests: [toy/A/one, toy/A/hidden] } }');
-    expect(all.notes).toEqual([]);
+    expect(all.doubts).toEqual([]);
   });
 
   test('names the secret, from which each test gets its own seeds', async () => {
@@ -191,15 +191,15 @@ describe('tests without points', () => {
   test.each(['tests: [toy/B/free]', 'drop: [toy/A/*], weight: 10', 'parts: { B: 5 }'])(
     'get a warning with "%s", until the teacher follows its advice',
     async (settings) => {
-      expect((await gradingWith(settings)).notes).toEqual([expect.stringContaining(advice)]);
-      expect((await gradingWith(`${settings}, ${advice}`)).notes).toEqual([]);
+      expect((await gradingWith(settings)).doubts).toEqual([expect.stringContaining(advice)]);
+      expect((await gradingWith(`${settings}, ${advice}`)).doubts).toEqual([]);
     },
   );
 
   test.each(['weight: 10', 'weight: 0', 'parts: { A: 0, B: 0 }'])(
     'get no warning with "%s"',
     async (settings) => {
-      expect((await gradingWith(settings)).notes).toEqual([]);
+      expect((await gradingWith(settings)).doubts).toEqual([]);
     },
   );
 

@@ -3,10 +3,10 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { parseAmount } from '../src/formats/tables.ts';
 import {
   adjustmentsOf,
+  doubtsOnUnnamedLists,
   exportResults,
   formatArithmetic,
   NO_CONFIG,
-  notesOnUnnamedLists,
   withControlRuns,
   type GradingConfig,
 } from '../src/index.ts';
@@ -91,23 +91,25 @@ describe('a further list', () => {
     expect(points(await grade(['aarcher/toy.ts'], lists, { roster }))).toMatchObject({ aarcher: 12 });
   });
 
-  test('gets a warning for an extension before the due date, and for unused columns', async () => {
+  test('raises a doubt with an extension before the due date, and with unused columns', async () => {
     const file = toy.write(
       'list.csv',
       'id,Section,Room,extension,Neuer Termin\n1,A,12,2025-10-05,2026-10-09\n',
     );
-    expect((await makeToyGrading([TOY], { late, roster: { file } })).notes).toEqual([
-      expect.stringContaining('unused columns: Room, Neuer Termin.'),
+    expect((await makeToyGrading([TOY], { late, roster: { file } })).doubts).toEqual([
+      expect.stringContaining('read the column "Room"'),
+      expect.stringContaining('read the column "Neuer Termin"'),
+      expect.stringContaining('ignoreColumns: ["Room","Neuer Termin"]'),
       expect.stringContaining('ends before the due date (2025-10-05)'),
     ]);
   });
 
-  test("gets a warning if the configuration doesn't name it", () => {
+  test("raises a doubt if the configuration doesn't name it", () => {
     toy.write('roster.csv', ROSTER);
     toy.write('last-year.csv', ROSTER);
     toy.write('changes.csv', 'student,test,points,reason\naarcher,total,5,x\n');
     const config = { ...NO_CONFIG.config, roster: { file: 'roster.csv' } };
-    expect(notesOnUnnamedLists({ config, folder: toy.folder })).toEqual([
+    expect(doubtsOnUnnamedLists({ config, folder: toy.folder }, 'grading')).toEqual([
       expect.stringContaining('changes.csv seems to list overrides'),
     ]);
   });

@@ -75,11 +75,11 @@ describe('a student on two lines of one list', () => {
     ['2026-10-03', '4'],
     ['9', '2026-10-05'],
     ['4', ''],
-  ])('has the extension of the later line: "%s", then "%s"', async (first, second) => {
+  ])('raises a doubt if both have an extension: "%s", then "%s"', async (first, second) => {
     const lines = [first, second].map((extension) => `ann,2026-10-06 10:00,${extension}\n`);
     expect(await lateDays(`id,handed in,extension\n${lines.join('')}`)).toBe(1);
-    const { notes } = readRoster(toy.in('roster.csv'));
-    expect(notes).toEqual(second === '' ? [] : [expect.stringContaining('line 3: ann has two extensions')]);
+    const { doubts } = readRoster(toy.in('roster.csv'));
+    expect(doubts).toEqual(second === '' ? [] : [expect.stringContaining('line 3: ann has two extensions')]);
   });
 
   test('has the later submission time, in either order', async () => {

@@ -101,7 +101,7 @@ describe("the term's late days", () => {
     await grade('', { out: 'first', config }, '2026-10-04 11:00');
     const results = await second();
     expect(notes()).toMatch(/first and .*second have the same late work/);
-    expect(checkTermDays(results, toy.in('second')).join()).toContain('uses late days twice');
+    expect(() => checkTermDays(results, toy.in('second'))).toThrow('uses late days twice');
     await first();
     expect(notes()).not.toContain('twice');
   });
@@ -174,8 +174,8 @@ test.each([
   [{ ...LATE, lastDay: 2 }, []],
 ])("a lab's own late policy %j names the class's settings that it drops", async (own, dropped) => {
   const config = { late: { ...LATE, freeDays: 0, lastDay: 7 }, labs: { toy: { late: own } } };
-  const { notes } = await makeToyGrading([TOY], config, toy.folder);
-  expect(notes.flatMap((note) => /don't apply to it: (.*?)\./.exec(note)?.[1] ?? [])).toEqual(dropped);
+  const { doubts } = await makeToyGrading([TOY], config, toy.folder);
+  expect(doubts.flatMap((doubt) => /don't apply to it: (.*?)\./.exec(doubt)?.[1] ?? [])).toEqual(dropped);
 });
 
 test.each([

@@ -42,6 +42,21 @@ export function settingsOfCourse(labs: readonly LabInfo[], name: string): ReadCo
   return { ...NO_CONFIG, config: { ...NO_CONFIG.config, labs: { [lab.id]: own } } };
 }
 
+/** Without a file of settings, a students' edition scores runs as its teacher does. */
+export function withCourseScoring(read: ReadConfig, labs: readonly LabInfo[]): ReadConfig {
+  const scoring = labs.find(({ course }) => course !== undefined)?.course?.scoring;
+  if (scoring === undefined || read.locate !== undefined) return read;
+  const { credit, seeds, goEdition, lostRuns } = scoring;
+  const config = {
+    ...read.config,
+    credit,
+    ...(seeds !== undefined && { seeds }),
+    ...(goEdition !== undefined && { goEdition }),
+    ...(lostRuns !== undefined && { limits: { lostRuns } }),
+  };
+  return { ...read, config };
+}
+
 /** Leaves out the secret and the other assignments' results. Neither changes an assignment's terms. */
 export function withoutTerm(read: ReadConfig): ReadConfig {
   const { secret: _, ...config } = read.config;

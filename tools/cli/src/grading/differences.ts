@@ -2,7 +2,7 @@
 import { findAssignment, type ReadConfig } from '@lockstep/grader';
 import { compareTerms, type Choice, type KnownTerms, type TermsDifference } from '@lockstep/grader/terms';
 import { publicationOf, type Publication } from './course-terms.ts';
-import { lockFileOf } from './lock-file.ts';
+import { courseCommand, lockFileOf } from './lock-file.ts';
 
 /** A new total changes the points of every test, so we print only the first few. */
 const SHOWN_TESTS = 3;
@@ -36,63 +36,95 @@ export interface GradedLab {
   readonly reason: Choice['reason'];
 }
 
-/** Warns if a grading goes by other terms than students were told, or if there is no way to know. */
-export function notesOnPublished(
-  labs: readonly GradedLab[],
-  published: readonly Publication[] | undefined,
-  read: ReadConfig,
-  file: string,
-): string[] {
-  const assignment = read.assignment?.name;
-  const ofLabs = labs.flatMap((graded) => {
-    const own = publicationOf(published ?? [], graded.lab, assignment);
-    const name = assignment ?? graded.lab;
-    if (own !== undefined) return notesOnDifferences(name, own, graded);
-    const isSettled = graded.reason === 'asked' || graded.reason === 'graded';
-    if (!isSettled) return noteOnNoRecord(name, graded, file);
-    const isUnpublished = published !== undefined && read.assignment?.isReleased === true;
-    return isUnpublished ? noteOnUnpublished(name) : [];
-  });
-  return [...ofLabs, ...notesOnWithdrawn(published ?? [], read)];
+/** What a grading is compared with, and where its settings come from. */
+export interface Told {
+  readonly published: readonly Publication[] | undefined;
+  readonly read: ReadConfig;
+  /** The file of settings. */
+  readonly file: string;
+  /** True if options on the command line add to the settings. A course can't publish those. */
+  readonly hasOptions: boolean;
+  /** True if an earlier grading of the term had a record of what students were told. */
+  readonly hadRecord: boolean;
 }
 
-function noteOnUnpublished(name: string): string {
+/** Describes how a grading's terms differ from what students were told, and the step that settles it. */
+export function doubtsOnPublished(labs: readonly GradedLab[], told: Told): string[] {
+  const { published, read, file } = told;
+  const assignment = read.assignment?.name;
+  const ofLabs = labs.flatMap((graded) => {
+    const name = assignment ?? graded.lab;
+    const { version } = graded.terms.catalogue;
+    if (published === undefined) return told.hadRecord ? doubtOnLostRecord(file) : [];
+    const own = publicationOf(published, graded.lab, assignment);
+    if (own !== undefined) return doubtsOnDifferences(name, own, graded, told);
+    if (read.assignment?.isReleased === true)
+      return `The settings release ${name}, but students don't have it. Update the course: ${courseCommand(file)}`;
+    if (isSettled(graded)) return [];
+    return (
+      `The course doesn't have ${name}, so students weren't told its terms. Release it, and update the course. To ` +
+      `grade it without the course, add "testsFrom: ${version}" to ${name}.`
+    );
+  });
+  return [...new Set(ofLabs), ...doubtOnWithdrawn(told)];
+}
+
+/** A class without a course is graded by its settings alone. This says whose tests it gets. */
+export function notesOnNoRecord(labs: readonly GradedLab[], { published, read, file }: Told): string[] {
+  if (published !== undefined) return [];
+  return labs
+    .filter((graded) => !isSettled(graded))
+    .map(({ lab, terms }) => {
+      const [name, { version }] = [read.assignment?.name ?? lab, terms.catalogue];
+      return (
+        `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +
+        `Put the current ${lockFileOf(file)} beside the settings, or run "lockstep course" with --update and ` +
+        `--config to write it. Without a course, add "testsFrom: ${version}" to ${name}.`
+      );
+    });
+}
+
+function isSettled({ reason }: GradedLab): boolean {
+  return reason === 'asked' || reason === 'graded';
+}
+
+function doubtOnLostRecord(file: string): string {
   return (
-    `The settings release ${name}, but students don't have it. If they should, run "lockstep course" with ` +
-    '--update and --config.'
+    `This term has a course, but ${lockFileOf(file)} is missing. Put it back beside the settings, or write it ` +
+    `again: ${courseCommand(file)}`
   );
 }
 
-function noteOnNoRecord(name: string, { terms }: GradedLab, file: string): string[] {
-  const { version } = terms.catalogue;
+function doubtsOnDifferences(name: string, published: Publication, graded: GradedLab, told: Told): string[] {
+  const lines = linesOf(compareTerms(published, graded.terms));
+  if (lines.length === 0) return [];
   return [
-    `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +
-      `Put the current ${lockFileOf(file)} beside the settings, or run "lockstep course" with --update and ` +
-      `--config to write it. Without a course, add "testsFrom: ${version}" to ${name}.`,
+    [`Students were told other terms for ${name} (course → grader):`, ...lines].join('\n'),
+    adviceOn(name, published, graded, told),
   ];
 }
 
-function notesOnDifferences(name: string, published: Publication, { terms, reason }: GradedLab): string[] {
-  const lines = linesOf(compareTerms(published, terms));
-  if (lines.length === 0) return [];
+function adviceOn(name: string, published: Publication, { terms, reason }: GradedLab, told: Told): string {
   const [ours, theirs] = [terms.catalogue.version, published.catalogue.version];
-  const advice =
-    reason === 'graded' && ours !== theirs
-      ? `${name} was graded on the tests of ${ours}, but students have those of ${theirs}. ` +
-        `To grade it on theirs, add "testsFrom: ${theirs}" to ${name}.`
-      : 'If the course is right, correct the settings and grade again. Otherwise, run "lockstep course" with ' +
-        '--update and --config.';
-  return [`Students were told other terms for ${name} (course → grader):`, ...lines, advice];
+  if (reason === 'graded' && ours !== theirs)
+    return (
+      `${name} was graded on the tests of ${ours}, but students have those of ${theirs}. ` +
+      `To grade it on theirs, add "testsFrom: ${theirs}" to ${name}.`
+    );
+  const command = courseCommand(told.file);
+  return told.hasOptions
+    ? `Instead of --suite and --below, set "suites" and "layers" in the settings. Then update the course: ${command}`
+    : `If the course is right, correct the settings and grade again. Otherwise, update the course: ${command}`;
 }
 
 /** Settings that lack a released assignment are probably an old copy. */
-function notesOnWithdrawn(published: readonly Publication[], { assignments }: ReadConfig): string[] {
+function doubtOnWithdrawn({ published = [], read: { assignments }, file }: Told): string[] {
   if (assignments === undefined) return [];
   const names = published.flatMap(({ assignment }) => assignment ?? []);
   const withdrawn = names.filter((name) => findAssignment(assignments, name)?.isReleased !== true);
   if (withdrawn.length === 0) return [];
   return [
     `Students have these assignments, but the settings don't release them: ${withdrawn.join(', ')}. ` +
-      'Check that this is your current file of settings.',
+      `If the settings are an old copy, get the current ones. Otherwise, update the course: ${courseCommand(file)}`,
   ];
 }

@@ -3,10 +3,11 @@ import { writeWhole } from '@lockstep/files';
 import { BadGrading, type ReadConfig } from '@lockstep/grader';
 import { toJson } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
 import { readEdition } from '../labs/course-edition.ts';
 import { readText } from '../system/read-files.ts';
+import { ownCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { publicationSchema, publicationsIn, termsIn, type Publication } from './course-terms.ts';
 import { upgradeLock } from './migrations/lock-file.ts';
 
@@ -43,6 +44,14 @@ export function readLock(config: string): Lock | undefined {
       `${file} is damaged. To write it again, run "lockstep course" with --update and --config.`,
     );
   }
+}
+
+/** Returns the command that gives students today's settings, and records that. A second grader may lack the course. */
+export function courseCommand(config: string): string {
+  const recorded = readLock(config)?.course;
+  const folder = recorded === undefined ? undefined : resolve(dirname(config), recorded);
+  const course = folder !== undefined && existsSync(folder) ? shellWord(shortPath(folder)) : 'FOLDER';
+  return `${ownCommand()} course ${course} --config ${shellWord(config)} --update`;
 }
 
 /** Finds what students were given. Without a lock file, the settings may name the course. */

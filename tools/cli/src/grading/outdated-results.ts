@@ -1,6 +1,8 @@
 /* Finds out whether grading again would change a folder's results, without running anything. */
 import {
   BadGrading,
+  checkTermDays,
+  doubtsOnUnnamedLists,
   findAssignment,
   forAssignment,
   fullName,
@@ -12,16 +14,19 @@ import {
   type Results,
 } from '@lockstep/grader';
 import { compareTerms, describeGrading, listDigests, overriddenWithoutRow } from '@lockstep/grader/terms';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { loadSuites } from '../code/load.ts';
 import { findLab, usableLabs } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { withoutTerm } from './assignments.ts';
-import { linesOf, notesOnPublished } from './differences.ts';
+import { doubtsOnPublished, linesOf } from './differences.ts';
+import { refuseDoubts } from './doubts.ts';
 import { findPublished } from './lock-file.ts';
 import { findSettings } from './migrations/find-settings.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
+import { hadRecord } from './published.ts';
 
 type Header = Omit<Results, 'submissions'>;
 
@@ -31,32 +36,52 @@ interface Graded {
   readonly results: Results;
 }
 
-/**
- * Warns if the settings, the lists or the course differ from what results were graded by. That includes the earlier
- * assignments whose late days they depend on.
- */
-export async function notesOnOutdated(folder: ResultsFolder): Promise<string[]> {
-  const earlier = (folder.results?.termLateDays?.earlier ?? []).map((path) => resolve(folder.path, path));
-  const notes: string[] = [];
-  for (const path of earlier) notes.push(...(await notesOnFolder(new ResultsFolder(path), true)));
-  return [...notes, ...(await notesOnFolder(folder, false))];
+/** What a check of one folder found. */
+interface Findings {
+  readonly doubts?: readonly string[];
+  readonly notes?: readonly string[];
 }
 
-async function notesOnFolder(folder: ResultsFolder, isEarlier: boolean): Promise<string[]> {
+/**
+ * Throws `BadGrading` if grading again could change the results, or would stop. That includes the earlier assignments
+ * whose late days they depend on. Returns notes on what an archive or an earlier release gives no way to check.
+ */
+export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {
+  const { results } = folder;
+  if (existsSync(folder.unfinished.path))
+    throw new BadGrading(
+      `A grading in ${shortPath(folder.path)} hasn't finished. Wait for it, or run its command again.`,
+    );
+  const earlier = (results?.termLateDays?.earlier ?? []).map((path) => resolve(folder.path, path));
+  const all: Findings[] = [];
+  for (const path of earlier) all.push(await checkFolder(new ResultsFolder(path), true));
+  all.push(await checkFolder(folder, false));
+  refuseDoubts(all.flatMap(({ doubts = [] }) => doubts));
+  return [...all.flatMap(({ notes = [] }) => notes), ...(results ? checkTermDays(results, folder.path) : [])];
+}
+
+async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<Findings> {
   const { results } = folder;
   const file = settingsOf(folder);
-  if (results === undefined || file === undefined) return [];
+  if (results === undefined || file === undefined) return {};
+  const where = shortPath(folder.path);
+  // Results must still open when their term's folder is gone.
+  if (!existsSync(file)) return { notes: [`There is no ${file}, so ${where} is exported as it was graded.`] };
+  const graded = { folder, results };
   try {
-    const read = narrowed(readGradingConfig(file), { folder, results });
+    const read = narrowed(readGradingConfig(file), graded);
     // Without assignments, teachers edit the shared due date from week to week.
     const hasOwnDates = read.assignment ?? results.labs.every(({ id }) => read.config.labs?.[id]?.late);
-    if (isEarlier && hasOwnDates === false) return [];
-    const changes = notesOnChanges({ folder, results }, await planAgain({ folder, results }, read));
-    if (changes.length > 0 || isEarlier) return changes;
-    return await notesOnCourse(results, read, file);
+    if (isEarlier && hasOwnDates === false) return {};
+    const now = await planAgain(graded, read);
+    const changes = doubtsOnChanges(graded, now);
+    const notes = noteOnUnrecorded(graded, now);
+    if (changes.length > 0 || isEarlier) return { doubts: changes, notes };
+    const ofCourse = await doubtsOnCourse(graded, read, file);
+    return { doubts: [...ofCourse, ...doubtsOnUnnamedLists(read, 'export'), ...now.doubts], notes };
   } catch (error) {
     if (!(error instanceof BadGrading || error instanceof UsageError)) throw error;
-    return [`Can't check whether ${shortPath(folder.path)} is up to date: ${error.message}`];
+    return { doubts: [`Can't check whether ${where} is up to date: ${error.message}`] };
   }
 }
 
@@ -91,19 +116,23 @@ async function planAgain({ folder, results }: Graded, read: ReadConfig): Promise
   });
 }
 
-function notesOnChanges({ folder, results }: Graded, now: Grading): string[] {
+function doubtsOnChanges({ folder, results }: Graded, now: Grading): string[] {
   const where = shortPath(folder.path);
   const planned = describeGrading(now);
   const differences = results.labs.flatMap(({ id }) =>
     compareTerms(gradedBy(results, id), gradedBy(planned, id)),
   );
   const lines = [...linesOf(differences), ...linesOnLists(results, now)];
-  if (lines.length > 0)
-    return [
-      `The settings or lists have changed since ${where} was graded (then → now):`,
-      ...lines,
-      'This export ignores these changes. To apply them, grade again.',
-    ];
+  if (lines.length === 0) return [];
+  return [
+    `The settings or lists have changed since ${where} was graded (then → now):`,
+    ...lines,
+    `Grade the class into ${where} again. If these changes are for other work, undo them instead.`,
+  ];
+}
+
+function noteOnUnrecorded({ folder, results }: Graded, now: Grading): string[] {
+  const where = shortPath(folder.path);
   const hasLists = now.roster.length + now.overrides.length > 0;
   if (!hasLists || results.submissions.every(({ lists }) => lists !== undefined)) return [];
   return [
@@ -144,12 +173,19 @@ function linesOnLists({ submissions }: Results, now: Grading): string[] {
   ];
 }
 
-/** Whoever exports may not have seen the grader's warning. */
-async function notesOnCourse(results: Results, read: ReadConfig, file: string): Promise<string[]> {
-  const labs = results.labs.map((lab) => ({
-    lab: lab.id,
-    terms: lab.terms,
-    reason: 'graded' as const,
-  }));
-  return notesOnPublished(labs, await findPublished(file, read), read, file);
+/** The course may have changed since the grading, and earlier releases only warned about a difference. */
+async function doubtsOnCourse(
+  { folder, results }: Graded,
+  read: ReadConfig,
+  file: string,
+): Promise<string[]> {
+  const labs = results.labs.map(({ id, terms }) => ({ lab: id, terms, reason: 'graded' as const }));
+  const { suites = {}, below } = folder.times?.settings ?? {};
+  return doubtsOnPublished(labs, {
+    published: await findPublished(file, read),
+    read,
+    file,
+    hasOptions: Object.keys(suites).length > 0 || below === 'own',
+    hadRecord: hadRecord(read, folder),
+  });
 }

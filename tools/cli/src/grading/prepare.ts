@@ -1,19 +1,20 @@
 import {
   classBefore,
+  describeUnnamedConfigs,
+  doubtOnExtraDays,
+  doubtsOnLostCorrections,
+  doubtsOnLostDays,
+  doubtsOnLostResults,
+  doubtsOnUnnamedLists,
   findAssignment,
   findSubmissions,
   gradedAgain,
+  labsWithoutWork,
   makeGrading,
   matchClass,
   NO_CONFIG,
-  notesOnTermDays,
-  notesOnUnnamedConfigs,
-  notesOnUnnamedLists,
   readGradingConfig,
   readResults,
-  refuseLostCorrections,
-  refuseLostDays,
-  refuseLostResults,
   ResultsFolder,
   suiteFiles,
   type Baseline,
@@ -36,12 +37,13 @@ import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
 import { shortPath } from '../terminal/shell.ts';
-import { checkAssignments, chooseAssignment, settingsOfCourse } from './assignments.ts';
+import { checkAssignments, chooseAssignment, settingsOfCourse, withCourseScoring } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
-import { notesOnPublished } from './differences.ts';
+import { doubtsOnPublished, notesOnNoRecord, type Told } from './differences.ts';
+import { refuseDoubts } from './doubts.ts';
 import { findPublished } from './lock-file.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
-import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
+import { cataloguesIn, chooseCatalogues, gradedResults, hadRecord } from './published.ts';
 
 /** The options of `lockstep grade`. */
 export interface GradeOptions {
@@ -75,21 +77,20 @@ export interface Prepared {
   readonly baselines: ReadonlyMap<string, Baseline>;
 }
 
-/** Finds the submissions and reads the settings. */
+/** Finds the submissions and reads the settings. Throws `BadGrading` if there is a doubt about the whole class. */
 export async function prepareGrading(
   paths: readonly string[],
   all: readonly LabInfo[],
   folder: ResultsFolder,
   options: GradeOptions,
 ): Promise<Prepared> {
-  const read = settingsFor(folder, all, options);
-  const published = options.config === undefined ? undefined : await findPublished(options.config, read);
+  const given = settingsFor(folder, all, options);
+  const published = options.config === undefined ? undefined : await findPublished(options.config, given);
   // A students' edition lacks the tests that aren't released.
-  const ofTerm = isStudentEdition() ? [] : await checkAssignments(read, all, published);
-  ofTerm.push(...refuseLostResults(read, folder.path));
-  const labs = labsAsGraded(all, read, read.assignment?.name ?? options.assignment, options.below);
-  const { config } = read;
-  const ids = options.lab ?? (config.labs === undefined ? undefined : Object.keys(config.labs));
+  const ofTerm = isStudentEdition() ? [] : await checkAssignments(given, all, published);
+  refuseDoubts(doubtsOnLostResults(given, folder.path));
+  const labs = labsAsGraded(all, given, given.assignment?.name ?? options.assignment, options.below);
+  const ids = options.lab ?? (given.config.labs && Object.keys(given.config.labs));
   const list = await findSubmissions(
     engine,
     paths,
@@ -98,13 +99,14 @@ export async function prepareGrading(
   );
   const before = gradedAgain(folder, list.submissions, options.student);
   const graded = ids === undefined ? withLabsOf(before, list, labs) : list;
+  const read = withCourseScoring(given, graded.labs);
   const earlier = before ?? classBefore(folder, list.submissions) ?? gradedResults(read.assignment);
   const choices = chooseCatalogues(graded.labs, { read, published, results: earlier }, 'grading');
   const suites = suitesOf(options.suite ?? [], graded.labs);
   const grading = await makeGrading({
     labs: graded.labs,
     read,
-    seeds: options.seeds ?? config.seeds ?? before?.seeds ?? GRADER_SEEDS,
+    seeds: options.seeds ?? given.config.seeds ?? before?.seeds ?? read.config.seeds ?? GRADER_SEEDS,
     untilDecided: options.untilDecided ?? before?.untilDecided ?? false,
     hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
     suites,
@@ -118,46 +120,86 @@ export async function prepareGrading(
     withSuites: loadSuites,
   });
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
-  const matched = isClass ? matchClass(list.submissions, grading.roster) : undefined;
+  const matched = matchClass(list.submissions, grading.roster);
   const chosen = [...choices].flatMap(([lab, { reason }]) => {
     const terms = grading.terms[lab];
     return terms === undefined ? [] : { lab, reason, terms };
   });
+  const told = toldOf(options, { read, published }, folder);
+  const unnamed = told === undefined ? describeUnnamedConfigs(placesOfSettings(isClass ? paths : [])) : [];
+  // Grading one submission without settings is how people try out their own code.
+  const isTrial = !isClass && options.student === undefined;
+  refuseDoubts([
+    ...(told === undefined
+      ? []
+      : [...doubtsOnPublished(chosen, told), ...doubtsOnUnnamedLists(read, 'grading')]),
+    ...(isTrial ? [] : unnamed),
+    ...grading.doubts,
+    ...doubtsOnLostDays(grading, matched, folder.path),
+    ...(isClass ? doubtOnExtraDays(grading, matched) : []),
+    ...(isClass && options.student === undefined ? doubtsOnLostCorrections(grading, matched, folder) : []),
+    ...doubtsOnLabs(read.config, labs),
+    ...(options.lab === undefined && ids !== undefined ? await doubtOnAbsentLabs(list) : []),
+    ...(isSeenByStudent(list, graded.labs) ? [] : await doubtsOnHiddenChecks(labs, grading)),
+  ]);
   const notes = [
-    ...(options.config === undefined ? [] : notesOnPublished(chosen, published, read, options.config)),
+    ...(told === undefined ? unnamed : notesOnNoRecord(chosen, told)),
     ...grading.notes,
     ...ofTerm,
-    ...(grading.termDays
-      ? refuseLostDays(grading, matched ?? matchClass(list.submissions, grading.roster), folder.path)
-      : []),
-    ...(matched && options.student === undefined ? refuseLostCorrections(grading, matched, folder) : []),
-    ...notesOnUnnamed(read, options, isClass ? paths : []),
-    ...(isSeenByStudent(list, graded.labs) ? [] : await notesOnHiddenChecks(labs, grading)),
-    ...notesOnLabs(config, labs),
-    ...(matched?.doubt === undefined ? [] : [matched.doubt]),
-    ...(matched === undefined ? [] : notesOnTermDays(grading.termDays, matched)),
+    ...(isClass && matched.doubt !== undefined ? [matched.doubt] : []),
   ];
   const baselines = new Map<string, Baseline>();
   for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
     baselines.set(lab.id, await baselineOf(lab, labs, read));
-  const settings = placesOf(options, suites, folder.path);
+  const settings = placesOf(options, suites, folder.path, published !== undefined);
   return { read, list: graded, grading: { ...grading, notes, settings }, baselines };
 }
 
-/** Names the settings or lists that the teacher may have forgotten to pass. */
-function notesOnUnnamed(read: ReadConfig, { config }: GradeOptions, classes: readonly string[]): string[] {
-  if (config !== undefined) return notesOnUnnamedLists(read);
-  return notesOnUnnamedConfigs(['.', ...classes.flatMap((path) => [path, dirname(resolve(path))])]);
+function toldOf(
+  { config: file, suite, below }: GradeOptions,
+  sources: Pick<Told, 'read' | 'published'>,
+  folder: ResultsFolder,
+): Told | undefined {
+  if (file === undefined) return undefined;
+  const hasOptions = suite !== undefined || below === 'own';
+  return { ...sources, file, hasOptions, hadRecord: hadRecord(sources.read, folder) };
+}
+
+/** Lists the folders in which a teacher may keep the settings that they forgot to pass. */
+function placesOfSettings(classes: readonly string[]): string[] {
+  return ['.', ...classes.flatMap((path) => [path, dirname(resolve(path))])];
+}
+
+/** Without --lab, a term's settings grade the labs of its other assignments too. */
+async function doubtOnAbsentLabs(list: ClassList): Promise<string[]> {
+  if (list.labs.length < 2 || list.submissions.length < 2) return [];
+  const absent = await labsWithoutWork(engine, list);
+  if (absent.length === 0 || absent.length === list.labs.length) return [];
+  const options = list.labs.flatMap((lab) => (absent.includes(lab) ? [] : `--lab ${lab.id}`));
+  return [
+    `These labs count towards the total, but nobody handed them in: ${absent.map(({ id }) => id).join(', ')}. ` +
+      `Name each lab that counts, as in: ${options.join(' ')}`,
+  ];
 }
 
 /** Returns what an export needs to read these settings again. */
-function placesOf(options: GradeOptions, suites: Record<string, string[]>, out: string): Grading['settings'] {
+function placesOf(
+  options: GradeOptions,
+  suites: Record<string, string[]>,
+  out: string,
+  hasCourse: boolean,
+): Grading['settings'] {
   const { config, below } = options;
   if (config === undefined) return undefined;
   const files = Object.entries(suites).map(
     ([lab, paths]) => [lab, paths.map((path) => portablePath(out, path))] as const,
   );
-  return { file: portablePath(out, config), suites: Object.fromEntries(files), ...(below && { below }) };
+  return {
+    file: portablePath(out, config),
+    suites: Object.fromEntries(files),
+    ...(below && { below }),
+    ...(hasCourse && { hasCourse }),
+  };
 }
 
 function readSettings({ config }: GradeOptions): ReadConfig {
@@ -195,7 +237,7 @@ function isSeenByStudent({ submissions }: ClassList, labs: readonly LabInfo[]): 
 }
 
 /** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
-function notesOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
+function doubtsOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
   const known = labs.map(({ id }) => id);
   const others = Object.keys(config.labs ?? {}).filter((id) => !known.includes(id) && !brokenLabs.has(id));
   return others.map((id) => `grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
@@ -233,14 +275,16 @@ export function earlierResults(file: string): Results {
   throw new UsageError(`Can't read results from ${file}. Pass the results.json of an earlier grading.`);
 }
 
-/** Warns about a grading's hidden tests that pass without checking. */
-async function notesOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<string[]> {
+/** A hidden test that passes without checking gives its points to everyone. */
+async function doubtsOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<string[]> {
   const references = new ReferenceShelf(engine, labs);
-  const notes: string[] = [];
-  for (const { lab, hidden, suites } of plans) {
-    const tests = testsOf(lab).flatMap(({ id }) => (hidden.has(id) ? id : []));
+  const doubts: string[] = [];
+  for (const { lab, hidden, suites, awarded = [] } of plans) {
+    const tests = testsOf(lab).flatMap(({ id }) => (hidden.has(id) && !awarded.includes(id) ? id : []));
     if (tests.length > 0 && (await references.bundleIfThere(lab.id)) !== undefined)
-      notes.push(...(await notesOnChecks({ ...(await references.load(lab)), suites }, tests)));
+      doubts.push(...(await notesOnChecks({ ...(await references.load(lab)), suites }, tests)));
   }
-  return notes;
+  return doubts.length === 0
+    ? []
+    : [...doubts, 'Fix each of these tests, or list it under "drop" or "award".'];
 }

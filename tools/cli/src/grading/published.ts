@@ -1,5 +1,12 @@
 /* Gathers the evidence from which `chooseCatalogue` picks an assignment's tests and rules. */
-import { findAssignment, isGradedForReal, resultsIn, type ReadConfig, type Results } from '@lockstep/grader';
+import {
+  findAssignment,
+  isGradedForReal,
+  ResultsFolder,
+  resultsIn,
+  type ReadConfig,
+  type Results,
+} from '@lockstep/grader';
 import {
   chooseCatalogue,
   gradedCatalogue,
@@ -23,6 +30,12 @@ export interface Sources {
 export function gradedResults(assignment: ReadConfig['assignment']): Results | undefined {
   const results = assignment && resultsIn(assignment.results);
   return results && isGradedForReal(results) ? results : undefined;
+}
+
+/** True if this folder, or that of another assignment, was graded with a record of what students were told. */
+export function hadRecord({ assignments = [] }: ReadConfig, folder: ResultsFolder): boolean {
+  const others = assignments.map(({ results }) => new ResultsFolder(results));
+  return [folder, ...others].some(({ times }) => times?.settings?.hasCourse === true);
 }
 
 /** Chooses the catalogue of each lab. Throws `BadGrading`. */

@@ -1,7 +1,4 @@
-/*
- * Results, corrections and late days are stored under names. These checks throw `BadGrading` on evidence
- * that a grading would lose them. They return warnings if that is only possible, or if the class was already graded so.
- */
+/* Results, corrections and late days are stored under names. These checks find signs that a grading would lose them. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -15,16 +12,16 @@ import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../config/grading.ts';
 import { readGradingConfig, type ReadConfig } from '../config/read.ts';
 import { plainKey } from '../formats/tables.ts';
-import { isSamePerson, resultsIn, shown, studentsOf, type TermDays } from '../config/term-days.ts';
-import { filesIn } from '../config/unnamed-files.ts';
+import { isSamePerson, resultsIn, shown, studentsOf } from '../config/term-days.ts';
+import { filesIn } from '../config/files-in.ts';
 
 /** Checks for results that matter to this grading, but are in a folder that no assignment has. */
-export function refuseLostResults(
+export function doubtsOnLostResults(
   { assignment, assignments = [], config, folder }: ReadConfig,
   out: string,
 ): string[] {
   if (assignment === undefined) return [];
-  const notes: string[] = [];
+  const doubts: string[] = [];
   const owned = assignments.map(({ results }) => results);
   const places = [...new Set([join(folder, 'results'), ...owned.map(dirname)])].filter(isFolder);
   const taken = [...owned, out].filter(isFolder).map((path) => realpathSync.native(path));
@@ -46,16 +43,13 @@ export function refuseLostResults(
       )
     )
       continue;
-    const note =
+    const doubt =
       `${shown(path)} has the results of ${results.assignment}, but no assignment uses that folder. To keep its ` +
       `corrections and late work, add "results: ${relative(folder, path)}" to the assignment that it belongs to. ` +
       `If it no longer counts, move it out of ${shown(dirname(path))}.`;
-    const graded = resultsIn(out);
-    if (!graded || graded.termLateDays?.earlier.some((one) => resolve(out, one) === path))
-      throw new BadGrading(note);
-    notes.push(note);
+    doubts.push(doubt);
   }
-  return notes;
+  return doubts;
 }
 
 /** Lists the assignments of the folder's other settings. An old copy of ours would hide a renaming, so it's skipped. */
@@ -94,8 +88,12 @@ function areAlike(one: Person, other: Person): boolean | undefined {
 }
 
 /** Checks for a student who used late days and is gone, while a new student may be the same person. */
-export function refuseLostDays({ termDays, roster }: Grading, matched: MatchedClass, out: string): string[] {
-  const notes: string[] = [];
+export function doubtsOnLostDays(
+  { termDays, roster }: Grading,
+  matched: MatchedClass,
+  out: string,
+): string[] {
+  const doubts: string[] = [];
   const people = peopleIn(matched);
   const missingFrom = (all: readonly Person[]) => (one: Person) => !all.some((own) => isSamePerson(one, own));
   for (const [i, earlier] of (termDays?.earlier ?? []).entries()) {
@@ -108,17 +106,14 @@ export function refuseLostDays({ termDays, roster }: Grading, matched: MatchedCl
       // Without a roster, students come and go with their submissions.
       const now = same ?? added.find((one) => areAlike(old, one) ?? roster.some(({ id }) => id === one.id));
       if (now === undefined) continue;
-      const note =
+      const doubt =
         `${labelOf(old)} used late days or hours in ${shown(resolve(out, earlier))}, but isn't in this class, and ` +
         `${labelOf(now)} is new. If they are the same student, keep the earlier id and email in the roster, and ` +
         'put the new one into a column "login". Otherwise, list both students.';
-      const graded = resultsIn(out);
-      const wasGraded = graded && studentsOf(graded).some(({ student }) => isSamePerson(student, now));
-      if (same && !wasGraded) throw new BadGrading(note);
-      notes.push(note);
+      doubts.push(doubt);
     }
   }
-  return notes;
+  return doubts;
 }
 
 function labelOf({ id, email = id }: Person): string {
@@ -126,12 +121,12 @@ function labelOf({ id, email = id }: Person): string {
 }
 
 /** Checks for a corrected submission that is gone, while a new one may be the same under another name. */
-export function refuseLostCorrections(
+export function doubtsOnLostCorrections(
   { plans }: Grading,
   { identities }: MatchedClass,
   folder: { readonly replacements: string; readonly results: Results | undefined },
 ): string[] {
-  const notes: string[] = [];
+  const doubts: string[] = [];
   const rows = folder.results?.submissions ?? [];
   const hadWork = (name: string): boolean =>
     rows.some(
@@ -149,17 +144,15 @@ export function refuseLostCorrections(
           authors.some((old) => areAlike(old, one) === answer),
         ),
       )?.[0].name;
-    const same = find(true);
-    const now = same ?? find(undefined);
+    const now = find(true) ?? find(undefined);
     if (now === undefined) continue;
-    const note =
+    const doubt =
       `The correction in ${shown(join(folder.replacements, own))} is for the submission ${name}, which is gone, ` +
       `and ${now} is new. Move that folder out of the results, and grade the class again. If the ` +
       'correction still counts, then grade the moved folder with --student.';
-    if (same !== undefined) throw new BadGrading(note);
-    notes.push(note);
+    doubts.push(doubt);
   }
-  return notes;
+  return doubts;
 }
 
 /** Lists a class's students, with or without a submission. */
@@ -172,20 +165,15 @@ function peopleIn({ identities, absent }: MatchedClass): Person[] {
   ];
 }
 
-/** Names the students who used or were given late days, but aren't in the class. Their id may have changed. */
-export function notesOnTermDays(term: TermDays | undefined, matched: MatchedClass): string[] {
+/** Checks for extra late days that fit nobody. Without a roster, the student may only have handed in nothing. */
+export function doubtOnExtraDays({ termDays, roster }: Grading, matched: MatchedClass): string[] {
   const people = peopleIn(matched);
-  const unknown = (some: readonly Person[] = []): string =>
-    [...new Set(some.flatMap((one) => (people.some((own) => isSamePerson(one, own)) ? [] : one.id)))].join(
-      ', ',
-    );
-  const [users, favored] = [unknown(term?.used.flat()), unknown(term?.extra)];
+  const unknown = (termDays?.extra ?? []).filter((one) => !people.some((own) => isSamePerson(one, own)));
+  if (unknown.length === 0) return [];
+  const who = unknown.map(({ id }) => id).join(', ');
   return [
-    ...(users === ''
-      ? []
-      : [`These students used late days earlier, but nobody in this class has their id or email: ${users}.`]),
-    ...(favored === ''
-      ? []
-      : [`termLateDays gives extra days to students who aren't in this class: ${favored}.`]),
+    roster.length > 0
+      ? `termLateDays gives extra days to students who aren't in this class: ${who}. Correct or remove their ids.`
+      : `termLateDays gives extra days to students without a submission: ${who}. Correct their ids, or add a roster.`,
   ];
 }

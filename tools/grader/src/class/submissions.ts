@@ -71,6 +71,26 @@ async function labsHandedIn(
   return labs.filter((lab) => found.has(lab));
 }
 
+/** Lists the labs that nobody has begun. */
+export async function labsWithoutWork(
+  engine: Pick<Engine, 'readSubmission'>,
+  { submissions, labs }: ClassList,
+): Promise<readonly LabInfo[]> {
+  let left = labs;
+  for (const { handin } of submissions) {
+    if (left.length === 0) break;
+    const read = await engine.readSubmission(handin);
+    if (!read.ok) continue;
+    const language = await languageOf(read.sources);
+    left = left.filter((lab) =>
+      language === undefined
+        ? locateEntry(lab, read.sources).sources === undefined
+        : language.ownFiles(lab, read.sources).size === 0,
+    );
+  }
+  return left;
+}
+
 function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   const absolute = resolve(path);
   const stats = lstatSync(absolute, { throwIfNoEntry: false });

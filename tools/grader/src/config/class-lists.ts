@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { knownPersonOf, personFinder } from './find-people.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
-import type { LineCheck } from './other-assignments.ts';
+import type { UsedList } from './list-doubts.ts';
 import {
   extensionOf,
   findInRoster,
@@ -10,11 +10,11 @@ import {
   readRosterTable,
   sameStudent,
   withList,
-  type ReadRoster,
   type Roster,
   type RosterEntry,
 } from './roster.ts';
 import { GITHUB, headerFor, REPOSITORY, STATUS, SUBMISSION_TAG } from './roster-columns.ts';
+import { isFromPlatform } from './unused-columns.ts';
 import type { GradingConfig, RosterColumns } from '../formats/schema.ts';
 import { plainHeader, plainKey, type Table } from '../formats/tables.ts';
 
@@ -23,12 +23,14 @@ interface List {
   readonly table: Table;
 }
 
-/** What happens to the students who are only in a further list of this kind. */
-const EFFECTS = {
-  'class list': 'They are added to the class.',
-  supplement: 'Check their ids.',
-  groups: 'Their groups are ignored.',
-};
+/** A class, combined from all of its lists. */
+export interface ClassLists {
+  readonly roster: Roster;
+  readonly lists: readonly UsedList[];
+  readonly notes: readonly string[];
+  /** Lines that contradict each other, or that fit no single student. */
+  readonly doubts: readonly string[];
+}
 
 /**
  * Reads all lists under `roster` in `grading.yaml`, and combines them. Throws {@link BadGrading}.
@@ -36,12 +38,11 @@ const EFFECTS = {
  * @param shared how many of the lists serve all assignments of a term.
  */
 export function readClassLists(
-  { roster: config, encoding, ignoreColumns }: GradingConfig,
+  { roster: config, encoding }: GradingConfig,
   folder: string,
   shared = 0,
-  checkLines?: LineCheck,
-): ReadRoster {
-  if (config === undefined) return { roster: [], notes: [] };
+): ClassLists {
+  if (config === undefined) return { roster: [], lists: [], notes: [], doubts: [] };
   const { columns = {} } = config;
   const names = [config.file].flat();
   const lists = [...names, ...(config.groups === undefined ? [] : [config.groups])].map((name): List => {
@@ -51,9 +52,12 @@ export function readClassLists(
   refuseUnknownColumns(lists, columns);
   let roster: Roster = [];
   const notes: string[] = [];
+  const doubts: string[] = [];
+  const used: UsedList[] = [];
   for (const [i, { file, table }] of lists.entries()) {
-    const list = parseRoster(file, table, columns, i === 0, ignoreColumns);
+    const list = parseRoster(file, table, columns, i === 0);
     notes.push(...list.notes);
+    doubts.push(...list.doubts);
     const dated = list.roster.find((entry) => (extensionOf(entry) ?? entry.handedIn) !== undefined);
     if (i < shared && dated !== undefined)
       throw new BadGrading(
@@ -61,26 +65,32 @@ export function readClassLists(
           `assignment's own "roster".`,
       );
     const counted = list.roster.filter((one) => extensionOf(one) ?? one.handedIn ?? one.group);
-    checkLines?.(
+    const onlyIn = isSupplement(table, lists[0]?.table) ? 'supplement' : 'class list';
+    used.push({
       file,
       table,
-      counted.flatMap(({ rows }) => rows),
-    );
+      kind: onlyIn === 'supplement' && !isFromPlatform(table) ? 'exceptions' : 'class',
+      columns: list.columns,
+      counted: counted.flatMap(({ rows }) => rows),
+      isForOneAssignment: dated !== undefined,
+    });
     if (i === 0) {
       roster = list.roster;
       continue;
     }
     const isClass = i < names.length;
-    const onlyIn = isSupplement(table, lists[0]?.table) ? 'supplement' : 'class list';
     const lines = isClass && onlyIn === 'class list' ? withEarlierIds(list.roster, roster) : list.roster;
-    notes.push(...compare(file, roster, lines, EFFECTS[isClass ? onlyIn : 'groups']));
+    notes.push(...compare(file, roster, lines));
+    const unknown = lines.filter((line) => sameStudent(roster, line) === undefined);
+    if (isClass) notes.push(...noteOnAdded(file, unknown));
+    else for (const line of unknown) doubts.push(...doubtOnMember(line, roster));
     roster = withList(
       roster,
       lines.map((entry) => ({ ...entry, onlyIn })),
       isClass,
     );
   }
-  return { roster, notes };
+  return { roster, lists: used, notes, doubts };
 }
 
 /** Two platforms may know a student by different kinds of id, such as a login and an email. */
@@ -112,17 +122,37 @@ function isSupplement({ headers }: Table, first: Table | undefined): boolean {
   return !isExport && titles(headers) !== titles(first?.headers);
 }
 
-/** Reports the lines of a further list that match no student, or that contradict earlier lines. */
-function compare(file: string, roster: Roster, list: Roster, effect: string): string[] {
+/** An added student with a typed time, extension or group must have a submission, or else the grader stops. */
+function noteOnAdded(file: string, lines: Roster): string[] {
+  if (lines.length === 0) return [];
+  const names = lines.map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
+  const who = `${names.slice(0, 5).join(', ')}${names.length > 5 ? ' …' : ''}`;
+  return [`${file} names students who aren't in the earlier lists: ${who}. They are added to the class.`];
+}
+
+/** Without their line, a member of a group would get 0 for handing in nothing. */
+function doubtOnMember({ id, name = id, group, place }: RosterEntry, roster: Roster): string[] {
+  if (group === undefined) return [];
+  const namesakes = roster.filter(({ keys }) => keys.has(plainKey(id)));
+  if (namesakes.length > 1)
+    return [
+      `${place}: several students are called "${id}". Use one of their ids: ` +
+        `${namesakes.map((one) => one.id).join(', ')}.`,
+    ];
+  const meant = findInRoster(roster, [name]);
+  return [
+    `${place}: "${id}" isn't in the class list. If it's mistyped, correct it. If the student has left the class, ` +
+      `remove the line.${meant === undefined ? '' : ` Did you mean ${meant.name} (${meant.id})?`}`,
+  ];
+}
+
+/** Reports the lines of a further list that replace an earlier list's extension. */
+function compare(file: string, roster: Roster, list: Roster): string[] {
   const notes: string[] = [];
-  const unknown: string[] = [];
   const extensions = new Map<RosterEntry, string>();
   for (const line of list) {
     const own = sameStudent(roster, line);
-    if (own === undefined) {
-      unknown.push(line.name === undefined ? line.id : `${line.name} (${line.id})`);
-      continue;
-    }
+    if (own === undefined) continue;
     refuseOtherStudent(roster, line.place ?? file, own, [line.name, line.email]);
     const [before, now] = [extensions.get(own) ?? extensionOf(own), extensionOf(line)];
     if (now === undefined) continue;
@@ -132,9 +162,7 @@ function compare(file: string, roster: Roster, list: Roster, effect: string): st
     const outcome = isAdded ? 'The days are added to the date.' : 'The later line counts.';
     notes.push(`${line.place}: ${own.id} has two extensions (${before}, then ${now}). ${outcome}`);
   }
-  if (unknown.length === 0) return notes;
-  const who = `${unknown.slice(0, 5).join(', ')}${unknown.length > 5 ? ' …' : ''}`;
-  return [...notes, `${file} names students who aren't in the earlier lists: ${who}. ${effect}`];
+  return notes;
 }
 
 /**

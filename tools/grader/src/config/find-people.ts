@@ -18,8 +18,9 @@ export type PersonFinder = (person: KnownPerson) => RosterEntry | undefined;
  * @param people the whole class. Together they show whether the two lists' ids can be compared.
  */
 export function personFinder(roster: Roster, people: readonly KnownPerson[]): PersonFinder {
+  const isLoginAt = loginDomains(roster, people);
   const byId = (person: KnownPerson): RosterEntry | undefined =>
-    findInRoster(roster, [person.id, person.email ?? person.id]) ?? findByAlias(roster, person);
+    findInRoster(roster, [person.id, person.email ?? person.id]) ?? findByAlias(roster, person, isLoginAt);
   const byName = ({ name }: Person): RosterEntry | undefined =>
     name === undefined ? undefined : findInRoster(roster, [name]);
   // If two lists share most names but no id, they number the class differently, as Moodle does for each assignment.
@@ -27,7 +28,8 @@ export function personFinder(roster: Roster, people: readonly KnownPerson[]): Pe
   const isRenumbered = sharedNames > 1 && sharedNames * 2 > Math.min(people.length, roster.length);
   const possibleEntry = (person: KnownPerson): RosterEntry | undefined => {
     const namesake = byName(person);
-    return namesake !== undefined && (isRenumbered || !idsDisagree(person, namesake)) ? namesake : undefined;
+    if (namesake === undefined || hasOtherLogin(person, namesake, isLoginAt)) return undefined;
+    return isRenumbered || !idsDisagree(person, namesake) ? namesake : undefined;
   };
   const claims = people.map((person) => ({ id: person.id, entry: byId(person) ?? possibleEntry(person) }));
   return (person) => {
@@ -60,11 +62,52 @@ export function hasName({ keys }: RosterEntry, { name }: Person): boolean {
 }
 
 /** An alias may equal somebody else's id of another kind, or belong to a teammate. So the name must agree too. */
-function findByAlias(roster: Roster, person: KnownPerson): RosterEntry | undefined {
-  const [only, ...others] = roster.filter(
-    (entry) => hasName(entry, person) && comparableIds(person, entry).ours.some((id) => entry.keys.has(id)),
-  );
+function findByAlias(roster: Roster, person: KnownPerson, isLoginAt: LoginDomains): RosterEntry | undefined {
+  const isConfirmed = (entry: RosterEntry): boolean =>
+    comparableIds(person, entry).ours.some((id) => entry.keys.has(id)) ||
+    compareLogins(person, entry).some(({ domain, agrees }) => agrees && isLoginAt(domain, person));
+  const [only, ...others] = roster.filter((entry) => hasName(entry, person) && isConfirmed(entry));
   return others.length === 0 ? only : undefined;
+}
+
+/** Reports whether the addresses at a domain begin with the student's login, going by everyone but this person. */
+type LoginDomains = (domain: string, person: KnownPerson) => boolean;
+
+/** If no other student shows anything, we assume that they do, because leaving a student out does less harm. */
+function loginDomains(roster: Roster, people: readonly KnownPerson[]): LoginDomains {
+  const votes = people.flatMap((person) => {
+    const entry = person.name === undefined ? undefined : findInRoster(roster, [person.name]);
+    return entry === undefined
+      ? []
+      : compareLogins(person, entry).map((vote) => ({ ...vote, id: person.id }));
+  });
+  return (domain, person) => {
+    const others = votes.filter(({ id }) => id !== person.id);
+    const ofDomain = others.filter((vote) => vote.domain === domain);
+    // A domain that nobody else has is a private address.
+    if (ofDomain.length === 0) return others.length === 0;
+    return ofDomain.filter(({ agrees }) => agrees).length * 2 >= ofDomain.length;
+  };
+}
+
+/** True if one side's address begins with another login than the other side has. */
+function hasOtherLogin(person: KnownPerson, entry: RosterEntry, isLoginAt: LoginDomains): boolean {
+  const compared = compareLogins(person, entry).filter(({ domain }) => isLoginAt(domain, person));
+  return compared.length > 0 && compared.every(({ agrees }) => !agrees);
+}
+
+/** Compares each address of one side with the other side's logins, if it has any. */
+function compareLogins(person: KnownPerson, entry: RosterEntry): { domain: string; agrees: boolean }[] {
+  const { ours, theirs } = comparableIds(person, entry);
+  const compare = (addresses: readonly string[], ids: readonly string[]): ReturnType<typeof compareLogins> =>
+    addresses.flatMap((address) => {
+      const [, login, domain] = /^(.+)(@[^@]+)$/.exec(address) ?? [];
+      if (login === undefined || domain === undefined) return [];
+      // An address may also begin with the student's number.
+      const isComparable = ids.some((id) => kindOf(id) === kindOf(login));
+      return isComparable ? { domain, agrees: ids.includes(login) } : [];
+    });
+  return [...compare([...new Set(ours)], theirs), ...compare(theirs, ours)];
 }
 
 /** True if the two share no id, although both have one of the same kind. */

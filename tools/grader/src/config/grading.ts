@@ -33,8 +33,10 @@ export interface Grading {
   /** `limits.wallMs` is only a minimum, and grows with the seeds and the language. */
   readonly hasDefaultAllowance?: boolean;
   readonly roster: Roster;
-  /** Messages to show the teacher before anything runs, such as unused roster columns. */
+  /** Messages to show the teacher before anything runs. None of them questions a grade. */
   readonly notes: readonly string[];
+  /** Reasons not to grade or export this class yet. Each names the step that settles it. */
+  readonly doubts: readonly string[];
   readonly overrides: readonly Override[];
   readonly late?: LatePolicy;
   readonly termDays?: TermDays | undefined;

@@ -3,7 +3,6 @@ import { parseMoment, withPlainDates } from '../time/moments.ts';
 import * as usual from './roster-columns.ts';
 import type { RosterColumns } from '../formats/schema.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
-import { notesOnUnused } from './unused-columns.ts';
 import {
   adviceOnAmount,
   parseAmount,
@@ -22,8 +21,12 @@ export type Roster = readonly RosterEntry[];
 /** A parsed class list. */
 export interface ReadRoster {
   readonly roster: Roster;
-  /** Notes for the teacher about skipped columns, skipped rows and conflicts. */
+  /** Notes for the teacher about skipped rows, and about the line that counts. */
   readonly notes: readonly string[];
+  /** Lines that contradict each other. */
+  readonly doubts: readonly string[];
+  /** The headers of the columns that were read. */
+  readonly columns: readonly string[];
 }
 
 /** Roles that mark a row as staff. */
@@ -50,11 +53,11 @@ export function parseRoster(
   table: Table,
   columns: RosterColumns,
   isFirst: boolean,
-  ignored?: readonly string[],
 ): ReadRoster {
   const at = placesIn(file, table, columns, isFirst);
   const { keys, ...places } = at;
-  const notes = notesOnUnused(file, table, new Set([...keys, ...Object.values(places)]), ignored);
+  const notes: string[] = [];
+  const doubts: string[] = [];
   const entries = new Map<string, RosterEntry>();
   const left: string[] = [];
   for (const [i, row] of withResolvedDates(table.rows, [
@@ -78,7 +81,10 @@ export function parseRoster(
     const isOther = alike !== undefined && alike.id !== entry.id && alike.name !== entry.name;
     const key = isOther ? `\0${entry.id}` : plainKey(entry.id);
     const before = entries.get(key);
-    if (before !== undefined) notes.push(...conflicts(where, before, entry));
+    if (before !== undefined) {
+      notes.push(...noteOnTwoTimes(where, before, entry));
+      doubts.push(...conflicts(where, before, entry));
+    }
     entries.set(key, before === undefined ? entry : merged(where, before, entry));
   }
   // An empty roster would silently turn off the checks for missing and late work.
@@ -88,7 +94,8 @@ export function parseRoster(
         `(${table.titles.join(', ')})${left.length > 0 ? `; skipped as non-students: ${left.join(', ')}` : ''}.`,
     );
   if (left.length > 0) notes.push(`${file}: skipped as non-students: ${left.join(', ')}.`);
-  return { roster: [...entries.values()], notes };
+  const read = [...keys, ...Object.values(places)].filter((header) => header !== undefined);
+  return { roster: [...entries.values()], notes, doubts, columns: read };
 }
 
 /** Resolves ambiguous dates, using the other dates in the same column. */
@@ -324,20 +331,25 @@ export function extensionOf({ extraDays, extendedTo }: RosterEntry): string | un
   return extendedTo ?? extraDays?.toString();
 }
 
-/** Warns the teacher if two lines for the same student disagree. */
+function differ(one: string | undefined, other: string | undefined): boolean {
+  return one !== undefined && other !== undefined && one !== other;
+}
+
+/** Classroom 50 lists every submission, so several times are normal there. */
+function noteOnTwoTimes(where: string, one: RosterEntry, other: RosterEntry): string[] {
+  if (!differ(one.handedIn, other.handedIn) || other.submissionTag !== undefined) return [];
+  return [`${where}: ${one.id} has two submission times. The later time counts.`];
+}
+
+/** A second extension may replace the first or add to it, and only the teacher knows which. */
 function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[] {
-  const differ = (a: string | undefined, b: string | undefined): boolean =>
-    a !== undefined && b !== undefined && a !== b;
   const [first, second] = [extensionOf(one), extensionOf(other)];
-  const notes: string[] = [];
+  const doubts: string[] = [];
   if (differ(first, second))
-    notes.push(`${where}: ${one.id} has two extensions (${first}, then ${second}). The later line counts.`);
-  // Classroom 50 lists every submission, so several times are normal there.
-  if (differ(one.handedIn, other.handedIn) && other.submissionTag === undefined)
-    notes.push(`${where}: ${one.id} has two submission times. The later time counts.`);
+    doubts.push(`${where}: ${one.id} has two extensions (${first}, then ${second}). Keep only one.`);
   if (differ(one.group, other.group))
-    notes.push(`${where}: ${one.id} is in two groups (${one.group} and ${other.group}). Only one counts.`);
-  return notes;
+    doubts.push(`${where}: ${one.id} is in two groups (${one.group} and ${other.group}). Keep only one.`);
+  return doubts;
 }
 
 /**

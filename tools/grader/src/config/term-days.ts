@@ -31,6 +31,10 @@ export interface TermDays {
   readonly earlier?: readonly string[];
   /** What the balance leaves out or assumes. */
   readonly notes?: readonly string[];
+  /** Reasons why the balance may be wrong for the whole class. */
+  readonly doubts?: readonly string[];
+  /** The students whose grade in an earlier assignment is held, so that their balance isn't known. */
+  readonly unsettled?: readonly Person[];
 }
 
 /** What {@link readTermDays} knows about the grading. */
@@ -56,13 +60,14 @@ export function readTermDays(
   if (days === undefined) return undefined;
   const { extra = {} } = termLateDays ?? termLateHours ?? {};
   const own = read.assignment?.results;
-  const { earlier, notes } = placeInTerm(foldersOf(read), resolve(out ?? '.'), context, own);
+  const { earlier, notes, doubts = [] } = placeInTerm(foldersOf(read), resolve(out ?? '.'), context, own);
   const people = Object.entries(extra).map(([key, more]) => {
     const { id = key, email = key.includes('@') ? key : undefined } =
       findInRoster(context.roster ?? [], [key]) ?? {};
     return { id, ...(email !== undefined && { email }), days: more };
   });
   let term: TermDays = { days, extra: people, used: [], ...(termLateHours && { unit: 'hour' }) };
+  const unsettled: Person[] = [];
   for (const folder of earlier) {
     const results = resultsIn(folder);
     const { name, dueMs } = read.assignments?.find((one) => one.results === folder) ?? {};
@@ -80,17 +85,14 @@ export function readTermDays(
       dueMs !== undefined && (late !== undefined || Date.parse(handedInAt) > dueMs);
     if (results.submissions.some(mayBeLate) && results.labs.some((lab) => hasOtherPolicy(lab, read, folder)))
       throw new BadGrading(otherPolicyNote(folder));
-    const open = results.submissions.filter(({ status, late }) => status !== 'graded' && late !== undefined);
-    if (open.length > 0)
-      notes.push(
-        `Late work in ${shown(folder)} isn't graded yet, so these students may have fewer late days: ` +
-          `${open.map(({ name }) => name).join(', ')}.`,
-      );
+    for (const { student, row } of studentsOf(results)) if (row.status !== 'graded') unsettled.push(student);
     term = withAssignment(term, results);
   }
   return {
     ...term,
     notes,
+    doubts,
+    unsettled,
     earlier: earlier.map((path) =>
       relative(out ?? '.', path)
         .split(sep)
@@ -122,7 +124,7 @@ function placeInTerm(
   out: string,
   { isOwn, isDryRun }: TermContext,
   own: string | undefined,
-): { earlier: readonly string[]; notes: string[] } {
+): { earlier: readonly string[]; notes: string[]; doubts?: string[] } {
   const before = (folder: string): string[] => folders.slice(0, folders.indexOf(folder));
   if (folders.includes(out) || folders.length === 0) return { earlier: before(out), notes: [] };
   const all = folders.map((folder) => ({ folder, results: resultsIn(folder) }));
@@ -134,7 +136,11 @@ function placeInTerm(
   if (folder === undefined)
     return {
       earlier: folders,
-      notes: [`termLateDays doesn't list ${shown(out)}, so this assignment counts as the last of the term.`],
+      notes: [],
+      doubts: [
+        `termLateDays doesn't list ${shown(out)}, so the late days before and after this assignment are unknown. ` +
+          'Add that folder under "results", or name one of the listed folders with --out.',
+      ],
     };
   return {
     earlier: before(folder),
@@ -262,7 +268,7 @@ export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: Term
   return notes;
 }
 
-/** Checks results against the earlier assignments. Returns notes, and throws {@link BadGrading} if points are wrong. */
+/** Checks results against the earlier assignments. Throws {@link BadGrading} if any late days are wrong. */
 export function checkTermDays(results: Results, folder: string): string[] {
   if (results.termLateDays === undefined) return [];
   const { earlier, ...allowance } = results.termLateDays;
@@ -276,9 +282,9 @@ export function checkTermDays(results: Results, folder: string): string[] {
     term = withAssignment(term, before);
   }
   const { points, left } = outdatedIn(results, term);
-  if (points.length > 0) throw new BadGrading(outdatedNote(folder, results, points));
-  return [
-    ...notesOnRepeats([...paths, resolve(folder)]),
-    ...(left.length > 0 ? [outdatedNote(folder, results, left)] : []),
-  ];
+  if (points.length + left.length > 0)
+    throw new BadGrading(outdatedNote(folder, results, [...points, ...left]));
+  const [repeat] = notesOnRepeats([...paths, resolve(folder)]);
+  if (repeat !== undefined) throw new BadGrading(repeat);
+  return [];
 }

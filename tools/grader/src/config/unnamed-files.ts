@@ -1,15 +1,17 @@
-import { readdirSync, statSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+/* The grader reads only the files that it's given, so a file that the teacher forgot to name would change no grade. */
+import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { BadGrading } from '../formats/bad-grading.ts';
+import type { Table } from '../formats/tables.ts';
+import { filesIn } from './files-in.ts';
+import { namedLists, otherSettings } from './other-settings.ts';
 import { hasOverrides } from './overrides.ts';
 import type { ReadConfig } from './read.ts';
 import { readRosterTable } from './roster.ts';
 import * as usual from './roster-columns.ts';
-import type { Table } from '../formats/tables.ts';
+import { isFromPlatform } from './unused-columns.ts';
 
 const LIST = /\.(csv|tsv|txt|xlsx?|ods)$/i;
-/** A class list is much smaller than this. */
-const MOST_BYTES = 1 << 22;
+const SPREADSHEET = /\.(xlsx?|ods)$/i;
 
 /** A kind of list that affects grades. */
 interface Kind {
@@ -19,7 +21,7 @@ interface Kind {
   /** Matches the usual names of such files. We can't read the headers of spreadsheets. */
   readonly name: RegExp;
   readonly fits: (table: Table) => boolean;
-  /** True if a class usually has only one such list. Other copies are then probably for other assignments. */
+  /** True if a grading needs only one such list. Any other is then an older copy, or for other work. */
   readonly isSingle?: true;
 }
 
@@ -27,6 +29,14 @@ const has =
   (...lists: (readonly string[])[]) =>
   ({ headers }: Table): boolean =>
     usual.headerFor(headers, lists.flat()) !== undefined;
+
+const STUDENTS: Kind = {
+  what: 'students',
+  setting: 'roster: file',
+  name: /roster/i,
+  fits: has(usual.ID, usual.EMAIL),
+  isSingle: true,
+};
 
 const KINDS: readonly Kind[] = [
   { what: 'overrides', setting: 'overrides', name: /overrid/i, fits: hasOverrides },
@@ -36,13 +46,7 @@ const KINDS: readonly Kind[] = [
     name: /extension/i,
     fits: has(usual.EXTRA_DAYS, usual.EXTENDED_TO),
   },
-  {
-    what: 'submission times',
-    setting: 'roster: file',
-    name: /^late\b/i,
-    fits: has(usual.HANDED_IN),
-    isSingle: true,
-  },
+  { what: 'submission times', setting: 'roster: file', name: /^late\b/i, fits: has(usual.HANDED_IN) },
   {
     what: 'groups',
     setting: 'roster: groups',
@@ -50,55 +54,80 @@ const KINDS: readonly Kind[] = [
     fits: has(usual.GROUP),
     isSingle: true,
   },
-  {
-    what: 'students',
-    setting: 'roster: file',
-    name: /roster/i,
-    fits: has(usual.ID, usual.EMAIL),
-    isSingle: true,
-  },
+  STUDENTS,
 ];
 
-/** Warns about lists next to `grading.yaml` that it doesn't name. The grader never reads them by itself. */
-export function notesOnUnnamedLists({ config, folder, assignments }: ReadConfig): string[] {
-  const { encoding } = config;
-  const named = (assignments?.map((one) => one.config) ?? [config])
-    .flatMap(({ roster, overrides }) => [roster?.file, roster?.groups, overrides])
-    .flat()
-    .flatMap((name) => (name === undefined ? [] : resolve(folder, name)));
+/**
+ * Describes the lists that no settings name, if they lie beside the settings or beside a list that is named.
+ *
+ * @param purpose for an export, the teacher downloads the platform's lists again, so those don't count then.
+ */
+export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'export'): string[] {
+  const { config, folder } = read;
   const tableOf = (file: string): Table | undefined => {
     try {
-      return readRosterTable(file, {}, encoding);
+      return readRosterTable(file, {}, config.encoding);
     } catch (error) {
       if (error instanceof BadGrading) return undefined;
       throw error;
     }
   };
-  const used = named.flatMap((file) => tableOf(file) ?? []);
-  return filesIn(folder, LIST).flatMap((name) => {
-    const file = resolve(folder, name);
-    if (named.includes(file)) return [];
-    const table = tableOf(file);
-    if (table !== undefined && (table.rows.length === 0 || isExported(table))) return [];
-    const kind = KINDS.find(
-      (one) =>
-        one.name.test(name) ||
-        (table !== undefined && one.fits(table) && !(one.isSingle === true && used.some(one.fits))),
-    );
-    if (kind === undefined) return [];
-    return (
-      `${relative(process.cwd(), file)} seems to list ${kind.what}, but it isn't used. To use it, name it in ` +
-      `grading.yaml under ${kind.setting}.`
-    );
-  });
+  const ours = namedLists(read).all;
+  const named = [...ours, ...otherSettings(read).flatMap(({ all }) => all)];
+  const used = namedLists({ config, folder }).all.flatMap((file) => tableOf(file) ?? []);
+  const hasOne = (kind: Kind): boolean =>
+    kind === STUDENTS ? config.roster !== undefined || purpose === 'export' : used.some(kind.fits);
+  const isNew = (kind: Kind, table: Table | undefined): boolean => {
+    if (table !== undefined && isFromPlatform(table)) return purpose === 'grading' && !hasOne(kind);
+    return kind.isSingle !== true || !hasOne(kind);
+  };
+  const places = new Set([
+    resolve(folder),
+    ...ours.map(dirname).filter((one) => one.startsWith(folder + sep)),
+  ]);
+  return [...places].flatMap((place) =>
+    filesIn(place, LIST).flatMap((name) => {
+      const file = join(place, name);
+      const isSpreadsheet = SPREADSHEET.test(name);
+      // A list is often saved from a spreadsheet of the same name.
+      if (named.some((one) => one === file || (isSpreadsheet && stemOf(one) === stemOf(file)))) return [];
+      const table = tableOf(file);
+      if (table === undefined ? extname(name) === '.txt' : !listsStudents(table)) return [];
+      const kind = KINDS.find(
+        (one) => (one.name.test(name) || (table !== undefined && one.fits(table))) && isNew(one, table),
+      );
+      return kind === undefined ? [] : describeUnnamed(file, kind, read);
+    }),
+  );
 }
 
-/** Warns about configurations in these folders, for a grading without `--config`. */
-export function notesOnUnnamedConfigs(folders: readonly string[]): string[] {
+function describeUnnamed(file: string, { what, setting }: Kind, { assignment }: ReadConfig): string {
+  const key = assignment === undefined || what === 'students' ? setting : `assignments: NAME: ${setting}`;
+  return (
+    `${relative(process.cwd(), file)} seems to list ${what}, but it isn't used. If it counts, name it in ` +
+    `grading.yaml under "${key}". Otherwise, move it to another folder.`
+  );
+}
+
+function stemOf(file: string): string {
+  return file.slice(0, -extname(file).length);
+}
+
+/** False for prose, for a list without lines, and for our own exports. */
+function listsStudents(table: Table): boolean {
+  return table.rows.length > 0 && !isExported(table) && !isProse(table);
+}
+
+function isProse(table: Table): boolean {
+  return table.headers.length === 1 && !STUDENTS.fits(table);
+}
+
+/** Describes the settings in these folders, for a grading without `--config`. */
+export function describeUnnamedConfigs(folders: readonly string[]): string[] {
   return [...new Set(folders.map((folder) => resolve(folder)))].flatMap((folder) =>
     filesIn(folder, /^grading.*\.ya?ml$/i).map((name) => {
       const file = relative(process.cwd(), join(folder, name));
-      return `${file} isn't used. If you wrote it, pass it with --config.`;
+      return `${file} isn't used. If you wrote it, pass it with --config. Otherwise, move it to another folder.`;
     }),
   );
 }
@@ -106,20 +135,4 @@ export function notesOnUnnamedConfigs(folders: readonly string[]): string[] {
 /** True for the output of `lockstep results export csv`. */
 function isExported({ headers }: Table): boolean {
   return ['submission', 'possible', 'days late'].every((header) => headers.includes(header));
-}
-
-/** Lists the names of a folder's small files that match. */
-export function filesIn(folder: string, names: RegExp): string[] {
-  try {
-    // Office programs keep a lock file next to each open file.
-    return readdirSync(folder).filter((name) => {
-      const stats =
-        names.test(name) && !/^[.~]/.test(name)
-          ? statSync(join(folder, name), { throwIfNoEntry: false })
-          : undefined;
-      return stats?.isFile() === true && stats.size <= MOST_BYTES;
-    });
-  } catch {
-    return [];
-  }
 }

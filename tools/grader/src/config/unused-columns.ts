@@ -1,5 +1,20 @@
-import { EMAIL, FIRST, GRADE, headerFor, LAST, MAXIMUM, NAME, REPOSITORY } from './roster-columns.ts';
-import type { Table } from '../formats/tables.ts';
+/* Finds the columns of a list that the grader doesn't read, although the teacher seems to expect it to. */
+import {
+  EMAIL,
+  FIRST,
+  GITHUB,
+  GRADE,
+  GROUP,
+  headerFor,
+  LAST,
+  MAXIMUM,
+  NAME,
+  REPOSITORY,
+  STATUS,
+  SUBMISSION_TAG,
+} from './roster-columns.ts';
+import { parseAmount, type Table } from '../formats/tables.ts';
+import { parseMoment } from '../time/moments.ts';
 
 /** Columns in the platforms' own lists that never affect a grade. */
 const HARMLESS = [
@@ -22,7 +37,16 @@ const GRADEBOOK_COLUMNS = [
 ];
 
 /** In a teacher's own list, these could mean anything. `Note` is French for a grade. */
-const HARMLESS_IN_EXPORTS = [...GRADE, 'assignment name'];
+const HARMLESS_IN_EXPORTS = [...GRADE, 'assignment name', 'score', 'max score'];
+
+/** Columns for people to read. */
+const REMARKS = ['reason', 'note', 'notes', 'comment', 'comments', 'remark', 'remarks', '备注', '原因'];
+
+/** A larger number is an id or a year, and no number of days or hours. */
+const MOST_DAYS = 999;
+
+/** More students with the same value are a section or a major. */
+const LARGEST_GROUP = 6;
 
 /** Returns a column's header, or its number if it has no title. */
 export function columnTitle({ headers, titles }: Table, header: string): string {
@@ -30,31 +54,57 @@ export function columnTitle({ headers, titles }: Table, header: string): string 
   return titles[i] === '' ? `no. ${i + 1}` : header;
 }
 
+/** True unless a cell is empty, or has only a dash. */
+export function hasValue(cell: string | undefined = ''): boolean {
+  return !/^[-–—]?$/.test(cell);
+}
+
+/** True for a gradebook or a list of submissions that a platform wrote. */
+export function isFromPlatform({ headers }: Table): boolean {
+  return (
+    headerFor(headers, [...STATUS, ...MAXIMUM, ...REPOSITORY, ...SUBMISSION_TAG, ...GITHUB.slice(0, 1)]) !==
+      undefined || headers.some((header) => GRADEBOOK_COLUMNS.some((form) => form.test(header)))
+  );
+}
+
 /** Lists the columns that have values, except a platform's harmless ones and those with a known title. */
 export function unusedColumns(table: Table, known: readonly string[]): string[] {
-  const isExport = headerFor(table.headers, [...MAXIMUM, ...REPOSITORY]) !== undefined;
+  const isExport = headerFor(table.headers, [...MAXIMUM, ...REPOSITORY, ...SUBMISSION_TAG]) !== undefined;
   const skipped = [...known, ...HARMLESS, ...(isExport ? HARMLESS_IN_EXPORTS : [])];
   return table.headers.filter(
     (header) =>
-      table.rows.some((row) => !/^[-–—]?$/.test(row[header] ?? '')) &&
+      table.rows.some((row) => hasValue(row[header])) &&
       headerFor([columnTitle(table, header)], skipped) === undefined &&
       !GRADEBOOK_COLUMNS.some((form) => form.test(header)),
   );
 }
 
-/** Reports the columns of a list that have values but aren't used. */
-export function notesOnUnused(
-  file: string,
-  table: Table,
-  used: ReadonlySet<string | undefined>,
-  ignored: readonly string[] = [],
-): string[] {
-  const titles = unusedColumns(table, [ignored, NAME, FIRST, LAST, EMAIL, REPOSITORY].flat())
-    .filter((header) => !used.has(header))
-    .map((header) => columnTitle(table, header));
-  if (titles.length === 0) return [];
-  return [
-    `${file}: unused columns: ${titles.join(', ')}. Every line counts, whatever they contain. ` +
-      'If one holds submission times, extensions or groups, name it in grading.yaml under roster: columns.',
-  ];
+/**
+ * Lists the unused columns that look meant for the grader.
+ *
+ * @param isForGrader true for a list of exceptions, such as extensions or overrides. The teacher wrote all of it for
+ *   the grader, so any column may qualify its lines. A class list has much else, so there the values decide.
+ */
+export function meantColumns(table: Table, known: readonly string[], isForGrader: boolean): string[] {
+  const hasGroups = headerFor(table.headers, GROUP) !== undefined;
+  return unusedColumns(table, [known, NAME, FIRST, LAST, EMAIL, REPOSITORY].flat()).filter((header) => {
+    const values = table.rows.map((row) => row[header] ?? '').filter(hasValue);
+    if (headerFor([header], REMARKS) !== undefined) return values.some(isTimeOrDays);
+    const marksExceptions = values.length * 2 <= table.rows.length;
+    return isForGrader || values.some(isTimeOrDays) || marksExceptions || (!hasGroups && areGroups(values));
+  });
+}
+
+/** Accepts a unit in any language, as in `3 days` or `3天`, but not the letter of a section such as `3B`. */
+function isTimeOrDays(text: string): boolean {
+  const amount = parseAmount(text.replace(/(?:\s+\p{L}+|[dh]|\p{L}{2,}|\p{Lo})$/u, ''));
+  if (amount !== undefined) return amount > 0 && amount <= MOST_DAYS;
+  return parseMoment(text, 'Z') !== undefined || /^\d{1,4}[-/.年]\d{1,2}(?:[-/.月]\d{1,4}|$)/.test(text);
+}
+
+/** True if the values divide the students into several small groups. */
+function areGroups(values: readonly string[]): boolean {
+  const sizes = [...new Set(values)].map((value) => values.filter((one) => one === value).length);
+  const shared = sizes.filter((size) => size > 1);
+  return sizes.length > 1 && shared.length * 2 >= sizes.length && Math.max(...sizes) <= LARGEST_GROUP;
 }

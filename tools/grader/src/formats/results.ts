@@ -393,6 +393,7 @@ export const timesSchema = z.strictObject({
       file: z.string().describe('The value of `--config`.'),
       suites: z.record(z.string(), z.array(z.string())).describe('The files of `--suite`, by lab.'),
       below: z.enum(['reference', 'own']).exactOptional(),
+      hasCourse: z.literal(true).exactOptional().describe("The terms were checked against a course's."),
     })
     .exactOptional()
     .describe('Where an export finds the settings. Paths are relative to this file.'),

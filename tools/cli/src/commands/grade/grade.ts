@@ -100,7 +100,6 @@ export async function grade(
     io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
   const isCorrection = kept > 0 && (list.submissions.length === 1 || list.submissions.length < kept);
   const warnings = [
-    ...(options.lab === undefined && list.submissions.length > 1 ? notesOnAbsentLabs(graded.results) : []),
     ...(stored?.assignment === undefined || isCorrection ? [] : notesOnChangedCode(stored, graded.results)),
     ...(grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : []),
   ];
@@ -129,17 +128,6 @@ function notesOnChangedCode(before: Results, now: Results): string[] {
   return [
     `The code of ${count(changed.length, 'submission')} has changed since you last graded ${before.assignment}. ` +
       "If this is another week's work, grade the right folder again.",
-  ];
-}
-
-/** Without --lab, a term's settings grade the labs of its other assignments too. */
-function notesOnAbsentLabs({ labs, submissions }: Results): string[] {
-  const rows = submissions.flatMap((row) => row.labs);
-  const absent = labs.filter(({ id }) => rows.every(({ lab, status }) => lab !== id || status === 'missing'));
-  if (absent.length === 0 || absent.length === labs.length) return [];
-  return [
-    `These labs count towards the total, but nobody handed them in: ${absent.map(({ id }) => id).join(', ')}. ` +
-      'To grade only one assignment, add --lab.',
   ];
 }
 

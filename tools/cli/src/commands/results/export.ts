@@ -1,6 +1,5 @@
 import {
   BadGrading,
-  checkTermDays,
   EXPORT_FORMATS,
   exportResults,
   type Exported,
@@ -9,7 +8,7 @@ import {
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { notesOnOutdated } from '../../grading/outdated-results.ts';
+import { refuseOutdated } from '../../grading/outdated-results.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -80,9 +79,7 @@ async function make(
   const { folder, results, isExcerpt } = readRows(from, student);
   const { roster, column, lab, encoding } = options;
   try {
-    const doubts = [...checkTermDays(results, folder.path), ...(await notesOnOutdated(folder))];
-    if (existsSync(folder.unfinished.path))
-      doubts.push(`A grading in ${from} hasn't finished, so this export has the results from before it.`);
+    const unchecked = await refuseOutdated(folder);
     const exported = exportResults(format, {
       results,
       times: folder.times,
@@ -95,7 +92,7 @@ async function make(
       ...(column === undefined ? {} : { column }),
       ...(encoding === undefined ? {} : { encoding }),
     });
-    return { ...exported, notes: [...exported.notes, ...doubts] };
+    return { ...exported, notes: [...exported.notes, ...unchecked] };
   } catch (error) {
     if (error instanceof BadGrading) throw new UsageError(error.message);
     throw error;
