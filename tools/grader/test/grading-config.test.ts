@@ -189,7 +189,7 @@ describe('tests without points', () => {
   const advice = 'points: { toy/B/*: 1 }';
 
   test.each(['tests: [toy/B/free]', 'drop: [toy/A/*], weight: 10', 'parts: { B: 5 }'])(
-    'get a warning with "%s", until the teacher follows its advice',
+    'raise a doubt with "%s", until the teacher follows its advice',
     async (settings) => {
       expect((await gradingWith(settings)).doubts).toEqual([expect.stringContaining(advice)]);
       expect((await gradingWith(`${settings}, ${advice}`)).doubts).toEqual([]);
@@ -197,7 +197,7 @@ describe('tests without points', () => {
   );
 
   test.each(['weight: 10', 'weight: 0', 'parts: { A: 0, B: 0 }'])(
-    'get no warning with "%s"',
+    'raise no doubt with "%s"',
     async (settings) => {
       expect((await gradingWith(settings)).doubts).toEqual([]);
     },

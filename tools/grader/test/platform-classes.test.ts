@@ -34,6 +34,7 @@ async function grade({ submissions, roster }: PlatformClass): Promise<GradedClas
   const found = await findSubmissions(engine, [submissions], [LAB], [LAB]);
   const late = { due: '2026-10-01T23:59:00+02:00', penaltyPerDay: 10 };
   const grading = await makeToyGrading([LAB], { roster, late });
+  expect(grading.doubts).toEqual([]);
   const { results } = await gradeClass(engine, [LAB], found.submissions, grading, { jobs: 2 });
   return { rows: resultsSchema.parse(results).submissions, built };
 }

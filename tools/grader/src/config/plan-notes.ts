@@ -64,16 +64,17 @@ function doubtOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string
 /** A total only scales the tests' own points, so it has no effect on tests that have none. */
 function doubtsOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string): string[] {
   const { weight, parts = {} } = config.labs?.[lab.id] ?? {};
-  if (weight === 0) return [];
+  // A course's lab may have all of its points in hidden tests.
+  if (weight === 0 || lab.course !== undefined) return [];
   const empty = lab.parts.filter(({ tests }) => tests.every(({ points }) => points === 0));
-  const isWholeLab = weight !== undefined && empty.length === lab.parts.length;
+  const isWholeLab = empty.length === lab.parts.length;
   return empty
     .filter(({ id }) => (parts[id] === undefined ? isWholeLab : parts[id] > 0))
     .map(({ id }) => {
       const setting = `points: { ${lab.id}/${id}/*: 1 }`;
       return (
         `${lab.title}: part ${id} is worth 0 points, because none of its graded tests has any. ` +
-        `To count them, write "${setting}" in grading.yaml under ${key}. Use "weight" for the total.`
+        `To count them, write "${setting}" in grading.yaml under ${key}. Use "weight" for the total, which may be 0.`
       );
     });
 }
