@@ -6,4 +6,5 @@
  */
 export { appendText, copyWhole, writeStreamWhole, writeWhole } from './file.ts';
 export { writeFolder, writeFolderAsync, type FolderOptions } from './folder.ts';
+export { closeToOthers } from './permissions.ts';
 export { ignoreInGit, isTemporaryName, type WriteOptions } from './temporary.ts';
