@@ -7,7 +7,7 @@ import { languageIn, languageOf, type Language } from './language/language.ts';
 import { makeProgram } from './program.ts';
 import { FULL_DISK, isFullDisk } from './system/full-disk.ts';
 import { isStudentEdition, outdatedInstallation } from './system/installation.ts';
-import { EXIT, UsageError } from './terminal/exit.ts';
+import { EXIT, UsageError, UsageErrors } from './terminal/exit.ts';
 import { fitted } from './terminal/fitted.ts';
 import { InternalError, writeErrorDetails } from './terminal/internal-error.ts';
 import { said, type Io } from './terminal/io.ts';
@@ -77,7 +77,9 @@ function statusFor(error: unknown, io: Io): number {
     return error instanceof UsageError ? EXIT.usage : EXIT.fault;
   }
   if (error instanceof UsageError) {
-    io.err(fitted(io, `lockstep: ${said(io, error.message)}`));
+    const [first = '', ...rest] = error instanceof UsageErrors ? error.lines : [error.message];
+    io.err(fitted(io, `lockstep: ${said(io, first)}`));
+    for (const line of rest) io.err(fitted(io, said(io, line)));
     return EXIT.usage;
   }
   const [message, details] = describeFault(error);

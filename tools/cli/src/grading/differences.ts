@@ -51,11 +51,11 @@ export interface Told {
 /** Describes how a grading's terms differ from what students were told, and the step that settles it. */
 export function doubtsOnPublished(labs: readonly GradedLab[], told: Told): string[] {
   const { published, read, file } = told;
+  if (published === undefined) return told.hadRecord ? [doubtOnLostRecord(file)] : [];
   const assignment = read.assignment?.name;
   const ofLabs = labs.flatMap((graded) => {
     const name = assignment ?? graded.lab;
     const { version } = graded.terms.catalogue;
-    if (published === undefined) return told.hadRecord ? doubtOnLostRecord(file) : [];
     const own = publicationOf(published, graded.lab, assignment);
     if (own !== undefined) return doubtsOnDifferences(name, own, graded, told);
     if (read.assignment?.isReleased === true)
@@ -66,7 +66,7 @@ export function doubtsOnPublished(labs: readonly GradedLab[], told: Told): strin
       `grade it without the course, add "testsFrom: ${version}" to ${name}.`
     );
   });
-  return [...new Set(ofLabs), ...doubtOnWithdrawn(told)];
+  return [...ofLabs, ...doubtOnWithdrawn(told)];
 }
 
 /** A class without a course is graded by its settings alone. This says whose tests it gets. */
@@ -99,7 +99,8 @@ function doubtsOnDifferences(name: string, published: Publication, graded: Grade
   const lines = linesOf(compareTerms(published, graded.terms));
   if (lines.length === 0) return [];
   return [
-    [`Students were told other terms for ${name} (course → grader):`, ...lines].join('\n'),
+    `Students were told other terms for ${name} (course → grader):`,
+    ...lines,
     adviceOn(name, published, graded, told),
   ];
 }

@@ -1,6 +1,6 @@
-import { BadGrading } from '@lockstep/grader';
+import { UsageErrors } from '../terminal/exit.ts';
 
 /** Stops the command if there is any doubt about the whole class. It names all of them, to be settled in one go. */
 export function refuseDoubts(doubts: readonly string[]): void {
-  if (doubts.length > 0) throw new BadGrading(doubts.join('\n'));
+  if (doubts.length > 0) throw new UsageErrors(doubts);
 }

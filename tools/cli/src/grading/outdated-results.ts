@@ -43,7 +43,7 @@ interface Findings {
 }
 
 /**
- * Throws `BadGrading` if grading again could change the results, or would stop. That includes the earlier assignments
+ * Throws a usage error if grading again could change the results, or would stop. That includes the earlier assignments
  * whose late days they depend on. Returns notes on what an archive or an earlier release gives no way to check.
  */
 export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {

@@ -77,7 +77,7 @@ export interface Prepared {
   readonly baselines: ReadonlyMap<string, Baseline>;
 }
 
-/** Finds the submissions and reads the settings. Throws `BadGrading` if there is a doubt about the whole class. */
+/** Finds the submissions and reads the settings. Throws a usage error if there is a doubt about the whole class. */
 export async function prepareGrading(
   paths: readonly string[],
   all: readonly LabInfo[],

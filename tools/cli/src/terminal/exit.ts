@@ -28,5 +28,15 @@ export class UsageError extends Error {
   }
 }
 
+/** A usage error with several messages. Each is translated and printed on a line of its own. */
+export class UsageErrors extends UsageError {
+  readonly lines: readonly string[];
+
+  constructor(lines: readonly string[]) {
+    super(lines.join('\n'));
+    this.lines = lines.map(visibleText);
+  }
+}
+
 /** The command line is valid, but the code doesn't build. */
 export class BrokenWork extends UsageError {}
