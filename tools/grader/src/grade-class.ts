@@ -38,12 +38,15 @@ import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { listDigests } from './class/list-digests.ts';
 import { describeGrading, describeTests } from './describe-grading.ts';
-import { hold } from './formats/holds.ts';
+import { readExportNames } from './formats/export-names.ts';
+import { isSameRow } from './formats/merge-rows.ts';
+import { acceptedReasons } from './points/accept.ts';
+import { hold, type Hold } from './formats/holds.ts';
 import { type Graded, TIMES_VERSION } from './formats/results.ts';
 import type { LabResult, SubmissionResult, TestResult, Times } from './formats/results.ts';
 import { anyPolicy, checkLists, refuseUnknownStudents } from './points/check-lists.ts';
-import { settle } from './points/settle.ts';
-import { runningExtension } from './class/evidence.ts';
+import { settle, type HandedIn } from './points/settle.ts';
+import { doubtOnDeadline } from './class/evidence.ts';
 import { lastCommitMs } from './class/last-commit.ts';
 import { matchClass, othersOf, type Identity, type MatchedClass } from './class/match.ts';
 import { otherVersions } from './class/other-versions.ts';
@@ -56,6 +59,7 @@ import type { LabPlan } from './config/plan.ts';
 import { allowanceOf, describeOutOfTime, ranOutOfTime } from './config/allowance.ts';
 import { SeedCheck, type BuildWorked } from './runs/seed-check.ts';
 import {
+  doubtOnEmpty,
   emptyFileIn,
   held,
   nothing,
@@ -115,11 +119,13 @@ export interface GradeOptions {
   readonly hasUnknownOthers?: boolean;
   /** The rows of an earlier grading that stay. They tell us the class's edition. */
   readonly kept?: readonly SubmissionResult[];
+  /** The class's rows in its last grading. They show which overrides a regrade has overtaken. */
+  readonly earlier?: readonly SubmissionResult[];
 }
 
 /**
- * Grades a class. A submission can never make this function throw. After an internal error, the submission is marked
- * "not graded". Throws `BadGrading` before anything runs if a list names an unknown student.
+ * Grades a class. A submission can never make this function throw. After an internal error, its grade is
+ * held. Throws `BadGrading` before anything runs if a list names an unknown student.
  */
 export async function gradeClass(
   engine: Engine,
@@ -134,6 +140,7 @@ export async function gradeClass(
     options.buildWorked && new SeedCheck(engine, references, options.buildWorked, options.signal);
   const everybody = matchClass(submissions, grading.roster);
   checkClass(everybody, grading, options);
+  const contextOf = contextsIn(everybody, grading, options);
   const { identities, absent } = options.select?.(everybody) ?? everybody;
   const { kept = [] } = options;
   const editionOf = classEditions({ engine, submissions, kept, setting: grading.goEdition });
@@ -163,7 +170,16 @@ export async function gradeClass(
     const graded = await grader.grade();
     const notes = [...(submission.notes ?? []), ...new Set(grader.notes)];
     const committedMs = anyPolicy(grading) && lastCommitMs(submission.handin.path);
-    const handin = { ...submission, notes, committedMs, others: othersOf(identity, everybody.identities) };
+    const context = contextOf(submission.name, identity);
+    const others = othersOf(identity, everybody.identities);
+    const handin = {
+      ...submission,
+      ...originOf(submission, context.earlier),
+      ...context,
+      notes,
+      committedMs,
+      others,
+    };
     const result = withDigests(settle(graded, identity, handin, grading), grading);
     const { code, runs } = grader;
     const place = placeOf(submission.handin);
@@ -174,7 +190,15 @@ export async function gradeClass(
   options.progress?.begins?.(identities.size);
   const present = await queue.addAll([...identities].map((one) => () => gradeOne(one)));
   const missing = absent.map((one) =>
-    withDigests(settle(nothing(one, grading, everybody.doubt), one.identity, {}, grading), grading),
+    withDigests(
+      settle(
+        nothing(one, grading, everybody.doubt),
+        one.identity,
+        contextOf(one.name, one.identity),
+        grading,
+      ),
+      grading,
+    ),
   );
   return {
     results: { ...describeGrading(grading), submissions: [...present, ...missing].sort(byName) },
@@ -188,6 +212,38 @@ export async function gradeClass(
       submissions: times.sort(byName),
     },
     failures,
+  };
+}
+
+/** Returns what the last grading and `accept` say about each row. Throws `BadGrading`. */
+function contextsIn(
+  { identities, absent }: MatchedClass,
+  { accept = [] }: Grading,
+  { earlier = [], hasUnknownOthers }: GradeOptions,
+): (name: string, identity: Identity) => Pick<HandedIn, 'earlier' | 'accepted'> {
+  const present = [...identities].map(([{ name }, identity]) => ({ name, identity }));
+  const acceptedFor = acceptedReasons(accept, [...present, ...absent], hasUnknownOthers);
+  return (name, { students }) => ({
+    accepted: acceptedFor(name),
+    earlier:
+      earlier.find((row) => row.name === name) ??
+      earlier.find((row) => isSameRow(row, { name, students: [...students] })),
+  });
+}
+
+/** A correction is as late as the upload that it corrects, whose name shows the platform and its mark. */
+function originOf(
+  { platform, isNamedAlone, exportName }: Submission,
+  earlier: SubmissionResult | undefined,
+): Pick<Submission, 'platform' | 'isMarkedLate' | 'exportName'> {
+  const name = exportName ?? (isNamedAlone === true ? earlier?.exportName : undefined);
+  if (platform !== undefined || name === undefined) return {};
+  const item = name.replace(/\/$/, '');
+  const known = readExportNames([item]).get(item);
+  return {
+    exportName: name,
+    ...(known && { platform: known.platform }),
+    ...(known?.isLate === true && { isMarkedLate: true }),
   };
 }
 
@@ -211,6 +267,12 @@ function labInDialect(
   const awarded = language.partsOf?.(lab, dialect) === undefined ? missing : [];
   const isAdded = (id: string): boolean => hidden.has(id) || id === search?.test.id || awarded.includes(id);
   return inDialect(lab, language, dialect, isAdded, choose);
+}
+
+/** Seeds that didn't run for lack of time count as failed, although a slow machine may be the cause. */
+function doubtOnTimeLimit({ lab, tests }: LabResult): Hold[] {
+  if (!tests.some(({ skipped, failure }) => skipped > 0 && failure?.property === 'bounded time')) return [];
+  return [hold('out-of-time', `${lab} reached its time limit, so its remaining seeds count as failed.`)];
 }
 
 interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading' | 'seedCheck'> {
@@ -274,13 +336,13 @@ class SubmissionGrader {
       if (sources === undefined) {
         const work = misplacedWork(lab, read.sources, this.#task.allLabs);
         const { identity, grading } = this.#task;
-        const extension = runningExtension(identity.entries, plan.late ?? grading.late, Date.now());
+        const early = doubtOnDeadline(identity.entries, plan.late ?? grading.late, Date.now());
         if (work !== undefined) return held(lab, 'missing', hold('unclear-files', work));
-        if (extension !== undefined) return held(lab, 'missing', hold('not-due', `${missing} ${extension}`));
+        if (early !== undefined) return held(lab, 'missing', { ...early, text: `${missing} ${early.text}` });
         return unscored(lab, 'missing', missing);
       }
       if (plan.excludesTypeScript === true) return held(lab, 'not-graded', NO_TESTS);
-      const { problem, notes } = otherVersions(
+      const { problem, doubt } = otherVersions(
         lab,
         read.sources,
         spelled ?? posix.join(folder ?? '', lab.entry),
@@ -288,7 +350,6 @@ class SubmissionGrader {
       if (problem !== undefined) return held(lab, 'missing', hold('unclear-files', problem));
       if (spelled !== undefined) this.notes.push(ROUTINE_NOTES.spelled(lab.entry, spelled));
       if (folder !== undefined) this.notes.push(ROUTINE_NOTES.found(lab.entry, folder));
-      this.notes.push(...notes);
       this.code[lab.id] = hashOfCode(lab.entry, sources.files);
       const built = await this.#task.engine.buildSources(sources, lab);
       if (!built.ok) return refusal(lab, lab, sources, built);
@@ -297,9 +358,12 @@ class SubmissionGrader {
       if ('refused' in layers) return { ...layers.refused, hash };
       const result = await this.#score(plan, built.bundle, layers.loaded);
       const empty = result.points === 0 ? emptyFileIn(lab, sources) : undefined;
-      if (empty !== undefined && empty !== lab.entry)
-        this.notes.push(`${show(empty)} is empty. The upload may have failed.`);
-      return this.#besideGo(lab, read.sources, result);
+      const holds = [
+        ...(result.holds ?? []),
+        ...(doubt === undefined ? [] : [hold('unclear-files', doubt)]),
+        ...(empty === undefined || empty === lab.entry ? [] : [doubtOnEmpty(empty)]),
+      ];
+      return this.#besideGo(lab, read.sources, { ...result, holds });
     } catch (error) {
       return unfinished(lab, error instanceof Error ? error.message : String(error), hash);
     }
@@ -311,8 +375,7 @@ class SubmissionGrader {
     if (go === undefined) return result;
     const note = `There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
     if (result.points === 0) return held(lab, 'missing', hold('unclear-files', note));
-    this.notes.push(note);
-    return result;
+    return { ...result, holds: [...(result.holds ?? []), hold('unclear-files', note)] };
   }
 
   /** If the compiler is missing or broken, this throws, and the submission stays ungraded. */
@@ -357,12 +420,14 @@ class SubmissionGrader {
     const { lab, suites } = plan;
     const { progress, signal } = options;
     const wallMs = allowanceOf(plan, rest.grading);
+    const holds = new Map<string, Hold>();
     const task = {
       ...rest,
       grading: { ...rest.grading, limits: { ...rest.grading.limits, wallMs } },
       seedCheck: plan.replacesUnfairSeeds === true ? rest.seedCheck : undefined,
       keepsPrivateRuns: options.keepsPrivateRuns,
       onNote: (note: string) => void this.notes.push(note),
+      onHold: (doubt: Hold) => void holds.set(doubt.text, doubt),
       plan,
       loaded: { lab, source: { kind: 'folder', path: this.#path }, bundle, layers, suites },
       signal,
@@ -407,14 +472,9 @@ class SubmissionGrader {
       ...(own.length === 0 ? {} : { below: Object.fromEntries(own) }),
       ...(own.length > 0 && lab.standIns && { standIns: lab.standIns }),
     };
-    return inGo === undefined
-      ? result
-      : withRaces(
-          result,
-          task,
-          inGo,
-          plan.raceCeiling === undefined ? tested.rows : tested.rows.filter(counts),
-        );
+    const raced = plan.raceCeiling === undefined ? tested.rows : tested.rows.filter(counts);
+    const checked = inGo === undefined ? result : await withRaces(result, task, inGo, raced);
+    return { ...checked, holds: [...holds.values(), ...doubtOnTimeLimit(result)] };
   }
 
   /** The submission's path relative to the working directory. */

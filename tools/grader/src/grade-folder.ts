@@ -131,6 +131,7 @@ async function update(
         folder.code.keep(name, lab.id, hash, await ownCode(lab, labs, sources))),
     select: (everybody) => regrade.select(everybody),
     kept: regrade.kept,
+    earlier: regrade.earlier,
     hasUnknownOthers: regrade.hasUnknownOthers,
   });
   const { graded: short, faults } = withoutStacks(graded);

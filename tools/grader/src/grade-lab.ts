@@ -22,6 +22,7 @@ import { ChildKeeper, type Row, type RunDefect, type TestInfo } from '@lockstep/
 import type { Failure } from '@lockstep/test-harness/trace';
 import { isMissing } from './config/catalogue.ts';
 import { isShown, type Grading } from './config/grading.ts';
+import { hold, type Hold } from './formats/holds.ts';
 import type { LabPlan } from './config/plan.ts';
 import { isAtStake, scoreMissing } from './points/remedies.ts';
 import type { SeedCheck } from './runs/seed-check.ts';
@@ -45,6 +46,8 @@ export interface LabTask {
   readonly seedCheck?: SeedCheck | undefined;
   /** Receives notes for the teacher. */
   readonly onNote?: (note: string) => void;
+  /** Receives the doubts that hold the lab's grade. */
+  readonly onHold?: (doubt: Hold) => void;
   /** How many child processes to use. Default 1. */
   readonly parallel?: number | undefined;
 }
@@ -185,10 +188,11 @@ class Scoring {
   }
 
   async #replaceUnfair(rows: readonly Row[]): Promise<void> {
-    const { seedCheck, plan, onNote, onPlanned } = this.#task;
+    const { seedCheck, plan, onNote, onHold, onPlanned } = this.#task;
     const wanted: RunRequest[] = [];
-    for (const [row, { note, replacement }] of (await seedCheck?.findings(plan, rows)) ?? []) {
-      onNote?.(note);
+    for (const [row, { note, replacement, isUnfairTest }] of (await seedCheck?.findings(plan, rows)) ?? []) {
+      if (isUnfairTest === true && isAtStake(plan, row.test)) onHold?.(hold('unfair-test', note));
+      else onNote?.(note);
       if (replacement === undefined) continue;
       const runs = this.#tests.find(({ test }) => test.id === row.test)?.runs;
       runs?.splice(runs.indexOf(row), 1);

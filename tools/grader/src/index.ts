@@ -5,8 +5,8 @@ export {
   formatArithmetic,
 } from './points/arithmetic.ts';
 export type { Adjustment } from './points/arithmetic.ts';
-export { MARKED_LATE } from './points/settle.ts';
 export { hold, HOLD_REASONS, type Hold, type HoldReason } from './formats/holds.ts';
+export { hasScore } from './points/settle.ts';
 export { isRoutineNote } from './class/routine-notes.ts';
 export { withControlRuns } from './runs/control-runs.ts';
 export { comparePoints, groupChanges } from './report/compare.ts';

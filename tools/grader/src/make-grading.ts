@@ -7,7 +7,7 @@ import type { Submission } from './class/submissions.ts';
 import { latePolicy } from './time/late.ts';
 import type { ResultsHeader } from './formats/merge-rows.ts';
 import type { Results } from './formats/results.ts';
-import type { Grading } from './config/grading.ts';
+import { acceptancesIn, type Grading } from './config/grading.ts';
 import { hardestFirst, namesSeeds } from './config/hardest-first.ts';
 import { asNamed, readOverrides } from './config/overrides.ts';
 import { patternsOf } from './formats/patterns.ts';
@@ -129,6 +129,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     ],
     doubts: [...doubts, ...doubtsOnPlans(plans, roster, read)],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
+    accept: acceptancesIn(config),
     ...(late === undefined ? {} : { late }),
   });
 }

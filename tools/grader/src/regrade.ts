@@ -158,6 +158,11 @@ export class Regrade {
     return chosen;
   }
 
+  /** The rows of this class's last grading. */
+  get earlier(): readonly SubmissionResult[] {
+    return this.isOfOthers ? [] : (this.#folder.results?.submissions ?? []);
+  }
+
   get #isOfOne(): boolean {
     return this.#found.length === 1 && areNamedAlone(this.#found);
   }

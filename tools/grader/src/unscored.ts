@@ -2,15 +2,15 @@
 import { sum, testsOf } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, LabInfo } from '@lockstep/test-harness/runner';
-import { runningExtension } from './class/evidence.ts';
+import { doubtOnDeadline } from './class/evidence.ts';
 import type { Absent } from './class/match.ts';
 import { followImports } from './class/plain-code.ts';
 import type { Grading } from './config/grading.ts';
-import { hold, type Hold, type HoldReason } from './formats/holds.ts';
+import { hold, type Hold } from './formats/holds.ts';
 import type { LabResult, SubmissionResult } from './formats/results.ts';
 
-/** A lab's result on its way into a row, which takes over its hold. */
-export type LabOutcome = LabResult & { readonly hold?: Hold };
+/** A lab's result on its way into a row, which takes over its holds. */
+export type LabOutcome = LabResult & { readonly holds?: readonly Hold[] };
 
 /** Code that doesn't build earns 0, unless one of its files is empty. That usually means that the upload failed. */
 export function refusal(
@@ -21,7 +21,12 @@ export function refusal(
 ): LabOutcome {
   const empty = code === 'syntax' ? undefined : emptyFileIn(built, sources);
   if (empty === undefined) return unscored(lab, 'refused', message);
-  return held(lab, 'refused', hold('unreadable', `${show(empty)} is empty. The upload may have failed.`));
+  return held(lab, 'refused', doubtOnEmpty(empty));
+}
+
+/** The doubt about work that earns nothing and has an empty file. */
+export function doubtOnEmpty(file: string): Hold {
+  return hold('unreadable', `${show(file)} is empty. The upload may have failed.`);
 }
 
 /** Returns an empty file that the entry file reaches. */
@@ -42,32 +47,41 @@ export function nothing(
   { plans, late }: Grading,
   doubt: string | undefined,
 ): SubmissionResult {
-  const { name, identity, evidence = doubt, isUnreadable } = absent;
+  const { name, identity } = absent;
+  const evidence = absent.evidence ?? (doubt === undefined ? undefined : hold('class-list', doubt));
   const labs = plans.map(({ lab, late: own = late }) => {
-    const reason = evidence ?? runningExtension(identity.entries, own, Date.now());
-    if (reason === undefined) return unscored(lab, 'missing', NOTHING);
-    if (isUnreadable === true) return held(lab, 'refused', hold('unreadable', reason));
-    const id: HoldReason = absent.evidence === undefined ? 'class-list' : 'maybe-handed-in';
-    return held(lab, 'not-graded', hold(evidence === undefined ? 'not-due' : id, reason));
+    const why = evidence ?? doubtOnDeadline(identity.entries, own, Date.now());
+    if (why === undefined) return unscored(lab, 'missing', NOTHING);
+    return held(lab, why.reason === 'unreadable' ? 'refused' : 'not-graded', why);
   });
   return resultOf(name, labs);
 }
 
+/** True for the row of a student who has no submission. */
+export function isAbsent({ labs, holds = [] }: SubmissionResult): boolean {
+  const isUnknown = ({ status, needsReview, hash }: LabResult): boolean =>
+    status === 'not-graded' && needsReview === true && hash === undefined;
+  return (
+    holds.every(({ reason }) => reason !== 'no-tests') &&
+    labs.every((lab) => lab.reason === NOTHING || isUnknown(lab))
+  );
+}
+
 /** The result of a lab that has no score until the teacher has settled a doubt. */
 export function held(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded', doubt: Hold): LabOutcome {
-  return { ...unscored(lab, status, doubt.text), needsReview: true, hold: doubt };
+  return { ...unscored(lab, status, doubt.text), needsReview: true, holds: [doubt] };
 }
 
 /** The result of a lab that an internal error or an interrupt left without a score. */
 export function unfinished(lab: LabInfo, message: string, hash: string | undefined): LabOutcome {
   const reason = message === 'Interrupted.' ? 'interrupted' : 'internal-error';
-  return { ...unscored(lab, 'not-graded', message, hash), hold: hold(reason, message) };
+  return { ...unscored(lab, 'not-graded', message, hash), holds: [hold(reason, message)] };
 }
 
 /** Adds up the results of the labs. */
 export function resultOf(name: string, outcomes: readonly LabOutcome[]): SubmissionResult {
-  const holds = outcomes.flatMap(({ lab, hold: doubt }) => (doubt === undefined ? [] : { ...doubt, lab }));
-  const labs = outcomes.map(({ hold: _, ...lab }) => lab);
+  const holds = outcomes.flatMap(({ lab, holds: own = [] }) => own.map((doubt) => ({ ...doubt, lab })));
+  const labs = outcomes.map(({ holds: _, ...lab }) => lab);
   return {
     name,
     ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),

@@ -4,7 +4,8 @@ import { basename, join } from 'node:path';
 import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
-import { noteOnIgnored } from './evidence.ts';
+import { remarksOnIgnored, type Remarks } from './evidence.ts';
+import { hold } from '../formats/holds.ts';
 import { exportNameOf, readExportNames, type ExportName } from '../formats/export-names.ts';
 import { METADATA, readGradescope, type GradescopeEntry } from './gradescope.ts';
 import { looseFiles, type LooseFile } from './loose-files.ts';
@@ -31,6 +32,12 @@ interface Pile {
 }
 
 const SOURCE = /\.(ts|mts|json|go|mod)$/;
+
+const UNLISTED = hold(
+  'unclear-owner',
+  `${METADATA} is unreadable or doesn't list this submission.`,
+  'Export the submissions again.',
+);
 
 /** A folder that holds the submissions of a class. */
 export class ClassFolder {
@@ -104,9 +111,11 @@ export class ClassFolder {
     const students = known?.students ?? (person === undefined ? personOf(first) : [person]);
     const name = students.map(({ id }) => id).join('+') || pile.name;
     const files = ownNames(pile.files, this.#entries);
-    const notes = notesOn(pile, files);
-    if (first?.platform === 'Gradescope' && known === undefined)
-      notes.push(`${METADATA} is unreadable or doesn't list this submission. Export the submissions again.`);
+    const { notes, holds: ofFiles } = remarksOn(pile, files);
+    const holds = [
+      ...ofFiles,
+      ...(first?.platform === 'Gradescope' && known === undefined ? [UNLISTED] : []),
+    ];
     return {
       name,
       students,
@@ -115,6 +124,7 @@ export class ClassFolder {
       ...(known?.handedInAt === undefined ? {} : { handedInAt: known.handedInAt }),
       ...(pile.exports.some(({ isLate }) => isLate === true) ? { isMarkedLate: true as const } : {}),
       ...(notes.length === 0 ? {} : { notes }),
+      ...(holds.length === 0 ? {} : { holds }),
       ...(this.#strays.length === 0 ? {} : { strays: this.#strays }),
       ...this.#handin(name, { ...pile, files }),
     };
@@ -183,7 +193,7 @@ function problemOf({ exports, folders, archives, files, typed, others }: Pile): 
 }
 
 /** Notes which files were ignored or renamed. */
-function notesOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): string[] {
+function remarksOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): Remarks {
   const notes = [...(pile.attempt?.notes ?? [])];
   for (const [name, paths] of files) {
     const [path = ''] = paths;
@@ -194,8 +204,8 @@ function notesOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): str
   const typed = pile.typed.filter((path) => hasText(path));
   if (hasFiles && typed.length > 0) notes.push(`Typed text was ignored: ${list(typed)}.`);
   const unreadable = hasFiles ? pile.others.filter((path) => UNREADABLE_WORK.test(path)) : [];
-  for (const path of unreadable) notes.push(noteOnIgnored(basename(path)));
-  return notes;
+  const ignored = remarksOnIgnored(unreadable.map((path) => basename(path)));
+  return { notes: [...notes, ...ignored.notes], holds: ignored.holds };
 }
 
 /** True if the student typed anything. The platform adds HTML around the text. */

@@ -1,8 +1,9 @@
 import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../config/roster.ts';
+import { hold, type Hold } from '../formats/holds.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
-import { parseExtension } from '../time/moments.ts';
+import { formatUtc, parseExtension } from '../time/moments.ts';
 import { DAY_MS } from '../time/zones.ts';
 
 /*
@@ -10,9 +11,21 @@ import { DAY_MS } from '../time/zones.ts';
  * something in. The functions here look for such signs and describe each in a sentence.
  */
 
-/** Tells the teacher about such a file next to work that was graded. */
-export function noteOnIgnored(file: string): string {
-  return `${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`;
+/** What a stage tells the teacher about a student. */
+export interface Remarks {
+  readonly notes: readonly string[];
+  readonly holds: readonly Hold[];
+}
+
+/** Describes unreadable files next to work that is graded. JavaScript is the compiler's output, so it holds nothing. */
+export function remarksOnIgnored(files: readonly string[]): Remarks {
+  const textOf = (file: string): string =>
+    `${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`;
+  const isCompiled = (file: string): boolean => /\.[mc]?js$/i.test(file);
+  return {
+    notes: files.filter(isCompiled).map(textOf),
+    holds: files.filter((file) => !isCompiled(file)).map((file) => hold('unclear-files', textOf(file))),
+  };
 }
 
 /** Returns what the class list says about a submission of this student, if anything. */
@@ -21,17 +34,26 @@ export function evidenceInList({
   status,
   hasTypedScore,
   ...entry
-}: RosterEntry): string | undefined {
-  if (/\d{2}/.test(handedIn))
-    return `The class list says that work was handed in (${handedIn}), but it isn't here. Download it.`;
-  const mark = [status, handedIn].find((text) => text !== undefined && SUBMITTED.test(text));
+}: RosterEntry): Hold | undefined {
+  const mark = /\d{2}/.test(handedIn)
+    ? handedIn
+    : [status, handedIn].find((text) => text !== undefined && SUBMITTED.test(text));
   if (mark !== undefined)
-    return `The class list says that work was handed in (${mark}), but it isn't here. Download it.`;
+    return hold(
+      'maybe-handed-in',
+      `The class list says that work was handed in (${mark}), but it isn't here. Download it.`,
+    );
   if (/^(ex$|excused|exempt|entschuldigt)/i.test(status ?? handedIn))
-    return `The class list marks the student as "${status ?? handedIn}".`;
+    return hold('excused', `The class list marks the student as "${status ?? handedIn}".`);
   const name = entry.repository ?? entry.submissionTag;
-  if (name !== undefined) return `The class list names ${show(name)}, but it isn't here. Download it.`;
-  return hasTypedScore === true ? 'There is no submission, but a teacher has entered a score.' : undefined;
+  if (name !== undefined)
+    return hold('maybe-handed-in', `The class list names ${show(name)}, but it isn't here. Download it.`);
+  if (hasTypedScore !== true) return undefined;
+  return hold(
+    'maybe-handed-in',
+    'There is no submission, but a teacher has entered a score.',
+    'Override the total with that score.',
+  );
 }
 
 /** Matches a status that means "submitted", in every language that we support for rosters. */
@@ -49,34 +71,37 @@ const UNFINISHED = new RegExp(
   'i',
 );
 
-/** Warns if the class list says that the graded work was never submitted. */
-export function noteOnDraft(entries: readonly RosterEntry[]): string[] {
+/** Holds work that the class list says was never submitted. */
+export function doubtOnDraft(entries: readonly RosterEntry[]): Hold[] {
   const status = entries.map((entry) => entry.status ?? '').find((text) => UNFINISHED.test(text));
-  if (status === undefined) return [];
-  return [
-    `The class list says "${status}", but the work was graded. If it shouldn't count, add an override.`,
-  ];
+  return status === undefined ? [] : [hold('draft', `The class list says "${status}".`)];
 }
 
-/** Describes the student's extension if it hasn't ended yet. */
-export function runningExtension(
+/** Holds missing work if the class's deadline or the student's extension hasn't passed yet. */
+export function doubtOnDeadline(
   entries: readonly RosterEntry[],
   policy: LatePolicy | undefined,
   nowMs: number,
-): string | undefined {
-  const hasDays = entries.some(({ extraDays }) => extraDays !== undefined);
-  if (!hasDays && entries.every(({ extendedTo }) => extendedTo === undefined)) return undefined;
+): Hold | undefined {
   if (policy !== undefined) {
     const untilMs = deadlineOf(entries, policy);
     if (untilMs + policy.graceMinutes * 60_000 < nowMs) return undefined;
-    const until = new Date(untilMs).toISOString().slice(0, 16).replace('T', ' ');
-    return `The student has an extension until ${until} UTC. Grade again after that.`;
+    const until = formatUtc(untilMs);
+    const text =
+      untilMs > policy.dueMs ? `The student has an extension until ${until}.` : `The deadline is ${until}.`;
+    return hold('not-due', text);
   }
+  const hasDays = entries.some(({ extraDays }) => extraDays !== undefined);
+  if (!hasDays && entries.every(({ extendedTo }) => extendedTo === undefined)) return undefined;
   // Allow two extra days, because without a due date we know neither the time zone nor the time of day.
   const isOver = ({ extendedTo = '' }: RosterEntry): boolean =>
     (parseExtension(extendedTo, { zone: 'Z', dueMs: 0 }) ?? Infinity) + 2 * DAY_MS < nowMs;
   if (!hasDays && entries.every(isOver)) return undefined;
-  return 'The student has an extension that may still be running. Set `late` in grading.yaml to check it.';
+  return hold(
+    'not-due',
+    'The student has an extension that may still be running.',
+    'Set `late` in grading.yaml.',
+  );
 }
 
 /**

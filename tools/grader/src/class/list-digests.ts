@@ -8,11 +8,14 @@ import { digest } from '../formats/digest.ts';
 import { plainKey } from '../formats/tables.ts';
 import { keysOfRow } from './row-names.ts';
 
-type Lists = Pick<Grading, 'roster' | 'overrides' | 'termDays'>;
+type Lists = Pick<Grading, 'roster' | 'overrides' | 'termDays' | 'accept'>;
 type Digests = NonNullable<SubmissionResult['lists']>;
 
 /** Digests the lines that affect a row's points. It leaves out a gradebook's scores, which change every week. */
-export function listDigests(row: SubmissionResult, { roster, overrides, termDays }: Lists): Digests {
+export function listDigests(
+  row: SubmissionResult,
+  { roster, overrides, termDays, accept = [] }: Lists,
+): Digests {
   const ofRow = keysOfRow(row);
   const entries = roster.filter(({ keys }) => ofRow.some((key) => keys.has(key)));
   const names = new Set([...ofRow, ...entries.flatMap(({ keys }) => [...keys])]);
@@ -25,7 +28,8 @@ export function listDigests(row: SubmissionResult, { roster, overrides, termDays
   }));
   const extra = (termDays?.extra ?? []).filter(({ id }) => isOwn(id)).map(({ days }) => ({ days }));
   const own = overrides.filter(({ student }) => isOwn(student));
-  return { overrides: digestOf(own), roster: digestOf([...lines, ...extra]) };
+  const accepted = accept.filter(({ student }) => student === undefined || isOwn(student));
+  return { overrides: digestOf([...own, ...accepted]), roster: digestOf([...lines, ...extra]) };
 }
 
 /** Lists the overrides' students who have no row. */

@@ -1,9 +1,9 @@
 import { squeeze, UNREADABLE_WORK, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
-import type { Hold } from '../formats/holds.ts';
+import { hold, type Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
-import { evidenceInList, mentions, noteOnIgnored } from './evidence.ts';
+import { evidenceInList, mentions, remarksOnIgnored } from './evidence.ts';
 import { hasName, mayBeSame, personFinder, type PersonFinder } from '../config/find-people.ts';
 import type { Person, Submission } from './submissions.ts';
 import { isNamedIn, ownerInBrightspace, ownerOfName } from './typed-names.ts';
@@ -30,9 +30,7 @@ export interface Absent {
   readonly name: string;
   readonly identity: Identity;
   /** Evidence that the student did hand something in. */
-  readonly evidence?: string;
-  /** True if the student seems to have handed in a file that we can't read. */
-  readonly isUnreadable?: true;
+  readonly evidence?: Hold;
 }
 
 /** All students of a class. */
@@ -64,8 +62,8 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
           found.entries.some((entry) => entry === owners.get(file)) || startsWith(file, submission.name),
       );
       for (const file of own) claimed.add(file);
-      const notes = own.map(noteOnIgnored);
-      return [submission, { ...found, notes: [...found.notes, ...notes] }];
+      const { notes, holds } = remarksOnIgnored(own);
+      return [submission, { ...found, notes, holds: [...(found.holds ?? []), ...holds] }];
     }),
   );
   const present = new Set([...identities.values()].flatMap(({ entries }) => entries));
@@ -88,7 +86,6 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
       name: taken.has(entry.id) ? `${entry.id} (${entry.name ?? 'absent'})` : entry.id,
       identity: { students: [personOf(entry)], keys: entry.keys, entries: [entry], notes: [] },
       ...(evidence === undefined ? {} : { evidence }),
-      ...(files.length > 0 ? { isUnreadable: true } : {}),
     };
   });
   const unclaimed = work.filter((file) => !claimed.has(file) && !named.has(file));
@@ -111,9 +108,12 @@ function startsWith(file: string, name: string): boolean {
   return file.startsWith(name) && /^[-_. ]/.test(file.slice(name.length));
 }
 
-function unreadable(files: readonly string[]): string {
+function unreadable(files: readonly string[]): Hold {
   const names = files.map((file) => show(file)).join(', ');
-  return `Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ${names}.`;
+  return hold(
+    'unreadable',
+    `Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ${names}.`,
+  );
 }
 
 /** An unreadable file from an unknown student gets its own row, so the teacher sees it. */
@@ -122,7 +122,6 @@ function rowsFor(files: readonly string[]): Absent[] {
     name,
     identity: { students: [], keys: new Set([plainKey(name)]), entries: [], notes: [] },
     evidence: unreadable(files.filter((file) => stemOf(file) === name)),
-    isUnreadable: true,
   }));
 }
 
@@ -149,14 +148,14 @@ function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster):
   });
 }
 
-function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster): string | undefined {
+function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster): Hold | undefined {
   const clue = clues.find(
     ({ submission, sender, isUnmatched, added }) =>
       sender === entry ||
       (isUnmatched && mayBeOf(submission, entry)) ||
       added.some((other) => mayBeSame(other, entry)),
   );
-  if (clue !== undefined) return adviceOn(clue, entry);
+  if (clue !== undefined) return hold('unclear-owner', adviceOn(clue, entry));
   const mates = entry.group === undefined ? [] : missing.filter(({ group }) => group === entry.group);
   return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
 }
@@ -186,7 +185,7 @@ function mayBeOf({ platform, students, handin }: Submission, entry: RosterEntry)
 }
 
 /** Two students may hand in one file with both of their ids in its name. */
-function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Identity>): string | undefined {
+function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Identity>): Hold | undefined {
   const [shared] =
     [...identities].find(
       ([{ students, handin }, { entries }]) =>
@@ -195,7 +194,10 @@ function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Iden
         entries.every(({ name }) => name === undefined || name !== entry.name),
     ) ?? [];
   if (shared === undefined) return undefined;
-  return `${show(shared.name)} names this student too. If it's group work, add the group to the class list.`;
+  return hold(
+    'unclear-owner',
+    `${show(shared.name)} names this student too. If it's group work, add the group to the class list.`,
+  );
 }
 
 /** Lists the submissions whose student neither a platform nor their name identifies. */
@@ -224,9 +226,11 @@ function withOwnerless(absent: readonly Absent[], names: readonly string[]): rea
     .slice(0, 3)
     .map((name) => show(name))
     .join(', ')}${names.length > 3 ? ' …' : ''}`;
-  const evidence =
+  const evidence = hold(
+    'unclear-owner',
     `No student was found for ${some}, so this student may have handed in after all. Add the owner's id to the name, ` +
-    "correct the class list, or move it out of the class's folder.";
+      "correct the class list, or move it out of the class's folder.",
+  );
   return absent.map((one) => (candidates.has(one) ? { evidence, ...one } : one));
 }
 
@@ -312,18 +316,24 @@ function identify(
     if (sender === undefined || group.includes(sender))
       return identityOf(submission, people, group.map(personOf), group, []);
     const who = sender.name ?? sender.id;
-    const note = `${who} handed this in, but has left the group. It counts for the current members.`;
+    const doubt = hold(
+      'unclear-owner',
+      `${who} handed this in, but the class list has them outside the group.`,
+    );
     // Leave out the uploader's id, so that --student and overrides don't select this row by it.
     const keys = new Set(group.flatMap((entry) => [...entry.keys]));
-    return { students: group.map(personOf), entries: group, notes: [note], keys };
+    return { students: group.map(personOf), entries: group, notes: [], holds: [doubt], keys };
   }
-  const notes: string[] = [];
+  const holds: Hold[] = [];
   const found = people.map((person) => {
     const entry = submission.students.length === 0 ? ownerOfName(person.id, roster) : find(person);
     if (entry === undefined || !isContradicted(submission, person, entry)) return [person, entry] as const;
-    notes.push(
-      `${person.name ?? ''} has the same id as ${entry.name ?? entry.id}. If this is a group, add a ` +
-        '"Group" column to the roster.',
+    holds.push(
+      hold(
+        'unclear-owner',
+        `${person.name ?? ''} has the same id as ${entry.name ?? entry.id}. If this is a group, add a ` +
+          '"Group" column to the roster.',
+      ),
     );
     return [person, undefined] as const;
   });
@@ -332,7 +342,7 @@ function identify(
     submission.students.length > 0 || entries.length > 0
       ? found.map(([person, entry]) => (entry === undefined ? person : personOf(entry)))
       : [];
-  return identityOf(submission, people, students, entries, notes);
+  return identityOf(submission, people, students, entries, holds);
 }
 
 /** Brightspace's ids aren't in any list, but they do show that two submissions come from different students. */
@@ -352,13 +362,14 @@ function identityOf(
   people: readonly Person[],
   students: readonly Person[],
   entries: readonly RosterEntry[],
-  notes: readonly string[],
+  holds: readonly Hold[],
 ): Identity {
   const keys = [name, ...people.flatMap(namesOf)].map((key) => plainKey(key));
   return {
     students,
     entries,
-    notes,
+    notes: [],
+    holds,
     keys: new Set([...keys, ...entries.flatMap((entry) => [...entry.keys])]),
   };
 }

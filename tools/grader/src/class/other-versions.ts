@@ -9,7 +9,8 @@ import { followImports, hashOfCode, plainCode } from './plain-code.ts';
 export interface OtherVersions {
   /** Set if another version is just as likely to be the student's final work. */
   readonly problem?: string;
-  readonly notes: readonly string[];
+  /** Set if the graded version is the likely one. */
+  readonly doubt?: string;
 }
 
 /**
@@ -40,7 +41,7 @@ export function otherVersions(lab: LabInfo, sources: Sources, graded: string): O
     (path) => !isBlank(path) && hashOfCode(path, files) !== hashOfCode(graded, files),
   );
   const others = [...versions, ...packed.filter(isNamedAlike)];
-  if (others.length === 0) return { notes: [] };
+  if (others.length === 0) return {};
   const names = others
     .slice(0, 3)
     .map((path) => show(path))
@@ -48,9 +49,9 @@ export function otherVersions(lab: LabInfo, sources: Sources, graded: string): O
   const isInWorkFolder = (path: string): boolean => `/${path}`.endsWith(`/${workFolder(lab)}/${lab.entry}`);
   if (others.some(isInWorkFolder) || (files.has(graded) && isBlank(graded))) {
     const problem = `There is more than one ${lab.entry}: ${show(graded)}, ${names}. Delete all but the right one.`;
-    return { problem, notes: [] };
+    return { problem };
   }
-  return { notes: [`${show(graded)} was graded, but the submission also has ${names}.`] };
+  return { doubt: `${show(graded)} was graded, but the submission also has ${names}.` };
 }
 
 /** What people add to the name of a copy: `raft (1).ts`, `raft_v2.ts`, `raft-final.zip`. */

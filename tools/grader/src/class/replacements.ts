@@ -7,6 +7,7 @@ import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
 import { replacedCode } from '../migrations/corrections.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
+import { hold, type Hold } from '../formats/holds.ts';
 import type { LabPlan } from '../config/plan.ts';
 import type { SubmissionResult, Times } from '../formats/results.ts';
 import { ClassFolder } from './class-folder.ts';
@@ -229,14 +230,19 @@ export class Replacements {
     // If we can't compare the code, the file times are our only hint that a submission is newer.
     const isComparable = !isAssumed && Object.keys(hashes).length > 0;
     const storedAt = this.#storedAt(record);
-    const hints =
+    const holds =
       isComparable || pathsIn(own.handin, sources).every((path) => modifiedAt(path) <= storedAt)
         ? []
-        : [`The submission in the class folder is newer than ${show(file)}. Check which should count.`];
-    hints.push(...this.#passedOver(record));
+        : [
+            hold(
+              'several-submissions',
+              `The submission in the class folder is newer than ${show(file)}.`,
+              `To grade the submission, delete replacements/${safeFolderName(record.folder)} from the results folder.`,
+            ),
+          ];
+    holds.push(...this.#passedOver(record));
     const changed = this.#labs.filter(({ id }) => hashes[id] !== undefined && hashes[id] !== replaces[id]);
-    if (sources === undefined || changed.length === 0)
-      return { ...corrected, notes: [noteOn(record.folder, record.file), ...hints] };
+    if (sources === undefined || changed.length === 0) return { ...corrected, holds };
     const entries = changed.flatMap(({ id, entry }) => (labs.includes(id) ? [entry] : [])).join(', ');
     const note =
       entries === ''
@@ -245,22 +251,30 @@ export class Replacements {
           'the newer submission counts. To use the correction instead, grade it again with --student.';
     const stored = await this.#stored(engine, record);
     const merged = stored === undefined ? sources : this.#withUntouchedLabs(sources, stored, replaces);
-    return { ...own, sources: merged, notes: [...(own.notes ?? []), note, ...hints] };
+    return {
+      ...own,
+      sources: merged,
+      notes: [...(own.notes ?? []), note],
+      holds: [...(own.holds ?? []), ...holds],
+    };
   }
 
   /**
-   * Returns a note for each of the student's unused corrections, except for those that the applied correction makes
+   * Returns a hold for each of the student's unused corrections, except for those that the applied correction makes
    * obsolete.
    */
-  #passedOver(applied: Replacement): string[] {
+  #passedOver(applied: Replacement): Hold[] {
     const matters = (other: Replacement, id: string): boolean =>
       other.labs.includes(id) &&
       (!applied.labs.includes(id) || this.#storedAt(other) > this.#storedAt(applied));
     return this.#all
       .filter((other) => other.name === applied.name && this.#labs.some(({ id }) => matters(other, id)))
-      .map(
-        ({ file, labs }) =>
-          `The correction ${show(file)} for ${labs.join(', ')} wasn't used. To use it, grade it again with --student.`,
+      .map(({ file, labs }) =>
+        hold(
+          'several-submissions',
+          `The correction ${show(file)} for ${labs.join(', ')} wasn't used.`,
+          'Grade the correction again with --student.',
+        ),
       );
   }
 
@@ -311,7 +325,7 @@ export class Replacements {
   }
 
   #replace(own: Omit<Submission, 'handin'>, record: Replacement): Submission {
-    const { problem: _, notes: __, ...submission } = own;
+    const { problem: _, notes: __, holds: ___, ...submission } = own;
     const handin = { name: record.name, path: this.#sourcesOf(record) };
     return { ...submission, handin, notes: [noteOn(record.folder, record.file)] };
   }

@@ -22,7 +22,14 @@ export interface Assignment {
 }
 
 /** The settings that each assignment has for itself. */
-const NOT_SHARED = ['labs', 'overrides', 'late.due', 'termLateDays.results', 'termLateHours.results'];
+const NOT_SHARED = [
+  'labs',
+  'overrides',
+  'accept',
+  'late.due',
+  'termLateDays.results',
+  'termLateHours.results',
+];
 
 /** Lists a file's assignments in the order of their due dates. Throws {@link BadGrading}. */
 export function assignmentsOf(file: GradingFile, folder: string, locate: Locate): Assignment[] {
@@ -52,7 +59,19 @@ export function assignmentsOf(file: GradingFile, folder: string, locate: Locate)
 
 function configOf(term: GradingFile, own: AssignmentConfig): GradingConfig {
   const { assignments: _, ...shared } = term;
-  const { lab, due, late, roster, overrides, released: __, results: ___, parts = [], points, ...rest } = own;
+  const {
+    lab,
+    due,
+    late,
+    roster,
+    overrides,
+    accept,
+    released: __,
+    results: ___,
+    parts = [],
+    points,
+    ...rest
+  } = own;
   if (typeof points === 'number' && own.weight !== undefined)
     throw new BadGrading('"points" and "weight" mean the same here. Keep one.');
   const { tests = [] } = own;
@@ -74,6 +93,7 @@ function configOf(term: GradingFile, own: AssignmentConfig): GradingConfig {
     late: { ...(hasOwnRate ? withoutRate : shared.late), ...late, due },
     ...(roster && { roster: { ...shared.roster, ...roster, file } }),
     ...(overrides !== undefined && { overrides }),
+    ...(accept && { accept }),
   };
 }
 

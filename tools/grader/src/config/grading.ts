@@ -1,12 +1,21 @@
 import type { Credit } from '@lockstep/runs';
 import type { Limits } from '@lockstep/test-harness/runner';
+import type { HoldReason } from '../formats/holds.ts';
 import type { Times } from '../formats/results.ts';
+import type { GradingConfig } from '../formats/schema.ts';
 import type { Terms } from '../formats/terms.ts';
 import type { LatePolicy } from '../time/late.ts';
 import type { Override } from './overrides.ts';
 import type { LabPlan } from './plan.ts';
 import type { Roster } from './roster.ts';
 import type { TermDays } from './term-days.ts';
+
+/** The teacher's decision that a doubt doesn't hold a grade. */
+export interface Acceptance {
+  readonly reason: HoldReason;
+  /** Absent if it applies to all students. */
+  readonly student?: string;
+}
 
 /** All settings for grading a class. */
 export interface Grading {
@@ -38,8 +47,17 @@ export interface Grading {
   /** Reasons not to grade or export this class yet. Each names the step that settles it. */
   readonly doubts: readonly string[];
   readonly overrides: readonly Override[];
+  readonly accept?: readonly Acceptance[];
   readonly late?: LatePolicy;
   readonly termDays?: TermDays | undefined;
+}
+
+/** Lists what `accept` in `grading.yaml` says. */
+export function acceptancesIn({ accept = {} }: GradingConfig): Acceptance[] {
+  return Object.entries(accept).flatMap(([key, students]): Acceptance[] => {
+    const reason = key as HoldReason;
+    return students === 'all' ? [{ reason }] : students.map((one) => ({ reason, student: String(one) }));
+  });
 }
 
 /** True if a test's failing seed may be shown, because it is public anyway or the teacher allows it. */

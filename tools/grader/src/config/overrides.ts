@@ -22,7 +22,12 @@ export interface Override {
   readonly points: number;
   /** The maximum that the points are out of, as in `4 of 5`. They are scaled to the target's maximum. */
   readonly outOf?: number;
+  /** Only for the teacher. */
   readonly reason: string;
+  /** For the student. */
+  readonly note?: string;
+  /** True if the points may exceed the maximum. */
+  readonly isBonus?: true;
   /** Whether it applies only to the named member of a group, if the line says so. */
   readonly isPersonal?: boolean;
 }
@@ -33,6 +38,13 @@ const COLUMNS = {
   test: ['test', 'lab'],
   points: ['points', 'score'],
   reason: ['reason', 'comment', 'note'],
+} as const;
+
+/** The same for the columns that a file may leave out. */
+const OPTIONAL = {
+  scope: ['scope'],
+  note: ['note for student', 'note for the student'],
+  bonus: ['bonus'],
 } as const;
 
 /** Options for {@link readOverrides}. */
@@ -70,19 +82,25 @@ export function readOverrides(file: string, encoding?: string, options: Override
     const needed = [...names.keys()].join(', ');
     throw new BadGrading(`${file} has no column "${missing.join('", "')}"; it needs ${needed}.`);
   }
+  const optional = new Map(
+    Object.entries(OPTIONAL).map(([column, usual]) => [column, headerFor(headers, usual)]),
+  );
+  const used = [...names.values(), ...optional.values()].flatMap((header) => header ?? []);
   options.check?.(
     table,
     rows.map((row) => row[names.get('test') ?? '']?.toLowerCase() ?? ''),
-    [...names.values(), 'scope'].flatMap((header) => header ?? []),
+    used,
   );
-  const scope = headerFor(headers, ['scope']);
-  const further = headers.filter((header) => ![...names.values(), scope].includes(header));
+  const further = headers.filter((header) => !used.includes(header));
   const people = further.filter((header) => headerFor([header], [...NAME, ...EMAIL]) !== undefined);
   const unused = unusedColumns(table, [...people, ...ignored]).filter((header) => further.includes(header));
   if (unused.length > 0) onNote?.(`${file}: unused columns: ${unused.join(', ')}.`);
   const seen = new Set<string>();
   return rows.map((row, i) => {
-    const cell = (column: keyof typeof COLUMNS): string => row[names.get(column) ?? ''] ?? '';
+    const cell = (column: keyof typeof COLUMNS | keyof typeof OPTIONAL): string => {
+      const header = names.get(column) ?? optional.get(column);
+      return header === undefined ? '' : (row[header] ?? '');
+    };
     const where = `${file}, line ${lines[i] ?? i + 2}`;
     const points = shareIn(where, cell('points'));
     if (cell('student') === '') throw new BadGrading(`${where}: an override needs a student.`);
@@ -92,7 +110,9 @@ export function readOverrides(file: string, encoding?: string, options: Override
       target: cell('test'),
       ...points,
       reason: cell('reason'),
-      ...scopeIn(where, scope === undefined ? '' : (row[scope] ?? '')),
+      ...(cell('note') !== '' && { note: cell('note') }),
+      ...bonusIn(where, cell('bonus')),
+      ...scopeIn(where, cell('scope')),
     };
     const own = findInRoster(roster, [override.student]);
     if (own !== undefined)
@@ -117,6 +137,12 @@ function scopeIn(where: string, text: string): Pick<Override, 'isPersonal'> {
   if (text === '') return {};
   if (/^(?:student|group|team)$/i.test(text)) return { isPersonal: text.toLowerCase() === 'student' };
   throw new BadGrading(`${where}: the scope is "${text}", but must be "student", "group" or empty.`);
+}
+
+function bonusIn(where: string, text: string): Pick<Override, 'isBonus'> {
+  if (/^(?:no|false)?$/i.test(text)) return {};
+  if (/^(?:yes|true|x)$/i.test(text)) return { isBonus: true };
+  throw new BadGrading(`${where}: the bonus is "${text}", but must be "yes", "no" or empty.`);
 }
 
 function shareIn(where: string, text: string): Pick<Override, 'points' | 'outOf'> {

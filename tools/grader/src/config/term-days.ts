@@ -29,6 +29,8 @@ export interface TermDays {
   readonly used: readonly (readonly Days[])[];
   /** The folders of those assignments, relative to this grading's. */
   readonly earlier?: readonly string[];
+  /** The students whose held grades in those assignments may use some. */
+  readonly unsettled?: readonly Person[];
   /** What the balance leaves out or assumes. */
   readonly notes?: readonly string[];
   /** Reasons why the balance may be wrong for the whole class. */

@@ -31,7 +31,7 @@ export const HOLD_REASONS = {
   },
   unreadable: {
     title: "The work can't be read",
-    advice: 'Replace the submission with a complete copy.',
+    advice: 'Replace the submission with one complete copy, as source files or a zip archive.',
   },
   'unclear-files': {
     title: "It's unclear which files to grade",
@@ -44,6 +44,10 @@ export const HOLD_REASONS = {
   'out-of-time': {
     title: 'Grading ran out of time',
     advice: 'Raise `seconds` under `limits` in grading.yaml.',
+  },
+  'unfair-test': {
+    title: 'A test may be unfair',
+    advice: 'List the test under `award` in grading.yaml.',
   },
   draft: {
     title: 'The work was never submitted',
@@ -58,16 +62,32 @@ export const HOLD_REASONS = {
     advice: 'Add the times to the roster, in a column "handed in".',
   },
   'disputed-lateness': {
+    title: "Gradescope's lateness differs from ours",
+    advice: 'Add the student\'s due date on Gradescope to the roster, in a column "extension".',
+  },
+  'unknown-extensions': {
     title: 'Gradescope may have granted an extension',
-    advice: 'Add the student\'s own due date to the roster, in a column "extension".',
+    advice: 'Add the assignment\'s scores, from "Download Grades", to the roster.',
   },
   'late-push': {
-    title: 'The graded commit is later than the submission time',
-    advice: 'Add the time that counts to the roster, in a column "handed in".',
+    title: 'The code is newer than its submission time',
+    advice: 'If that time counts, add it to the roster, in a column "handed in".',
   },
-  'odd-time': {
+  'odd-date': {
     title: 'A date is probably mistyped',
     advice: 'Correct the date.',
+  },
+  'term-days': {
+    title: "The term's allowance for late work is uncertain",
+    advice: "Settle the student's grade in the earlier assignment first.",
+  },
+  'override-scope': {
+    title: 'An override names one member of a group',
+    advice: 'In the file of overrides, write "group" or "student" in a column "scope".',
+  },
+  'unused-override': {
+    title: 'An override has no effect',
+    advice: 'Remove the override, or name a test that the submission has.',
   },
   'outdated-override': {
     title: 'The work now earns more than its override',
@@ -76,6 +96,10 @@ export const HOLD_REASONS = {
   'not-due': {
     title: "The work isn't due yet",
     advice: 'Grade again after the deadline.',
+  },
+  excused: {
+    title: 'The student is excused',
+    advice: 'Nothing is needed. To give points anyway, override the total.',
   },
   'needs-review': {
     title: 'An earlier version asked for a review',
@@ -88,6 +112,17 @@ export type HoldReason = keyof typeof HOLD_REASONS;
 
 /** Accepts the id of a reason. */
 export const holdReasonSchema = z.enum(Object.keys(HOLD_REASONS) as [HoldReason, ...HoldReason[]]);
+
+/** These grades have no points that a teacher could accept. */
+const UNFINISHED = ['internal-error', 'interrupted', 'needs-review'] as const;
+
+/** The reasons that `accept` in `grading.yaml` takes. */
+export const acceptableSchema = holdReasonSchema.exclude(UNFINISHED);
+
+/** True if the teacher may settle this doubt by accepting the points. */
+export function isAcceptable(reason: HoldReason): boolean {
+  return acceptableSchema.safeParse(reason).success;
+}
 
 /** One doubt about a student's grade. */
 export const holdSchema = z.strictObject({

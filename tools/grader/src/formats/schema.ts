@@ -1,5 +1,6 @@
 import { CREDIT_POLICIES } from '@lockstep/runs';
 import * as z from 'zod';
+import { acceptableSchema } from './holds.ts';
 
 /** The version of `grading.yaml`. */
 export const GRADING_VERSION = 'lockstep-grading/1';
@@ -187,6 +188,12 @@ export const gradingSchema = z.strictObject({
     .string()
     .exactOptional()
     .describe('A CSV file with the columns student, test, points and reason.'),
+  accept: z
+    .partialRecord(acceptableSchema, z.union([z.literal('all'), z.array(z.union([z.string(), z.int()]))]))
+    .exactOptional()
+    .describe(
+      'Settles held grades with the points that they would get. Each reason takes students, or `all`.',
+    ),
   ignoreColumns: z
     .array(z.string())
     .exactOptional()
@@ -258,6 +265,7 @@ const assignment = labConfig.extend({
   late: late.omit({ due: true }).exactOptional().describe("Changes to the term's late policy."),
   roster: gradingSchema.shape.roster.describe("Lists that extend the term's, such as times and extensions."),
   overrides: gradingSchema.shape.overrides,
+  accept: gradingSchema.shape.accept,
   released: z.boolean().exactOptional().describe('With `false`, `lockstep course` leaves it out.'),
   results: z.string().exactOptional().describe('The folder for its results. Default: `results/NAME`.'),
 });

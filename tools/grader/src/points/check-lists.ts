@@ -7,11 +7,12 @@ import { extensionOf } from '../config/roster.ts';
 import { plainKey } from '../formats/tables.ts';
 import type { LatePolicy } from '../time/late.ts';
 import { divideOverrides } from './members.ts';
+import { refuseExcess } from './override-worth.ts';
 import { parseExtension, parseMoment } from '../time/moments.ts';
 
 /**
  * Checks the roster and the overrides before anything runs. Throws {@link BadGrading} for an override of an unknown
- * student or test, and for an unreadable time.
+ * student or test or above its maximum, and for an unreadable time.
  *
  * @param hasUnknownOthers allows overrides for students who aren't part of this grading.
  */
@@ -37,6 +38,7 @@ export function checkLists(
           ` Try ${nearestOf(target, targets).join(', ')} …`,
       );
   }
+  for (const override of overrides) refuseExcess(override, plans);
   for (const identity of identities) divideOverrides(identity, overridesOf(identity, grading));
   const late = anyPolicy(grading);
   if (late === undefined) return;

@@ -27,7 +27,11 @@ export function divideOverrides(identity: Identity, overrides: readonly Override
   for (const override of overrides) {
     const member = memberNamed(identity, override.student);
     const isOwn = override.isPersonal ?? rivalOf(override, unscoped) !== undefined;
-    ((isOwn && member !== undefined ? own.get(member) : undefined) ?? shared).push(override);
+    const { note: _, ...withoutNote } = override;
+    if (member === undefined) shared.push(override);
+    else if (isOwn) own.get(member)?.push(override);
+    // A note for one member mustn't reach the others.
+    else shared.push(override.isPersonal === false ? override : withoutNote);
   }
   for (const list of [shared, ...own.values()]) {
     for (const override of list) {
@@ -42,7 +46,8 @@ export function divideOverrides(identity: Identity, overrides: readonly Override
   return { shared, own };
 }
 
-function memberNamed({ students, entries }: Identity, name: string): Person | undefined {
+/** Returns the member of a group whom a name fits. Work by a single student has no members. */
+export function memberNamed({ students, entries }: Identity, name: string): Person | undefined {
   const key = plainKey(name);
   const named = students.filter((student) => {
     const own = [student.id, student.name ?? '', student.email ?? ''].map(plainKey);

@@ -45,6 +45,16 @@ function isDropped(plans: readonly LabPlan[], test: string): boolean {
   return plans.some(({ dropped = [] }) => dropped.includes(test));
 }
 
+/** Throws {@link BadGrading} for an override above its maximum, unless it's marked as a bonus. */
+export function refuseExcess(override: Override, plans: readonly LabPlan[]): void {
+  const { student, target, points, outOf = worthOf(plans, target), isBonus } = override;
+  if (isBonus === true || isDropped(plans, target) || shortPoints(points) <= shortPoints(outOf)) return;
+  throw new BadGrading(
+    `The override of ${target} gives ${student} ${shortPoints(points)} points, but the maximum is ` +
+      `${shortPoints(outOf)}. Correct it, or write "yes" in a column "bonus".`,
+  );
+}
+
 /** Throws {@link BadGrading} if the earlier results applied an override, and its target's maximum has changed since. */
 export function refuseShiftedOverrides(before: Results, { overrides, plans }: Grading): void {
   const targets = overrideTargets(plans).filter((target) => !isDropped(plans, target));

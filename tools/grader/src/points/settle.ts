@@ -1,33 +1,25 @@
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
-import { noteOnDraft } from '../class/evidence.ts';
+import { doubtOnDraft } from '../class/evidence.ts';
 import type { Identity } from '../class/match.ts';
 import type { Person, Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
-import type { Hold } from '../formats/holds.ts';
-import { plainKey } from '../formats/tables.ts';
-import { daysLeft } from '../config/term-days.ts';
+import { hold, isAcceptable, type Hold, type HoldReason } from '../formats/holds.ts';
+import { daysLeft, isSamePerson } from '../config/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
-import {
-  deadlineOf,
-  endsBeforeDue,
-  lateness,
-  withClockChange,
-  type Lateness,
-  type LatePolicy,
-} from '../time/late.ts';
+import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
 import { deductionsOf } from './deductions.ts';
-import { noteOnGradescopeLateness } from './gradescope-lateness.ts';
 import { divideOverrides } from './members.ts';
 import { parseMoment } from '../time/moments.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
-import { DAY_MS } from '../time/zones.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
+import { outdatedOverrides, unscopedOverrides, unusedOverrides } from './override-doubts.ts';
+import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
 
 /** What we know about a submission besides its code. */
@@ -48,14 +40,15 @@ export interface HandedIn extends Pick<
   readonly others?: readonly string[];
   /** The time of a clone's last commit, in ms since 1970. */
   readonly committedMs?: number | undefined;
+  /** The students' row in the last grading. */
+  readonly earlier?: SubmissionResult | undefined;
+  /** The doubts that the teacher has settled under `accept`. */
+  readonly accepted?: ReadonlySet<HoldReason>;
 }
-
-/** The note on work that is late by an unknown amount. */
-export const MARKED_LATE = 'The platform marked this as late but gave no time, so no penalty was applied.';
 
 /**
  * Adjusts the suite's points in this order: test overrides, deductions, the ceiling, lab overrides, lateness, and
- * an override of the total. The result depends only on the runs and the lists.
+ * an override of the total. It then holds the grade if a doubt remains.
  */
 export function settle(
   result: SubmissionResult,
@@ -76,6 +69,11 @@ export function settle(
     const settlement = new Settlement(identity, handin, grading, {
       overrides: overrides.filter(applies),
       termDays,
+      students,
+      unscoped: unscopedOverrides(
+        identity,
+        shared.filter((one) => overrides.includes(one) && applies(one)),
+      ),
     });
     const row = settlement.settle(result, remarks);
     if (grading.termDays === undefined) return row;
@@ -114,16 +112,19 @@ function besides(own: readonly Override[], shared: readonly Override[]): Overrid
 
 function noteOnMember(row: SubmissionResult): string {
   const who = row.students?.[0]?.name ?? row.students?.[0]?.id ?? row.name;
-  if (row.status !== 'graded') return `${who} is not graded.`;
+  if (row.status !== 'graded') return `The grade of ${who} is held.`;
   const points = formatArithmetic(row.points, adjustmentsOf(row)) || shortPoints(row.points);
   return `${who} gets ${points} points.`;
 }
 
 /** What may differ between the members of a group. */
-interface Allowance {
+interface Share {
   readonly overrides: readonly Override[];
   /** The term's late days that are left before this assignment. */
   readonly termDays: number;
+  readonly students: readonly Person[];
+  /** Doubts on whether the group's overrides apply to these students. */
+  readonly unscoped: readonly Hold[];
 }
 
 class Settlement {
@@ -132,60 +133,64 @@ class Settlement {
   readonly #identity: Identity;
   readonly #handin: HandedIn;
   readonly #grading: Grading;
-  readonly #overrides: readonly Override[];
+  readonly #share: Share;
   /** The submission time in ms since 1970, if known. */
   readonly #time: number | undefined;
 
-  readonly #termDays: number;
   /** The term's late days that each due date uses. */
   readonly #covered = new Map<number, number>();
 
-  constructor(identity: Identity, handin: HandedIn, grading: Grading, { overrides, termDays }: Allowance) {
+  constructor(identity: Identity, handin: HandedIn, grading: Grading, share: Share) {
     this.#identity = identity;
     this.#handin = handin;
     this.#grading = grading;
-    this.#overrides = overrides;
-    this.#termDays = termDays;
+    this.#share = share;
     this.#time = handedInMs(identity, handin, grading);
   }
 
-  settle(
-    { name, labs: given, holds: ofLabs = [] }: SubmissionResult,
-    remarks: readonly string[],
-  ): SubmissionResult {
+  settle(result: SubmissionResult, remarks: readonly string[]): SubmissionResult {
+    const scored = this.#score(result);
+    const doubts = this.#doubts(scored, result);
+    const holds = doubts.filter(({ reason }) => this.#handin.accepted?.has(reason) !== true);
+    const accepted = doubts.filter((doubt) => !holds.includes(doubt));
+    const notes = [
+      ...new Set([
+        ...this.#notes(result),
+        ...remarks,
+        ...(scored.labs.some((lab) => lab.status === 'graded') ? this.#notesOnTime() : []),
+        ...accepted.map(({ text }) => `Accepted: ${text}`),
+      ]),
+    ];
+    return {
+      ...scored,
+      ...(holds.length > 0 && { status: 'not-graded', holds }),
+      ...(notes.length > 0 && { notes }),
+      labs: scored.labs.map((lab) => this.#reviewed(lab, result)),
+    };
+  }
+
+  /** Returns the row as it would be without any doubt. */
+  #score({ name, labs: given }: SubmissionResult): SubmissionResult {
     const { students } = this.#identity;
     const known = keysOfRow({ name, students: [...students] });
     const aliases = [...this.#identity.keys].filter((key) => !known.includes(key)).sort();
     const { exportName } = this.#handin;
-    const settled = given.map((lab) => this.#reviewed(this.#settleLab(lab)));
+    const settled = given.map((lab) => this.#settleLab(lab));
     const used = this.#useTermDays(settled);
     const labs = settled.map((lab) => this.#withLateness(lab));
     const before = roundPoints(sum(labs.map(({ points }) => points)));
     const late = this.#lateness(labs);
     const earned = roundPoints(before * (late?.factor ?? 1));
     const final = this.#overrideOf('total');
-    const isGraded = labs.some((lab) => lab.status === 'graded');
-    const isOpen = ({ lab: id }: Hold): boolean => labs.some((lab) => lab.lab === id && !hasScore(lab));
-    const doubts = [...ofLabs.filter(isOpen), ...(this.#identity.holds ?? []), ...(this.#handin.holds ?? [])];
-    const holds = final === undefined ? doubts : [];
-    const notes = [
-      ...this.#notes(isGraded),
-      ...this.#overrides.flatMap((override) => this.#noteOnOverride(override, labs)),
-      ...remarks,
-      ...(isGraded ? [...this.#notesOnTime(), ...this.#noteOnCommit()] : []),
-      ...labs.flatMap(noteOnTimeLimit),
-      ...this.#noteOnGradescope(),
-    ];
     return {
       name,
       ...(students.length === 0 ? {} : { students: [...students] }),
       ...(aliases.length === 0 ? {} : { aliases }),
-      ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),
+      status: 'graded',
       ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
       ...(exportName === undefined ? {} : { exportName }),
       ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),
-      ...(final === undefined ? {} : { override: { earned, reason: final.reason } }),
-      ...(notes.length === 0 ? {} : { notes }),
+      ...(final === undefined ? {} : { override: recordOf(final, earned) }),
       points: final?.points ?? earned,
       possible: roundPoints(
         final === undefined
@@ -196,20 +201,83 @@ class Settlement {
     };
   }
 
+  /** Lists the doubts that could change the row's points. An override of the total leaves only those about itself. */
+  #doubts(row: SubmissionResult, result: SubmissionResult): Hold[] {
+    const ofOverrides = [...this.#share.unscoped, ...outdatedOverrides(row, this.#earlier)];
+    if (row.override !== undefined) return ofOverrides;
+    const hasPoints = row.labs.some(({ points }) => points > 0);
+    return [
+      ...this.#found(result).filter((doubt) => !isMoot(doubt, result) && !this.#isOverridden(doubt, result)),
+      ...doubtOnOthers(this.#handin.others),
+      ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
+      ...this.#doubtsOnTime(row),
+      ...this.#doubtOnTermDays(),
+      ...unusedOverrides(this.#share.overrides, row.labs),
+      ...ofOverrides,
+    ];
+  }
+
+  /** The doubts of the earlier stages. */
+  #found({ holds = [] }: SubmissionResult): Hold[] {
+    return [...holds, ...(this.#identity.holds ?? []), ...(this.#handin.holds ?? [])];
+  }
+
+  /** An override of the lab settles a doubt about its work. An override of one test says nothing about the others. */
+  #isOverridden({ reason, lab: id }: Hold, { labs }: SubmissionResult): boolean {
+    const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
+    const isAboutWork = id === undefined ? reason === 'unclear-files' : isAcceptable(reason);
+    return isAboutWork && concerned.every(({ lab }) => this.#overrideOf(lab) !== undefined);
+  }
+
+  /** These students' row in the last grading, in which a group's members may have had their own points. */
+  get #earlier(): SubmissionResult | undefined {
+    const { earlier } = this.#handin;
+    const [only, ...others] = this.#share.students;
+    const own = earlier?.members?.find(({ students }) => students?.[0]?.id === only?.id);
+    return (others.length === 0 ? own : undefined) ?? earlier;
+  }
+
+  #doubtsOnTime({ labs }: SubmissionResult): Hold[] {
+    const policies = this.#policies;
+    const last = policies.toSorted((a, b) => a.dueMs - b.dueMs).at(-1);
+    if (last === undefined) return [];
+    // A student without work has no time to ask for, even if an override gives them points.
+    const own = labs
+      .filter(({ points, status, hash }) => points > 0 && (status === 'refused' || hash !== undefined))
+      .flatMap((lab) => this.#policyOf(lab) ?? this.#grading.late ?? [])
+      .map((policy) => this.#ownPolicy(policy));
+    const { entries } = this.#identity;
+    const lastDueMs = this.#ownPolicy(last).dueMs;
+    return doubtsOnTime(
+      { ...this.#handin, timeMs: this.#time, entries, own, policies, lastDueMs },
+      Date.now(),
+    );
+  }
+
+  #doubtOnTermDays(): Hold[] {
+    const { unsettled = [] } = this.#grading.termDays ?? {};
+    const isOpen = this.#share.students.some((one) => unsettled.some((other) => isSamePerson(one, other)));
+    if (!isOpen || this.needs.length === 0) return [];
+    return [
+      hold('term-days', 'The work is late, and a held grade of an earlier assignment may be late too.'),
+    ];
+  }
+
   #overrideOf(target: string): Override | undefined {
-    return this.#overrides.find((one) => one.target === target);
+    return this.#share.overrides.find((one) => one.target === target);
   }
 
   #settleLab(lab: LabResult): LabResult {
     const exact = lab.tests.map((test) => this.#settleTest(test, lab));
     const tests = exact.map(roundTest);
     // If the code couldn't run, there are no test rows, so add the points of overridden tests here.
-    const given = this.#overrides.filter(
+    const given = this.#share.overrides.filter(
       ({ target }) => tests.length === 0 && target.startsWith(`${lab.lab}/`),
     );
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
     const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
     const reason = given.map((one) => `${one.target}: ${one.reason}`).join('; ');
+    const note = given.flatMap((one) => one.note ?? []).join(' ');
     const plan = this.#grading.plans.find((one) => one.lab.id === lab.lab);
     const deductions = deductionsOf(plan, exact);
     const settled = applyCeiling({
@@ -218,12 +286,14 @@ class Settlement {
       possible: roundPoints(lab.possible + leftOut),
       points: deduct(earned, deductions),
       ...(deductions.length > 0 && { deductions }),
-      ...(given.length === 0 ? {} : { override: { earned: roundPoints(lab.points), reason } }),
+      ...(given.length === 0
+        ? {}
+        : { override: { earned: roundPoints(lab.points), reason, ...(note !== '' && { note }) } }),
     });
     const whole = this.#overrideOf(lab.lab);
     if (whole === undefined) return settled;
     const { ceiling: _, deductions: __, ...uncapped } = settled;
-    const override = { earned: settled.points, reason: whole.reason };
+    const override = recordOf(whole, settled.points);
     return {
       ...uncapped,
       possible: roundPoints(worthOf(this.#grading.plans, lab.lab)),
@@ -235,17 +305,23 @@ class Settlement {
   #settleTest(test: TestResult, { ownTests }: LabResult): TestResult {
     const own = this.#overrideOf(test.id);
     if (own === undefined) return test;
-    const override = { earned: test.points, reason: own.reason };
+    const override = recordOf(own, test.points);
     const worth = ownTests?.find(({ id }) => id === test.id)?.points ?? worthOf(this.#grading.plans, test.id);
     // In another language, a test also has its share of the skipped tests' points.
     return { ...test, points: own.points, possible: Math.max(test.possible, worth), override };
   }
 
-  /** An override of the lab settles a review. An override of one test says nothing about the other tests. */
-  #reviewed(lab: LabResult): LabResult {
+  /** A lab whose doubts are all settled has a score. */
+  #reviewed(lab: LabResult, result: SubmissionResult): LabResult {
     const { needsReview, ...rest } = lab;
-    if (needsReview !== true || this.#overrideOf(lab.lab) === undefined) return lab;
-    return { ...rest, status: lab.status === 'not-graded' ? 'missing' : lab.status };
+    const isOpen = (doubt: Hold): boolean =>
+      doubt.lab === lab.lab &&
+      !this.#isOverridden(doubt, result) &&
+      this.#handin.accepted?.has(doubt.reason) !== true;
+    if (needsReview !== true || result.holds?.some(isOpen) === true) return lab;
+    if (lab.status !== 'not-graded') return rest;
+    // Students read this reason, and a doubt about who handed in may name others.
+    return { ...rest, status: 'missing', reason: 'Your teacher settled this grade.' };
   }
 
   #useTermDays(labs: readonly LabResult[]): Pick<Lateness, 'termDays' | 'termDaysLeft'> {
@@ -255,9 +331,10 @@ class Settlement {
       const late = this.#latenessBy(policy);
       if (policy && late) this.needs.push(...needOf(late, policy, this.#grading.termDays?.unit));
     }
-    for (const [due, days] of spendDays(this.needs, this.#termDays)) this.#covered.set(Date.parse(due), days);
+    for (const [due, days] of spendDays(this.needs, this.#share.termDays))
+      this.#covered.set(Date.parse(due), days);
     const termDays = sum([...this.#covered.values()]);
-    return termDays === 0 ? {} : { termDays, termDaysLeft: this.#termDays - termDays };
+    return termDays === 0 ? {} : { termDays, termDaysLeft: this.#share.termDays - termDays };
   }
 
   /** If the labs have different due dates, each lab records its own lateness. */
@@ -291,9 +368,12 @@ class Settlement {
   }
 
   #latenessBy(policy: LatePolicy | undefined, timeMs = this.#time): Lateness | undefined {
-    return policy === undefined || timeMs === undefined
-      ? undefined
-      : lateness(timeMs, 0, this.#ownPolicy(policy));
+    if (policy === undefined || timeMs === undefined) return undefined;
+    const covered = this.#covered.get(policy.dueMs) ?? 0;
+    const free = this.#grading.termDays?.unit
+      ? { freeHours: covered }
+      : { freeDays: policy.freeDays + covered };
+    return lateness(timeMs, 0, { ...this.#ownPolicy(policy), ...free });
   }
 
   /**
@@ -306,39 +386,14 @@ class Settlement {
     // The platform has one date for the assignment, which stands for that of its last lab.
     const isLast = this.#policies.every((other) => other.dueMs <= policy.dueMs);
     const dueMs = Math.max(policy.dueMs, Date.parse(extendedTo) || 0, (isLast && Date.parse(classDue)) || 0);
-    const covered = this.#covered.get(policy.dueMs) ?? 0;
-    const free = this.#grading.termDays?.unit
-      ? { freeHours: covered }
-      : { freeDays: policy.freeDays + covered };
-    return { ...local, ...free, dueMs: deadlineOf(entries, { ...local, dueMs }) };
+    return { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }) };
   }
 
   get #policies(): LatePolicy[] {
     return this.#grading.plans.flatMap(({ late }) => late ?? this.#grading.late ?? []);
   }
 
-  /** Gradescope has one due date, which stands for that of the last lab. */
-  #noteOnGradescope(): string[] {
-    const last = this.#policies.toSorted((a, b) => a.dueMs - b.dueMs).at(-1);
-    if (last === undefined || this.#time === undefined || this.#latenessBy(last)?.days === 0) return [];
-    const lateMs = this.#time - this.#ownPolicy(last).dueMs;
-    return noteOnGradescopeLateness(this.#identity.entries, lateMs, this.#handin.platform === 'Gradescope');
-  }
-
-  /** A clone may be newer than the list of times. Students can set a commit's time, so it changes no points. */
-  #noteOnCommit(): string[] {
-    const { committedMs } = this.#handin;
-    if (committedMs === undefined) return [];
-    const daysAt = (policy: LatePolicy, atMs?: number): number => this.#latenessBy(policy, atMs)?.days ?? 0;
-    if (this.#policies.every((policy) => daysAt(policy, committedMs) <= daysAt(policy))) return [];
-    const time = new Date(committedMs).toISOString().slice(0, 16).replace('T', ' ');
-    return [
-      `The graded commit is from ${time} UTC, which is late, but that time wasn't used for the penalty. Check out ` +
-        'the commit that was handed in, or correct the time in the roster.',
-    ];
-  }
-
-  /** Names an extension that changed the points, and times that are probably mistyped. */
+  /** Explains the rules that decided the penalty, where the teacher may not expect them. */
   #notesOnTime(): string[] {
     const time = this.#time;
     const policies = this.#policies;
@@ -357,9 +412,6 @@ class Settlement {
     };
     if (extensions.length > 0 && policies.some(isReduced))
       notes.push(`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
-    const early = entries.find((entry) => endsBeforeDue(entry, policies));
-    if (early !== undefined && policies.some((policy) => costs(policy) > 0))
-      notes.push(`The extension (${early.extendedTo}) ends before the due date, so it has no effect.`);
     if (policies.some((policy) => costs(policy) > 0 && costs(policy, time - 60_000) === 0))
       notes.push('The work is late by less than a minute. To forgive that, set `graceMinutes`.');
     const classDueMs = Date.parse(this.#handin.classDue ?? '');
@@ -367,45 +419,18 @@ class Settlement {
       notes.push(
         "The assignment's due date on Gradescope is later than the one in grading.yaml, so it counts.",
       );
-    if (policies.every(({ dueMs }) => time < dueMs - TOO_EARLY_MS))
-      notes.push('The submission time is many months before the due date. Check the year of both.');
     return notes;
   }
 
-  /** @param isGraded true if any lab was graded. A penalty is possible only then. */
-  #notes(isGraded: boolean): string[] {
+  #notes(result: SubmissionResult): string[] {
     const { entries, notes: found } = this.#identity;
-    const { isMarkedLate, others = [], notes: read = [], platform } = this.#handin;
-    const notes = [...read, ...found, ...(isGraded ? noteOnDraft(entries) : [])];
-    const ofOne = this.#overrides.find(
-      ({ student }) => entries.filter(({ keys }) => keys.has(plainKey(student))).length === 1,
-    );
-    if (entries.length > 1 && ofOne !== undefined && ofOne.isPersonal === undefined)
-      notes.push(
-        `The override for ${ofOne.student} applies to the whole group.`,
-        'To override the points of one member, write "student" in a column "scope".',
-      );
-    if (this.#grading.roster.length > 0 && entries.length === 0) notes.push('Not on the roster.');
-    if (others.length > 0)
-      notes.push(`The roster matches this student to other submissions too: ${others.map(show).join(', ')}.`);
-    const hasNoTime = isGraded && this.#time === undefined;
-    if (isMarkedLate === true && this.#time === undefined) notes.push(MARKED_LATE);
-    // Canvas marks late work, so unmarked work was on time.
-    else if (anyPolicy(this.#grading) !== undefined && hasNoTime && platform !== 'Canvas')
-      notes.push('The submission time is unknown, so no late penalty was applied.');
-    return notes;
-  }
-
-  #noteOnOverride({ target, points }: Override, labs: readonly LabResult[]): string[] {
-    const tests = labs.find(({ lab }) => target.startsWith(`${lab}/`))?.tests ?? [];
-    const test = tests.find(({ id }) => id === target);
-    if (tests.length > 0 && test === undefined)
-      return [`The override of ${target} has no effect, because that test doesn't apply to this submission.`];
-    // This may be a bonus or a typo.
-    const most = shortPoints(test?.possible ?? worthOf(this.#grading.plans, target));
-    return shortPoints(points) > most
-      ? [`The override of ${target} gives ${shortPoints(points)} points, but the maximum is ${most}.`]
-      : [];
+    const moot = this.#found(result).filter((doubt) => isMoot(doubt, result));
+    return [
+      ...(this.#handin.notes ?? []),
+      ...found,
+      ...moot.map(({ text }) => text),
+      ...(this.#grading.roster.length > 0 && entries.length === 0 ? ['Not on the roster.'] : []),
+    ];
   }
 }
 
@@ -414,17 +439,24 @@ export function hasScore({ status, needsReview }: LabResult): boolean {
   return status !== 'not-graded' && needsReview !== true;
 }
 
-/** Seeds that didn't run for lack of time count as failed, although a slow machine may be the cause. */
-function noteOnTimeLimit({ lab, tests }: LabResult): string[] {
-  if (!tests.some(({ skipped, failure }) => skipped > 0 && failure?.property === 'bounded time')) return [];
-  return [
-    `${lab} reached its time limit, so its remaining seeds count as failed. If the machine was slow, raise ` +
-      '`seconds` under `limits` and grade again.',
-  ];
+/** If the graded files earn all points, no other file could earn more. */
+function isMoot({ reason, lab: id }: Hold, { labs }: SubmissionResult): boolean {
+  const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
+  return (
+    reason === 'unclear-files' &&
+    concerned.every(({ status, points, possible }) => status === 'graded' && points >= possible)
+  );
 }
 
-/** No assignment is open for this long, so a time that early probably has the wrong year. */
-const TOO_EARLY_MS = 200 * DAY_MS;
+function doubtOnOthers(others: readonly string[] = []): Hold[] {
+  if (others.length === 0) return [];
+  const names = others.map(show).join(', ');
+  return [hold('several-submissions', `The roster matches this student to other submissions too: ${names}.`)];
+}
+
+function recordOf({ reason, note }: Override, earned: number): NonNullable<SubmissionResult['override']> {
+  return { earned, reason, ...(note !== undefined && { note }) };
+}
 
 /** Round only after adding up, so that three thirds of 100 points still add up to 100. */
 function roundTest(test: TestResult): TestResult {

@@ -103,8 +103,7 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
           ...overrideCauses(old, lab),
         ];
   });
-  if (before.status === 'graded' && after.status !== 'graded' && after.labs.some((lab) => lab.needsReview))
-    causes.push('now needs review');
+  if (before.status !== after.status) causes.push(after.status === 'graded' ? 'no longer held' : 'now held');
   const factor = ({ late }: SubmissionResult): string =>
     late === undefined ? 'on time' : `${lateLabel(late)}, keeps ${Math.round(late.factor * 100)} %`;
   if (factor(before) !== factor(after)) causes.push(`${factor(after)} (before: ${factor(before)})`);

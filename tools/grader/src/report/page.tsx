@@ -1,12 +1,13 @@
 import { count } from '@lockstep/runs';
-import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { hasWork } from '../formats/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 import type { Similarity } from '../similarity/similarity.ts';
+import { isAbsent } from '../unscored.ts';
 import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
+import { HeldGrades } from './held-grades.tsx';
 import { say, speaking, type PageSpeech, titlesOf } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
 import { bySuite } from './by-suite.ts';
@@ -15,7 +16,6 @@ import { SCRIPT } from './script.ts';
 import { SimilarCode } from './similar-code.tsx';
 import { SubmissionSection } from './submission.tsx';
 import { Totals } from './totals.tsx';
-import { fullName } from '../class/row-names.ts';
 import { describeRemedies } from '../points/remedies.ts';
 
 /**
@@ -47,9 +47,6 @@ interface ReportProps {
 }
 
 function Report({ results, times, all, similarity }: ReportProps): VNode {
-  const ungraded = results.submissions
-    .flatMap((row) => (row.status === 'not-graded' ? fullName(row) : []))
-    .join(', ');
   const byName = { ...results, submissions: [...results.submissions].sort(compareNames) };
   const isLarge = results.submissions.length > LARGE_CLASS;
   return (
@@ -57,20 +54,14 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
       <h1>{titlesOf(results)}</h1>
       <p class="soft">
         {say(
-          `${count(results.submissions.length, 'submission')}, graded with ${count(results.seeds, 'seed')} per test`,
+          `${countSubmissions(results.submissions)}, graded with ${count(results.seeds, 'seed')} per test`,
         )}
       </p>
       {describeRemedies(results).map((line) => (
         <p class="soft">{say(line)}</p>
       ))}
       {all !== undefined && <SoFar done={results.submissions.length} all={all} />}
-      {ungraded !== '' && (
-        <div class="failure odd">
-          <p>
-            {say(`Not graded: ${visibleText(ungraded)}. Their rows say why. Fix the cause and grade again.`)}
-          </p>
-        </div>
-      )}
+      <HeldGrades results={byName} />
       <Distribution earned={results.submissions.filter(hasWork)} />
       {results.labs.map((lab) => (
         <>
@@ -110,6 +101,13 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
   );
 }
 
+/** The roster adds a row for each student who has handed in nothing. */
+function countSubmissions(rows: readonly SubmissionResult[]): string {
+  const absent = rows.filter(isAbsent).length;
+  const present = count(rows.length - absent, 'submission');
+  return absent === 0 ? present : `${present} and ${count(absent, 'student')} without one`;
+}
+
 interface HowToReadProps {
   readonly results: Results;
   readonly walls: readonly string[] | undefined;
@@ -145,7 +143,7 @@ function explanationOf({
   const hasLinks = !hasSecretSeeds || tests.some(({ failure }) => failure?.artefact ?? failure?.privateRun);
   const link = hasLinks ? ' and links to a failing run' : '';
   return [
-    `${count(submissions.length, 'submission')}, graded with ${used} per test on Node ${nodeMajor}.`,
+    `${countSubmissions(submissions)}, graded with ${used} per test on Node ${nodeMajor}.`,
     `The grader was Lockstep ${lockstepVersion}.`,
     CREDIT[credit],
     `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +

@@ -79,6 +79,11 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .failure { margin: .7rem 0; padding: .55rem .8rem; background: var(--panel); border-left: 4px solid var(--bad);
   border-radius: 0 .3rem .3rem 0; break-inside: avoid; }
 .failure.odd { border-left-color: var(--some); }
+.held h2 { margin-top: 1.2rem; }
+.held ol { margin: 0; padding: 0; max-width: 60rem; list-style: none; counter-reset: reason; }
+.held h3::before { counter-increment: reason; content: counter(reason) ". "; }
+.held ul { margin: .35rem 0; padding-left: 1.2rem; list-style: disc; overflow-wrap: anywhere; }
+.held ul p { margin: 0 0 .25rem; } .held summary { cursor: pointer; } .held code { color: var(--ink); }
 .failure h4 { margin: 0; font-size: 1rem; }
 .failure p { max-width: 100ch; overflow-wrap: anywhere; }
 .tests { display: flex; flex-wrap: wrap; gap: .3rem .5rem; margin: .4rem 0 0; padding: 0; list-style: none;

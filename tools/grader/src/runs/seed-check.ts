@@ -25,6 +25,8 @@ export interface SeedFinding {
   readonly note: string;
   /** A seed that our solution passes. If absent, the student's failure counts. */
   readonly replacement?: string;
+  /** True if our solution fails every seed that was tried, so the test itself may be unfair. */
+  readonly isUnfairTest?: true;
 }
 
 /** If our solution also fails this many replacements, the problem isn't the seed. */
@@ -103,9 +105,8 @@ export class SeedCheck {
       if (verdict?.status === 'pass') return { replacement, note: noteOnReplaced(test, why) };
     }
     return {
-      note:
-        `Our own solution fails ${test} with seed after seed, so the failure counts. ` +
-        'If the test is unfair, list it under "drop".',
+      note: `Our own solution fails ${test} with seed after seed.`,
+      isUnfairTest: true,
     };
   }
 

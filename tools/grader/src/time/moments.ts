@@ -180,3 +180,8 @@ function plainName(name: string): string {
     .replace(/[^\p{L}]/gu, '')
     .toLowerCase();
 }
+
+/** Formats a time so that a list can take it as it is, such as `2026-10-05 09:30:00 UTC`. */
+export function formatUtc(ms: number): string {
+  return `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+}

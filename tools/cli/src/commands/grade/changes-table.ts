@@ -32,7 +32,11 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   if (before.lockstepVersion !== after.lockstepVersion)
     io.out(visibleText(said(io, `The earlier results are from Lockstep ${before.lockstepVersion}.`)));
   if (ungraded.length > 0)
-    io.out(visibleText(said(io, `These students have no points to compare: ${ungraded.join(', ')}.`)));
+    io.out(
+      visibleText(
+        said(io, `These grades are held, so they have no points to compare: ${ungraded.join(', ')}.`),
+      ),
+    );
   if (changes.length === 0) {
     if (old === own && ungraded.length < after.submissions.length) io.out(said(io, 'No points changed.'));
     return;

@@ -6,6 +6,7 @@ import {
   formatArithmetic,
   fullName,
   fullNameIn,
+  hasScore,
   isRoutineNote,
   type Adjustment,
   type FolderGrade,
@@ -14,6 +15,7 @@ import {
   type Similarity,
   type SubmissionResult,
 } from '@lockstep/grader';
+import { describeHeld, heldRows } from '@lockstep/grader/points/held';
 import { describeRemedies } from '@lockstep/grader/points/remedies';
 import { describeCoverage, describeGroup } from '@lockstep/grader/similarity/describe';
 import { groupsOf } from '@lockstep/grader/similarity/rings';
@@ -21,13 +23,14 @@ import { fit, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
 import { said, type Io } from '../../terminal/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../../terminal/table.ts';
+import { showHeld } from './held-list.ts';
 import { whose } from './preview-table.ts';
 
 /** With more lines than this, the table pushes the earlier output off the screen. */
 const SCREEN_LINES = 12;
 
 /**
- * Prints the results table, with one line per submission and lab.
+ * Prints the held grades, and then the results table with one line per submission and lab.
  *
  * @param warnings the notes on the settings, which were printed before the grading.
  */
@@ -63,16 +66,21 @@ export function showClass(
     { title: said(io, 'tests'), align: 'right' as const },
     { title: said(io, 'why') },
   ];
+  showHeld(io, all);
   io.out(renderTable(io, columns, rows));
   const others = all.submissions.length - results.submissions.length;
   if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
   for (const line of describeRemedies(all)) io.out(visibleText(said(io, line)));
   showNotes(io, results.submissions);
-  showReviews(io, results.submissions);
   if (similarity !== undefined) showSimilarity(io, similarity, all);
   if (rows.length > SCREEN_LINES && warnings.length > 0)
     io.err(['', ...warnings.map((note) => visibleText(said(io, note)))].join('\n'));
   io.out('');
+  const held = heldRows(all.submissions);
+  if (rows.length > SCREEN_LINES && held.length > 0)
+    io.out(
+      io.colors.yellow(said(io, `${describeHeld(held)}. The list is above the table, and in the report.`)),
+    );
   io.out(said(io, `Report:  ${join(out, 'report.html')}`));
   io.out(said(io, `Results: ${join(out, 'results.json')}`));
 }
@@ -89,7 +97,7 @@ interface Line {
  * @param room the width for the reasons. The arithmetic is never cut off.
  */
 function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
-  const { labs, status } = submission;
+  const { labs, status, holds = [] } = submission;
   const why = (points: number, adjustments: readonly Adjustment[], rest = ''): string => {
     const arithmetic = formatArithmetic(points, adjustments, (cause) => said(io, cause));
     const left = arithmetic === '' ? room : Math.max(12, room - arithmetic.length - 2);
@@ -98,10 +106,13 @@ function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
   const total = pointsOf(io, status === 'graded', submission);
   const lines = labs.map((lab) => {
     const isAlone = labs.length === 1;
-    const hasPoints = isAlone ? status === 'graded' : lab.status !== 'not-graded' && lab.needsReview !== true;
+    const own = holds.filter((one) => (one.lab ?? lab.lab) === lab.lab);
+    const hasPoints = isAlone ? status === 'graded' : own.length === 0 && hasScore(lab);
     const adjustments = isAlone ? adjustmentsOf(submission) : adjustmentsOfLab(lab);
     const score = isAlone ? submission : lab;
-    const reasons = why(score.points, hasPoints ? adjustments : [], whatHappened(io, lab));
+    const what =
+      lab.reason === undefined && own[0] !== undefined ? said(io, own[0].text) : whatHappened(io, lab);
+    const reasons = why(score.points, hasPoints ? adjustments : [], what);
     return { lab: lab.lab, cells: [pointsOf(io, hasPoints, score), testsOf(io, lab), reasons] };
   });
   const adjustments = labs.length === 1 || status !== 'graded' ? [] : adjustmentsOfTotal(submission);
@@ -125,21 +136,6 @@ function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
   if (routine.length > SHOWN.notes)
     io.out(said(io, `${count(routine.length - SHOWN.notes, 'further note')} in the report`));
   for (const note of names.keys()) if (!isRoutineNote(note)) show(note);
-}
-
-/** Prints the full reason for each student who gets no score, because the table truncates long reasons. */
-function showReviews(io: Io, submissions: readonly SubmissionResult[]): void {
-  const names = new Map<string, string[]>();
-  for (const row of submissions) {
-    const { status, labs } = row;
-    const reason = labs.find((lab) => lab.needsReview === true || lab.status === 'not-graded')?.reason;
-    if (status === 'not-graded' && reason !== undefined && reason !== 'Interrupted.')
-      names.set(reason, [...(names.get(reason) ?? []), fullName(row)]);
-  }
-  if (names.size === 0) return;
-  io.out('');
-  io.out(said(io, 'These students get no score in the gradebook until you review them:'));
-  for (const [reason, all] of names) io.out(visibleText(`${all.join(', ')}: ${said(io, reason)}`));
 }
 
 /** How many groups to print, and how many of those who weren't compared. The report has the rest. */
@@ -177,10 +173,10 @@ function shortList(io: Io, names: readonly string[], most: number): string {
 }
 
 /** Summarizes a submission in one line of the progress log. */
-export function scoreLine(io: Io, { status, points, possible, labs }: SubmissionResult): string {
-  const reason = labs.find((lab) => lab.reason !== undefined)?.reason?.split('\n')[0];
+export function scoreLine(io: Io, { status, points, possible, labs, holds }: SubmissionResult): string {
+  const reason = (holds?.[0]?.text ?? labs.find((lab) => lab.reason !== undefined)?.reason)?.split('\n')[0];
   const score =
-    status === 'not-graded' ? 'not graded' : `${formatPoints(points)} of ${formatPoints(possible)} points`;
+    status === 'not-graded' ? 'held' : `${formatPoints(points)} of ${formatPoints(possible)} points`;
   return said(io, score) + (reason === undefined ? '' : ` (${visibleText(said(io, reason))})`);
 }
 
@@ -190,7 +186,7 @@ function pointsOf(
   { points, possible }: Pick<LabResult, 'points' | 'possible'>,
 ): string {
   const { colors } = io;
-  if (!hasPoints) return colors.yellow('?');
+  if (!hasPoints) return colors.yellow(said(io, 'held'));
   const text = outOf(io, formatPoints(points), formatPoints(possible));
   if (points === possible) return colors.green(text);
   return points === 0 ? colors.red(text) : colors.yellow(text);
@@ -202,8 +198,7 @@ function testsOf(io: Io, { status, tests }: LabResult): string {
 }
 
 /** Explains lost points: why the lab didn't run, or which properties failed most often. */
-function whatHappened(io: Io, { status, reason, tests, raceCheck }: LabResult): string {
-  if (status === 'not-graded') return `${said(io, 'not graded')}: ${said(io, reason ?? '')}`;
+function whatHappened(io: Io, { reason, tests, raceCheck }: LabResult): string {
   if (reason !== undefined) return said(io, reason);
   const faults = tests.filter((test) => test.status === 'suite-fault').length;
   const counts = new Map<string, number>();

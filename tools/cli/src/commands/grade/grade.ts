@@ -238,10 +238,15 @@ function settle(
   }
   const differences = expected === undefined ? [] : compareWithExpected(results, expected);
   if (expected !== undefined) showDifferences(io, differences);
-  // Students with an unreadable file also count as not graded, but they don't make the command fail.
-  const ungraded = results.submissions.filter(({ status }) => status === 'not-graded');
-  if (ungraded.some(({ labs }) => labs.some(({ status }) => status === 'not-graded'))) {
-    const what = "some students weren't graded, through no fault of their own; see the table.";
+  // Other held grades don't make the command fail: their work was graded, is unreadable, or isn't due.
+  const ungraded = results.submissions.filter(({ labs, holds = [] }) =>
+    holds.some(
+      ({ reason, lab: id }) =>
+        reason !== 'not-due' && labs.some(({ lab, status }) => lab === id && status === 'not-graded'),
+    ),
+  );
+  if (ungraded.length > 0) {
+    const what = "some students weren't graded, through no fault of their own; see the held grades.";
     io.err(`lockstep: ${said(io, what)}`);
     if (ungraded.some(({ labs }) => labs.some(({ reason }) => isFullDisk(reason))))
       io.err(said(io, FULL_DISK));

@@ -1,4 +1,5 @@
-import { MARKED_LATE, type Preview, type SubmissionResult } from '@lockstep/grader';
+import type { Preview, SubmissionResult } from '@lockstep/grader';
+import { heldRows } from '@lockstep/grader/points/held';
 import { lateLabel } from '@lockstep/grader/points/late';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../../terminal/io.ts';
@@ -28,16 +29,9 @@ export function showPreview(
   io.out(
     said(io, `${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`),
   );
-  const marked = submissions.filter(isMarkedLate).length;
-  if (marked > 0)
-    io.out(
-      said(
-        io,
-        `${marked} marked as late without a time; for a penalty, list the times (see "Late work" in docs/grading.md)`,
-      ),
-    );
-  const open = submissions.filter(({ status }) => status === 'not-graded').length;
-  if (open > 0) io.out(said(io, `${open} will get no score in the gradebook until you review them`));
+  const held = heldRows(submissions);
+  if (held.length > 0)
+    io.out(said(io, `${held.length} will be held until you settle the doubts in their notes`));
   if (untimed > 0) {
     io.out(said(io, `${count(untimed, 'run')} to do in Go. To estimate their time, grade one submission.`));
     if (untimed === runs) return;
@@ -63,8 +57,8 @@ export function whose({ students = [] }: SubmissionResult): string {
   return students.length === 0 ? '?' : students.map(({ id, name }) => name ?? id).join(', ');
 }
 
-function isMarkedLate({ notes = [] }: SubmissionResult): boolean {
-  return notes.includes(MARKED_LATE);
+function isMarkedLate({ holds = [] }: SubmissionResult): boolean {
+  return holds.some(({ reason }) => reason === 'marked-late');
 }
 
 /** The status of the lab that most needs the teacher's attention. */
@@ -80,14 +74,18 @@ function stateOf(io: Io, row: SubmissionResult): string {
   const status = worst(row);
   const mark = isMarkedLate(row) ? `, ${said(io, 'marked late')}` : '';
   const late = row.late === undefined ? mark : `, ${said(io, lateLabel(row.late))}`;
+  if (row.status === 'not-graded') return colors.yellow(`${said(io, 'held')}${late}`);
   if (status === 'graded')
     return late === '' ? colors.green(said(io, 'ready')) : colors.yellow(`${said(io, 'ready')}${late}`);
   return colors.red(`${said(io, status)}${late}`);
 }
 
-function reasonsOf({ labs }: SubmissionResult): string[] {
+function reasonsOf({ labs, holds = [] }: SubmissionResult): string[] {
   const reasons = labs.flatMap(({ lab, reason }) =>
     reason === undefined ? [] : [labs.length === 1 ? reason : `${lab}: ${reason}`],
   );
-  return reasons.map((reason) => reason.split('\n')[0] ?? '');
+  const doubts = holds.flatMap(({ text, advice }) =>
+    labs.some(({ reason }) => reason === text) ? [] : [text, advice],
+  );
+  return [...reasons, ...doubts].map((reason) => reason.split('\n')[0] ?? '');
 }

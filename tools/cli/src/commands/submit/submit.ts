@@ -139,7 +139,7 @@ async function build(
   const { sources, folder = '', spelled, missing = '' } = locateEntry(lab, read.sources);
   if (sources === undefined) throw new BrokenWork(missing);
   // Archives, such as the last one of this command, aren't handed in.
-  const { problem, notes } = otherVersions(
+  const { problem, doubt } = otherVersions(
     lab,
     { ...read.sources, archives: [], ignored: [] },
     spelled ?? posix.join(folder, lab.entry),

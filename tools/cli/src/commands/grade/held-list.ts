@@ -1,0 +1,46 @@
+import { fullName, type Results } from '@lockstep/grader';
+import {
+  describeHeld,
+  describeWouldGet,
+  groupHeld,
+  heldRows,
+  howToSettle,
+  type HeldGroup,
+} from '@lockstep/grader/points/held';
+import { visibleText } from '@lockstep/test-harness/text';
+import { said, type Io } from '../../terminal/io.ts';
+
+/** How many students to print for a reason that they all share. The report has the rest. */
+const SHOWN = 8;
+
+/** Prints the held grades, grouped by reason, each with the step that settles it. */
+export function showHeld(
+  io: Io,
+  { submissions, assignment }: Pick<Results, 'submissions' | 'assignment'>,
+): void {
+  const groups = groupHeld(submissions);
+  if (groups.length === 0) return;
+  io.out(io.colors.bold(io.colors.yellow(said(io, describeHeld(heldRows(submissions))))));
+  for (const line of howToSettle(groups, assignment)) io.out(said(io, line));
+  for (const [i, group] of groups.entries()) {
+    io.out(`\n${io.colors.bold(`${i + 1}. ${said(io, group.title)}`)}`);
+    for (const line of linesOf(io, group)) io.out(`   ${visibleText(line)}`);
+  }
+  io.out('');
+}
+
+function linesOf(io: Io, { text, grades, advice, accept }: HeldGroup): string[] {
+  const shown = text === undefined ? grades : grades.slice(0, SHOWN);
+  const more = grades.length - shown.length;
+  const linesIn = (one: string): string[] => said(io, one).split('\n');
+  return [
+    ...(text === undefined ? [] : linesIn(text)),
+    ...shown.flatMap(({ row, texts }) => [
+      `- ${fullName(row)} ${said(io, describeWouldGet(row))}`,
+      ...texts.flatMap(linesIn).map((line) => `  ${line}`),
+    ]),
+    ...(more > 0 ? [`- ${said(io, `${more} more in the report`)}`] : []),
+    `${said(io, 'To settle:')} ${said(io, advice)}`,
+    ...(accept === undefined ? [] : [`${said(io, 'Or accept these points:')} ${accept}`]),
+  ];
+}

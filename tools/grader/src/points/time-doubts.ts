@@ -1,0 +1,113 @@
+/* Finds the doubts about a submission's time. A doubt holds the grade only if it could change the penalty. */
+import { hold, type Hold } from '../formats/holds.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { Submission } from '../formats/submission.ts';
+import { endsBeforeDue, lateness, type LatePolicy } from '../time/late.ts';
+import { formatUtc } from '../time/moments.ts';
+import { DAY_MS } from '../time/zones.ts';
+
+/** What is known about when a student handed in. */
+export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | 'handedInAt' | 'pushedAt'> {
+  /** The time that the penalty is based on, in ms since 1970. */
+  readonly timeMs: number | undefined;
+  /** The time of a clone's last commit, in ms since 1970. */
+  readonly committedMs?: number | undefined;
+  readonly entries: readonly RosterEntry[];
+  /** The policies of the labs that earned points, each with the student's own deadline. */
+  readonly own: readonly LatePolicy[];
+  /** The class's policies. */
+  readonly policies: readonly LatePolicy[];
+  /** The student's deadline for the last lab, which a platform's only due date stands for. */
+  readonly lastDueMs: number;
+}
+
+/** No assignment is open for this long, so a time that early probably has the wrong year. */
+const TOO_EARLY_MS = 200 * DAY_MS;
+const YEAR_MS = 365.25 * DAY_MS;
+/** Gradescope's due dates have no seconds, and ours often end in 59. */
+const TOLERANCE_MS = 60_000;
+
+/** Lists the doubts about a submission's lateness. */
+export function doubtsOnTime(timing: Timing, nowMs: number): Hold[] {
+  const { timeMs } = timing;
+  const pushes = latePush(timing);
+  if (timeMs === undefined) return pushes.length > 0 ? pushes : unknownTime(timing, nowMs);
+  return [...pushes, ...disputedLateness(timing, timeMs), ...oddDates(timing, timeMs)];
+}
+
+/** Grows with the penalty for work from this time. It ignores the term's allowance, because using that is a cost too. */
+function costAt({ own }: Timing, atMs: number): number {
+  return own.reduce((cost, policy) => cost + 1 - lateness(atMs, 0, policy).factor, 0);
+}
+
+/** The work is here, so it was handed in by now. Canvas marks late work, so its unmarked work was on time. */
+function unknownTime(timing: Timing, nowMs: number): Hold[] {
+  if (costAt(timing, nowMs) === 0) return [];
+  if (timing.isMarkedLate === true)
+    return [hold('marked-late', 'The platform marked this as late but gave no time.')];
+  return timing.platform === 'Canvas' ? [] : [hold('no-time', 'No list says when this was handed in.')];
+}
+
+/** Students can set the time of a commit and of a tag, so neither changes the points by itself. */
+function latePush(timing: Timing): Hold[] {
+  const { timeMs, committedMs = 0, pushedAt = '' } = timing;
+  const pushedMs = Date.parse(pushedAt) || 0;
+  const lastMs = Math.max(committedMs, pushedMs);
+  if (costAt(timing, lastMs) <= costAt(timing, timeMs ?? 0)) return [];
+  const text =
+    lastMs === pushedMs
+      ? `The work was pushed at ${formatUtc(lastMs)}, but that time wasn't used for the penalty.`
+      : `The graded commit is from ${formatUtc(lastMs)}, but that time wasn't used for the penalty.`;
+  return [hold('late-push', text)];
+}
+
+/**
+ * Gradescope's download has no extensions, but its scores say how late each submission is. Its documentation doesn't
+ * say which due date that is measured from, so the figure never changes the points by itself.
+ */
+function disputedLateness(timing: Timing, timeMs: number): Hold[] {
+  const { entries, lastDueMs, platform, handedInAt } = timing;
+  const hasExtension = entries.some(({ extraDays, extendedTo }) => (extraDays ?? extendedTo) !== undefined);
+  const cost = costAt(timing, timeMs);
+  // A group gets the latest deadline of any member.
+  const theirMs = Math.min(
+    ...entries.map(({ latenessMs = Infinity, isOnTime }) => (isOnTime ? 0 : latenessMs)),
+  );
+  if (theirMs === Infinity) {
+    if (platform !== 'Gradescope' || hasExtension || costAt(timing, Math.min(timeMs, lastDueMs)) === cost)
+      return [];
+    return [hold('unknown-extensions', "The work is late, and Gradescope's download has no extensions.")];
+  }
+  const ourMs = Math.max(0, timeMs - lastDueMs);
+  const theirCost = costAt(timing, Math.min(timeMs, lastDueMs) + theirMs);
+  if (theirCost === cost || (theirMs > 0 && Math.abs(theirMs - ourMs) < TOLERANCE_MS)) return [];
+  const text = `Gradescope counts this as ${asClock(theirMs)} late, not ${asClock(ourMs)}.`;
+  if (theirMs < ourMs) return [hold('disputed-lateness', text)];
+  // The teacher's own extension or corrected time explains why Gradescope counts more.
+  const isCorrected = handedInAt !== undefined && Math.abs(Date.parse(handedInAt) - timeMs) >= TOLERANCE_MS;
+  if (hasExtension || isCorrected) return [];
+  return [hold('disputed-lateness', text, "Set `due` in grading.yaml to Gradescope's due date.")];
+}
+
+/** Formats a duration as Gradescope does, such as `73:00:01`. */
+function asClock(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  return parts.map((part) => String(part).padStart(2, '0')).join(':');
+}
+
+function oddDates(timing: Timing, timeMs: number): Hold[] {
+  const { entries, policies } = timing;
+  const early = entries.find((entry) => endsBeforeDue(entry, policies));
+  if (early !== undefined && costAt(timing, timeMs) > 0)
+    return [hold('odd-date', `The extension (${early.extendedTo}) ends before the due date.`)];
+  const aheadMs = Math.min(...policies.map(({ dueMs }) => dueMs)) - timeMs;
+  if (
+    aheadMs < TOO_EARLY_MS ||
+    costAt(timing, timeMs + Math.round(aheadMs / YEAR_MS) * YEAR_MS + DAY_MS) === 0
+  )
+    return [];
+  return [
+    hold('odd-date', 'The submission time is many months before the due date. Check the year of both.'),
+  ];
+}
