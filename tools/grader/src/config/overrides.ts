@@ -11,7 +11,6 @@ import {
   readTable,
   type Table,
 } from '../formats/tables.ts';
-import { unusedColumns } from './unused-columns.ts';
 
 /** Points that a teacher sets by hand. */
 export interface Override {
@@ -53,11 +52,8 @@ export interface OverridesOptions {
   readonly roster?: Roster;
   /** The teacher's own header for the students' ids. */
   readonly id?: RosterColumns['id'];
-  readonly onNote?: (note: string) => void;
   /** Checks the whole table first. It also gets each row's target, in lowercase, and the used columns. */
   readonly check?: (table: Table, targets: readonly string[], used?: readonly string[]) => void;
-  /** Unused columns that need no note. */
-  readonly ignored?: readonly string[] | undefined;
 }
 
 /** True if a table has the columns of a file of overrides, with or without reasons. */
@@ -69,7 +65,7 @@ export function hasOverrides({ headers }: Table): boolean {
 
 /** Reads a file of overrides. Throws {@link BadGrading}. */
 export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
-  const { roster = [], id = [], ignored = [], onNote } = options;
+  const { roster = [], id = [] } = options;
   const known = [...Object.values(COLUMNS), id].flat();
   const table = readTable(file, { known, encoding });
   const { headers, rows, lines } = table;
@@ -93,8 +89,6 @@ export function readOverrides(file: string, encoding?: string, options: Override
   );
   const further = headers.filter((header) => !used.includes(header));
   const people = further.filter((header) => headerFor([header], [...NAME, ...EMAIL]) !== undefined);
-  const unused = unusedColumns(table, [...people, ...ignored]).filter((header) => further.includes(header));
-  if (unused.length > 0) onNote?.(`${file}: unused columns: ${unused.join(', ')}.`);
   const seen = new Set<string>();
   return rows.map((row, i) => {
     const cell = (column: keyof typeof COLUMNS | keyof typeof OPTIONAL): string => {
@@ -105,6 +99,10 @@ export function readOverrides(file: string, encoding?: string, options: Override
     const points = shareIn(where, cell('points'));
     if (cell('student') === '') throw new BadGrading(`${where}: an override needs a student.`);
     if (cell('reason') === '') throw new BadGrading(`${where}: an override needs a reason.`);
+    if (/^\d{1,2}$/.test(cell('reason')))
+      throw new BadGrading(
+        `${where}: the reason is "${cell('reason')}". If the points have a decimal comma, write a point instead, and add a reason.`,
+      );
     const override = {
       student: plainNumber(cell('student')),
       target: cell('test'),

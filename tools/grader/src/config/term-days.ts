@@ -29,8 +29,6 @@ export interface TermDays {
   readonly used: readonly (readonly Days[])[];
   /** The folders of those assignments, relative to this grading's. */
   readonly earlier?: readonly string[];
-  /** The students whose held grades in those assignments may use some. */
-  readonly unsettled?: readonly Person[];
   /** What the balance leaves out or assumes. */
   readonly notes?: readonly string[];
   /** Reasons why the balance may be wrong for the whole class. */
@@ -87,7 +85,8 @@ export function readTermDays(
       dueMs !== undefined && (late !== undefined || Date.parse(handedInAt) > dueMs);
     if (results.submissions.some(mayBeLate) && results.labs.some((lab) => hasOtherPolicy(lab, read, folder)))
       throw new BadGrading(otherPolicyNote(folder));
-    for (const { student, row } of studentsOf(results)) if (row.status !== 'graded') unsettled.push(student);
+    for (const { student, row } of studentsOf(results))
+      if (row.holds?.some(({ reason }) => reason !== 'excused') === true) unsettled.push(student);
     term = withAssignment(term, results);
   }
   return {
