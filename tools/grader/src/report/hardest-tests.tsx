@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { LabResult, Results } from '../formats/results.ts';
 import { outOf, say } from './language.ts';
-import { causeOf } from './cause.ts';
+import { causeOf, hasNotRun } from './cause.ts';
 
 type LabColumn = Results['labs'][number];
 
@@ -65,7 +65,9 @@ export function HardestTests({
 
 function describe(test: Hard['test'], graded: readonly LabResult[]): Hard {
   const failures = graded.flatMap(({ tests }) =>
-    tests.filter(({ id, status }) => id === test.id && status === 'fail').map(({ failure }) => failure),
+    tests
+      .filter((one) => one.id === test.id && one.status === 'fail' && !hasNotRun(one))
+      .map(({ failure }) => failure),
   );
   const counts = new Map<string, number>();
   for (const failure of failures) {

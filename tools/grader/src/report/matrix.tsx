@@ -1,6 +1,7 @@
 import { describeFailure, visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { keysOfRow } from '../class/row-names.ts';
 import { isRoutineNote } from '../class/routine-notes.ts';
 import { adjustmentsOf, adjustmentsOfLab, formatArithmetic } from '../points/arithmetic.ts';
 import { isSearch, SEARCH_PART } from '../config/search-plan.ts';
@@ -9,7 +10,7 @@ import type { LabResult, Results, SubmissionResult, TestResult } from '../format
 import { lateLabel } from '../time/late.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { LARGE_CLASS, later } from './later.tsx';
-import { forTeacher } from './cause.ts';
+import { forTeacher, hasNotRun, NOT_RUN } from './cause.ts';
 
 type LabColumn = Results['labs'][number];
 type TestColumn = LabColumn['tests'][number];
@@ -105,12 +106,14 @@ interface HeadProps {
   readonly result: LabResult | undefined;
 }
 
-/** A link to a submission's details, followed by the submission's name if the link shows its students. */
+/** A link to a submission's details, followed by the submission's name if the link shows its students. The search reads its keys. */
 export function StudentName({ submission }: Pick<HeadProps, 'submission'>): VNode {
   const people = peopleOf(submission);
   return (
     <>
-      <a href={`#${anchorOf(submission.name)}`}>{people ?? visibleText(submission.name)}</a>
+      <a href={`#${anchorOf(submission.name)}`} data-keys={visibleText(keysOfRow(submission).join(' '))}>
+        {people ?? visibleText(submission.name)}
+      </a>
       {people !== undefined && <span class="soft id"> {visibleText(submission.name)}</span>}
     </>
   );
@@ -169,6 +172,7 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
   const { late, override }: Partial<SubmissionResult> = labs.length === 1 ? total : {};
   const overrides = [override, result?.override, ...(result?.tests ?? []).map((test) => test.override)];
   return [
+    ...(total.status === 'not-graded' ? ['held'] : []),
     ...(result?.dialect === undefined ? [] : [`Go ${result.dialect.edition}`]),
     ...((result?.raceCheck?.races.length ?? 0) === 0 ? [] : ['data race']),
     ...(result?.deductions === undefined ? [] : ['safety deduction']),
@@ -216,6 +220,13 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
     return (
       <td class={`${place} no-score`} title={visibleText(score.note ?? '')}>
         n/a
+      </td>
+    );
+  }
+  if (hasNotRun(score)) {
+    return (
+      <td class={`${place} no-score`} title={say(NOT_RUN)}>
+        {say('not run')}
       </td>
     );
   }

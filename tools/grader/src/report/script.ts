@@ -4,7 +4,10 @@
  */
 export const SCRIPT = `
 const all = (selector, from = document) => [...from.querySelectorAll(selector)];
-const plain = (text) => text.normalize('NFKD').replace(/\\p{M}/gu, '').toLowerCase();
+// Unicode doesn't split these letters into a plain one and a mark.
+const LETTERS = { ł: 'l', ø: 'o', đ: 'd', ð: 'd', ħ: 'h', ı: 'i', ß: 'ss', æ: 'ae', œ: 'oe', þ: 'th' };
+const plain = (text) =>
+  text.normalize('NFKD').toLowerCase().replace(/[\\p{M}'’]/gu, '').replace(/./g, (one) => LETTERS[one] ?? one);
 const open = (element) => {
   const later = element.lastChild;
   if (later?.nodeType !== Node.COMMENT_NODE) return;
@@ -22,7 +25,8 @@ const near = new IntersectionObserver((entries) => {
 const rows = all('.matrix tbody tr').map((row, place) => {
   const [who, points] = row.cells;
   near.observe(row);
-  return { row, place, name: plain(who.textContent), points: Number.parseFloat(points.textContent) || 0 };
+  const name = plain(who.textContent + ' ' + (who.querySelector('[data-keys]')?.dataset.keys ?? ''));
+  return { row, place, name, points: Number.parseFloat(points.textContent) || 0 };
 });
 addEventListener('beforeprint', () => rows.forEach(({ row }) => open(row)));
 
@@ -38,10 +42,12 @@ showStudent();
 const search = document.querySelector('input[type=search]');
 search.parentElement.hidden = false;
 const find = () => {
-  const words = plain(search.value).split(/\\s+/);
+  const words = plain(search.value).split(/[\\s,]+/);
   for (const { row, name } of rows) row.hidden = !words.every((word) => name.includes(word));
 };
 search.addEventListener('input', find);
+// After Back, the browser restores the box's text later than this script runs, and sends no input event.
+addEventListener('pageshow', () => setTimeout(find));
 find();
 
 for (const button of all('.matrix thead button')) {

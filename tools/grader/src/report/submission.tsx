@@ -5,6 +5,7 @@ import type { VNode } from 'preact';
 import { isSearch } from '../config/search-plan.ts';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
+import { hasScore } from '../points/settle.ts';
 import { describeDaysLeft } from '../time/term-needs.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { timeLate } from '../time/late.ts';
@@ -21,7 +22,7 @@ import {
 } from './language.ts';
 import { later } from './later.tsx';
 import { pageOf } from './matrix.tsx';
-import { causeOf, forTeacher } from './cause.ts';
+import { causeOf, forTeacher, hasNotRun, NOT_RUN } from './cause.ts';
 
 interface RowProps {
   readonly results: Results;
@@ -58,14 +59,24 @@ function Scores({ results, submission }: RowProps): VNode {
             <i style={`width:${(share * 100).toFixed(1)}%`} />
           </span>
           {submission.status === 'not-graded'
-            ? say('not graded')
+            ? say('held')
             : say(`${formatPoints(submission.points)} of ${formatPoints(submission.possible)} points`)}
         </span>
       </header>
       {arithmetic !== '' && <p class="arithmetic">{arithmetic}</p>}
+      {submission.holds?.map(({ text, advice }) => (
+        <div class="failure odd">
+          <p>{visibleText(say(text))}</p>
+          <p>{visibleText(say(advice))}</p>
+        </div>
+      ))}
       <Remarks results={results} submission={submission} />
       {submission.labs.map((result) => (
-        <LabSection result={result} hasOthers={submission.labs.length > 1} />
+        <LabSection
+          result={result}
+          hasOthers={submission.labs.length > 1}
+          isHeld={submission.status === 'not-graded'}
+        />
       ))}
     </>
   );
@@ -77,7 +88,7 @@ function Remarks({ results, submission }: RowProps): VNode | null {
   const { unit = 'day' } = submission.termLateDays ?? {};
   const remarks = [
     ...describeHandedIn(submission, results),
-    ...(late === undefined ? [] : [describeLate(late)]),
+    ...(late === undefined ? [] : [override === undefined ? describeLate(late) : `${timeLate(late)} late.`]),
     ...(late?.termDays === undefined
       ? []
       : [`This used ${late.termDays} of the term's late ${unit}s, which leaves ${late.termDaysLeft ?? 0}.`]),
@@ -111,11 +122,14 @@ function describeOverride(
 function LabSection({
   result,
   hasOthers,
+  isHeld,
 }: {
   readonly result: LabResult;
   readonly hasOthers: boolean;
+  readonly isHeld: boolean;
 }): VNode {
-  const failed = result.tests.filter(({ status }) => status === 'fail');
+  const failed = result.tests.filter((test) => test.status === 'fail' && !hasNotRun(test));
+  const notRun = result.tests.filter(hasNotRun);
   const noted = result.tests.filter(({ note }) => note !== undefined);
   const byHand = [
     ...(result.override === undefined ? [] : [describeOverride(result.lab, result.points, result.override)]),
@@ -130,7 +144,8 @@ function LabSection({
           <strong>{result.lab}</strong>: {outOf(formatPoints(result.possible), formatPoints(result.points))}
         </p>
       )}
-      {result.reason !== undefined && (
+      {/* A hold has already given the reason of a lab without a score. */}
+      {result.reason !== undefined && (hasScore(result) || !isHeld) && (
         <div class="failure odd">
           {say(result.reason)
             .split('\n')
@@ -157,6 +172,16 @@ function LabSection({
       {grouped(failed).map((group) => (
         <FailureGroup tests={group} />
       ))}
+      {notRun.length > 0 && (
+        <div class="failure odd">
+          <p>{say(NOT_RUN)}</p>
+          <ul class="tests">
+            {notRun.map(({ id }) => (
+              <li>{id}</li>
+            ))}
+          </ul>
+        </div>
+      )}
       {noted.map(({ id, note }) => (
         <div class="failure odd">
           <p>

@@ -90,7 +90,7 @@ function compareLab(
           only(students[student]?.read()),
           theirs ?? new Map(),
           (hash) => counted.has(hash),
-          given.prints,
+          given,
         );
       },
     }),

@@ -1,5 +1,6 @@
 import { FINGERPRINT_TOKENS, fingerprintsIn, scan, type ScannedFile } from './fingerprints.ts';
 import type { Files, Token } from './tokens.ts';
+import type { GivenCode } from './work.ts';
 
 /** Some lines of a file. */
 export interface Excerpt {
@@ -19,6 +20,8 @@ export type Passage = readonly [Excerpt, Excerpt];
 /** How much of a match is shown. */
 const SHOWN = { passages: 5, lines: 40, characters: 3000, margin: 120 };
 
+type Given = Pick<GivenCode, 'prints' | 'lines'>;
+
 interface Place {
   readonly file: ScannedFile;
   readonly start: number;
@@ -33,13 +36,13 @@ interface Run {
 /**
  * Returns the longest passages that two pieces of work share. Each begins at a fingerprint that counts.
  *
- * @param given the fingerprints of the code that students were given.
+ * @param given the code that students were given.
  */
 export function passagesOf(
   one: Files,
   other: Files,
   counts: (hash: number) => boolean,
-  given: ReadonlySet<number> = new Set(),
+  given: Given = { prints: new Set(), lines: new Set() },
 ): Passage[] {
   const places = new Map<number, Place>();
   for (const file of scan(other))
@@ -71,7 +74,7 @@ function endOf({ file, start }: Place, length: number): number {
   return file.tokens.slice(start, start + length).reduce((last, { at }) => Math.max(last, at), 0);
 }
 
-function excerptOf({ file, start }: Place, length: number, given: ReadonlySet<number>): Excerpt {
+function excerptOf({ file, start }: Place, length: number, given: Given): Excerpt {
   const { path, text, tokens } = file;
   const [first, last] = [tokens[start]?.at ?? 0, endOf({ file, start }, length)];
   // Minified code has only one line, so the margins are bounded.
@@ -87,14 +90,22 @@ function excerptOf({ file, start }: Place, length: number, given: ReadonlySet<nu
   );
   const ofGiven = new Set(
     fingerprintsIn({ ...file, tokens: around }, 1).flatMap(({ hash, start: i }) =>
-      given.has(hash) ? around.slice(i, i + FINGERPRINT_TOKENS) : [],
+      given.prints.has(hash) ? around.slice(i, i + FINGERPRINT_TOKENS) : [],
     ),
   );
   const lineOf = ({ at }: Token): number => text.slice(from, at).split('\n').length - 1;
   const written = new Set(shown.filter((token) => !ofGiven.has(token)).map(lineOf));
+  const code = new Set(shown.map(lineOf));
+  const isGiven = (line: string, i: number): boolean => {
+    if (code.has(i)) return !written.has(i);
+    if (line.trim() === '') return false;
+    // We have only the fingerprints of MIT's skeleton, so in Go a comment goes with the code below it.
+    const below = Math.min(...[...code].filter((other) => other > i));
+    return given.lines.has(line.trim()) || (path.endsWith('.go') && code.has(below) && !written.has(below));
+  };
   return {
     path,
-    given: [...new Set(shown.map(lineOf))].filter((line) => !written.has(line)),
+    given: lines.flatMap((line, i) => (isGiven(line, i) ? i : [])),
     line: text.slice(0, from).split('\n').length,
     lines: lines.slice(0, SHOWN.lines),
     isCut: lines.length > SHOWN.lines || to - from > SHOWN.characters,

@@ -21,11 +21,15 @@ export interface Work {
 /** The code that students were given. */
 export class GivenCode {
   readonly prints: ReadonlySet<number>;
+  /** Its lines, without their indentation. Comments have no fingerprints, so only these show them. */
+  readonly lines: ReadonlySet<string>;
   readonly #digests: ReadonlySet<string>;
 
   constructor(given: readonly Files[]) {
     this.prints = new Set([...goSkeleton(), ...given.flatMap((files) => [...allFingerprintsOf(files)])]);
-    this.#digests = new Set(['', ...given.flatMap((files) => [...files.values()])].map(digestOf));
+    const texts = given.flatMap((files) => [...files.values()]);
+    this.lines = new Set(texts.flatMap((text) => text.split('\n').map((line) => line.trim())));
+    this.#digests = new Set(['', ...texts].map(digestOf));
   }
 
   /** Returns the part of a solution that its author wrote. */
