@@ -36,8 +36,10 @@ test('an export shows old and new points, and the cells that it leaves unchanged
   const rows = ['"Doe, Jane",1,jdoe,A,0', '"Khan, Omar",2,okhan,A,', '"Reza, Ali",3,ali,A,EX'];
   const header = 'Student,ID,SIS Login ID,Section,Raft (7)';
   const { out, err } = await exported('canvas', { 'gradebook.csv': [header, ...rows].join('\n') });
-  expect(err).toMatch(/Doe, Jane +0 +1\n.*Khan, Omar +– +36\n.*Left unchanged: Reza, Ali \(EX\)\./s);
-  expect(out).not.toContain('Reza');
+  expect(err).toMatch(
+    /Khan, Omar +– +36\n.*didn't write these points: Doe, Jane \(1: 0, Lockstep: 1\).*Reza, Ali \(3: EX/s,
+  );
+  expect(out).not.toMatch(/Reza|Doe/);
 });
 
 test('an export names the file that it wrote', async () => {

@@ -42,6 +42,8 @@ export { compareWithExpected, EXPECTED_VERSION, expectedSchema } from './points/
 export type { Difference, Expected } from './points/expected.ts';
 export { EXPORT_FORMATS, exportResults } from './export/formats.ts';
 export type { ExportFormat } from './export/formats.ts';
+export { readExportHistory, writeExportHistory } from './export/export-history.ts';
+export { hiddenNames } from './export/for-students.ts';
 export type { Exported, ExportInput, GradebookChange } from './export/export-input.ts';
 export { gradeClass } from './grade-class.ts';
 export { gradeIntoFolder } from './grade-folder.ts';

@@ -66,8 +66,8 @@ describe('an exported gradebook', () => {
     ['canvas', 'Student,ID,Section,Lab (1)\n=1+1,ann,@A1,', "'=1+1,ann,'@A1,"],
     [
       'moodle',
-      'Identifier,Full name,Grade,Last modified,Feedback comments\nann,-1+1,,-,- good',
-      "'-1+1,9,-,- good",
+      'ID,Nome,Estado,Nota,Máxima,Alterável,Modificada,Comentários\nP1,-1+1,Enviado,,20,Sim,-,- bom',
+      "'-1+1,Enviado,9,20,Sim,-,- bom",
     ],
     ['blackboard', 'Last Name,Username,Lab [Total Pts: 3 Score] |7\nx;+A1,ann,', "x;'+A1"],
     ['brightspace', 'OrgDefinedId,Username,Lab Points Grade\n#ann,=A1,', "#ann,'=A1"],
@@ -76,7 +76,7 @@ describe('an exported gradebook', () => {
     writeFileSync(roster, list);
     const submissions = canvas.results.submissions
       .slice(0, 1)
-      .map((row) => ({ ...row, points: 9, students: [{ id: 'ann' }] }));
+      .map((row) => ({ ...row, points: 9, students: [{ id: format === 'moodle' ? 'P1' : 'ann' }] }));
     expect(write(format, { results: { ...canvas.results, submissions }, roster })).toContain(expected);
   });
 
@@ -98,9 +98,9 @@ describe('an exported gradebook', () => {
     expect(notes).toEqual([
       'The points go into the column "Lab 2 (811)".',
       'Points are converted: 20 points in Lockstep are 10 in the gradebook.',
-      expect.stringMatching(/^Not graded: Müller, Anh \(5012\)\. .*text\.html/),
-      expect.stringMatching(/^Not graded: .*\(5013\)\. .*link\.html/),
-      expect.stringContaining('Canvas applies its own late policy'),
+      expect.stringMatching(
+        /^Held, and left out: Müller, Anh \(5012\), .*\(5013\)\. The work can't be read\./,
+      ),
     ]);
   });
 
@@ -120,7 +120,8 @@ describe('an exported gradebook', () => {
     const cells = { '5020': 'EX', '5021': 'N/A', '5022': '"7,50"', '5023': '' };
     const rows = Object.entries(cells).map(([id, cell]) => `"Student, No ${id}",${id},u,A,${cell}\n`);
     writeFileSync(file, `Student,ID,SIS Login ID,Section,Lab 2 (811)\n${rows.join('')}`);
-    const { content, changes } = exportResults('canvas', { results: canvas.results, roster: file, env: {} });
+    const input = { results: canvas.results, roster: file, overwrite: ['all'], env: {} };
+    const { content, changes } = exportResults('canvas', input);
     const points = pointsOf(canvas, 1);
     expect(rowsOf(content as string).map((row) => [row['ID'], Number(row['Lab 2 (811)'])])).toEqual([
       ['5022', points['5022']],
@@ -277,6 +278,7 @@ describe('one submission', () => {
     const broken = hidden.submissions.map((row) => ({
       ...row,
       status: 'not-graded' as const,
+      holds: [{ reason: 'internal-error' as const, text: 'raft/H/secret, seed 7', advice: 'Grade again.' }],
       labs: row.labs.map((lab) => ({
         ...lab,
         status: 'not-graded' as const,
@@ -338,9 +340,7 @@ describe('one submission', () => {
 
     const { submissions, ...rest } = one(canvas);
     const results = { ...rest, submissions: submissions.map((row) => ({ ...row, points: 25 })) };
-    const { content, notes } = exportResults('classroom50', { results, env });
-    expect(JSON.parse(content as string)).toMatchObject({ score: 20, 'max-score': 20 });
-    expect(notes).toContain("Classroom 50 doesn't allow extra credit, so 25 points became 20.");
+    expect(() => write('classroom50', { results, env })).toThrow("can't take 25 of 20 points");
   });
 });
 
@@ -395,6 +395,6 @@ describe('pages for students', () => {
     const folders = pagesOf(moodle).map(([name]) => name.split('_'));
     expect(
       folders.filter(([, id, type]) => /^\d+$/.test(id ?? '') && type === 'assignsubmission'),
-    ).toHaveLength(36);
+    ).toHaveLength(35);
   });
 });

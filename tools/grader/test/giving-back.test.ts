@@ -93,7 +93,7 @@ describe('a grading of two labs', () => {
     ['no lab', '09'],
     ['only the other lab', '02'],
   ])("does not guess a lab's penalty if an earlier release marked %s as late", async (_, day) => {
-    toy.write('roster.csv', 'id,handed in\n1,2026-10-03 10:00\n2,\n');
+    toy.write('roster.csv', 'id,handed in\n1,2026-10-03 10:00\n2,2026-09-30 10:00\n');
     const config = { late: due('01'), labs: { kv: { late: due(day) } }, roster: { file: 'roster.csv' } };
     const results = await grade(config);
     const submissions = results.submissions.map((row) => ({
@@ -133,14 +133,12 @@ describe('a student who needs review', () => {
       ...results,
       submissions: results.submissions.map((row) => ({ ...row, status: 'graded' as const })),
     };
-    expect(comparePoints(before, results)).toMatchObject([{ name: '2', causes: ['now needs review'] }]);
+    expect(comparePoints(before, results)).toMatchObject([{ name: '2', causes: ['now held'] }]);
   });
 
-  test('sees no 0 on their page', () => {
+  test('gets no page', () => {
     const zip = unzipSync(exportResults('pages', { results, env: {} }).content as Uint8Array);
-    const page = strFromU8(zip['2.html'] ?? new Uint8Array());
-    expect(page).toContain('toy.rar');
-    expect(page).not.toMatch(/\b0 of /);
+    expect(Object.keys(zip)).toEqual(['1.html', '3.html']);
   });
 
   test("can't be exported alone from a class, but an autograder shows them the reason", () => {
@@ -151,8 +149,9 @@ describe('a student who needs review', () => {
   });
 
   test('includes one who seems absent but has points in the gradebook', () => {
-    expect(imported(results, 'Toy', 15, {}, '12.50')).toEqual({ '1': 15 });
-    expect(imported(results, 'Toy', 15, {}, '0.00')).toEqual({ '1': 15, '3': 0 });
+    const all = { overwrite: ['all'] };
+    expect(imported(results, 'Toy', 15, all, '12.50')).toEqual({ '1': 15 });
+    expect(imported(results, 'Toy', 15, all, '0.00')).toEqual({ '1': 15, '3': 0 });
   });
 });
 
@@ -161,7 +160,11 @@ test("a page for Canvas has the file type of the student's upload, whose name Ca
   const uploads = { 'a_1_5_toy.zip': makeZip(work), 'b_2_6_toy.tar.gz': makeTgz(work), 'c_3_7_toy.ts': '' };
   for (const [name, content] of Object.entries({ ...uploads, 'd_4_8_toy.pdf': '' }))
     toy.write(`class/${name}`, content);
-  const { results } = await toy.grade({ script: ({ test: id }) => (id === 'toy/A/two' ? 'fail' : 'pass') });
+  toy.write('overrides.csv', 'student,test,points,reason\n4,total,5,graded on paper\n');
+  const { results } = await toy.grade({
+    config: { overrides: 'overrides.csv' },
+    script: ({ test: id }) => (id === 'toy/A/two' ? 'fail' : 'pass'),
+  });
   const { content, notes } = exportResults('pages', { results, env: {} });
   const files = unzipSync(content as Uint8Array);
   const bytesOf = (name: string): Uint8Array => files[name] ?? new Uint8Array();

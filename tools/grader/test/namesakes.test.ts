@@ -198,7 +198,11 @@ test('an extension for a name that two students have asks for an id', async () =
 
 describe.each([
   ['canvas', 'Student,ID,Section,Toy (1)', (id: string, name: string) => `${name},${id},L1,`],
-  ['moodle', 'Identifier,Full name,Grade', (id: string, name: string) => `Participant ${id},${name},`],
+  [
+    'moodle',
+    'Identifier,Full name,Grade,Maximum grade',
+    (id: string, name: string) => `Participant ${id},${name},,20`,
+  ],
   [
     'blackboard',
     'Name,Username,Toy [Total Pts: 20 Score] |7',

@@ -124,7 +124,7 @@ describe('the CPU allowance', () => {
     expect(rowOf(graded, 'ann')).toMatchObject({ status: 'not-graded', labs: [{ needsReview: true }] });
     expect(rowOf(graded, 'loops')).toMatchObject({ status: 'graded', points: 0 });
     expect(exportResults('csv', { results: graded.results, env: {} }).notes.join()).toContain(
-      'Not graded: ann',
+      'Held, and left out: ann',
     );
   });
 

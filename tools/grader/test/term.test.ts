@@ -191,14 +191,15 @@ test.each([
   expect([points, notes.join().includes('commit is from 2026-10-09 10:00')]).toEqual([15, hasNote]);
 });
 
-test("Moodle's export names a student whose points are above the maximum", async () => {
+test("Moodle's export leaves out and names a student whose points are above the maximum", async () => {
   const results = await grade('ann,total,16,bonus,\n');
   const roster = toy.write(
     'moodle.csv',
     'Identifier,Full name,Grade,Maximum Grade\nann,Ann,,15\ncyd,Cyd,,15\n',
   );
-  const { notes } = exportResults('moodle', { results, roster, env: {} });
-  expect(notes.join('\n')).toMatch(/above the maximum.*: Ann\.\n.*download a new worksheet/);
+  const { content, notes } = exportResults('moodle', { results, roster, env: {} });
+  expect(notes.join('\n')).toContain('no points above the maximum: Ann (ann: –, Lockstep: 16).');
+  expect(content).not.toContain('Ann');
 });
 
 test('a class may consist of one repository in Go that has no src folder', async () => {

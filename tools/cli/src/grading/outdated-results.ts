@@ -9,6 +9,7 @@ import {
   makeGrading,
   readGradingConfig,
   ResultsFolder,
+  type ExportInput,
   type Grading,
   type ReadConfig,
   type Results,
@@ -83,6 +84,13 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
     if (!(error instanceof BadGrading || error instanceof UsageError)) throw error;
     return { doubts: [`Can't check whether ${where} is up to date: ${error.message}`] };
   }
+}
+
+/** The headers that a folder's settings name. Call {@link refuseOutdated} first, which reports invalid settings. */
+export function rosterColumnsOf(folder: ResultsFolder): NonNullable<ExportInput['columns']> {
+  const [{ results }, file] = [folder, settingsOf(folder)];
+  if (results === undefined || file === undefined || !existsSync(file)) return {};
+  return narrowed(readGradingConfig(file), { folder, results }).config.roster?.columns ?? {};
 }
 
 function settingsOf({ path, times }: ResultsFolder): string | undefined {

@@ -1,8 +1,9 @@
-import { toJson } from '@lockstep/runs';
+import { shortPoints, toJson } from '@lockstep/runs';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Results } from '../formats/results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
-import { explain, onlyRow, refuseUngraded, reportedTests } from './one-row.ts';
+import { whyNoScore } from './held.ts';
+import { explain, onlyRow, reportedTests } from './one-row.ts';
 
 /** Classroom 50 accepts only integers, so fractional points are multiplied by this factor. */
 const PARTS = 100;
@@ -20,7 +21,12 @@ const IDENTITY = {
 export function toClassroom50(input: ExportInput): Exported {
   const { results, env } = input;
   const row = onlyRow(input, 'Classroom 50');
-  if (row.labs.some(({ status }) => status === 'not-graded')) refuseUngraded(row);
+  const refusal = whyNoScore(row);
+  if (refusal !== undefined) throw new BadGrading(refusal);
+  if (shortPoints(row.points) > shortPoints(row.possible))
+    throw new BadGrading(
+      `Classroom 50 doesn't allow extra credit, so it can't take ${row.points} of ${row.possible} points.`,
+    );
   const missing = Object.values(IDENTITY).filter((name) => (env[name] ?? '') === '');
   if (missing.length > 0) {
     throw new BadGrading(
@@ -30,7 +36,7 @@ export function toClassroom50(input: ExportInput): Exported {
   }
   const scale = hasWholePoints(results) ? 1 : PARTS;
   const whole = (points: number): number => Math.round(points * scale);
-  /** An override can exceed the maximum, and Classroom 50 would reject the whole result. */
+  /** A test's override can exceed its maximum, and Classroom 50 would reject the whole result. */
   const score = (points: number, possible: number): object => ({
     score: Math.min(whole(points), whole(possible)),
     'max-score': whole(possible),
@@ -56,14 +62,10 @@ export function toClassroom50(input: ExportInput): Exported {
       };
     }),
   });
-  const notes = [
-    ...(owner === undefined
+  const notes =
+    owner === undefined
       ? ['Neither OWNER nor USERNAME is set. Classroom 50 accepts this result only from its own runner.']
-      : []),
-    ...(row.points > row.possible
-      ? [`Classroom 50 doesn't allow extra credit, so ${row.points} points became ${row.possible}.`]
-      : []),
-  ];
+      : [];
   return { content, notes };
 }
 

@@ -12,6 +12,8 @@ import type { Baseline } from '../similarity/similarity.ts';
 import { plainCode } from '../class/plain-code.ts';
 import type { Submission } from '../class/submissions.ts';
 
+const PRIVATE = { isPrivate: true };
+
 /** Dolos requires a time for each file. */
 const NO_TIME = new Date(0).toISOString();
 
@@ -39,14 +41,14 @@ export async function copySources(
   const { identities } = matchClass(submissions, grading?.roster ?? []);
   for (const lab of labs) {
     const starter = await filesOf(engine, lab, { name: 'starter', path: join(lab.folder, 'starter') });
-    for (const [file, text] of starter) writeWhole(join(folder, lab.id, 'starter', file), text);
+    for (const [file, text] of starter) writeWhole(join(folder, lab.id, 'starter', file), text, PRIVATE);
     const given = new Set([...starter.values()].map(plainCode));
     const copy = (name: string, files: ReadonlyMap<string, string>, who: string, time = NO_TIME): boolean => {
       const own = [...files].filter(([, text]) => !given.has(plainCode(text)));
       for (const [file, text] of own) {
         const path = `submissions/${safeFolderName(name)}/${file}`;
         const group = isOtherSource(file) ? `${lab.id}-${LANGUAGE_FILES.id}` : lab.id;
-        writeWhole(join(folder, group, path), text);
+        writeWhole(join(folder, group, path), text, PRIVATE);
         lines.push([group, path, spreadsheetText(who), spreadsheetText(time)]);
       }
       return own.length > 0;
@@ -63,7 +65,11 @@ export async function copySources(
   }
   for (const id of new Set([...labs.map((lab) => lab.id), ...lines.map(([group = '']) => group)])) {
     const own = lines.filter(([lab]) => lab === id).map(([, ...cells]) => cells);
-    writeWhole(join(folder, id, 'info.csv'), stringify([['filename', 'full_name', 'created_at'], ...own]));
+    writeWhole(
+      join(folder, id, 'info.csv'),
+      stringify([['filename', 'full_name', 'created_at'], ...own]),
+      PRIVATE,
+    );
   }
   return written.size;
 }

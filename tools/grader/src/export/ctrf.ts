@@ -2,6 +2,7 @@ import { toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import type { SubmissionResult } from '../formats/results.ts';
 import type { ExportInput } from './export-input.ts';
+import { isHeld } from './held.ts';
 import { explain, reportedTests, type ReportedTest } from './one-row.ts';
 
 /** Formats results in the Common Test Report Format, with one suite per submission and lab. */
@@ -35,9 +36,9 @@ export function toCtrf({ results, times }: ExportInput): string {
 /** Maps a test's result to the status that report formats use. */
 export function outcomeOf(
   { result }: ReportedTest,
-  { status }: SubmissionResult,
+  row: SubmissionResult,
 ): 'passed' | 'failed' | 'skipped' | 'other' {
-  if (status === 'not-graded') return 'other';
+  if (isHeld(row)) return 'other';
   if (result === undefined) return 'failed';
   return result.status === 'suite-fault' ? 'skipped' : result.status === 'pass' ? 'passed' : 'failed';
 }
@@ -59,6 +60,6 @@ function testOf(row: SubmissionResult, test: ReportedTest): CtrfTest {
     duration: 0,
     suite: [row.name, test.lab, `part ${test.part}`],
     ...(message === '' ? {} : { message: visibleLines(message) }),
-    extra: { ...(row.status === 'graded' ? { points: test.points } : {}), possible: test.possible },
+    extra: { ...(isHeld(row) ? {} : { points: test.points }), possible: test.possible },
   };
 }

@@ -1,5 +1,7 @@
 import type { PageSpeech } from '../report/language.ts';
 import type { Results, Times } from '../formats/results.ts';
+import type { RosterColumns } from '../formats/schema.ts';
+import type { ExportHistory } from './export-history.ts';
 
 /** The input of `exportResults`. */
 export interface ExportInput {
@@ -19,6 +21,12 @@ export interface ExportInput {
   /** The results from which the excerpt was taken. They help to find its students in a gradebook with other ids. */
   readonly wholeClass?: Results;
   readonly encoding?: string;
+  /** The headers that the settings name. */
+  readonly columns?: RosterColumns;
+  /** What earlier exports wrote. Without it, an export fills in only empty cells. */
+  readonly history?: ExportHistory;
+  /** The students whose points are replaced whoever wrote them, or `['all']`. */
+  readonly overwrite?: readonly string[];
   /** The language of the students' pages. The default is English. */
   readonly speech?: PageSpeech;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -31,7 +39,6 @@ export interface GradebookChange {
   readonly before: string;
   /** The new points. Absent if the cell is left unchanged. */
   readonly after?: string;
-  readonly isAboveMaximum?: true;
 }
 
 /** An exported file, with notes for the teacher. */
@@ -40,4 +47,6 @@ export interface Exported {
   readonly notes: readonly string[];
   /** For a platform's gradebook, the old and new points of each student, in the gradebook's order. */
   readonly changes?: readonly GradebookChange[];
+  /** For a platform's gradebook, the history with this export. */
+  readonly history?: ExportHistory;
 }

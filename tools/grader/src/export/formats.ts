@@ -2,15 +2,16 @@ import { shortPoints } from '@lockstep/runs';
 import { toClassroom50 } from './classroom50.ts';
 import { toCtrf } from './ctrf.ts';
 import type { Exported, ExportInput } from './export-input.ts';
+import { forStudents } from './for-students.ts';
 import { toGradebookCsv } from './gradebook-csv.ts';
 import { toGradescope } from './gradescope.ts';
 import { toJUnit } from './junit.ts';
-import { notesOnUngraded } from './one-row.ts';
+import { notesOnHeld } from './held.ts';
+import { fillMoodleWorksheet } from './moodle.ts';
 import {
   fillBlackboardGradebook,
   fillBrightspaceGradebook,
   fillCanvasGradebook,
-  fillMoodleWorksheet,
 } from './platform-gradebook.ts';
 import { selectLabs } from './select-labs.ts';
 import { toStudentPages } from './student-pages.tsx';
@@ -44,7 +45,7 @@ export const EXPORT_FORMATS = {
   },
   gradescope: {
     about: 'results.json for a Gradescope autograder (one submission)',
-    write: plain(toGradescope),
+    write: toGradescope,
   },
   classroom50: { about: 'result.json for Classroom 50 (one submission)', write: toClassroom50 },
   junit: { about: 'JUnit XML', write: plain(toJUnit) },
@@ -61,14 +62,16 @@ export type ExportFormat = keyof typeof EXPORT_FORMATS;
 /** Converts results to another program's format. Throws `BadGrading` if the format needs more information. */
 export function exportResults(format: ExportFormat, input: ExportInput): Exported {
   const results = input.labs === undefined ? input.results : selectLabs(input.results, input.labs);
-  const exported = EXPORT_FORMATS[format].write({ ...input, results });
+  const exported = EXPORT_FORMATS[format].write({ ...input, results: forStudents(results) });
   const above = results.submissions
     .flatMap((row) => row.members ?? row)
-    .filter(({ points, possible }) => shortPoints(points) > shortPoints(possible));
+    .filter(
+      ({ status, points, possible }) => status === 'graded' && shortPoints(points) > shortPoints(possible),
+    );
   const notes = [
     ...exported.notes,
-    // The gradebook formats write their own notes about ungraded students, because they may export only one lab.
-    ...(exported.changes === undefined ? notesOnUngraded(results) : []),
+    // The gradebook formats write their own notes about held grades, because they may export only one lab.
+    ...(exported.changes === undefined ? notesOnHeld(results) : []),
     ...(above.length === 0
       ? []
       : [`An override gives these students more than the maximum: ${above.map(fullName).join(', ')}.`]),

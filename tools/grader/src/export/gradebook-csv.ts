@@ -1,9 +1,9 @@
 import { shortPoints } from '@lockstep/runs';
 import { stringify } from 'csv-stringify/sync';
 import { byMember } from '../points/members.ts';
-import { hasScore } from '../points/settle.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import type { ExportInput } from './export-input.ts';
+import { holdsOn } from './held.ts';
 import { spreadsheetText } from '../formats/spreadsheet-text.ts';
 
 /** Without a byte order mark, Excel reads UTF-8 as a legacy code page. */
@@ -50,15 +50,14 @@ export function toGradebookCsv({ results }: ExportInput): string {
   return MARK + stringify([header, ...lines]);
 }
 
-/** A student who wasn't graded gets an empty cell, not 0. */
-function pointsOf(
-  { status, points, possible, labs }: SubmissionResult,
-  ids: readonly string[],
-): (number | string)[] {
-  const own = ids.map((id) => labs.find(({ lab }) => lab === id));
+/** A held grade gets an empty cell, not 0. So does each lab that the doubt concerns. */
+function pointsOf(row: SubmissionResult, ids: readonly string[]): (number | string)[] {
+  const own = ids.map((id) => row.labs.find(({ lab }) => lab === id));
   return [
-    status === 'graded' ? shortPoints(points) : '',
-    shortPoints(possible),
-    ...own.map((lab) => (lab === undefined || !hasScore(lab) ? '' : shortPoints(lab.points))),
+    row.status === 'graded' ? shortPoints(row.points) : '',
+    shortPoints(row.possible),
+    ...own.map((lab) =>
+      lab === undefined || holdsOn(row, [lab.lab]).length > 0 ? '' : shortPoints(lab.points),
+    ),
   ];
 }

@@ -1,11 +1,11 @@
-import { count, describeCeiling, describeDeduction, shortPoints, sum, toJson } from '@lockstep/runs';
+import { count, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
-import { describeCappedPoints } from '../points/apply-ceiling.ts';
-import { describeDaysLeft } from '../time/term-needs.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import type { ExportInput } from './export-input.ts';
+import type { Exported, ExportInput } from './export-input.ts';
+import { isHeld, whyNoScore } from './held.ts';
 import { explain, onlyRow, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 import { homeCommand } from './home-commands.ts';
+import { circumstancesOf, summaryOf } from './summary.ts';
 
 /*
  * Writes `results.json` for a Gradescope autograder. Hidden tests become visible after the due date, because
@@ -13,13 +13,35 @@ import { homeCommand } from './home-commands.ts';
  * penalties and overrides.
  */
 
-/** Formats one submission's results for Gradescope. */
-export function toGradescope(input: ExportInput): string {
-  const { results, times } = input;
+/** Formats one submission's results for Gradescope. A held grade has only a message for the student. */
+export function toGradescope(input: ExportInput): Exported {
   const row = onlyRow(input, 'A Gradescope autograder');
-  // Report "not graded" only if no lab was graded. If time ran out partway, the finished labs still count.
-  if (row.status === 'not-graded' && row.labs.every(({ status }) => status === 'not-graded'))
-    return toJson({ score: 0, output: NOT_GRADED });
+  const why = whyNoScore(row);
+  if (why === undefined) return { content: withScore(input, row), notes: [] };
+  const content = toJson({
+    output: visibleLines([NO_SCORE, ...problemsWithUpload(row)].join('\n')),
+    output_format: 'text',
+    visibility: 'visible',
+    stdout_visibility: 'hidden',
+  });
+  return { content, notes: isHeld(row) ? [] : [why] };
+}
+
+const NO_SCORE = 'This submission has no score yet. The course staff will review it.';
+
+/** A student can mend these by submitting again. The other doubts may name classmates or hidden tests. */
+function problemsWithUpload({ holds = [], labs }: SubmissionResult): Set<string> {
+  return new Set([
+    ...labs.flatMap(({ status, reason = [] }) =>
+      status === 'missing' || status === 'refused' ? reason : [],
+    ),
+    ...holds.flatMap(({ reason, text }) =>
+      reason === 'unreadable' || reason === 'unclear-files' ? text : [],
+    ),
+  ]);
+}
+
+function withScore({ results, times }: ExportInput, row: SubmissionResult): string {
   const ms = times?.submissions.find(({ name }) => name === row.name)?.wallMs;
   const tests = reportedTests(results, row);
   // While tests are hidden, printing the total would reveal their points.
@@ -55,59 +77,4 @@ function testOf(row: SubmissionResult, test: ReportedTest, maximum: number): obj
     ...(output === '' ? {} : { output: visibleLines(output), output_format: 'text' }),
     visibility: test.isHidden ? 'after_due_date' : 'visible',
   };
-}
-
-/** Students don't see the actual reason, because it may name hidden tests. */
-const NOT_GRADED = "This couldn't be graded, and it's not your fault. Please contact the course staff.";
-
-/** Summarizes a row for the student: the total, any penalties and overrides, and the reason if a lab didn't run. */
-export function summaryOf(row: SubmissionResult): string {
-  return [
-    row.status === 'graded'
-      ? `${shortPoints(row.points)} of ${shortPoints(row.possible)} points`
-      : 'Not graded.',
-    ...circumstancesOf(row, row.status === 'graded'),
-  ].join('\n');
-}
-
-/** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */
-function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
-  const { labs, late, override, members } = row;
-  return [
-    ...labs.flatMap(({ lab, status, reason }) => {
-      if (status === 'not-graded') return [`${lab}: ${NOT_GRADED}`];
-      return reason === undefined ? [] : [`${lab}: ${reason}`];
-    }),
-    ...labs.flatMap(({ deductions = [] }) => (withPoints ? deductions.map(describeDeduction) : [])),
-    ...labs.flatMap((lab) =>
-      lab.ceiling === undefined || !withPoints
-        ? []
-        : [describeCeiling(lab.ceiling), describeCappedPoints(lab, lab.ceiling)],
-    ),
-    ...labs.flatMap(({ lab, override: own }) =>
-      own === undefined ? [] : [`Your teacher set the points for ${lab}: ${own.reason}`],
-    ),
-    ...(late === undefined ? [] : [describeLate(late, withPoints)]),
-    ...(late?.termDays === undefined || members !== undefined
-      ? []
-      : [
-          row.termLateDays?.unit
-            ? `This used ${late.termDays} of your late hours for the term, which leaves ${late.termDaysLeft ?? 0}.`
-            : `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
-        ]),
-    ...describeDaysLeft(row),
-    ...(members === undefined
-      ? []
-      : ["These are your group's points. Your own may differ; see the gradebook."]),
-    ...(override === undefined ? [] : [`Your teacher set the total: ${override.reason}`]),
-  ];
-}
-
-function describeLate(
-  { days, hours, factor, before }: NonNullable<SubmissionResult['late']>,
-  withPoints: boolean,
-): string {
-  const whole = withPoints ? `${shortPoints(before)} points` : 'the points';
-  const late = hours === undefined ? count(days, 'late day') : count(hours, 'late hour');
-  return `${late}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
 }

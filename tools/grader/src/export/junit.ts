@@ -19,6 +19,6 @@ function caseOf(row: SubmissionResult, test: ReportedTest): JUnitCase {
   if (outcome === 'passed') return { attributes };
   const text = explain(row, test);
   if (outcome === 'skipped') return { attributes, outcome: ['skipped', { message: text }] };
-  const message = test.result?.failure?.property ?? 'not run';
+  const message = outcome === 'other' ? 'not graded' : (test.result?.failure?.property ?? 'not run');
   return { attributes, outcome: [outcome === 'other' ? 'error' : 'failure', { message }, text] };
 }

@@ -12,17 +12,16 @@ import { formatMs } from '@lockstep/test-harness/text';
 import { describeFailure, headline } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../formats/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
-import { hasScore } from '../points/settle.ts';
 import type { ExportInput } from './export-input.ts';
 import { say } from '../report/language.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
-import { fullName } from '../class/row-names.ts';
+import { isHeld, whyNoScore } from './held.ts';
+import { hasNotRun, NOT_RUN } from '../report/cause.ts';
 
 /**
- * Returns the only row of the results, for a format that needs a score. An autograder gives 0 for an unreadable file,
- * because the student sees the reason immediately and can resubmit.
+ * Returns the only row of the results, for a format that has one score. Of a group, that may be one chosen member's.
  *
- * @throws {@link BadGrading} unless there is exactly one row, or if the teacher still has to review that row.
+ * @throws {@link BadGrading} unless there is exactly one row, or if the teacher chose a row that has no score.
  */
 export function onlyRow(
   { results: { submissions }, isExcerpt }: ExportInput,
@@ -35,27 +34,11 @@ export function onlyRow(
       `${format} takes one submission, but the results have ${count}. Choose one with --student.`,
     );
   }
-  const isOpen = only.labs.some(({ status, needsReview }) => status === 'not-graded' && needsReview === true);
-  if (isOpen || isExcerpt === true) refuseUngraded(only);
-  return only;
-}
-
-/** Throws {@link BadGrading} if the row has no score. */
-export function refuseUngraded(row: SubmissionResult): void {
-  if (row.status === 'not-graded')
-    throw new BadGrading(`${fullName(row)} has no score to export. ${whyUngraded(row)}`);
-}
-
-function whyUngraded({ labs }: SubmissionResult): string {
-  return labs.find((lab) => !hasScore(lab))?.reason ?? '';
-}
-
-/** Tells the teacher which students get no score, and why. */
-export function notesOnUngraded({ submissions }: Results): string[] {
-  const names = new Map<string, string[]>();
-  for (const row of submissions.filter(({ status }) => status === 'not-graded'))
-    names.set(whyUngraded(row), [...(names.get(whyUngraded(row)) ?? []), fullName(row)]);
-  return [...names].map(([reason, all]) => `Not graded: ${all.join(', ')}. ${reason}`);
+  const [member, ...mates] = only.members ?? [];
+  const row = member !== undefined && mates.length === 0 ? member : only;
+  const refusal = isExcerpt === true ? whyNoScore(row) : undefined;
+  if (refusal !== undefined) throw new BadGrading(refusal);
+  return row;
 }
 
 /** A test as it appears in an export. */
@@ -120,10 +103,12 @@ export function remarksOn({
  */
 export function explain(row: SubmissionResult, { lab, result, isHidden }: ReportedTest): string {
   const own = row.labs.find((one) => one.lab === lab);
-  // The reason for an internal error may name hidden tests.
-  const isInternal = own?.status === 'not-graded' && own.needsReview !== true;
-  if (result === undefined) return isInternal ? 'Not graded.' : (own?.reason ?? '');
-  const cause = isHidden && result.failure?.seed === undefined ? explainHidden(result) : explainShown(result);
+  if (isHeld(row)) return 'Not graded.';
+  if (result === undefined) return own?.reason ?? '';
+  const cause =
+    isHidden && result.failure?.seed === undefined && !hasNotRun(result)
+      ? explainHidden(result)
+      : explainShown(result);
   const deduction = own?.deductions?.find(({ test }) => test === result.id);
   const why = deduction === undefined ? cause : `${cause}\n${say(describeDeduction(deduction))}`;
   if (own?.ceiling?.test !== result.id) return why;
@@ -131,10 +116,18 @@ export function explain(row: SubmissionResult, { lab, result, isHidden }: Report
   return `${why}\nThe safety violation in this test (${property}) caps the lab at ${percent} % of its points.`;
 }
 
+function byTeacher(override: TestResult['override']): string[] {
+  if (override === undefined) return [];
+  const { note } = override;
+  return [note === undefined ? 'Your teacher set these points.' : `Your teacher set these points: ${note}`];
+}
+
 function explainShown(result: TestResult): string {
   const { failure, note, override, passed, runs, skipped } = result;
+  if (hasNotRun(result))
+    return [...byTeacher(override), NOT_RUN, ...(note === AWARDED ? [note] : [])].join('\n');
   const lines = [
-    ...(override === undefined ? [] : [`Your teacher set these points: ${override.reason}`]),
+    ...byTeacher(override),
     ...(failure === undefined ? [] : reportLines(failure)),
     ...(failure === undefined || isSearch(result.id) ? [] : [`${passed} of ${runs + skipped} seeds passed.`]),
     ...(failure?.stack === undefined ? [] : [failure.stack]),
@@ -152,7 +145,7 @@ function reportLines(verdict: NonNullable<TestResult['failure']>): string[] {
 }
 
 function explainHidden({ failure, note, override, passed, runs, skipped }: TestResult): string {
-  const byHand = override === undefined ? [] : [`Your teacher set these points: ${override.reason}`];
+  const byHand = byTeacher(override);
   if (note === AWARDED) byHand.push(note);
   if (failure === undefined) return byHand.join('\n');
   const when = failure.atMs === undefined ? '' : `, at ${formatMs(failure.atMs)}`;

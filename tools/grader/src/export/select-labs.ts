@@ -1,7 +1,8 @@
 import { roundPoints, sum } from '@lockstep/runs';
 import { BadGrading } from '../formats/bad-grading.ts';
-import { hasScore } from '../points/settle.ts';
+import { hold } from '../formats/holds.ts';
 import type { LabResult, Results, SubmissionResult } from '../formats/results.ts';
+import { holdsOn } from './held.ts';
 
 /** The value of `--lab` that asks for the total. */
 const ALL = 'all';
@@ -31,26 +32,31 @@ function hasOneDueDate({ labs: graded, submissions }: Results): boolean {
 }
 
 function narrow(whole: SubmissionResult, ids: readonly string[], hasOneDate: boolean): SubmissionResult {
-  const { late, override, ...row } = whole;
+  const { late, override, holds: _, ...row } = whole;
   const labs = row.labs.filter(({ lab }) => ids.includes(lab));
   const possible = roundPoints(sum(labs.map((lab) => lab.possible)));
-  const withheld = (reason: string): SubmissionResult => {
-    const open = labs.map((lab) => ({ ...lab, status: 'not-graded', needsReview: true, reason }) as const);
-    return { ...row, status: 'not-graded', points: 0, possible, labs: open };
-  };
+  const holds = holdsOn(whole, ids);
+  const withheld = (text: string, advice: string): SubmissionResult => ({
+    ...row,
+    status: 'not-graded',
+    holds: [...holds, hold('needs-review', text, advice)],
+    points: 0,
+    possible,
+    labs,
+  });
   if (override !== undefined)
-    return withheld("An override sets the total of all labs. Override each lab's points instead.");
+    return withheld('An override sets the total of all labs.', "Override each lab's points instead.");
   const lateOf = (lab: LabResult): LabResult['late'] => (hasOneDate ? late : lab.late);
   const earnedIn = (some: readonly LabResult[]): number =>
     roundPoints(sum(some.map((lab) => lab.points * (lateOf(lab)?.factor ?? 1))));
   if (Math.abs(earnedIn(row.labs) - row.points) > 0.005)
-    return withheld("An earlier version didn't record which lab was late. Grade the class again.");
+    return withheld("An earlier version didn't record which lab was late.", 'Grade the class again.');
   const before = roundPoints(sum(labs.map((lab) => lab.points)));
   const points = earnedIn(labs);
   const [worst] = labs.flatMap((lab) => lateOf(lab) ?? []).sort((a, b) => b.days - a.days);
   return {
     ...row,
-    status: labs.every(hasScore) ? 'graded' : 'not-graded',
+    ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),
     ...(worst && { late: { ...worst, factor: before === 0 ? worst.factor : points / before, before } }),
     points,
     possible,

@@ -2,6 +2,8 @@ import { safeFolderName } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
+import { BadGrading } from '../formats/bad-grading.ts';
+import { hasNotRun } from '../report/cause.ts';
 import { readExportNames } from '../formats/export-names.ts';
 import { renderDocument } from '../report/document.tsx';
 import {
@@ -18,19 +20,20 @@ import { LabRemarks } from '../report/lab-remarks.tsx';
 import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
 import type { Exported, ExportInput } from './export-input.ts';
-import { summaryOf } from './gradescope.ts';
+import { isHeld, notesOnHeld } from './held.ts';
+import { summaryOf } from './summary.ts';
 import { explain, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 import { describeRemedies } from '../points/remedies.ts';
 import { homeCommand, OTHER_SEEDS } from './home-commands.ts';
 
 /**
  * Makes a zip with a page for each student, named so that the platform can match it. Canvas imports the zip as
- * comments, Moodle as feedback files.
+ * comments, Moodle as feedback files. A held grade gets no page.
  */
 export function toStudentPages({ results, times, speech }: ExportInput): Exported {
   const files = new Map<string, Uint8Array>();
   const byHand: string[] = [];
-  for (const row of results.submissions) {
+  for (const row of results.submissions.filter((one) => !isHeld(one))) {
     const html = renderStudentPage(results, row, speech, times);
     const upload = canvasUpload(row);
     const lines =
@@ -43,11 +46,13 @@ export function toStudentPages({ results, times, speech }: ExportInput): Exporte
       byHand.push(row.name);
     }
   }
-  // The platform gives a group's page to every member, and they mustn't read each other's reasons.
-  const members = results.submissions.flatMap((row) => row.members ?? []);
+  // The platform gives a group's page to every member, and they mustn't read each other's points.
+  const members = results.submissions.flatMap((row) => row.members ?? []).filter((one) => !isHeld(one));
   const ids = members.map(({ name, students }) => students?.[0]?.id ?? name);
   for (const [i, member] of members.entries())
     files.set(byHandPage(`member-${ids[i]}`), strToU8(renderStudentPage(results, member, speech, times)));
+  if (files.size === 0)
+    throw new BadGrading(['There is no page to write.', ...notesOnHeld(results)].join('\n'));
   const ofMembers = `These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
   const note =
     `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +
@@ -60,7 +65,16 @@ export function toStudentPages({ results, times, speech }: ExportInput): Exporte
 
 /** Canvas ignores a file without numbers between underscores. */
 function byHandPage(name: string): string {
-  return `by-hand/${safeFolderName(name).replaceAll('_', '-')}.html`;
+  return `by-hand/${fileNameOf(name).replaceAll('_', '-')}.html`;
+}
+
+/** A zip can hold any script, and the teacher must see whose page it is. */
+function fileNameOf(name: string): string {
+  const safe = safeFolderName(name);
+  if (safe === name) return name;
+  // Keep the hash, which tells apart names that differ only in punctuation.
+  const readable = name.replace(/[^\p{L}\p{M}\p{N}_-]+/gu, '-').replace(/^-+|-+$/g, '') || 'submission';
+  return `${[...readable].slice(0, 50).join('')}${safe.slice(safe.lastIndexOf('-'))}`;
 }
 
 /** Returns the name of the student's upload in a Canvas export. If it's a folder, the teacher has unpacked a zip. */
@@ -73,7 +87,7 @@ function canvasUpload({ exportName = '' }: SubmissionResult): string | undefined
 
 /** The page goes inside a submitted folder, or takes the name of a submitted file. */
 function pageName({ name, exportName }: SubmissionResult): string {
-  if (exportName === undefined) return `${safeFolderName(name)}.html`;
+  if (exportName === undefined) return `${fileNameOf(name)}.html`;
   const isFolder = exportName.endsWith('/');
   return isFolder ? `${exportName}${PAGE}` : `${exportName.replace(/(\.(tar|ts))?\.\w{1,5}$/i, '')}.html`;
 }
@@ -111,8 +125,10 @@ function factsOf(results: Results, row: SubmissionResult, times: Times | undefin
   const place = times?.submissions.find(({ name }) => name === row.name)?.place;
   const tests = row.labs.flatMap((lab) => lab.tests);
   const upload = place?.split(/[\\/]/).at(-1) ?? row.exportName ?? (tests.length > 0 ? row.name : undefined);
+  // A group's upload has the name and the id of the member who handed it in.
+  const isGroup = (results.submissions.find(({ name }) => name === row.name)?.students?.length ?? 0) > 1;
   return [
-    ...(upload === undefined ? [] : [`Graded upload: ${upload}`]),
+    ...(upload === undefined || isGroup ? [] : [`Graded upload: ${upload}`]),
     ...describeHandedIn(row, results),
     ...describeDue(results),
     ...describeRemedies(results),
@@ -145,7 +161,6 @@ function StudentPage({ results, row, title, times }: Props): VNode {
   const who = mates.length > 0 ? say('Your group') : (student?.name ?? student?.id ?? row.name);
   const tests = reportedTests(results, row);
   const missed = tests.filter((test) => test.result?.status !== 'pass');
-  const isOpen = ({ result }: ReportedTest): boolean => result === undefined && row.status === 'not-graded';
   const isRun = row.labs.some(({ status }) => status === 'graded');
   return (
     <main>
@@ -164,21 +179,25 @@ function StudentPage({ results, row, title, times }: Props): VNode {
       ))}
       <h2>{say('All tests')}</h2>
       <div class="scroll">
-        <table class="matrix">
+        <table class="matrix own">
           {tests.map((test) => (
             <tr>
               <th class="student" scope="row">
                 {say(test.title)}
               </th>
-              <td class={test.result?.status === 'pass' ? 'pass' : test.points > 0 ? 'part-way' : 'fail'}>
-                {isOpen(test) ? '–' : outOf(formatPoints(test.possible), formatPoints(test.points))}
-              </td>
+              <td class={classOf(test)}>{outOf(formatPoints(test.possible), formatPoints(test.points))}</td>
             </tr>
           ))}
         </table>
       </div>
     </main>
   );
+}
+
+function classOf({ result, points }: ReportedTest): string {
+  if (result?.status === 'pass') return 'pass';
+  if (points > 0) return 'part-way';
+  return result === undefined || hasNotRun(result) ? 'no-score' : 'fail';
 }
 
 function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: ReportedTest }): VNode {
@@ -188,7 +207,7 @@ function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: 
   // `explain` decides whether the student may see the stack.
   const hasStack = stack !== '' && text.includes(`\n${stack}`);
   return (
-    <div class="failure">
+    <div class={test.result !== undefined && hasNotRun(test.result) ? 'failure odd' : 'failure'}>
       <h4>
         {say(test.title)} <code class="soft">{test.id}</code>
       </h4>

@@ -35,7 +35,10 @@ interface Column {
 
 /** Finds the columns of a Moodle grading worksheet in any language. Returns `undefined` for any other table. */
 export function worksheetLayout({ headers, rows }: Table): WorksheetLayout | undefined {
-  const columns = headers.map((header) => ({ header, cells: rows.map((row) => row[header] ?? '') }));
+  const columns: Column[] = headers.map((header) => ({
+    header,
+    cells: rows.map((row) => row[header] ?? ''),
+  }));
   const [id] = columns;
   if (id === undefined || !isParticipants(id)) return undefined;
   // "Grade can be changed" is the anchor. A status before the dates looks the same, so search from the right.
@@ -71,8 +74,9 @@ function gradeColumns(before: readonly Column[]): { grade: Column; maximum?: Col
     if (grade !== undefined && maximum !== undefined && isMaximum(maximum)) return { grade, maximum };
   for (const [grade, scale] of pairs)
     if (grade !== undefined && scale !== undefined && isScaleOf(grade, scale)) return { grade };
-  const grade = before.slice(-2).findLast(({ cells }) => cells.every((cell) => cell === ''));
-  return grade === undefined ? undefined : { grade };
+  const last = before.at(-1);
+  const grade = last !== undefined && isWords(last) ? before.at(-2) : last;
+  return grade?.cells.every((cell) => cell === '') ? { grade } : undefined;
 }
 
 type StudentColumns = Pick<WorksheetLayout, 'name' | 'email' | 'status' | 'dueDate' | 'unclear'>;
@@ -106,8 +110,12 @@ function isParticipants({ cells }: Column): boolean {
   return words.size === 1 && cells.every((cell) => participantNumber(cell) !== undefined);
 }
 
-function isYesOrNo({ cells }: Column): boolean {
-  return new Set(cells).size <= 2 && cells.every((cell) => /^\p{L}[^\d@]*$/u.test(cell));
+function isWords({ cells }: Column): boolean {
+  return cells.every((cell) => /^\p{L}[^\d@]*$/u.test(cell));
+}
+
+function isYesOrNo(column: Column): boolean {
+  return isWords(column) && new Set(column.cells).size <= 2;
 }
 
 function isMaximum({ cells }: Column): boolean {

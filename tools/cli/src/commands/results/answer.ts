@@ -4,6 +4,7 @@ import {
   forTeacher,
   fullName,
   gradedReplay,
+  hiddenNames,
   homeOptions,
   type LabResult,
   type SubmissionResult,
@@ -63,7 +64,13 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const { lab, test, isHidden } = chosen;
   const failure = await runOf(rows, chosen, paths, options);
   const { seed } = failure;
-  const file = join(rows.folder.path, 'answers', safeFolderName(row.name), failureFileName(test.id, seed));
+  const shown = forStudent(failure, chosen, rows);
+  const file = join(
+    rows.folder.path,
+    'answers',
+    safeFolderName(row.name),
+    failureFileName(shown.test.id, seed),
+  );
   // A search also overrides some of the seed's choices, and only the file has those.
   const needsFile = isSearch(test.id);
   const command = needsFile
@@ -72,10 +79,11 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const say = (text: string): void => io.out(visibleText(said(io, text)));
   io.out(visibleText(`${fullName(row)}, ${test.id}: ${said(io, causeOf(chosen.failure))}`));
   for (const one of lab.deductions ?? []) if (one.test === test.id) say(describeDeduction(one));
-  const shown = forStudent(failure, chosen);
   const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
-  writeWhole(pageOf(file), await renderRunPage(speechOf(io).speech?.sayRun(view) ?? view));
-  if (needsFile) writeWhole(file, toJson(shown));
+  writeWhole(pageOf(file), await renderRunPage(speechOf(io).speech?.sayRun(view) ?? view), {
+    isPrivate: true,
+  });
+  if (needsFile) writeWhole(file, toJson(shown), { isPrivate: true });
   say(`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
   if (isHidden)
     say(
@@ -104,12 +112,12 @@ function costlyRace(io: Io, { ceiling, raceCheck }: LabResult): string[] {
   return [said(io, describeCeiling(ceiling)), ...describeRace(race, (text) => said(io, text)).split('\n')];
 }
 
-/** A page shows a student's code, so a name that fits two rows mustn't pick one. */
+/** A page shows a student's code, so we mustn't choose between a student's submissions. */
 function onlyRow({ results: { submissions } }: Rows, student: string): SubmissionResult {
   const row = submissions.length === 1 ? submissions[0] : submissions.find(({ name }) => name === student);
   if (row !== undefined) return row;
   throw new UsageError(
-    `"${student}" could be ${submissions.map(fullName).join(' or ')}. Use the student's id.`,
+    `"${student}" could be ${submissions.map(fullName).join(' or ')}. Use the submission's name.`,
   );
 }
 
@@ -171,8 +179,8 @@ async function runOf(
   });
 }
 
-/** Removes the teacher's paths, and a hidden test's description and lines. */
-function forStudent(failure: Failure, { lab, isHidden }: Failed): Failure {
+/** Removes the teacher's paths, and a hidden test's name, description and lines. */
+function forStudent(failure: Failure, { lab, test, isHidden }: Failed, { results }: Rows): Failure {
   const { stack: _, ...verdict } = failure.verdict;
   const layers = Object.entries(failure.layers).map(([id, layer]) => [
     id,
@@ -183,6 +191,6 @@ function forStudent(failure: Failure, { lab, isHidden }: Failed): Failure {
     source: { kind: 'folder', path: `work/${failure.lab}` },
     layers: Object.fromEntries(layers),
     suites: [],
-    ...(isHidden && { verdict, test: { ...failure.test, about: '' } }),
+    ...(isHidden && { verdict, test: { ...failure.test, ...hiddenNames(results).get(test.id), about: '' } }),
   };
 }

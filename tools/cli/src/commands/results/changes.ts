@@ -6,8 +6,7 @@ import { renderTable } from '../../terminal/table.ts';
 /** Shows how an import will change the points in the gradebook. */
 export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
   const changed = changes.filter((one) => one.after !== undefined && !isSame(one));
-  const left = changes.filter(({ after }) => after === undefined);
-  const rest = changes.length - changed.length - left.length;
+  const rest = changes.filter(isSame).length;
   if (changed.length > 0) {
     const columns = [
       { title: said(io, 'student') },
@@ -22,11 +21,8 @@ export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
     io.err(renderTable({ ...io, colors: io.errColors }, columns, rows));
   }
   if (rest > 0) io.err(said(io, `Students whose points stay the same: ${rest}.`));
-  if (left.length === 0) return;
-  const people = left.map(({ student, before }) => `${student} (${before})`).join(', ');
-  io.err(said(io, `Left unchanged: ${visibleText(people)}.`));
 }
 
 function isSame({ before, after }: GradebookChange): boolean {
-  return before !== '' && Number(before.replace(',', '.')) === Number(after);
+  return before === after || (before !== '' && Number(before.replace(',', '.')) === Number(after));
 }

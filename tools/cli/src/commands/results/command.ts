@@ -24,6 +24,11 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .option('--roster <file>', 'the gradebook you downloaded from the platform')
     .option('--column <name>', 'the gradebook column to fill in')
     .option('--lab <lab>', 'export only this lab\'s points, or "all" for the total; repeatable', collect)
+    .option(
+      '--overwrite <id>',
+      'replace this student\'s points even if Lockstep didn\'t write them, or "all"; repeatable',
+      collect,
+    )
     .option('--encoding <name>', "the gradebook's encoding, if it isn't UTF-8")
     .action(async (format: string | undefined, options: ExportOptions) => {
       const { exportCommand } = await import('./export.ts');

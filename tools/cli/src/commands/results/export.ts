@@ -2,13 +2,15 @@ import {
   BadGrading,
   EXPORT_FORMATS,
   exportResults,
+  readExportHistory,
+  writeExportHistory,
   type Exported,
   type ExportFormat,
 } from '@lockstep/grader';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { refuseOutdated } from '../../grading/outdated-results.ts';
+import { refuseOutdated, rosterColumnsOf } from '../../grading/outdated-results.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -25,6 +27,7 @@ export interface ExportOptions {
   readonly roster?: string;
   readonly column?: string;
   readonly lab?: readonly string[];
+  readonly overwrite?: readonly string[];
   readonly encoding?: string;
 }
 
@@ -45,19 +48,36 @@ export async function exportCommand(
     );
   }
   refuseOverwriting(options);
-  const { content, notes, changes } = await make(format, { ...options, ...speechOf(io) });
+  const { content, notes, changes, history } = await make(format, { ...options, ...speechOf(io) });
   if (changes !== undefined) showChanges(io, changes);
   for (const note of notes) io.err(visibleText(said(io, note)));
-  if (options.to !== undefined) writeOutput(options.to, content);
+  if (options.to !== undefined) writeOutput(options.to, content, { isPrivate: true });
   else if (typeof content === 'string') io.out(forTerminal(content));
   else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
+  if (history !== undefined) remember(io, options.from, history);
   if (options.to !== undefined) io.err(visibleText(said(io, `The export is in ${options.to}.`)));
   return EXIT.ok;
 }
 
+/** Results in a read-only folder can still be exported. Points that we can't remember are safe from later exports. */
+function remember(io: Io, folder: string, history: NonNullable<Exported['history']>): void {
+  try {
+    writeExportHistory(folder, history);
+  } catch (error) {
+    const { message } = error as Error;
+    io.err(
+      visibleText(
+        said(io, `Can't record this export, so later ones will leave its points alone: ${message}`),
+      ),
+    );
+  }
+}
+
 /** An export leaves out most of a gradebook's columns and some of its rows. */
 function refuseOverwriting({ to, roster, from }: ExportOptions): void {
-  const inputs = [roster ?? [], join(from, 'results.json')].flat().filter(existsSync);
+  const inputs = [roster ?? [], join(from, 'results.json'), join(from, 'exports.json')]
+    .flat()
+    .filter(existsSync);
   if (to !== undefined && existsSync(to) && inputs.some((file) => realpathSync(file) === realpathSync(to)))
     throw new UsageError(`The export reads ${to}, so it can't write to it. Choose another file with --to.`);
 }
@@ -77,7 +97,7 @@ async function make(
   { from, student, speech, ...options }: ExportOptions & ReturnType<typeof speechOf>,
 ): Promise<Exported> {
   const { folder, results, isExcerpt } = readRows(from, student);
-  const { roster, column, lab, encoding } = options;
+  const { roster, column, lab, overwrite, encoding } = options;
   try {
     const unchecked = await refuseOutdated(folder);
     const exported = exportResults(format, {
@@ -88,7 +108,10 @@ async function make(
       ...(folder.results === undefined ? {} : { wholeClass: folder.results }),
       ...(lab === undefined ? {} : { labs: lab }),
       ...(speech === undefined ? {} : { speech }),
-      ...(roster === undefined ? {} : { roster }),
+      ...(roster === undefined
+        ? {}
+        : { roster, columns: rosterColumnsOf(folder), history: readExportHistory(folder.path) }),
+      ...(overwrite === undefined ? {} : { overwrite }),
       ...(column === undefined ? {} : { column }),
       ...(encoding === undefined ? {} : { encoding }),
     });

@@ -7,6 +7,8 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { speechOf } from '../../grading/speech.ts';
 
+const PRIVATE = { isPrivate: true };
+
 type Speech = ReturnType<typeof speechOf>['speech'];
 
 /** The folder of an oral check. Wherever a command stops, the teacher's copy has the answers to every sheet. */
@@ -40,7 +42,7 @@ export class OralFolder {
     const [page, sheet] = [join(this.sheets, `${name}.html`), { row: { ...row, labs: [] }, questions }];
     rmSync(page, { force: true });
     for (const [path, failure] of failures) await writeFailure(this.#path, path, failure, this.#speech);
-    writeWhole(join(this.#path, 'answers', `${name}.json`), toJson(sheet));
+    writeWhole(join(this.#path, 'answers', `${name}.json`), toJson(sheet), PRIVATE);
     this.#stored.set(`${name}.json`, sheet);
     const all = [...this.#stored.keys()].sort().flatMap((key) => this.#stored.get(key) ?? []);
     writeWhole(
@@ -49,7 +51,8 @@ export class OralFolder {
         all.filter((one) => one.questions.length > 0),
         this.#speech,
       ),
+      PRIVATE,
     );
-    if (questions.length > 0) writeWhole(page, renderSheet(sheet, this.#speech));
+    if (questions.length > 0) writeWhole(page, renderSheet(sheet, this.#speech), PRIVATE);
   }
 }

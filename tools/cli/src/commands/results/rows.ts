@@ -1,4 +1,11 @@
-import { meantPerhaps, ResultsFolder, rowsOfStudent, type Results } from '@lockstep/grader';
+import {
+  fullName,
+  meantPerhaps,
+  ResultsFolder,
+  rowsOfStudent,
+  type Results,
+  type SubmissionResult,
+} from '@lockstep/grader';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../terminal/exit.ts';
@@ -25,7 +32,8 @@ export function readRows(from: string, students: readonly string[] | undefined):
         );
   }
   const results = students === undefined ? folder.results : only(folder.results, students);
-  return { folder, results, isExcerpt: results.submissions.length < folder.results.submissions.length };
+  const count = ({ submissions }: Results): number => submissions.flatMap((row) => row.members ?? row).length;
+  return { folder, results, isExcerpt: count(results) < count(folder.results) };
 }
 
 function resultsInside(folder: string): string[] {
@@ -35,15 +43,47 @@ function resultsInside(folder: string): string[] {
     .map((name) => join(folder, name));
 }
 
-/** Keeps only the rows of these students. */
+/** Keeps only the rows of these students. Of a group's members, it keeps only those who were named. */
 function only(results: Results, students: readonly string[]): Results {
-  const rows = students.flatMap((student) => {
-    const own = rowsOfStudent(results.submissions, student);
-    if (own.length > 0) return own;
-    const everybody = results.submissions.map(({ students: people = [] }) => ({ students: people }));
+  const rows = new Set(students.flatMap((student) => rowsOfOne(results.submissions, student)));
+  const submissions = [...rows].map((row) => {
+    const naming = students.filter((student) => rowsOfOne(results.submissions, student).includes(row));
+    const members = row.members?.filter((member) =>
+      naming.some((typed) => membersNamed(row, typed).includes(member)),
+    );
+    return { ...row, ...(members && { members }) };
+  });
+  return { ...results, submissions };
+}
+
+/** Returns a student's rows. What we write is private, so a name that fits two students mustn't pick either. */
+function rowsOfOne(all: readonly SubmissionResult[], student: string): SubmissionResult[] {
+  const fitting = rowsOfStudent(all, student);
+  if (fitting.length === 0) {
+    const everybody = all.map(({ students = [] }) => ({ students }));
     throw new UsageError(
       `There is no student "${student}" in the results.${meantPerhaps(student, everybody)}`,
     );
-  });
-  return { ...results, submissions: [...new Set(rows)] };
+  }
+  // One student's id may be another's alias.
+  const byId = fitting.filter(
+    ({ name, students = [] }) => name === student || students.some(({ id }) => id === student),
+  );
+  const rows = byId.length > 0 ? byId : fitting;
+  const has = (id: string) => (row: SubmissionResult) => row.students?.some((one) => one.id === id);
+  if (rows.length === 1 || rows[0]?.students?.some(({ id }) => rows.every(has(id)))) return rows;
+  throw new UsageError(`"${student}" could be ${rows.map(fullName).join(' or ')}. Use the student's id.`);
+}
+
+/** The group's own name stands for all members. Its aliases don't say whose they are. */
+function membersNamed({ name, members = [] }: SubmissionResult, typed: string): SubmissionResult[] {
+  const named = members.filter(
+    ({ students = [] }) => rowsOfStudent([{ name: '', students }], typed).length > 0,
+  );
+  if (named.length === 1) return named;
+  if (rowsOfStudent([{ name }], typed).length > 0) return members;
+  const ids = members.flatMap(({ students = [] }) => students.map(({ id }) => id));
+  throw new UsageError(
+    `The members of ${name} have their own points. Use one of these ids: ${ids.join(', ')}.`,
+  );
 }

@@ -1,0 +1,255 @@
+/* Decides for each student of a gradebook whether their cell gets points, and names those who are left out. */
+import { roundPoints } from '@lockstep/runs';
+import { evidenceInList } from '../class/evidence.ts';
+import { hasName, personFinder, type KnownPerson } from '../config/find-people.ts';
+import { findInRoster, type RosterEntry } from '../config/roster.ts';
+import { BadGrading } from '../formats/bad-grading.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
+import type { Person } from '../formats/submission.ts';
+import { parseAmount, type TableRow } from '../formats/tables.ts';
+import { byMember } from '../points/members.ts';
+import { labOfColumn, type Column } from './column-lab.ts';
+import { ColumnHistory, type CellVerdict, type ExportHistory } from './export-history.ts';
+import type { ExportInput, GradebookChange } from './export-input.ts';
+import type { Gradebook } from './gradebook.ts';
+import { notesOnHeld } from './held.ts';
+import { selectLabs } from './select-labs.ts';
+
+/** The placeholders that platforms write in a cell without points. */
+const NO_POINTS = /^[-–—]?$/;
+/** Blackboard's placeholder for work that has been handed in. */
+const UNGRADED = /^needs (grading|marking)/i;
+/** The value of `--overwrite` that stands for every student. */
+const ALL = 'all';
+
+/** The column that gets the points. */
+export interface Target extends Column {
+  readonly header: string;
+  /** Identifies the column in later downloads. */
+  readonly key: string;
+  /** How many decimals the platform shows, if it may round our two. */
+  readonly decimals?: number;
+  /** True if the platform skips points above the maximum. */
+  readonly isCapped?: boolean;
+}
+
+/** A column with its new points. */
+export interface Filled {
+  /** The rows of the students who get points. */
+  readonly rows: readonly TableRow[];
+  readonly changes: readonly GradebookChange[];
+  readonly notes: readonly string[];
+  readonly history: ExportHistory;
+}
+
+type Verdict = CellVerdict | 'no-number' | 'has-work' | 'above-maximum';
+
+const TO_OVERWRITE =
+  'To replace points that are in the gradebook, add --overwrite with an id, or with "all".';
+
+/** Why the cell of a settled grade is left alone. */
+const LEFT_ALONE: Readonly<Record<Exclude<Verdict, 'write' | 'same'>, (students: string) => string>> = {
+  changed: (students) => `Left unchanged, because somebody changed them after an export: ${students}.`,
+  foreign: (students) => `Left unchanged, because Lockstep didn't write these points: ${students}.`,
+  unclear: (students) =>
+    `Left unchanged, because their last export wasn't imported, or somebody undid it: ${students}.`,
+  'no-number': (students) => `Left unchanged, because their cell isn't a number: ${students}.`,
+  'has-work': (students) =>
+    `Left unchanged: ${students}. The grader found no work from them, but the gradebook shows points or a submission.`,
+  'above-maximum': (students) =>
+    `Left unchanged, because the platform takes no points above the maximum: ${students}.`,
+};
+
+/** Puts the settled grades into a column. Throws {@link BadGrading}. */
+export function fillColumn(input: ExportInput, book: Gradebook, target: Target): Filled {
+  const { results, notes } = resultsFor(input, target);
+  const { byEntry, unknown } = match(input, book, byMember(results));
+  const textOf = ({ rows: [first = 0] }: RosterEntry): string =>
+    book.table.rows[first]?.[target.header] ?? '';
+  const history = historyOf(input, book, target, textOf);
+  const overwritten = overwrittenIn(book, input.overwrite);
+  const filled = new Map<number, string>();
+  const changes: GradebookChange[] = [];
+  const left = new Map<keyof typeof LEFT_ALONE, string[]>();
+  for (const entry of book.roster) {
+    const result = byEntry.get(entry);
+    if (result?.status !== 'graded') continue;
+    const [student, before, points] = [entry.name ?? entry.id, textOf(entry), scaled(result, target)];
+    const verdict =
+      obstacle(entry, result, before, target) ??
+      (overwritten.has(entry) ? 'write' : history.verdict(entry.id, points));
+    if (verdict === 'write') {
+      history.record(entry.id, points);
+      for (const row of entry.rows) filled.set(row, String(points));
+      changes.push({ student, before, after: String(points) });
+    } else if (verdict === 'same') changes.push({ student, before, after: before });
+    else {
+      const label = `${student} (${entry.id}: ${before || '–'}, Lockstep: ${points})`;
+      left.set(verdict, [...(left.get(verdict) ?? []), label]);
+      changes.push({ student, before });
+    }
+  }
+  const without = input.isExcerpt === true ? [] : book.roster.filter((entry) => !byEntry.has(entry));
+  notes.push(
+    `The points go into the column "${target.header}".`,
+    ...notesOnScale([...byEntry.values()], target),
+    ...notesOnUnmatched(book, unknown, without),
+    ...[...left].map(([verdict, students]) => LEFT_ALONE[verdict](students.join(', '))),
+    ...(left.has('changed') || left.has('foreign') || left.has('unclear') ? [TO_OVERWRITE] : []),
+    ...notesOnHeld(results),
+  );
+  const rows = book.table.rows.flatMap((row, i): TableRow[] => {
+    const points = filled.get(i);
+    return points === undefined ? [] : [{ ...row, [target.header]: points }];
+  });
+  return { rows, changes, notes, history: history.history };
+}
+
+/** Compares the column with what earlier exports wrote. Refuses a download that is too old for that. */
+function historyOf(
+  { history: earlier = [] }: ExportInput,
+  { file, roster, download }: Gradebook,
+  { key: column, decimals = 2 }: Target,
+  textOf: (entry: RosterEntry) => string,
+): ColumnHistory {
+  const points = new Map<string, number | null>();
+  for (const entry of roster) {
+    const shown = pointsIn(textOf(entry));
+    if (shown !== undefined) points.set(entry.id, shown);
+  }
+  const history = new ColumnHistory(earlier, { column, download, points, decimals });
+  if (history.isStale)
+    throw new BadGrading(
+      `${file} is older than your last export, so it lacks any points that were changed since. Download the ` +
+        'gradebook again.',
+    );
+  return history;
+}
+
+/** Returns `null` for an empty cell, and `undefined` for text such as `EX` (excused), a letter or a percentage. */
+function pointsIn(text: string): number | null | undefined {
+  return NO_POINTS.test(text) || UNGRADED.test(text) ? null : parseAmount(text);
+}
+
+/** Finds a reason to leave a cell alone that `--overwrite` doesn't lift. */
+function obstacle(
+  entry: RosterEntry,
+  result: SubmissionResult,
+  before: string,
+  target: Target,
+): Verdict | undefined {
+  if (pointsIn(before) === undefined) return 'no-number';
+  const showsWork = /[1-9]/.test(before) || UNGRADED.test(before) || evidenceInList(entry) !== undefined;
+  if (isAbsent(result) && showsWork) return 'has-work';
+  return target.isCapped === true && scaled(result, target) > target.possible ? 'above-maximum' : undefined;
+}
+
+function scaled({ points, possible }: SubmissionResult, target: Target): number {
+  const exact = target.possible > 0 && possible > 0 ? (points / possible) * target.possible : points;
+  return Math.round(roundPoints(exact) * 100) / 100;
+}
+
+function notesOnScale(rows: readonly SubmissionResult[], { possible: there }: Target): string[] {
+  if (there === 0) return ["The gradebook has no maximum for this column, so the points aren't converted."];
+  const maxima = new Set(rows.flatMap(({ status, possible }) => (status === 'graded' ? possible : [])));
+  return [...maxima]
+    .filter((here) => here > 0 && here !== there)
+    .map((here) => `Points are converted: ${here} points in Lockstep are ${there} in the gradebook.`);
+}
+
+/** The students of `--overwrite`. */
+function overwrittenIn({ file, roster }: Gradebook, typed: readonly string[] = []): Set<RosterEntry> {
+  if (typed.includes(ALL)) return new Set(roster);
+  return new Set(
+    typed.map((student) => {
+      const entry = findInRoster(roster, [student]);
+      if (entry !== undefined) return entry;
+      throw new BadGrading(`"${student}" isn't exactly one student in ${file}. Give --overwrite their id.`);
+    }),
+  );
+}
+
+/** The results that belong in this column: those of one lab, or the total. */
+function resultsFor({ results, labs }: ExportInput, column: Column): { results: Results; notes: string[] } {
+  if (labs !== undefined || results.labs.length === 1) return { results, notes: [] };
+  const lab = labOfColumn(results, column);
+  if (lab !== undefined)
+    return {
+      results: selectLabs(results, [lab.id]),
+      notes: [`The column gets only the points of ${lab.id}.`],
+    };
+  const all = results.labs.map(({ id }) => id).join(', ');
+  return { results, notes: [`The column gets the total of ${all}. To export one lab, use --lab.`] };
+}
+
+/** Finds the result for each student of the gradebook, and the students who aren't in it. */
+function match(
+  { results, wholeClass = results }: ExportInput,
+  { file, roster }: Gradebook,
+  { submissions }: Results,
+): { byEntry: Map<RosterEntry, SubmissionResult>; unknown: Person[] } {
+  const byEntry = new Map<RosterEntry, SubmissionResult>();
+  const unknown: Person[] = [];
+  const find = personFinder(roster, byMember(wholeClass).submissions.flatMap(peopleOf));
+  for (const row of submissions) {
+    for (const person of peopleOf(row)) {
+      const entry = find(person);
+      if (entry === undefined) unknown.push(person);
+      else byEntry.set(entry, oneOf(byEntry.get(entry), row));
+    }
+  }
+  // If none of the listed students has any work, we probably failed to match their names. Refuse to give everyone 0.
+  const hasNoWork = (row: SubmissionResult): boolean =>
+    isAbsent(row) || row.labs.every(({ status, hash }) => status === 'not-graded' && hash === undefined);
+  if ([...byEntry.values()].every(hasNoWork))
+    throw new BadGrading(
+      `No submission belongs to a student in ${file}, so there is nothing to export. Check that it's ` +
+        'the gradebook of this class.',
+    );
+  return { byEntry, unknown };
+}
+
+/** Names the students who are only in the results (`unknown`), or only in the gradebook (`without`). */
+function notesOnUnmatched(
+  { file, roster }: Gradebook,
+  unknown: readonly Person[],
+  without: readonly Person[],
+): string[] {
+  const hasNamesake = (person: Person): boolean => roster.some((entry) => hasName(entry, person));
+  const unlisted = unknown.filter((person) => !hasNamesake(person)).map(({ id, name = id }) => name);
+  const namesakes = unknown.filter(hasNamesake).map(({ id, name = id }) => `${name} (${id})`);
+  const notes: string[] = [];
+  if (unlisted.length > 0)
+    notes.push(`These students aren't in ${file}, so they get no points there: ${unlisted.join(', ')}.`);
+  if (namesakes.length > 0)
+    notes.push(
+      `${file} has the names of these students but not their ids, so they get no points there: ` +
+        `${namesakes.join(', ')}. If it does list one of them, enter the points by hand.`,
+    );
+  if (without.length > 0)
+    notes.push(
+      `Left unchanged, because the results don't have them: ${without.map(({ id, name = id }) => name).join(', ')}.`,
+    );
+  return notes;
+}
+
+/** A row's aliases don't say which member of a group they belong to, so each member gets all of them. */
+function peopleOf({ name, students = [{ id: name }], aliases = [] }: SubmissionResult): KnownPerson[] {
+  return students.map((student) => ({ ...student, aliases }));
+}
+
+/** True if the row shows that the student handed in nothing, and has no override. */
+function isAbsent({ status, labs, override, exportName }: SubmissionResult): boolean {
+  const isEmpty = labs.every((lab) => lab.status === 'missing' && lab.override === undefined);
+  return status === 'graded' && override === undefined && exportName === undefined && isEmpty;
+}
+
+/** Chooses between two results for the same student. If either isn't graded, the gradebook gets no score. */
+function oneOf(first: SubmissionResult | undefined, second: SubmissionResult): SubmissionResult {
+  if (first === undefined || second.status === 'not-graded') return second;
+  if (first.status === 'not-graded' || first.points === second.points) return first;
+  throw new BadGrading(
+    `${first.name} and ${second.name} belong to the same student but have different points. Delete the ` +
+      'wrong one and grade again.',
+  );
+}

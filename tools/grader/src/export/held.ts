@@ -1,0 +1,32 @@
+/* No export states a held grade. These functions find such grades, and name them for the teacher. */
+import { fullName } from '../class/row-names.ts';
+import type { Hold } from '../formats/holds.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
+import { groupHeld } from '../points/held.ts';
+
+/** True if the row's grade is held, or that of any of its members. */
+export function isHeld(row: SubmissionResult): boolean {
+  return [row, ...(row.members ?? [])].some(({ status }) => status === 'not-graded');
+}
+
+/** The doubts that concern any of these labs. */
+export function holdsOn({ holds = [] }: SubmissionResult, labs: readonly string[]): Hold[] {
+  return holds.filter(({ lab }) => lab === undefined || labs.includes(lab));
+}
+
+/** Tells the teacher why one number can't stand for this row. Returns `undefined` if it can. */
+export function whyNoScore(row: SubmissionResult): string | undefined {
+  const members = row.members ?? [];
+  const [doubt] = [row, ...members].flatMap(({ holds = [] }) => holds);
+  if (isHeld(row)) return `${fullName(row)} has no score to export. ${doubt?.text ?? ''}`;
+  if (members.every(({ points }) => points === row.points)) return undefined;
+  return `The members of ${fullName(row)} have their own points. Choose one of them with --student.`;
+}
+
+/** Names the students whose grades are held, with one line for each reason. */
+export function notesOnHeld({ submissions }: Results): string[] {
+  return groupHeld(submissions).map(({ title, text = `${title}.`, advice, grades }) => {
+    const students = grades.map(({ row }) => fullName(row)).join(', ');
+    return `Held, and left out: ${students}. ${text} ${advice}`;
+  });
+}

@@ -1,0 +1,169 @@
+import { parse } from 'csv-parse/sync';
+import { statSync, utimesSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { exportResults, readExportHistory, writeExportHistory, type Results } from '../src/index.ts';
+import { ToyClass } from './helpers.ts';
+
+/** The cells or points of the students 1, 2 and 3. A student without points is held. */
+type Cells = readonly (number | string | undefined)[];
+const _ = undefined;
+
+const GRADEBOOKS = {
+  canvas: {
+    header: 'Student,ID,Section,Toy (7)\nPoints Possible,,,15',
+    lineOf: (id: number, cell: string) => `S${id},${id},A,${cell}`,
+  },
+  moodle: {
+    header: 'ID,Name,Status,Bewertung,Bestwertung,Änderbar,Zuletzt geändert (Bewertung)',
+    lineOf: (id: number, cell: string) => `Participant ${id},S${id},Abgegeben,${cell},15,Ja,-`,
+  },
+  blackboard: {
+    header: 'Last Name,Username,Student ID,Toy [Total Pts: 15 Score] |7',
+    lineOf: (id: number, cell: string) => `S${id},${id},,${cell}`,
+  },
+  brightspace: {
+    header: 'OrgDefinedId,Username,Toy Points Grade <Numeric MaxPoints:15>',
+    lineOf: (id: number, cell: string) => `#${id},#s${id},${cell}`,
+  },
+};
+
+let toy: ToyClass;
+let graded: Results;
+let platform: keyof typeof GRADEBOOKS;
+let downloads = 0;
+/** What the last export told the teacher. */
+let said = '';
+
+beforeEach(async () => {
+  toy = new ToyClass('1', '2', '3');
+  platform = 'canvas';
+  ({ results: graded } = await toy.grade());
+});
+afterEach(() => void vi.useRealTimers());
+
+function download(...cells: Cells): void {
+  const { header, lineOf } = GRADEBOOKS[platform];
+  const lines = [1, 2, 3].map((id) => lineOf(id, String(cells[id - 1] ?? '')));
+  // Two writes in a row may get the same time, and two downloads never do.
+  utimesSync(toy.write('book.csv', [header, ...lines].join('\n')), 0, ++downloads);
+}
+
+/** Exports these points, and returns those that the file has. */
+function exported(points: readonly (number | undefined)[], ...overwrite: string[]): Cells {
+  const holds = [{ reason: 'no-time' as const, text: 'The time is unknown.', advice: 'Add it.' }];
+  const submissions = graded.submissions.map((row, i) => {
+    const own = points[i];
+    return own === undefined ? { ...row, status: 'not-graded' as const, holds } : { ...row, points: own };
+  });
+  const input = { results: { ...graded, submissions }, roster: toy.in('book.csv'), overwrite, env: {} };
+  const file = exportResults(platform, { ...input, history: readExportHistory(toy.in('out')) });
+  writeExportHistory(toy.in('out'), file.history ?? []);
+  said = file.notes.join('\n');
+  const lines = parse(file.content as string) as string[][];
+  const cellOf = (id: number) =>
+    lines.find((line) => line.some((cell) => cell === `S${id}` || cell === `#${id}`))?.[
+      platform === 'brightspace' ? 2 : 3
+    ];
+  return [1, 2, 3].map(cellOf).map((cell) => (cell === undefined ? undefined : Number(cell)));
+}
+
+describe.each(['canvas', 'moodle', 'blackboard', 'brightspace'] as const)('an export for %s', (name) => {
+  test('replaces its own points, and names a cell that somebody has corrected', () => {
+    platform = name;
+    download();
+    expect(exported([10, 10, _])).toEqual([10, 10, _]);
+    download('10.00', 14);
+    expect(exported([12, 12, 9])).toEqual([12, _, 9]);
+    expect(said).toMatch(/somebody changed them.*2: 14, Lockstep: 12/);
+  });
+});
+
+describe('an export', () => {
+  test('leaves points alone that it never wrote, even a 0', () => {
+    download(7, 0, 10);
+    expect(exported([10, 10, 10])).toEqual([_, _, 10]);
+    expect(said).toContain("Lockstep didn't write these points: S1 (1: 7, Lockstep: 10), S2");
+  });
+
+  test('replaces them for the students of --overwrite, in that export only', () => {
+    download(7, 8, 'EX');
+    expect(exported([10, 10, 10], '2')).toEqual([_, 10, _]);
+    expect(exported([10, 10, 10], 'all')).toEqual([10, 10, _]);
+    expect(exported([10, 10, 10])).toEqual([_, _, _]);
+    expect(() => exported([10, 10, 10], 'zed')).toThrow('"zed" isn\'t exactly one student');
+  });
+
+  test('writes everything again if the last one was never imported', () => {
+    download();
+    exported([10, 10, 10]);
+    download();
+    expect(exported([11, 11, 11])).toEqual([11, 11, 11]);
+    download(11, 11, 11);
+    exported([12, 12, 11]);
+    download(11, 11, 11);
+    expect(exported([13, 12, 11])).toEqual([13, 12, 11]);
+  });
+
+  test.each([10, 11, 12])('recognizes the file with %i points among several in a row', (imported) => {
+    download(5, 5, 5);
+    exported([5, 5, 5]);
+    for (const points of [10, 11, 12]) expect(exported([points, 5, 5])).toEqual([points, 5, 5]);
+    download(imported, 5, 5);
+    expect(exported([13, 5, 5])).toEqual([13, 5, 5]);
+  });
+
+  test('keeps leaving a cell alone that somebody has cleared or set back', () => {
+    download(_, _, 5);
+    exported([_, _, 5]);
+    download(_, _, 5);
+    exported([10, 0, 8]);
+    for (let i = 0; i < 2; i++) {
+      download(10, _, 5);
+      expect(exported([10, 0, 8])).toEqual([10, _, _]);
+    }
+  });
+
+  test("doesn't guess whether a single change was undone or never imported", () => {
+    download(10, 10, 10);
+    exported([10, 10, 10]);
+    download(10, 10, 10);
+    exported([8, 10, 10]);
+    download(10, 10, 10);
+    expect(exported([8, 10, 10])).toEqual([_, 10, 10]);
+    expect(said).toContain("wasn't imported, or somebody undid it: S1");
+  });
+
+  test("recognizes its points after Moodle's rounding, and doesn't undo a rounding by hand", () => {
+    platform = 'moodle';
+    download();
+    exported([7.5, 7.5, 7.5]);
+    download(8, 8, 9);
+    expect(exported([10, 7.5, 10])).toEqual([10, _, _]);
+    expect(said).toMatch(/changed them after an export: S3 \([^)]*\)\./);
+  });
+
+  test('takes a rounded number for a correction where the platform shows decimals', () => {
+    download();
+    exported([7.5, 7.5, 7.5]);
+    download(8, '"7,50"', 7.5);
+    expect(exported([7, 7, 7])).toEqual([_, 7, 7]);
+  });
+
+  test('refuses a download that it filled in a while ago', () => {
+    download();
+    exported([10, 10, _]);
+    vi.setSystemTime(Date.now() + 3_600_000);
+    expect(() => exported([10, 10, 10])).toThrow(/older than your last export.*Download the gradebook again/);
+    download(10, 10);
+    expect(exported([10, 10, 10])).toEqual([10, 10, 10]);
+  });
+
+  test('is remembered privately, and across a regrade', async () => {
+    download();
+    exported([10, 10, 10]);
+    await toy.grade({ script: () => 'fail', isFresh: true });
+    expect(statSync(toy.in('out/exports.json')).mode & 0o777).toBe(0o600);
+    download(10, 10, 10);
+    expect(exported([0, 0, 0])).toEqual([0, 0, 0]);
+  });
+});
