@@ -176,9 +176,10 @@ test('a spreadsheet that was not saved as CSV is refused', () => {
 describe('a roster', () => {
   test('may be a Moodle worksheet in another language', () => {
     const german =
-      'ID,"Vollständiger Name",E-Mail-Adresse,Status,Gruppe,Bestwertung,"Zuletzt geändert (Abgabe)"\n' +
+      'ID,"Vollständiger Name",E-Mail-Adresse,Status,Gruppe,Bewertung,Bestwertung,' +
+      '"Bewertung kann geändert werden","Zuletzt geändert (Abgabe)","Zuletzt geändert (Bewertung)"\n' +
       'Teilnehmer/in7,"Jörg Groß",j@x.de,"Zur Bewertung abgegeben - Verlängertes Abgabeende bis: ' +
-      'Montag, 5. Oktober 2026, 23:59","Team 1",10,"Sonntag, 4. Oktober 2026, 20:30"\n';
+      'Montag, 5. Oktober 2026, 23:59","Team 1",,10,Ja,"Sonntag, 4. Oktober 2026, 20:30",-\n';
     const [jörg] = roster(german).roster;
     expect(jörg).toMatchObject({ id: 'Teilnehmer/in7', name: 'Jörg Groß', email: 'j@x.de', group: 'Team 1' });
     expect(jörg?.keys).toContain('7');

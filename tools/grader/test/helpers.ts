@@ -9,6 +9,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
 import {
   findSubmissions,
+  withCountingAttempts,
   gradeIntoFolder,
   makeGrading,
   NO_CONFIG,
@@ -273,7 +274,7 @@ export class ToyClass {
     const grading = await makeToyGrading(graded, config, this.folder, { out: this.in(out), ...more });
     const folder = new ResultsFolder(this.in(out));
     return {
-      arguments: [engine, labs, submissions, grading, folder] as const,
+      arguments: [engine, labs, withCountingAttempts(submissions, grading), grading, folder] as const,
       options: { jobs: 1, ...options },
     };
   }

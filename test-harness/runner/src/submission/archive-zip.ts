@@ -14,6 +14,17 @@ const FOLDER = 0o040000;
 const LINK = 0o120000;
 /** The general-purpose flag that marks names as UTF-8. */
 const UTF8_NAMES = 1 << 11;
+/** The numbers of the compression methods "stored" and Deflate. */
+const READABLE_METHODS: readonly number[] = [0, 8];
+/** The other methods that programs such as 7-Zip offer. */
+const OTHER_METHODS: ReadonlyMap<number, string> = new Map([
+  [9, 'Deflate64'],
+  [12, 'bzip2'],
+  [14, 'LZMA'],
+  [93, 'Zstandard'],
+  [95, 'XZ'],
+  [98, 'PPMd'],
+]);
 
 /** Reads the source files of a zip archive. Rejects with a {@link Refusal} or the zip library's error. */
 export async function readZip(bytes: Buffer, collector: SourceCollector): Promise<void> {
@@ -28,6 +39,13 @@ export async function readZip(bytes: Buffer, collector: SourceCollector): Promis
         throw new Refusal(
           'refused-file',
           `${show(path)} is encrypted; hand in an archive without a password.`,
+        );
+      }
+      if (!READABLE_METHODS.includes(entry.compressionMethod)) {
+        const method = OTHER_METHODS.get(entry.compressionMethod) ?? `method ${entry.compressionMethod}`;
+        throw new Refusal(
+          'refused-file',
+          `${show(path)} is compressed with ${method}; hand in a zip archive that uses Deflate, the usual method.`,
         );
       }
       if (!collector.open(path, entry.uncompressedSize)) continue;

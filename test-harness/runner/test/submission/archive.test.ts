@@ -137,6 +137,18 @@ describe.each(FORMATS)('a %s archive', (_name, make) => {
   });
 });
 
+it.each([
+  [12, 'bzip2'],
+  [14, 'LZMA'],
+  [42, 'method 42'],
+])('a zip with the method %i is rejected as %s, and not as damaged', async (method, name) => {
+  expect(await refusalOf(makeZip([{ name: 'raft.ts', method }]))).toMatch(
+    `"raft.ts" is compressed with ${name};`,
+  );
+  const others = makeZip([{ name: 'raft.ts' }, { name: 'report.pdf', method }]);
+  expect((await readArchive(others, '/x/ann.zip')).files.size).toBe(1);
+});
+
 describe('an invalid archive', () => {
   it('is detected by its first bytes, not by its name', async () => {
     expect((await readArchive(makeTgz([{ name: 'raft.ts' }]), '/x/ann.zip')).files.size).toBe(1);

@@ -5,6 +5,8 @@ import { crc32, deflateRawSync, gzipSync } from 'node:zlib';
 
 /** One entry of an archive. */
 export interface ArchiveEntry {
+  /** The compression method that a zip's header names. */
+  readonly method?: number;
   /** The name exactly as it appears in the archive. Pass bytes for a name in another encoding. */
   readonly name: string | Buffer;
   readonly content?: string | Buffer;
@@ -36,7 +38,7 @@ export function makeZip(entries: readonly ArchiveEntry[]): Buffer {
     const shared = Buffer.alloc(26);
     shared.writeUInt16LE(20, 0);
     shared.writeUInt16LE((entry.isUtf8 === false ? 0 : 1 << 11) | (entry.isEncrypted === true ? 1 : 0), 2);
-    shared.writeUInt16LE(8, 4);
+    shared.writeUInt16LE(entry.method ?? 8, 4);
     shared.writeUInt16LE(0x21, 8);
     shared.writeUInt32LE(crc32(content), 10);
     shared.writeUInt32LE(packed.length, 14);

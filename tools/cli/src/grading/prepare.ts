@@ -17,6 +17,7 @@ import {
   readResults,
   ResultsFolder,
   suiteFiles,
+  withCountingAttempts,
   type Baseline,
   type ClassList,
   type Grading,
@@ -152,7 +153,8 @@ export async function prepareGrading(
   for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
     baselines.set(lab.id, await baselineOf(lab, labs, read));
   const settings = placesOf(options, suites, folder.path, published !== undefined);
-  return { read, list: graded, grading: { ...grading, notes, settings }, baselines };
+  const submissions = withCountingAttempts(graded.submissions, grading);
+  return { read, list: { ...graded, submissions }, grading: { ...grading, notes, settings }, baselines };
 }
 
 function toldOf(

@@ -32,6 +32,8 @@ export interface Chosen {
   readonly exportName: string;
   /** The student, according to Blackboard's receipt. */
   readonly person?: Person;
+  /** The uploads of the attempts before the chosen one, if any of them has code. */
+  readonly before?: readonly Upload[];
   readonly notes: readonly string[];
 }
 
@@ -66,6 +68,7 @@ export function chooseAttempt(all: readonly Upload[]): Chosen {
     exportName: exportNameOf((files[0] ?? items[0])?.path ?? ''),
     ...(handedIn === undefined ? {} : { handedIn }),
     ...(receipt.person === undefined ? {} : { person: receipt.person }),
+    ...(withCode.length > 1 && { before: withCode.slice(1).flatMap((attempt) => attempt.items) }),
     notes: attempts.length > 1 ? [note] : [],
   };
 }
@@ -139,7 +142,7 @@ function readReceipt(receipt: Upload | undefined): Pick<Chosen, 'person' | 'hand
     .split(/\r?\n\r?\n/);
   const [first = '', , time = ''] = top.split(/\r?\n/).map((line) => line.replace(/^[^:：]*[:：]\s*/, ''));
   const [, name, id] = /^(.+) \(([^()]+)\)$/.exec(first) ?? [];
-  const isOwn = id !== undefined && receipt.item.name.includes(`_${id}_attempt_`);
+  const isOwn = id !== undefined && receipt.item.name.replace(/[^_]+_[^_]+$/, '').endsWith(`_${id}_`);
   // An abbreviation such as CST stands for several zones.
   const local = time.replace(/( o'clock)?( (?![AP]M$|UTC$)[A-Z]{2,5})?$/, '');
   // The roster can supply a name that the receipt has garbled.

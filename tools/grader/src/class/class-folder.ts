@@ -42,6 +42,7 @@ const UNLISTED = hold(
 /** A folder that holds the submissions of a class. */
 export class ClassFolder {
   readonly #folder: string;
+  readonly #labs: readonly LabInfo[];
   readonly #entries: ReadonlySet<string>;
   readonly #gradescope: ReadonlyMap<string, GradescopeEntry>;
   readonly #piles = new Map<string, Pile>();
@@ -49,6 +50,7 @@ export class ClassFolder {
 
   constructor(folder: string, labs: readonly LabInfo[]) {
     this.#folder = folder;
+    this.#labs = labs;
     this.#entries = new Set(labs.map(({ entry }) => entry));
     this.#gradescope = readGradescope(folder);
   }
@@ -66,9 +68,21 @@ export class ClassFolder {
       else if (known?.attempt === undefined) this.#sort(item, path, known);
       else attempts.set(known.id, [...(attempts.get(known.id) ?? []), { item, path, known }]);
     }
-    for (const attempt of [...attempts.values()].map(chooseAttempt))
-      for (const { item, path, known } of attempt.uploads) this.#sort(item, path, known, attempt);
+    for (const uploads of attempts.values()) this.#takeAttempts(uploads);
     return [...this.#piles.values()].map((pile) => this.#submission(pile));
+  }
+
+  #takeAttempts(uploads: readonly Upload[]): void {
+    const attempt = chooseAttempt(uploads);
+    for (const { item, path, known } of attempt.uploads) this.#sort(item, path, known, attempt);
+  }
+
+  /** Returns the submission that these attempts would be on their own. */
+  #submissionOf(uploads: readonly Upload[]): Submission | undefined {
+    const folder = new ClassFolder(this.#folder, this.#labs);
+    folder.#takeAttempts(uploads);
+    const [pile] = folder.#piles.values();
+    return pile && folder.#submission(pile);
   }
 
   #takeLoose(name: string, { owner, file }: LooseFile): void {
@@ -116,6 +130,7 @@ export class ClassFolder {
       ...ofFiles,
       ...(first?.platform === 'Gradescope' && known === undefined ? [UNLISTED] : []),
     ];
+    const previous = pile.attempt?.before && this.#submissionOf(pile.attempt.before);
     return {
       name,
       students,
@@ -126,6 +141,7 @@ export class ClassFolder {
       ...(notes.length === 0 ? {} : { notes }),
       ...(holds.length === 0 ? {} : { holds }),
       ...(this.#strays.length === 0 ? {} : { strays: this.#strays }),
+      ...(previous && { previous }),
       ...this.#handin(name, { ...pile, files }),
     };
   }

@@ -15,6 +15,7 @@ import {
 } from './roster.ts';
 import { GITHUB, headerFor, REPOSITORY, STATUS, SUBMISSION_TAG } from './roster-columns.ts';
 import { isFromPlatform } from './unused-columns.ts';
+import { worksheetLayout } from '../formats/moodle-worksheet.ts';
 import type { GradingConfig, RosterColumns } from '../formats/schema.ts';
 import { plainHeader, plainKey, type Table } from '../formats/tables.ts';
 
@@ -115,9 +116,11 @@ function refuseUnknownColumns(lists: readonly List[], columns: RosterColumns): v
 }
 
 /** True for a list that the teacher typed, rather than a platform's export or the list of another section. */
-function isSupplement({ headers }: Table, first: Table | undefined): boolean {
+function isSupplement(table: Table, first: Table | undefined): boolean {
+  const { headers } = table;
   const titles = (all: readonly string[] = []): string => all.map(plainHeader).sort().join();
   const isExport =
+    worksheetLayout(table) !== undefined ||
     headerFor(headers, [...STATUS, ...REPOSITORY, ...SUBMISSION_TAG, ...GITHUB.slice(0, 1)]) !== undefined;
   return !isExport && titles(headers) !== titles(first?.headers);
 }

@@ -1,8 +1,9 @@
 import { plainHeader } from '../formats/tables.ts';
 
 /*
- * Column headers used by Canvas, Moodle, Blackboard, Brightspace, Gradescope, GitHub Classroom, Classroom 50 and
- * teachers' own lists. If a file has several headers from one list, the first in the list is used. Case and punctuation
+ * Column headers used by Canvas, Moodle, Blackboard, Brightspace, Gradescope, Classroom 50 and
+ * teachers' own lists. Moodle translates its worksheet, so we read that by position.
+ * If a file has several headers from one list, the first in the list is used. Case and punctuation
  * don't matter: `Handed in`, `handedIn` and `handed_in` are the same.
  */
 
@@ -14,28 +15,18 @@ function headers(text: string): readonly string[] {
 /** The headers of columns that identify a student. */
 export const ID = headers(`
   id, student id, org defined id, identifier, id number, sid, sis user id, sis login id, sis id,
-  username, canvas user id,
+  username, usernames, canvas user id,
   user id, login id, roster identifier, github username, github id, integration id, student number,
   student no, roll number, roll no, registration number, matriculation number, matrikelnummer, login, net id,
-  github, github account, github handle, identificador, identifiant, identificativo, identificatie,
-  identifierare, 学号
+  github, github account, github handle, 学号
 `);
-export const EMAIL = headers(`
-  email, email address, e-mail, mail, e-mail-adresse, dirección de correo, adresse de courriel,
-  adreça electrònica, indirizzo email, e-mailadres, e-postadress, 邮箱
-`);
-export const NAME = headers(`
-  name, student, full name, student name, vollständiger name, nombre completo, nom complet, nome completo,
-  volledige naam, fullständigt namn, 姓名
-`);
+export const EMAIL = headers('email, email address, e-mail, mail, e-mail-adresse, 邮箱');
+export const NAME = headers('name, student, full name, student name, 姓名');
 export const FIRST = headers('first name, given name, given names, vorname');
 export const LAST = headers('last name, surname, family name, nachname');
 export const HANDED_IN = headers(`
   handed in, handed in at, submitted at, submitted on, submission time, submission timestamp,
-  submission date, last modified (submission), last modified, datetime, zuletzt geändert (abgabe),
-  última modificación (entrega), dernière modification (travail remis), darrera modificació (tramesa),
-  ultima modifica (consegna), última atualização (submissão), laatst gewijzigd (inzending),
-  senast modifierat (inlämning)
+  submission date, last modified (submission), last modified, datetime
 `);
 /** These columns hold a number of days or the student's own due date. */
 export const EXTRA_DAYS = headers(`
@@ -50,27 +41,16 @@ export const GROUP = headers(`
 `);
 /** In Gradescope's scores, this column shows how late a submission is. */
 export const LATENESS = headers('lateness (h:m:s)');
+/** Classroom 50's "Download scores" has one line for a group, with all its members in this column. */
+export const MEMBERS = headers('usernames');
 export const ROLE = headers('role');
 /** Moodle also puts the end of an extension in this column. */
 export const STATUS = headers('status, submission status, submitted, estado, statut, estat, stato, 状态');
 /** Repository names end with this account. */
-export const GITHUB = headers('github username, github, github account, github handle, username');
+export const GITHUB = headers('github username, github, github account, github handle, username, usernames');
 export const REPOSITORY = headers('student repository name, student repository url, review, review url');
 /** In Classroom 50, teammates have the same tag. */
-export const SUBMISSION_TAG = headers('submission tag');
-
-/** Headers of the points column in Moodle's worksheet. */
-export const GRADE = headers(
-  'grade, bewertung, note, calificación, qualificació, nota, avaliação, valutazione, cijfer, beoordeling, betyg',
-);
-export const MAXIMUM = headers(`
-  maximum grade, bestwertung, höchste bewertung, beste bewertung, note maximale, calificación máxima,
-  qualificació màxima, nota máxima, valutazione massima, maximaal cijfer, maxbetyg
-`);
-
-/** Matches Moodle's student ids: `Participant 123`, `Teilnehmer/in123`. */
-export const PARTICIPANT =
-  /^(?:participant|teilnehmer\/in|participante|partecipante|deelnemer|deltagare|участник|参与人|[\p{L}/]+(?= )) ?(\d+)$/iu;
+export const SUBMISSION_TAG = headers('submission tag, release');
 
 /** All known roster headers. We use them to distinguish the header line from a title above it. */
 export const ROSTER_HEADERS = [

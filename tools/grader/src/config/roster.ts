@@ -1,5 +1,6 @@
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import { parseMoment, withPlainDates } from '../time/moments.ts';
+import { participantNumber, worksheetLayout } from '../formats/moodle-worksheet.ts';
 import * as usual from './roster-columns.ts';
 import type { RosterColumns } from '../formats/schema.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
@@ -60,12 +61,9 @@ export function parseRoster(
   const doubts: string[] = [];
   const entries = new Map<string, RosterEntry>();
   const left: string[] = [];
-  for (const [i, row] of withResolvedDates(table.rows, [
-    at.handedIn,
-    at.extraDays,
-    at.extendedTo,
-    at.dueDate,
-  ]).entries()) {
+  const lines = withResolvedDates(table.rows, [at.handedIn, at.extraDays, at.extendedTo, at.dueDate]);
+  const rows = lines.flatMap((line, i) => rowsOfMembers(line, at).map((row) => [i, row] as const));
+  for (const [i, row] of rows) {
     const where = `${file}, line ${table.lines[i] ?? i + 2}`;
     const name = nameOf(row, at);
     if (isNoStudent(row, name, at)) {
@@ -126,18 +124,23 @@ interface Places {
   readonly github: string | undefined;
   readonly repository: string | undefined;
   readonly submissionTag: string | undefined;
+  /** Moodle's id, such as `Participant 12345`. Its file names have only the number. */
+  readonly participant: string | undefined;
   /** All columns that identify a student. */
   readonly keys: readonly string[];
 }
 
-function placesIn(file: string, { headers }: Table, columns: RosterColumns, isFirst: boolean): Places {
+function placesIn(file: string, table: Table, columns: RosterColumns, isFirst: boolean): Places {
+  const { headers } = table;
+  const sheet = worksheetLayout(table);
   const find = (names: readonly string[], own?: RosterColumns['id']): string | undefined =>
     ownHeader(headers, own) ?? usual.headerFor(headers, names);
   // If there is a `name` column, the `student` column holds the id, as it does in our own files.
   const student = usual.headerFor(headers, ['name']) === undefined ? undefined : find(['student']);
-  const email = find(usual.EMAIL, columns.email);
-  const name = find(usual.NAME, columns.name);
-  const id = find(usual.ID, columns.id) ?? student ?? (isFirst || email !== undefined ? undefined : name);
+  const email = find(usual.EMAIL, columns.email) ?? sheet?.email;
+  const name = find(usual.NAME, columns.name) ?? sheet?.name;
+  const id =
+    find(usual.ID, columns.id) ?? sheet?.id ?? student ?? (isFirst || email !== undefined ? undefined : name);
   if (id === undefined && email === undefined) {
     throw new BadGrading(
       `${file} has no id column; it has ${headers.join(', ') || 'no header'}. Add a header line, or name ` +
@@ -145,26 +148,32 @@ function placesIn(file: string, { headers }: Table, columns: RosterColumns, isFi
     );
   }
   const isKey = (header: string): boolean =>
-    header === id || header === email || usual.headerFor([header], usual.ID) !== undefined;
+    [id, email, sheet?.id].includes(header) || usual.headerFor([header], usual.ID) !== undefined;
   return {
     id,
     email,
     name: name === id && !isFirst ? undefined : name,
     first: find(usual.FIRST),
     last: find(usual.LAST),
-    handedIn: find(usual.HANDED_IN, columns.handedIn),
+    handedIn: find(usual.HANDED_IN, columns.handedIn) ?? sheet?.handedIn,
     extraDays: find(usual.EXTRA_DAYS, columns.extraDays),
     extendedTo: ownHeader(headers, columns.extraDays) === undefined ? find(usual.EXTENDED_TO) : undefined,
-    dueDate: find(usual.DUE_DATE),
+    dueDate: find(usual.DUE_DATE) ?? sheet?.dueDate,
     group: find(usual.GROUP, columns.group),
     role: find(usual.ROLE),
-    status: find(usual.STATUS),
+    status: find(usual.STATUS) ?? sheet?.status ?? statusAmong(sheet?.unclear ?? [], table),
     lateness: find(usual.LATENESS),
     github: find(usual.GITHUB),
     repository: find(usual.REPOSITORY),
     submissionTag: find(usual.SUBMISSION_TAG),
+    participant: sheet?.id ?? find(['identifier']),
     keys: headers.filter(isKey),
   };
+}
+
+/** Of the columns that may be Moodle's status, only the status ever has the date of an extension. */
+function statusAmong(headers: readonly string[], { rows }: Table): string | undefined {
+  return headers.find((header) => rows.some((row) => extensionIn(cell(row, header)) !== undefined));
 }
 
 /** Returns the list's spelling of a header that `grading.yaml` names, if the list has it. */
@@ -223,13 +232,13 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   if (rounded !== undefined)
     throw new BadGrading(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
   const [group, github] = [plainNumber(cell(row, at.group)), plainNumber(cell(row, at.github))];
-  const [repository, submissionTag] = [repositoryOf(row, at), cell(row, at.submissionTag)];
+  const [repository, submissionTag] = [repositoryOf(row, at), tagIn(cell(row, at.submissionTag))];
   const [status = ''] = cell(row, at.status).split(' - ');
   const { handedIn, ...extension } = timesOf(where, row, at);
   const submitted = {
     ...(handedIn === undefined ? {} : { handedIn }),
     ...(repository === '' ? {} : { repository }),
-    ...(submissionTag === '' ? {} : { submissionTag }),
+    ...(submissionTag === '' ? {} : { submissionTag, ...pushTimeIn(submissionTag) }),
     ...(status === '' ? {} : { status }),
     ...latenessIn(cell(row, at.lateness)),
   };
@@ -237,7 +246,11 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     id,
     ...(name === '' ? {} : { name }),
     ...(email === '' ? {} : { email }),
-    keys: new Set([...ids, name].flatMap(namesFor)),
+    keys: new Set(
+      [...ids, name, participantNumber(cell(row, at.participant)) ?? '']
+        .map(plainKey)
+        .filter((key) => key !== ''),
+    ),
     ...extension,
     ...(group === '' || NO_GROUP.test(group) ? {} : { group }),
     ...(github === '' ? {} : { github: github.toLowerCase() }),
@@ -253,6 +266,28 @@ function latenessIn(text: string): Pick<RosterEntry, 'isOnTime' | 'latenessMs'> 
   if (hours === undefined) return {};
   const latenessMs = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000;
   return latenessMs === 0 ? { isOnTime: true } : { latenessMs };
+}
+
+/** Returns a submission's tag. Classroom 50's "Download scores" has it only in the URL of its release. */
+function tagIn(text: string): string {
+  return text.replace(/^https?:.*\/releases\/tag\//, '').replace(/%2F/gi, '/');
+}
+
+/** Classroom 50 names the tag after the time of the push. Its other time is the commit's, which the student sets. */
+function pushTimeIn(tag: string): Pick<RosterEntry, 'pushedAt'> {
+  const [, day, time] = /^submit\/(\d{4}-\d\d-\d\d)T(\d\d-\d\d-\d\d)Z/.exec(tag) ?? [];
+  return time === undefined ? {} : { pushedAt: `${day}T${time.replaceAll('-', ':')}Z` };
+}
+
+/** Splits a group's line into one for each member. */
+function rowsOfMembers(row: TableRow, at: Places): TableRow[] {
+  const header = usual.headerFor(at.keys, usual.MEMBERS);
+  const members = cell(row, header).split(/\s*,\s*/);
+  if (header === undefined || members.length === 1) return [row];
+  const names = [at.name, at.first, at.last]
+    .filter((one) => one !== undefined)
+    .map((one) => [one, ''] as const);
+  return members.map((member) => ({ ...row, ...Object.fromEntries(names), [header]: member }));
 }
 
 /** Classroom 50 adds a row with this tag when a teacher types a score. The row's time isn't a submission time. */
@@ -317,8 +352,14 @@ function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntr
   const both = timeOf(other) > timeOf(one) ? { ...one, ...other } : { ...other, ...one };
   const { extraDays: _, extendedTo: __, ...rest } = both;
   const { extraDays, extendedTo } = extensionOf(other) === undefined ? one : other;
+  // A backdated commit has an earlier time than the commits that were pushed before it.
+  const pushedAt = [one.pushedAt, other.pushedAt]
+    .filter((time) => time !== undefined)
+    .sort()
+    .at(-1);
   return {
     ...rest,
+    ...(pushedAt === undefined ? {} : { pushedAt }),
     ...(extraDays === undefined ? {} : { extraDays }),
     ...(extendedTo === undefined ? {} : { extendedTo }),
     keys: new Set([...one.keys, ...other.keys]),
@@ -365,7 +406,10 @@ export function withList(roster: Roster, list: Roster, isClass: boolean): Roster
     const entry = own === undefined ? undefined : all.get(own);
     if (own !== undefined && entry !== undefined) {
       const person = { ...(name === undefined ? {} : { name }), ...(email === undefined ? {} : { email }) };
-      all.set(own, { ...person, ...entry, ...details, keys: new Set([...entry.keys, ...keys]) });
+      // A later list's time is the teacher's decision on when the work was handed in.
+      const { pushedAt: _pushedAt, ...decided } = entry;
+      const before = further.handedIn === undefined ? entry : decided;
+      all.set(own, { ...person, ...before, ...details, keys: new Set([...entry.keys, ...keys]) });
     } else if (isClass) all.set(further, further);
   }
   return [...all.values()];
@@ -377,14 +421,6 @@ export function sameStudent(roster: Roster, { name = '', keys }: RosterEntry): R
     roster,
     [...keys].filter((key) => key !== plainKey(name)),
   );
-}
-
-/** Moodle's file names contain only the number from `Participant 12345`. */
-function namesFor(key: string): string[] {
-  const text = plainKey(key);
-  if (text === '') return [];
-  const number = usual.PARTICIPANT.exec(text)?.[1];
-  return number === undefined ? [text] : [text, number];
 }
 
 function cell(row: TableRow, header: string | undefined): string {

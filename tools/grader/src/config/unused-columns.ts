@@ -3,25 +3,23 @@ import {
   EMAIL,
   FIRST,
   GITHUB,
-  GRADE,
   GROUP,
   headerFor,
   LAST,
-  MAXIMUM,
   NAME,
   REPOSITORY,
   STATUS,
   SUBMISSION_TAG,
 } from './roster-columns.ts';
+import { worksheetLayout } from '../formats/moodle-worksheet.ts';
 import { parseAmount, type Table } from '../formats/tables.ts';
 import { parseMoment } from '../time/moments.ts';
 
 /** Columns in the platforms' own lists that never affect a grade. */
 const HARMLESS = [
-  ...MAXIMUM,
   ...`section, sections, root account, availability, last access, child course id, end-of-line indicator, scale, marker,
-    grade can be changed, last modified (grade), feedback comments, online text, allow submissions from, cut-off date,
-    marking workflow state, zuletzt geändert (bewertung), bewertung kann geändert werden, feedback als kommentar,
+    maximum grade, grade can be changed, last modified (grade), feedback comments, online text, allow submissions from, cut-off date,
+    marking workflow state,
     canvas group id, group id, lab section, assignment url, starter code url, student repository url,
     points awarded, points available, total score, max points, submission id, view count, submission count`.split(
     ',',
@@ -36,8 +34,9 @@ const GRADEBOOK_COLUMNS = [
   /\([\d.]+ pts\)$/,
 ];
 
-/** In a teacher's own list, these could mean anything. `Note` is French for a grade. */
-const HARMLESS_IN_EXPORTS = [...GRADE, 'assignment name', 'score', 'max score'];
+/** In a teacher's own list, these could mean anything. */
+const HARMLESS_IN_EXPORTS =
+  'grade, assignment name, score, max score, submissions, submitted by, late, override, commit'.split(',');
 
 /** Columns for people to read. */
 const REMARKS = ['reason', 'note', 'notes', 'comment', 'comments', 'remark', 'remarks', '备注', '原因'];
@@ -60,23 +59,51 @@ export function hasValue(cell: string | undefined = ''): boolean {
 }
 
 /** True for a gradebook or a list of submissions that a platform wrote. */
-export function isFromPlatform({ headers }: Table): boolean {
+export function isFromPlatform(table: Table): boolean {
+  const { headers } = table;
   return (
-    headerFor(headers, [...STATUS, ...MAXIMUM, ...REPOSITORY, ...SUBMISSION_TAG, ...GITHUB.slice(0, 1)]) !==
-      undefined || headers.some((header) => GRADEBOOK_COLUMNS.some((form) => form.test(header)))
+    worksheetLayout(table) !== undefined ||
+    headerFor(headers, [
+      ...STATUS,
+      'maximum grade',
+      ...REPOSITORY,
+      ...SUBMISSION_TAG,
+      ...GITHUB.slice(0, 1),
+    ]) !== undefined ||
+    headers.some((header) => GRADEBOOK_COLUMNS.some((form) => form.test(header)))
   );
 }
 
 /** Lists the columns that have values, except a platform's harmless ones and those with a known title. */
 export function unusedColumns(table: Table, known: readonly string[]): string[] {
-  const isExport = headerFor(table.headers, [...MAXIMUM, ...REPOSITORY, ...SUBMISSION_TAG]) !== undefined;
-  const skipped = [...known, ...HARMLESS, ...(isExport ? HARMLESS_IN_EXPORTS : [])];
+  const isExport =
+    headerFor(table.headers, ['maximum grade', ...REPOSITORY, ...SUBMISSION_TAG]) !== undefined;
+  const skipped = [
+    ...known,
+    ...HARMLESS,
+    ...harmlessInWorksheet(table),
+    ...(isExport ? HARMLESS_IN_EXPORTS : []),
+  ];
   return table.headers.filter(
     (header) =>
       table.rows.some((row) => hasValue(row[header])) &&
       headerFor([columnTitle(table, header)], skipped) === undefined &&
       !GRADEBOOK_COLUMNS.some((form) => form.test(header)),
   );
+}
+
+/** Lists Moodle's own columns in any language. One that may hold groups, or that a teacher may have added, isn't among them. */
+function harmlessInWorksheet(table: Table): string[] {
+  const sheet = worksheetLayout(table);
+  if (sheet === undefined) return [];
+  const { headers, rows } = table;
+  const [grade, gradedAt] = [headers.indexOf(sheet.grade), headers.indexOf(sheet.gradedAt)];
+  const due = headers.indexOf(sheet.dueDate ?? '');
+  const feedback = sheet.comments
+    .slice(0, 1)
+    .filter((header) => !rows.some((row) => isTimeOrDays(row[header] ?? '')));
+  const dates = sheet.dueDate === undefined ? [] : headers.slice(due - 1, due + 2);
+  return [...dates, ...headers.slice(grade, gradedAt + 1), ...feedback];
 }
 
 /**

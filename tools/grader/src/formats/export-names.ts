@@ -57,9 +57,12 @@ const FORMATS: readonly Format[] = [
     ],
   },
   {
-    // `Lab 2_jdoe_attempt_2026-10-01-22-11-12_raft.zip`: assignment, username or group, time, file name.
+    // `Lab 2_jdoe_attempt_2026-10-01-22-11-12_raft.zip`: assignment, username or group, time, file name. Blackboard
+    // translates "attempt".
     platform: 'Blackboard',
-    patterns: [/^(?<id>.+?_.+?)_attempt_(?<attempt>\d{4}(?:-\d\d){5})(?:(?<receipt>\.txt)|_(?<file>.+))$/s],
+    patterns: [
+      /^(?<id>.+?_.+?)_[\p{L}\p{M} ]+_(?<attempt>\d{4}(?:-\d\d){5})(?:(?<receipt>\.txt)|_(?<file>.+))$/su,
+    ],
   },
   {
     // `LATE_anon_aB3xY_67890_raft.zip`, from an anonymous assignment.

@@ -27,6 +27,8 @@ export interface Submission {
   readonly handedInAt?: string;
   /** When it was handed in, if the export has a time without a zone. */
   readonly handedIn?: string;
+  /** The submission as it was before its last attempt, if the platform exports each attempt. */
+  readonly previous?: Submission;
   /** The end of an extension that the platform granted, in ISO 8601. */
   readonly extendedTo?: string;
   /** The whole class's due date on the platform, in ISO 8601. It counts if it's later than the teacher's file says. */
@@ -43,8 +45,6 @@ export interface Submission {
   readonly strays?: readonly string[];
   /** True if the teacher passed this submission on the command line, rather than its class folder. */
   readonly isNamedAlone?: true;
-  /** When the graded commit was pushed, in ISO 8601, if the platform recorded that apart from the submission time. */
-  readonly pushedAt?: string;
   /** Doubts that hold the grade. The work is still graded, so that the teacher sees what it would get. */
   readonly holds?: readonly Hold[];
   /** Notes for the teacher. What could change the points belongs in `holds`. */

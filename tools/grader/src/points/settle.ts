@@ -26,7 +26,6 @@ import { noteOnRemedy, supersededNote } from './remedies.ts';
 export interface HandedIn extends Pick<
   Submission,
   | 'holds'
-  | 'pushedAt'
   | 'handedInAt'
   | 'handedIn'
   | 'extendedTo'

@@ -7,7 +7,7 @@ import { formatUtc } from '../time/moments.ts';
 import { DAY_MS } from '../time/zones.ts';
 
 /** What is known about when a student handed in. */
-export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | 'handedInAt' | 'pushedAt'> {
+export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | 'handedInAt'> {
   /** The time that the penalty is based on, in ms since 1970. */
   readonly timeMs: number | undefined;
   /** The time of a clone's last commit, in ms since 1970. */
@@ -50,8 +50,8 @@ function unknownTime(timing: Timing, nowMs: number): Hold[] {
 
 /** Students can set the time of a commit and of a tag, so neither changes the points by itself. */
 function latePush(timing: Timing): Hold[] {
-  const { timeMs, committedMs = 0, pushedAt = '' } = timing;
-  const pushedMs = Date.parse(pushedAt) || 0;
+  const { timeMs, committedMs = 0, entries } = timing;
+  const pushedMs = Math.max(0, ...entries.map(({ pushedAt = '' }) => Date.parse(pushedAt) || 0));
   const lastMs = Math.max(committedMs, pushedMs);
   if (costAt(timing, lastMs) <= costAt(timing, timeMs ?? 0)) return [];
   const text =
