@@ -15,6 +15,8 @@ interface Outcome {
   /** The files that were built for Bob, by lab. */
   readonly built: Record<string, Record<string, string>>;
   readonly notes: string;
+  /** Why Bob's grade is held. */
+  readonly doubts: string | undefined;
 }
 
 /** Grades the class, or with `paths` a correction of Bob's. */
@@ -27,7 +29,8 @@ async function grade(paths?: readonly string[], how: How = {}, bob = 'bob'): Pro
     return buildSources(sources, lab);
   };
   const graded = await toy.grade({ engine, isFresh: true, ...(paths && { paths, students: [bob] }), ...how });
-  return { built, notes: rowOf(graded, bob).notes?.join(' ') ?? '' };
+  const { notes = [], holds } = rowOf(graded, bob);
+  return { built, notes: notes.join(' '), doubts: holds?.map(({ text }) => text).join(' ') };
 }
 
 const write = (folder: string, files: Record<string, string>): void => {
@@ -144,7 +147,9 @@ describe('a correction for one of two labs', () => {
     await grade(['mail/kv.ts'], next);
     expect(entries(await grade())).toEqual(['toy2', undefined]);
     expect(entries(await grade(undefined, next))).toEqual([undefined, 'kv2']);
-    expect((await grade(undefined, both)).notes).toMatch(/The correction "\w+\.ts" for \w+ wasn't used/);
+    expect((await grade(undefined, both)).doubts).toMatch(/The correction "\w+\.ts" for \w+ wasn't used/);
+    await grade(['mail/toy.ts'], both);
+    expect((await grade(undefined, both)).doubts).toBeUndefined();
   });
 
   test('still counts after the student hands in new code for the other lab', async () => {
@@ -177,14 +182,15 @@ describe('a submission that is downloaded after a correction', () => {
     expect((await grade()).built).toEqual({ toy: { 'toy.ts': 'mailed' } });
   });
 
-  test('gets a hint if an earlier release stored the correction', async () => {
+  test('is held if an earlier release stored the correction', async () => {
     const file = 'out/replacements/bob/replacement.json';
     const { replaces: _, ...released } = JSON.parse(toy.read(file)) as Record<string, unknown>;
     utimesSync(toy.write(file, JSON.stringify(released)), 1000, 1000);
     utimesSync(toy.in('class/bob'), 1, 1);
     expect(await grade()).toEqual({
       built: { toy: { 'toy.ts': 'mailed' } },
-      notes: expect.stringContaining('is newer than "toy.ts"'),
+      notes: expect.stringContaining('in place of'),
+      doubts: expect.stringContaining('is newer than "toy.ts"'),
     });
   });
 });

@@ -17,7 +17,7 @@ async function grade(
   override = '',
 ) {
   const toy = new ToyClass('ann');
-  toy.write('overrides.csv', `student,test,points,reason\n${override && `ann,${override},x\n`}`);
+  toy.write('overrides.csv', `student,test,points,reason,bonus\n${override && `ann,${override},x,yes\n`}`);
   const script: Script = ({ name, test: id, seed }) =>
     (name === 'ann' && seed === graderSeed(1) && failures[id.slice(6)]) || 'pass';
   const config = { overrides: 'overrides.csv', labs: { toy: own }, ...how.config };

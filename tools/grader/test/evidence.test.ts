@@ -21,8 +21,8 @@ async function scores(
   toy.write('roster.csv', roster);
   for (const file of files) toy.write(`class/${file}`, 'text');
   const { results } = await toy.grade({ ...how, config: { roster: { file: 'roster.csv' }, ...config } });
-  const scoreOf = ({ status, points, labs }: SubmissionResult): number | string =>
-    status === 'graded' ? points : (labs.find(({ needsReview }) => needsReview)?.reason ?? '');
+  const scoreOf = ({ status, points, holds }: SubmissionResult): number | string =>
+    status === 'graded' ? points : (holds?.[0]?.text ?? '');
   return Object.fromEntries(
     results.submissions.flatMap((row) =>
       (row.students ?? [{ id: row.name }]).map(({ id }) => [id, scoreOf(row)]),
@@ -109,10 +109,10 @@ describe('a student without a submission', () => {
     vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-10-04T12:00:00Z') });
     const roster = 'id,extension\n1,\n2,3\n3,2026-10-05\n4,2\n5,2026-10-02\n6,\n';
     const late = { due: '2026-10-01T23:59:00+02:00' };
-    expect(await scores(roster, ['1/toy.ts'], { late })).toEqual({
+    expect(await scores(roster, ['1/toy.ts'], { late, accept: { 'no-time': 'all' } })).toEqual({
       '1': 15,
-      '2': naming('until 2026-10-04 21:59 UTC'),
-      '3': naming('until 2026-10-05 21:59 UTC'),
+      '2': naming('until 2026-10-04 21:59:00 UTC'),
+      '3': naming('until 2026-10-05 21:59:00 UTC'),
       '4': 0,
       '5': 0,
       '6': 0,
@@ -160,11 +160,11 @@ describe('a group', () => {
       .map((name, i) => `${1001 + i},${name},${groups[i]}\n`)
       .join('')}`;
 
-  test('keeps its points when the member who handed in changes groups', async () => {
+  test('is held when the member who handed in changes groups', async () => {
     const files = ['group1_1001_1_toy.ts', 'group3_1003_2_toy.ts'];
     expect(await scores(roster('Group 2', 'Group 1', 'Group 3', 'Group 4'), files)).toEqual({
       '1001': naming('another group'),
-      '1002': 15,
+      '1002': naming('outside the group'),
       '1003': 15,
       '1004': 0,
     });

@@ -95,22 +95,24 @@ describe('in a class with both languages', () => {
     ]);
   });
 
-  test("TypeScript is listed for review if only Go's tests are graded", async () => {
+  test("TypeScript is held if only Go's tests are graded", async () => {
     const { ann, bo } = await gradeBoth('mapreduce', { tests: ['mapreduce/B/late-map'] });
     expect(ann).toMatchObject({ points: 5, possible: 5 });
-    expect(bo.labs).toMatchObject([{ needsReview: true, reason: 'None of the graded tests applies.' }]);
+    expect(bo.holds).toMatchObject([{ reason: 'no-tests', text: 'None of the graded tests applies.' }]);
+    const settled = await gradeBoth('mapreduce', { tests: ['mapreduce/B/late-map'] }, ['bo,total,4,by hand']);
+    expect(settled.bo).toMatchObject({ status: 'graded', points: 4 });
   });
 
-  test("an override is measured by the student's own test, and has no effect without it", async () => {
+  test("an override is measured by the student's own test, and holds the grade without it", async () => {
     const { ann, bo } = await gradeBoth('mapreduce', {}, [
       'ann,mapreduce/B/late-map,1,copied',
       'ann,mapreduce/B/worlds,3,appeal',
       'ann,mapreduce/A/crash,12,appeal',
-      'bo,mapreduce/B/late-map,500,appeal',
+      'bo,mapreduce/B/late-map,5,appeal',
     ]);
-    expect([ann.points, ann.possible, ann.notes]).toEqual([96, 100, undefined]);
+    expect([ann.points, ann.possible, ann.status]).toEqual([96, 100, 'graded']);
     expect(bo.points).toBe(100);
-    expect(bo.notes).toEqual([expect.stringContaining('late-map has no effect')]);
+    expect(bo.holds).toMatchObject([{ reason: 'unused-override' }]);
   });
 
   test('kvsrv has its own titles, and a hidden test stays hidden', async () => {

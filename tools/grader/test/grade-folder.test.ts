@@ -156,7 +156,7 @@ describe('the author of a submission', () => {
       ['1', 0],
       ['3', 0],
     ]);
-    expect(stored().submissions[0]?.notes?.[0]).toContain('matches this student to other submissions');
+    expect(stored().submissions[0]?.holds?.[0]?.text).toContain('matches this student to other submissions');
   });
 
   test('is matched by the full name before a suffix', async () => {

@@ -132,7 +132,7 @@ test.each([
     const { roster } = readRoster(toy.write('list.csv', 'id,name\nelin,Eva Lin\n'));
     const { identities, absent } = matchClass(downloadOf(platform, { 1: 'Eva Lin', 7: 'Eva Lin' }), roster);
     expect([...identities.values()].flatMap(({ entries }) => entries)).toEqual([]);
-    expect(absent[0]?.evidence).toContain(advice);
+    expect(absent[0]?.evidence?.text).toContain(advice);
   },
 );
 
@@ -142,7 +142,7 @@ test('the email that the review asks for settles whose work on Gradescope it is'
     students: [{ id: `e${one.name}@x.edu`, email: `e${one.name}@x.edu`, name: 'Eva Lin' }],
   }));
   const matchWith = (list: string) => matchClass(submissions, readRoster(toy.write('list.csv', list)).roster);
-  expect(matchWith('id,name\n101,Eva Lin\n').absent[0]?.evidence).toContain('it came from "e1@x.edu"');
+  expect(matchWith('id,name\n101,Eva Lin\n').absent[0]?.evidence?.text).toContain('it came from "e1@x.edu"');
   const { identities, absent } = matchWith('id,name,email\n101,Eva Lin,e1@x.edu\n');
   expect([...identities.values()].map(({ entries }) => entries.map(({ id }) => id))).toEqual([['101'], []]);
   expect(absent).toEqual([]);
@@ -170,7 +170,7 @@ describe("Gradescope's scores without ids, after a gradebook without emails", ()
     const roster = rosterWith('Eva Lin,,a@x.edu,Graded', 'Eva Lin,,b@x.edu,Graded');
     const download = downloadOf('Gradescope', { 'a@x.edu': 'Eva Lin', 'b@x.edu': 'Eva Lin' });
     expect(matchClass(download, roster).absent).toMatchObject([
-      { name: '101', evidence: expect.stringContaining("may be this student's work") as string },
+      { name: '101', evidence: { text: expect.stringContaining("may be this student's work") } as string },
     ]);
   });
 });

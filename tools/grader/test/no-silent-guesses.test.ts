@@ -36,7 +36,9 @@ function grade(
 ): Promise<ToyGrade> {
   for (const [i, file] of files.entries()) toy.write(`class/${file}`, `export const n = ${i};`);
   const file = lists.map((text, i) => toy.write(i === 0 ? 'roster.csv' : 'more.csv', text));
-  return toy.grade({ config: { late, ...config, roster: { ...config.roster, file } } });
+  return toy.grade({
+    config: { late, accept: { 'no-time': 'all' }, ...config, roster: { ...config.roster, file } },
+  });
 }
 
 /** Each student's points, or `?` if the gradebook gets none. */
@@ -115,15 +117,16 @@ describe('a further list', () => {
   });
 });
 
-test("Moodle's own due dates count, and a draft gets a note", async () => {
+test("Moodle's own due dates count, and a draft is held", async () => {
   const sheet =
     'id,Status,Due date,handed in\n1,Draft (not submitted),2026-10-08 23:59,2026-10-05 18:00\n2,,,2026-10-05 18:00\n';
   const graded = await grade(['1/toy.ts', '2/toy.ts'], [sheet]);
-  expect(points(graded)).toEqual({ '1': 15, '2': 9 });
-  expect(rowOf(graded, '1').notes).toEqual([
-    expect.stringContaining('Draft'),
-    expect.stringContaining('An extension'),
-  ]);
+  expect(points(graded)).toEqual({ '1': '?', '2': 9 });
+  expect(rowOf(graded, '1')).toMatchObject({
+    points: 15,
+    holds: [{ reason: 'draft' }],
+    notes: [expect.stringContaining('An extension')],
+  });
 });
 
 test.each([
@@ -136,7 +139,7 @@ test.each([
   expect(points(await grade(files))).toEqual({ aarcher: ann, 'b-12': bob });
 });
 
-test('another version of the entry file gets a note', async () => {
+test('another version of the entry file gets a note if the graded one earns all points', async () => {
   const graded = await grade(['aarcher/toy.ts', 'aarcher/toy_v2.ts']);
   expect(rowOf(graded, 'aarcher').notes).toContain(
     '"toy.ts" was graded, but the submission also has "toy_v2.ts".',

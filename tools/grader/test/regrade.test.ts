@@ -231,18 +231,9 @@ describe('overrides and the roster', () => {
     expect(rowOf(graded, 'bob')).toMatchObject({ points: 9, override: { reason: 'settled in person' } });
   });
 
-  test('get a note if they exceed the maximum', async () => {
-    toy.write(
-      'overrides.csv',
-      'student,test,points,reason\nann,toy/A/one,10,x\nbob,toy/A/one,100,x\ncyd,total,15.5,x\n',
-    );
-    const { late: _, ...rest } = lists;
-    const graded = await grade(rest);
-    expect(['ann', 'bob', 'cyd'].map((name) => rowOf(graded, name).notes)).toEqual([
-      undefined,
-      ['The override of toy/A/one gives 100 points, but the maximum is 10.'],
-      ['The override of total gives 15.5 points, but the maximum is 15.'],
-    ]);
+  test('are refused if they exceed the maximum', async () => {
+    toy.write('overrides.csv', 'student,test,points,reason\nann,toy/A/one,10,x\nbob,toy/A/one,100,x\n');
+    await expect(grade(lists)).rejects.toThrow('toy/A/one gives bob 100 points, but the maximum is 10.');
   });
 
   test('name students with the first name or the last name first', async () => {
@@ -272,7 +263,7 @@ describe('overrides and the roster', () => {
     await expect(grade(lists)).rejects.toThrow(message);
   });
 
-  test('apply to a whole group, and are refused if they conflict', async () => {
+  test('hold a group if they name one member, and are refused if they conflict', async () => {
     toy.handIn('class/Team 1_9_assignsubmission_file');
     toy.write(
       'roster.csv',
@@ -282,7 +273,7 @@ describe('overrides and the roster', () => {
     const { late: _, ...rest } = lists;
     expect(rowOf(await grade(rest), '9')).toMatchObject({
       points: 3,
-      notes: ['The override for cyd applies to the whole group.', expect.stringContaining('"scope"')],
+      holds: [{ reason: 'override-scope' }],
     });
     toy.write('overrides.csv', 'student,test,points,reason\ncyd,total,3,copied\nCyd C.,total,9,did not\n');
     await expect(grade(rest)).rejects.toThrow('for "cyd" and "Cyd C." are for the same submission');
@@ -290,21 +281,18 @@ describe('overrides and the roster', () => {
 
   test('flag a student who is not on the roster', async () => {
     toy.handIn('class/eve');
-    expect(rowOf(await grade(lists), 'eve').notes).toEqual([
-      'Not on the roster.',
-      'The submission time is unknown, so no late penalty was applied.',
-    ]);
+    expect(rowOf(await grade(lists), 'eve').notes).toEqual(['Not on the roster.']);
   });
 
-  test("flag two submissions under the same student's name", async () => {
+  test("hold two submissions under the same student's name", async () => {
     toy.handIn('class/Ann A._9_assignsubmission_file');
     const graded = await grade(lists);
-    expect(rowOf(graded, '9').notes).toEqual([
+    expect(rowOf(graded, '9').holds?.map(({ text }) => text)).toContain(
       'The roster matches this student to other submissions too: "ann".',
-    ]);
-    expect(rowOf(graded, 'ann').notes).toEqual([
+    );
+    expect(rowOf(graded, 'ann').holds?.map(({ text }) => text)).toContain(
       'The roster matches this student to other submissions too: "9".',
-    ]);
+    );
     expect(rowOf(graded, 'bob').notes).toBeUndefined();
   });
 

@@ -31,7 +31,7 @@ beforeEach(() => {
 });
 
 function grade(own: LabConfig = {}, overrides = '', how: How = {}): Promise<ToyGrade> {
-  toy.write('overrides.csv', `student,test,points,reason\n${overrides}`);
+  toy.write('overrides.csv', `student,test,points,reason,bonus\n${overrides}`);
   const config = {
     safetyCeiling: 50,
     overrides: 'overrides.csv',
@@ -114,7 +114,7 @@ describe('an override', () => {
   });
 
   test('above the maximum is named by the export', async () => {
-    const { results } = await grade({}, 'bob,total,91,bonus');
+    const { results } = await grade({}, 'bob,total,91,extra work,yes');
     expect(exportResults('csv', { results, env: {} }).notes.join()).toContain('more than the maximum: bob.');
   });
 });

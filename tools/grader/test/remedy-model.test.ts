@@ -39,8 +39,10 @@ class Decisions {
   }
 
   async grade(toy: ToyClass): Promise<Results> {
-    const lines = [...this.overrides].map(([key, points]) => `${key},${points} of 10,appeal\n`);
-    toy.write('overrides.csv', `student,test,points,reason\n${lines.join('')}`);
+    const lines = [...this.overrides].map(
+      ([key, points]) => `${key},${points} of 10,appeal,${points > 10 ? 'yes' : ''}\n`,
+    );
+    toy.write('overrides.csv', `student,test,points,reason,bonus\n${lines.join('')}`);
     const labs = { toy: { weight: 100, drop: this.under('drop'), award: this.under('award') } };
     const config = { seeds: 1, safetyCeiling: 50, overrides: 'overrides.csv', labs };
     return (await toy.grade({ labs: [LAB], script, config })).results;

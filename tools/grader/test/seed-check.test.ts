@@ -90,15 +90,15 @@ describe('a seed that our own solution fails', () => {
   });
 });
 
-test('if our solution fails every seed, failures count and the teacher is told', async () => {
+test('if our solution fails every seed, the grade is held', async () => {
   const graded = await new ToyClass('ann').grade({
     ...HOW,
     script: (run) => (run.name === 'worked' ? 'late' : script(run)),
   });
-  expect(rowOf(graded, 'ann')).toMatchObject({ points: 12.5, notes: [expect.stringContaining('"drop"')] });
+  expect(rowOf(graded, 'ann')).toMatchObject({ points: 12.5, holds: [{ reason: 'unfair-test' }] });
 });
 
-test("if our solution can't run a test, failures count and the teacher is told", async () => {
+test("if our solution can't run a test, the grade is held", async () => {
   const graded = await new ToyClass('ann').grade({
     ...HOW,
     buildWorked: (_, { lab }) => Promise.resolve({ lab, bundle, takes: () => false }),

@@ -138,31 +138,33 @@ describe('a download from Gradescope that is 73 hours late', () => {
   }
 
   test.each([
-    ['00:00:00', "doesn't count this as late"],
-    ['0:00', "doesn't count this as late"],
+    ['00:00:00', 'counts this as 00:00:00 late'],
+    ['0:00', 'counts this as 00:00:00 late'],
     ['01:00:01', 'counts this as 01:00:01 late, not 73:00:01'],
     ['1:00', 'counts this as 01:00:00 late'],
-    ['72:30:00', 'counts this as 72:30:00 late'],
+    ['71:30:00', 'counts this as 71:30:00 late'],
+    ['97:00:01', 'counts this as 97:00:01 late'],
     ['', 'has no extensions'],
     ['1/3/1900 1:00:01 AM', 'has no extensions'],
-  ])('keeps its penalty, and gets a note, if its lateness there is "%s"', async (lateness, note) => {
-    const { late, notes } = await graded(`${SCORES}${lateness}\n`);
-    expect([late?.days, notes]).toEqual([4, [expect.stringContaining(note)]]);
+  ])('is held if its lateness there is "%s"', async (lateness, text) => {
+    const row = await graded(`${SCORES}${lateness}\n`);
+    expect(row).toMatchObject({ late: { days: 4 }, holds: [{ text: expect.stringContaining(text) }] });
   });
 
-  test.each(['73:00:01', '73:01:00', '73:00:00', '97:00:01'])(
-    'gets no note if it is %s',
-    async (lateness) => {
-      expect((await graded(`${SCORES}${lateness}\n`)).notes).toBeUndefined();
-    },
-  );
+  test.each(['73:00:01', '73:01:00', '73:00:00', '72:30:00'])('is settled if it is %s', async (lateness) => {
+    expect((await graded(`${SCORES}${lateness}\n`)).status).toBe('graded');
+  });
 
   test('asks for the scores if the roster lacks them', async () => {
-    expect((await graded('SID\nann\n')).notes).toEqual([expect.stringContaining("assignment's scores file")]);
+    expect((await graded('SID\nann\n')).holds).toMatchObject([{ reason: 'unknown-extensions' }]);
   });
 
-  test("loses Gradescope's note once the extension is listed", async () => {
-    const { late, notes } = await graded(`${SCORES}01:00:01\n`, 'id,extra days\nann,3\n');
-    expect([late?.days, notes]).toEqual([1, [expect.stringContaining('reduces the late penalty')]]);
+  test('is settled once the extension is listed', async () => {
+    const { status, late, notes } = await graded(`${SCORES}01:00:01\n`, 'id,extra days\nann,3\n');
+    expect([status, late?.days, notes]).toEqual([
+      'graded',
+      1,
+      [expect.stringContaining('reduces the late penalty')],
+    ]);
   });
 });

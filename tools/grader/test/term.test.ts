@@ -34,7 +34,7 @@ async function grade(overrides: string, how: How = {}, handedIn = ''): Promise<R
   toy.handIn(TEAM);
   const members = ['cyd', 'dan', 'eve'].map((id) => `${id},Team 1,${handedIn}\n`).join('');
   toy.write('roster.csv', `id,group,handed in\nann,,${handedIn}\n${members}`);
-  toy.write('overrides.csv', `student,test,points,reason,scope\n${overrides}`);
+  toy.write('overrides.csv', `student,test,points,reason,scope,bonus\n${overrides}`);
   const config = { roster: { file: 'roster.csv' }, overrides: 'overrides.csv', ...how.config };
   return (await toy.grade({ ...how, config })).results;
 }
@@ -53,7 +53,7 @@ describe('the members of a group', () => {
     ['cyd,total,3,did little,student\n', { cyd: 3, dan: 15, eve: 15 }],
     ['cyd,total,3,did little,\ndan,total,14,did more,\n', { cyd: 3, dan: 14, eve: 15 }],
     ['cyd,toy/A/one,0,did little,student\ndan,toy/A/two,1,all of them,group\n', { cyd: 1, dan: 11, eve: 11 }],
-    ['cyd,total,3,did little,student\ndan,total,9,all of them,\n', { cyd: 3, dan: 9, eve: 9 }],
+    ['cyd,total,3,did little,student\ndan,total,9,all of them,group\n', { cyd: 3, dan: 9, eve: 9 }],
   ])('get their own points with the overrides %j', async (overrides, points) => {
     expect(gradebook(await grade(overrides))).toEqual({ ann: 15, ...points });
   });
@@ -181,18 +181,21 @@ test.each([
 test.each([
   ['2026-09-30T10:00:00Z', false],
   ['2026-10-09T10:00:00Z', true],
-])('a commit from %s gets a note only if it is late and the listed time is not', async (time, hasNote) => {
+])('a commit from %s is held only if it is late and the listed time is not', async (time, isHeld) => {
   const env = { PATH: process.env['PATH'], GIT_AUTHOR_DATE: time, GIT_COMMITTER_DATE: time };
   const identity = ['-c', 'user.name=Ann', '-c', 'user.email=ann@example.org'];
   for (const command of ['init -q', 'add -A', 'commit -qm work', 'gc -q'])
     execFileSync('git', [...identity, ...command.split(' ')], { cwd: toy.in('class/ann'), env });
   const results = await grade('', { config: { late: LATE } }, '2026-09-30 10:00');
-  const { points, notes = [] } = rowOf({ results }, 'ann');
-  expect([points, notes.join().includes('commit is from 2026-10-09 10:00')]).toEqual([15, hasNote]);
+  const { points, holds = [] } = rowOf({ results }, 'ann');
+  expect([points, holds.some(({ text }) => text.includes('commit is from 2026-10-09 10:00'))]).toEqual([
+    15,
+    isHeld,
+  ]);
 });
 
 test("Moodle's export leaves out and names a student whose points are above the maximum", async () => {
-  const results = await grade('ann,total,16,bonus,\n');
+  const results = await grade('ann,total,16,extra work,,yes\n');
   const roster = toy.write(
     'moodle.csv',
     'Identifier,Full name,Grade,Maximum Grade\nann,Ann,,15\ncyd,Cyd,,15\n',

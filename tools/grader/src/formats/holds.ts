@@ -89,6 +89,10 @@ export const HOLD_REASONS = {
     title: 'An override has no effect',
     advice: 'Remove the override, or name a test that the submission has.',
   },
+  'excessive-override': {
+    title: "An override exceeds its test's maximum",
+    advice: 'Correct the points, or write "yes" in a column "bonus".',
+  },
   'outdated-override': {
     title: 'The work now earns more than its override',
     advice: 'Remove the override, or change its points.',

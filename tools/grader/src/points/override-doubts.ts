@@ -1,10 +1,12 @@
-/* Finds the overrides that may not do what the teacher meant. No override settles these doubts. */
+/* Finds the overrides that may not do what the teacher meant. */
 import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../class/match.ts';
 import type { Override } from '../config/overrides.ts';
+import type { LabPlan } from '../config/plan.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
 import { memberNamed } from './members.ts';
+import { worthOf } from './override-worth.ts';
 
 type Scored = Pick<SubmissionResult, 'points' | 'possible' | 'override'>;
 
@@ -52,12 +54,23 @@ export function unscopedOverrides(identity: Identity, shared: readonly Override[
   });
 }
 
-/** Finds the overrides of tests that this submission doesn't have. */
-export function unusedOverrides(overrides: readonly Override[], labs: readonly LabResult[]): Hold[] {
-  return overrides.flatMap(({ target }) => {
+/** Finds the overrides of tests that this submission doesn't have, or in which it can't earn that much. */
+export function misfitOverrides(
+  overrides: readonly Override[],
+  labs: readonly LabResult[],
+  plans: readonly LabPlan[],
+): Hold[] {
+  return overrides.flatMap(({ target, points, isBonus }) => {
     const own = labs.find(({ lab }) => target.startsWith(`${lab}/`));
-    if (own === undefined || own.tests.length === 0 || own.tests.some(({ id }) => id === target)) return [];
-    const text = `The override of ${target} has no effect, because that test doesn't apply to this submission.`;
-    return { ...hold('unused-override', text), lab: own.lab };
+    if (own === undefined) return [];
+    const test = own.tests.find(({ id }) => id === target);
+    if (test === undefined && own.tests.length > 0) {
+      const text = `The override of ${target} has no effect, because that test doesn't apply to this submission.`;
+      return { ...hold('unused-override', text), lab: own.lab };
+    }
+    const most = shortPoints(test?.possible ?? worthOf(plans, target));
+    if (isBonus === true || shortPoints(points) <= most) return [];
+    const text = `The override of ${target} gives ${shortPoints(points)} points, but the maximum is ${most}.`;
+    return { ...hold('excessive-override', text), lab: own.lab };
   });
 }

@@ -45,13 +45,17 @@ function isDropped(plans: readonly LabPlan[], test: string): boolean {
   return plans.some(({ dropped = [] }) => dropped.includes(test));
 }
 
-/** Throws {@link BadGrading} for an override above its maximum, unless it's marked as a bonus. */
+/**
+ * Throws {@link BadGrading} for an override above its maximum, unless it's marked as a bonus. A test's maximum depends
+ * on the submission's language, so before the grading we know only that it's at most the lab's.
+ */
 export function refuseExcess(override: Override, plans: readonly LabPlan[]): void {
-  const { student, target, points, outOf = worthOf(plans, target), isBonus } = override;
-  if (isBonus === true || isDropped(plans, target) || shortPoints(points) <= shortPoints(outOf)) return;
+  const { student, target, points, outOf, isBonus } = override;
+  const most = outOf ?? worthOf(plans, target.replace(/\/.*/, ''));
+  if (isBonus === true || isDropped(plans, target) || shortPoints(points) <= shortPoints(most)) return;
   throw new BadGrading(
     `The override of ${target} gives ${student} ${shortPoints(points)} points, but the maximum is ` +
-      `${shortPoints(outOf)}. Correct it, or write "yes" in a column "bonus".`,
+      `${shortPoints(outOf ?? worthOf(plans, target))}. Correct it, or write "yes" in a column "bonus".`,
   );
 }
 

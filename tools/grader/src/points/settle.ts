@@ -18,7 +18,7 @@ import { parseMoment } from '../time/moments.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
-import { outdatedOverrides, unscopedOverrides, unusedOverrides } from './override-doubts.ts';
+import { misfitOverrides, outdatedOverrides, unscopedOverrides } from './override-doubts.ts';
 import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
 
@@ -211,7 +211,7 @@ class Settlement {
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
       ...this.#doubtsOnTime(row),
       ...this.#doubtOnTermDays(),
-      ...unusedOverrides(this.#share.overrides, row.labs),
+      ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),
       ...ofOverrides,
     ];
   }

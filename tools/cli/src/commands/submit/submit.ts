@@ -149,11 +149,7 @@ async function build(
   if (!built.ok)
     throw Object.assign(new BrokenWork(''), { message: withPaths(built.message, [join(path, folder)]) });
   const others =
-    doubt === undefined
-      ? []
-      : [doubt].length === 0
-        ? []
-        : [`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
+    doubt === undefined ? [] : [`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
   return { sources, bundle: built.bundle, versions: others };
 }
 

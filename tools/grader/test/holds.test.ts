@@ -1,0 +1,454 @@
+import { rmSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import {
+  gradingSchema,
+  HOLD_REASONS,
+  renderReport,
+  type GradingConfig,
+  type HoldReason,
+  type SubmissionResult,
+} from '../src/index.ts';
+import { parseResults } from '../src/migrations/results.ts';
+import { groupHeld } from '../src/points/held.ts';
+import { rowOf, ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
+
+const LATE = { due: '2026-10-01 23:59:00', zone: 'UTC' };
+const PUNCTUAL = '2026-10-01 10:00';
+const failsTwo: Script = ({ test: id }) => (id === 'toy/A/two' ? 'late' : 'pass');
+
+let toy: ToyClass;
+let how: How;
+let config: Partial<GradingConfig>;
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-10-20T12:00:00Z') });
+  toy = new ToyClass('ann');
+  how = {};
+  config = { roster: { file: ['roster.csv', 'times.csv'] }, overrides: 'overrides.csv' };
+  roster('id,name', 'ann,Ann Ames', 'bo,Bo Berg');
+  times();
+  overrides();
+});
+afterEach(() => void vi.useRealTimers());
+
+const roster = (...lines: string[]): void => void toy.write('roster.csv', lines.join('\n'));
+const times = (...lines: string[]): void =>
+  void toy.write('times.csv', ['id,handed in,extension', ...lines].join('\n'));
+const overrides = (...lines: string[]): void =>
+  void toy.write(
+    'overrides.csv',
+    ['student,test,points,reason,scope,bonus,note for student', ...lines].join('\n'),
+  );
+const remove = (path: string): void => rmSync(toy.in(path), { recursive: true });
+const set = (more: Partial<GradingConfig>): void => void (config = { ...config, ...more });
+const grade = (more: How = {}): Promise<ToyGrade> => toy.grade({ ...how, config, ...more });
+
+/** Bo's points, or the reasons why his grade is held. */
+function ofBo({ results }: Pick<ToyGrade, 'results'>): number | HoldReason[] | undefined {
+  const rows = results.submissions.flatMap((row): SubmissionResult[] => row.members ?? [row]);
+  const row = rows.find(({ students }) => students?.some(({ id }) => id === 'bo'));
+  return row?.status === 'graded' ? row.points : row?.holds?.map(({ reason }) => reason);
+}
+
+/** Sets a penalty. Ann is on time. */
+function underPenalty(...lines: string[]): void {
+  set({ late: LATE });
+  times(`ann,${PUNCTUAL}`, ...lines);
+}
+
+function onCanvas(mark: '_LATE' | ''): void {
+  roster('id,name,Canvas User ID', 'ann,Ann Ames,101', 'bo,Bo Berg,102');
+  toy.write(`class/bergbo${mark}_102_7_toy.ts`);
+  underPenalty();
+}
+
+/** Bo hands in three days after the class's deadline. */
+function onGradescope(lateness?: string): void {
+  toy.handIn('class/submission_1');
+  toy.write(
+    'class/submission_metadata.yml',
+    'submission_1:\n  :submitters:\n  - :sid: bo\n  :created_at: 2026-10-04 20:00:00.000000000 Z\n',
+  );
+  underPenalty();
+  if (lateness !== undefined) roster('SID,Name,Lateness (H:M:S)', 'ann,Ann Ames,', `bo,Bo Berg,${lateness}`);
+}
+
+function inTeam(): void {
+  roster('id,name,group', 'ann,Ann Ames,', 'bo,Bo Berg,team', 'cy,Cy Cruz,team');
+  toy.handIn('class/team');
+}
+
+interface Trouble {
+  readonly arises: () => unknown;
+  /** The points that Bo would get. */
+  readonly wouldGet: number;
+  /** Part of the advice, and what a teacher does who follows it. */
+  readonly advice: readonly [text: string, follow: () => unknown];
+  readonly gets: number;
+}
+
+/** Only a class in Go, old results or a whole term show these, so they have tests of their own. */
+type Elsewhere = 'no-tests' | 'unused-override' | 'needs-review' | 'term-days';
+
+const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
+  'internal-error': {
+    arises: () => {
+      toy.handIn('class/bo');
+      how = {
+        script: ({ name }) => {
+          if (name === 'bo') throw new Error('The disk is full.');
+          return 'pass';
+        },
+      };
+    },
+    wouldGet: 0,
+    advice: ['Grade again', () => (how = {})],
+    gets: 15,
+  },
+  interrupted: {
+    arises: () => {
+      toy.handIn('class/bo');
+      const stop = new AbortController();
+      how = { signal: stop.signal, script: ({ name }) => (name === 'bo' && stop.abort(), 'pass') };
+    },
+    wouldGet: 0,
+    advice: ['Grade again', () => (how = {})],
+    gets: 15,
+  },
+  'class-list': {
+    arises: () => ['x1', 'x2'].forEach((name) => toy.handIn(`class/${name}`)),
+    wouldGet: 0,
+    advice: ['Correct the class list', () => roster('id,login', 'ann,ann', 'bo,x1', 'cy,x2')],
+    gets: 15,
+  },
+  'unclear-owner': {
+    arises: () => toy.handIn('class/nightowl'),
+    wouldGet: 0,
+    advice: ["submission's name", () => (remove('class/nightowl'), toy.handIn('class/bo_nightowl'))],
+    gets: 15,
+  },
+  'several-submissions': {
+    arises: () => ['bo', 'bo_final'].forEach((name) => toy.handIn(`class/${name}`)),
+    wouldGet: 15,
+    advice: ["out of the class's folder", () => remove('class/bo')],
+    gets: 15,
+  },
+  'maybe-handed-in': {
+    arises: () => roster('id,status', 'ann,', 'bo,Submitted'),
+    wouldGet: 0,
+    advice: ["Put the work into the class's folder", () => toy.handIn('class/bo')],
+    gets: 15,
+  },
+  unreadable: {
+    arises: () => toy.write('class/bo.rar', 'text'),
+    wouldGet: 0,
+    advice: ['Replace the submission', () => (remove('class/bo.rar'), toy.handIn('class/bo'))],
+    gets: 15,
+  },
+  'unclear-files': {
+    arises: () => {
+      toy.write('class/bo/toy.ts', 'export const n = 1;');
+      toy.write('class/bo/toy_v2.ts', 'export const n = 2;');
+      how = { script: failsTwo };
+    },
+    wouldGet: 10,
+    advice: ['Leave only the files that count', () => remove('class/bo/toy_v2.ts')],
+    gets: 10,
+  },
+  'out-of-time': {
+    arises: () => {
+      toy.handIn('class/bo');
+      how = { script: ({ name }) => (name === 'bo' && config.limits === undefined ? 'out-of-time' : 'pass') };
+    },
+    wouldGet: 0,
+    advice: ['Raise `seconds`', () => set({ limits: { seconds: 9000 } })],
+    gets: 15,
+  },
+  'unfair-test': {
+    arises: () => {
+      toy.handIn('class/bo');
+      const bundle = { name: 'worked', hash: 'hash of worked', js: '', map: '' };
+      how = { script: failsTwo, buildWorked: (_, { lab }) => Promise.resolve({ lab, bundle }) };
+    },
+    wouldGet: 10,
+    advice: ['under `award`', () => set({ labs: { toy: { award: ['toy/A/two'] } } })],
+    gets: 15,
+  },
+  draft: {
+    arises: () => (toy.handIn('class/bo'), roster('id,status', 'ann,', 'bo,Draft (not submitted)')),
+    wouldGet: 15,
+    advice: ['override the total with 0', () => overrides('bo,total,0,only a draft')],
+    gets: 0,
+  },
+  'marked-late': {
+    arises: () => onCanvas('_LATE'),
+    wouldGet: 15,
+    advice: ['column "handed in"', () => underPenalty('bo,2026-10-03 10:00')],
+    gets: 12,
+  },
+  'no-time': {
+    arises: () => (toy.handIn('class/bo'), underPenalty()),
+    wouldGet: 15,
+    advice: ['column "handed in"', () => underPenalty(`bo,${PUNCTUAL}`)],
+    gets: 15,
+  },
+  'disputed-lateness': {
+    arises: () => onGradescope('00:00:00'),
+    wouldGet: 10.5,
+    advice: ['column "extension"', () => underPenalty('bo,,2026-10-04 23:59')],
+    gets: 15,
+  },
+  'unknown-extensions': {
+    arises: () => onGradescope(),
+    wouldGet: 10.5,
+    advice: ['"Download Grades"', () => onGradescope('68:01:00')],
+    gets: 10.5,
+  },
+  'late-push': {
+    arises: () => {
+      toy.handIn('class/bo');
+      roster(
+        'username,datetime,submission_tag',
+        'ann,,',
+        'bo,2026-10-01T20:00:00Z,submit/2026-10-03T09-30-00Z-b1b2c3d',
+      );
+      underPenalty();
+    },
+    wouldGet: 15,
+    advice: ['column "handed in"', () => underPenalty('bo,2026-10-03 09:30:00 UTC')],
+    gets: 12,
+  },
+  'odd-date': {
+    arises: () => (toy.handIn('class/bo'), underPenalty('bo,2025-10-03 10:00')),
+    wouldGet: 15,
+    advice: ['Correct the date', () => underPenalty('bo,2026-10-03 10:00')],
+    gets: 12,
+  },
+  'override-scope': {
+    arises: () => (inTeam(), overrides('cy,total,3,did little')),
+    wouldGet: 3,
+    advice: ['column "scope"', () => overrides('cy,total,3,did little,student')],
+    gets: 15,
+  },
+  'excessive-override': {
+    arises: () => (toy.handIn('class/bo'), overrides('bo,toy/A/two,7,extra work')),
+    wouldGet: 17,
+    advice: ['column "bonus"', () => overrides('bo,toy/A/two,7,extra work,,yes')],
+    gets: 17,
+  },
+  'outdated-override': {
+    arises: async () => {
+      toy.handIn('class/bo');
+      how = { script: failsTwo };
+      overrides('bo,total,13,complaint upheld');
+      await grade();
+      set({ labs: { toy: { award: ['toy/A/two'] } } });
+    },
+    wouldGet: 13,
+    advice: ['Remove the override', () => overrides()],
+    gets: 15,
+  },
+  'not-due': {
+    arises: () => set({ late: { ...LATE, due: '2026-10-21 23:59:00', penaltyPerDay: 0 } }),
+    wouldGet: 0,
+    advice: ['after the deadline', () => vi.setSystemTime('2026-10-22T00:00:00Z')],
+    gets: 0,
+  },
+  excused: {
+    arises: () => roster('id,status', 'ann,', 'bo,Excused'),
+    wouldGet: 0,
+    advice: ['override the total', () => overrides('bo,total,12,the average of his other labs')],
+    gets: 12,
+  },
+};
+
+describe.each(Object.entries(TROUBLES))('a grade that is held as %s', (reason, trouble) => {
+  async function held() {
+    await trouble.arises();
+    const graded = await grade();
+    expect(ofBo(graded)).toEqual([reason]);
+    const group = groupHeld(graded.results.submissions).find((one) => one.reason === reason);
+    const own = group?.grades.find(({ row }) => row.students?.some(({ id }) => id === 'bo'));
+    expect(own?.row.points).toBe(trouble.wouldGet);
+    return group;
+  }
+
+  test('is settled by following its advice', async () => {
+    const [text, follow] = trouble.advice;
+    expect((await held())?.advice).toContain(text);
+    follow();
+    expect(ofBo(await grade())).toBe(trouble.gets);
+  });
+
+  if (['internal-error', 'interrupted'].includes(reason))
+    test("can't be accepted", async () => {
+      expect((await held())?.accept).toBeUndefined();
+      expect(gradingSchema.shape.accept.safeParse({ [reason]: 'all' }).success).toBe(false);
+    });
+  else
+    test('stays held in a regrade, and gets the points shown once its line is under accept', async () => {
+      const line = (await held())?.accept;
+      expect(ofBo(await grade())).toEqual([reason]);
+      set({ accept: gradingSchema.shape.accept.parse(parse(line ?? '')) });
+      expect(ofBo(await grade())).toBe(trouble.wouldGet);
+    });
+});
+
+test("late work is held while the term's allowance depends on a held grade", async () => {
+  set({ termLateDays: { days: 2, results: ['first', 'second'] } });
+  onCanvas('_LATE');
+  await grade({ out: 'first' });
+  underPenalty('bo,2026-10-03 10:00');
+  const graded = await grade({ out: 'second' });
+  expect([ofBo(graded), rowOf(graded, 'ann').status]).toEqual([['term-days'], 'graded']);
+  underPenalty('bo,2026-10-02 10:00');
+  await grade({ out: 'first' });
+  underPenalty('bo,2026-10-03 10:00');
+  expect(ofBo(await grade({ out: 'second' }))).toBe(13.5);
+});
+
+test('a row that an earlier version left for review is held', async () => {
+  toy.write('class/bo.rar', 'text');
+  const { results } = await grade();
+  const old = { ...results, submissions: results.submissions.map(({ holds: _, ...row }) => row) };
+  expect(ofBo({ results: parseResults(old) })).toEqual(['needs-review']);
+});
+
+test.each<[string, () => unknown, number]>([
+  ['Canvas does not mark the work as late', () => onCanvas(''), 15],
+  ['late work costs nothing', () => (onCanvas('_LATE'), set({ late: { ...LATE, penaltyPerDay: 0 } })), 15],
+  ['the work earns nothing', () => (onCanvas('_LATE'), (how = { script: () => 'late' })), 0],
+  ['his extension is still running', () => (onCanvas('_LATE'), underPenalty('bo,,30')), 15],
+  ['Gradescope counts the same late days', () => onGradescope('60:00:00'), 10.5],
+  ['the teacher grants more than Gradescope', () => (onGradescope('68:01:00'), underPenalty('bo,,3')), 15],
+  ['an override sets the total', () => (onCanvas('_LATE'), overrides('bo,total,9,by hand')), 9],
+  ['he has only points by hand', () => (underPenalty(), overrides('bo,toy,9,oral exam')), 9],
+  ['the graded files earn all points', () => (TROUBLES['unclear-files'].arises(), (how = {})), 15],
+  ['every member has the override', () => (inTeam(), overrides('bo,total,3,copied', 'cy,total,3,copied')), 3],
+  ['the override names the group', () => (inTeam(), overrides('team,total,3,copied')), 3],
+])("Bo's grade is settled if %s", async (_, arrange, points) => {
+  arrange();
+  expect(ofBo(await grade())).toBe(points);
+});
+
+test('an earlier due date on Gradescope holds the work that it would make late', async () => {
+  onGradescope('68:01:00');
+  set({ late: { ...LATE, due: '2026-10-11 23:59:00' } });
+  expect(rowOf(await grade(), 'bo').holds).toMatchObject([{ advice: expect.stringContaining('`due`') }]);
+  set({ late: LATE });
+  expect(ofBo(await grade())).toBe(10.5);
+});
+
+test.each([
+  ['', 15],
+  ['_LATE', ['marked-late']],
+] as const)('a correction is as late as its upload "bergbo%s"', async (mark, outcome) => {
+  onCanvas(mark);
+  await grade();
+  toy.write('mail/toy.ts', 'fixed');
+  expect(ofBo(await grade({ paths: ['mail/toy.ts'], students: ['bo'] }))).toEqual(outcome);
+});
+
+describe('an override', () => {
+  beforeEach(() => toy.handIn('class/bo'));
+
+  test.each([
+    ['bo,toy,13,appeal', ['outdated-override']],
+    ['bo,total,8,a penalty of 2', ['outdated-override']],
+    ['bo,total,15,appeal', 15],
+    ['bo,total,0,copied', 0],
+  ])('"%s" ends as %j after an award lifts the work from 10 to 15', async (line, outcome) => {
+    how = { script: failsTwo };
+    overrides(line);
+    await grade();
+    set({ labs: { toy: { award: ['toy/A/two'] } } });
+    expect(ofBo(await grade())).toEqual(outcome);
+  });
+
+  test('that lowers the points stays settled until the work earns more', async () => {
+    overrides('bo,total,8,a penalty');
+    await grade();
+    expect(ofBo(await grade())).toBe(8);
+  });
+
+  test('of 0 for missing work is held when the work turns up', async () => {
+    remove('class/bo');
+    toy.handIn('class/cy');
+    roster('id', 'ann', 'bo', 'cy');
+    overrides('bo,total,0,nothing arrived');
+    await grade();
+    toy.handIn('class/bo');
+    expect(ofBo(await grade())).toEqual(['outdated-override']);
+  });
+
+  test.each(['total,150', 'toy,15.5', 'toy/A/two,50', 'total,6 of 5'])(
+    'of %s needs to be a bonus',
+    async (cells) => {
+      overrides(`bo,${cells},appeal`);
+      await expect(grade()).rejects.toThrow('write "yes" in a column "bonus"');
+      overrides(`bo,${cells},appeal,,yes`);
+      expect(ofBo(await grade())).toBeGreaterThan(15);
+    },
+  );
+
+  test('with an unquoted decimal comma and no reason is refused', async () => {
+    overrides('bo,total,4,5,');
+    await expect(grade()).rejects.toThrow(/line 2.*decimal comma/);
+  });
+
+  test("keeps its note apart from its reason, and a member's note from the group", async () => {
+    remove('class/bo');
+    inTeam();
+    overrides('ann,total,9,ill,,,Get well soon.', 'bo,total,3,copied,,,See me.', 'cy,total,3,copied');
+    const graded = await grade();
+    expect(rowOf(graded, 'ann').override).toEqual({ earned: 15, reason: 'ill', note: 'Get well soon.' });
+    expect(rowOf(graded, 'team').override).toEqual({ earned: 15, reason: 'copied' });
+  });
+});
+
+describe('accept', () => {
+  test('settles only its own students and its own reason', async () => {
+    toy.handIn('class/bo');
+    set({ late: LATE, accept: { 'no-time': ['Ann Ames'], draft: 'all' } });
+    const graded = await grade();
+    expect([rowOf(graded, 'ann').status, ofBo(graded)]).toEqual(['graded', ['no-time']]);
+  });
+
+  test.each([
+    ['Bo Burg', /not in the class\. Did you mean Bo Berg/],
+    ['Ann Ames', /several students\. Use one of ann, ann2/],
+  ])('refuses %s', async (student, message) => {
+    roster('id,name', 'ann,Ann Ames', 'ann2,Ann Ames', 'bo,Bo Berg');
+    set({ accept: { 'no-time': [student] } });
+    await expect(grade()).rejects.toThrow(message);
+  });
+
+  test('needs one line for a reason that the whole class shares', async () => {
+    for (let i = 0; i < 12; i++) toy.handIn(`class/s${i}`);
+    config = { late: LATE };
+    const { results } = await grade();
+    expect(groupHeld(results.submissions)).toMatchObject([{ accept: 'no-time: all' }]);
+    set({ accept: { 'no-time': 'all' } });
+    expect(groupHeld((await grade()).results.submissions)).toEqual([]);
+  });
+
+  test('gets an id with leading zeros in quotes', async () => {
+    toy.handIn('class/007');
+    config = { late: LATE };
+    expect(groupHeld((await grade()).results.submissions)[0]?.accept).toBe('no-time: ["007", ann]');
+  });
+});
+
+test('the report opens with the held grades, and has no such list if all are settled', async () => {
+  onCanvas('_LATE');
+  const [top = ''] = renderReport((await grade()).results).split('Hardest tests');
+  for (const text of [
+    '1 grade is held',
+    HOLD_REASONS['marked-late'].title,
+    'Bo Berg (102)',
+    'would get 15 of 15',
+  ])
+    expect(top).toContain(text);
+  underPenalty('bo,2026-10-03 10:00');
+  expect(renderReport((await grade()).results)).not.toContain('is held');
+});
