@@ -168,7 +168,7 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     arises: () => {
       toy.handIn('class/bo');
       const bundle = { name: 'worked', hash: 'hash of worked', js: '', map: '' };
-      how = { script: failsTwo, buildWorked: (_, { lab }) => Promise.resolve({ lab, bundle }) };
+      how = { script: failsTwo, buildWorked: (_, { lab }) => Promise.resolve({ lab, bundle, takes: () => true }) };
     },
     wouldGet: 10,
     advice: ['under `award`', () => set({ labs: { toy: { award: ['toy/A/two'] } } })],

@@ -170,7 +170,7 @@ describe("Gradescope's scores without ids, after a gradebook without emails", ()
     const roster = rosterWith('Eva Lin,,a@x.edu,Graded', 'Eva Lin,,b@x.edu,Graded');
     const download = downloadOf('Gradescope', { 'a@x.edu': 'Eva Lin', 'b@x.edu': 'Eva Lin' });
     expect(matchClass(download, roster).absent).toMatchObject([
-      { name: '101', evidence: { text: expect.stringContaining("may be this student's work") } as string },
+      { name: '101', evidence: { text: expect.stringContaining("may be this student's work") as string } },
     ]);
   });
 });

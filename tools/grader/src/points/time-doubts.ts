@@ -79,7 +79,7 @@ function disputedLateness(timing: Timing, timeMs: number): Hold[] {
     return [hold('unknown-extensions', "The work is late, and Gradescope's download has no extensions.")];
   }
   const ourMs = Math.max(0, timeMs - lastDueMs);
-  const theirCost = costAt(timing, Math.min(timeMs, lastDueMs) + theirMs);
+  const theirCost = costAt(timing, theirMs === 0 ? Math.min(timeMs, lastDueMs) : lastDueMs + theirMs);
   if (theirCost === cost || (theirMs > 0 && Math.abs(theirMs - ourMs) < TOLERANCE_MS)) return [];
   const text = `Gradescope counts this as ${asClock(theirMs)} late, not ${asClock(ourMs)}.`;
   if (theirMs < ourMs) return [hold('disputed-lateness', text)];
