@@ -20,6 +20,7 @@ import {
 import type { ResultsFolder } from './output/results-folder.ts';
 import type { Results, SubmissionResult } from './formats/results.ts';
 import { refuseShiftedOverrides } from './points/override-worth.ts';
+import { isAbsent } from './unscored.ts';
 
 /**
  * Decides how a grading treats the results already in its folder. That depends on what the teacher named:
@@ -70,8 +71,10 @@ export class Regrade {
     const areFew = found.length === 1 || found.length * 2 < rows.length;
     this.#isOfFew = meant !== found || (areFew && areNamedAlone(found));
     const shared = rows.filter((row) => found.some((one) => isOfRow(row, one)));
+    // Before the deadline, most of the class has no submission yet.
+    const present = rows.filter((row) => !isAbsent(row));
     this.isOfOthers =
-      !this.#isOfFew && (shared.length * 2 < rows.length || isOtherPart(folder.results, this.#header));
+      !this.#isOfFew && (shared.length * 2 < present.length || isOtherPart(folder.results, this.#header));
     const names = new Set(rows.map(({ name }) => name));
     this.submissions = this.#isOfFew || this.isOfOthers ? meant : this.#replacements.applyTo(found, names);
     this.kept = this.#rowsToKeep();
@@ -158,9 +161,9 @@ export class Regrade {
     return chosen;
   }
 
-  /** The rows of this class's last grading. */
+  /** The rows of the last grading. */
   get earlier(): readonly SubmissionResult[] {
-    return this.isOfOthers ? [] : (this.#folder.results?.submissions ?? []);
+    return this.#folder.results?.submissions ?? [];
   }
 
   get #isOfOne(): boolean {

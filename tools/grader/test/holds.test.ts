@@ -168,7 +168,10 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     arises: () => {
       toy.handIn('class/bo');
       const bundle = { name: 'worked', hash: 'hash of worked', js: '', map: '' };
-      how = { script: failsTwo, buildWorked: (_, { lab }) => Promise.resolve({ lab, bundle, takes: () => true }) };
+      how = {
+        script: failsTwo,
+        buildWorked: (_, { lab }) => Promise.resolve({ lab, bundle, takes: () => true }),
+      };
     },
     wouldGet: 10,
     advice: ['under `award`', () => set({ labs: { toy: { award: ['toy/A/two'] } } })],
@@ -285,6 +288,10 @@ describe.each(Object.entries(TROUBLES))('a grade that is held as %s', (reason, t
       expect((await held())?.accept).toBeUndefined();
       expect(gradingSchema.shape.accept.safeParse({ [reason]: 'all' }).success).toBe(false);
     });
+  else if (['not-due', 'excused'].includes(reason))
+    test("isn't offered a 0", async () => {
+      expect((await held())?.accept).toBeUndefined();
+    });
   else
     test('stays held in a regrade, and gets the points shown once its line is under accept', async () => {
       const line = (await held())?.accept;
@@ -363,6 +370,14 @@ describe('an override', () => {
     await grade();
     set({ labs: { toy: { award: ['toy/A/two'] } } });
     expect(ofBo(await grade())).toEqual(outcome);
+  });
+
+  test('is watched in a class in which few have handed in', async () => {
+    roster('id', 'ann', 'bo', 'cy', 'di', 'ed', 'flo');
+    await TROUBLES['outdated-override'].arises();
+    expect(ofBo(await grade())).toEqual(['outdated-override']);
+    set({ labs: { toy: { weight: 30 } } });
+    await expect(grade()).rejects.toThrow('a maximum that has changed');
   });
 
   test('that lowers the points stays settled until the work earns more', async () => {

@@ -11,7 +11,7 @@ export interface HeldGroup {
   /** What is doubtful, if that is the same for all of these grades. */
   readonly text?: string;
   readonly grades: readonly HeldGrade[];
-  /** The line under `accept` that gives these students the points shown, if the reason allows that. */
+  /** The line under `accept` that gives these students the points shown, where that can be right. */
   readonly accept?: string;
 }
 
@@ -24,6 +24,9 @@ export interface HeldGrade {
 
 /** With more students than this, the line under `accept` says `all`. */
 const MOST_NAMES = 8;
+
+/** Accepting these would give 0 to students who owe nothing yet. */
+const NOT_OFFERED: readonly HoldReason[] = ['not-due', 'excused'];
 
 /** Lists the held rows. If a group's members have their own points, each has a row. */
 export function heldRows(submissions: readonly SubmissionResult[]): SubmissionResult[] {
@@ -67,7 +70,7 @@ function groupOf(
       row,
       texts: isShared ? [] : textsIn(doubts.filter((one) => one.row === row)),
     })),
-    ...(isAcceptable(reason) && { accept: `${reason}: ${who}` }),
+    ...(isAcceptable(reason) && !NOT_OFFERED.includes(reason) && { accept: `${reason}: ${who}` }),
   };
 }
 

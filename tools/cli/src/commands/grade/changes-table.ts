@@ -32,11 +32,7 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   if (before.lockstepVersion !== after.lockstepVersion)
     io.out(visibleText(said(io, `The earlier results are from Lockstep ${before.lockstepVersion}.`)));
   if (ungraded.length > 0)
-    io.out(
-      visibleText(
-        said(io, `These grades are held, so they have no points to compare: ${ungraded.join(', ')}.`),
-      ),
-    );
+    io.out(said(io, `Held grades, which have no points to compare: ${ungraded.length}.`));
   if (changes.length === 0) {
     if (old === own && ungraded.length < after.submissions.length) io.out(said(io, 'No points changed.'));
     return;
@@ -47,20 +43,23 @@ export function showChanges(io: Io, before: Results, after: Results): void {
     difference === 0 ? '' : `${difference > 0 ? '+' : ''}${formatPoints(difference)}`,
     visibleText(said(io, cause)),
   ]);
-  const unscored = [
-    ...ungraded,
-    ...before.submissions.filter(({ status }) => status !== 'graded').map(fullName),
-  ];
+  const heldBefore = before.submissions.filter(({ status }) => status !== 'graded').map(fullName);
+  const unscored = [...ungraded, ...heldBefore];
+  const describe = ({ name, before: then, after: now }: PointsChange): string =>
+    [
+      heldBefore.includes(name) ? said(io, 'held') : pointsOrDash(then),
+      ungraded.includes(name) ? said(io, 'held') : pointsOrDash(now),
+    ].join(' → ');
   // The lists of gains and losses leave these students out, so each needs a row.
   const unlisted = changes.filter(
     ({ name, before: then, after: now }) =>
-      (unscored.includes(name) || then === undefined || now === undefined) &&
+      ((unscored.includes(name) && then !== now) || then === undefined || now === undefined) &&
       !single.some((one) => one.name === name),
   );
   const rows = [...single, ...unlisted.map((one) => ({ ...one, causes: [] }))].flatMap((change) =>
     (change.causes.length === 0 ? [''] : change.causes).map((cause, i) => [
       i === 0 ? visibleText(change.name) : '',
-      i === 0 ? fromTo(change) : '',
+      i === 0 ? describe(change) : '',
       visibleText(said(io, cause)),
     ]),
   );
@@ -83,7 +82,11 @@ export function showChanges(io: Io, before: Results, after: Results): void {
 }
 
 function fromTo({ before, after }: PointsChange): string {
-  return [before, after].map((points) => (points === undefined ? '–' : formatPoints(points))).join(' → ');
+  return [before, after].map(pointsOrDash).join(' → ');
+}
+
+function pointsOrDash(points: number | undefined): string {
+  return points === undefined ? '–' : formatPoints(points);
 }
 
 /** The table groups students by cause, so it doesn't show everyone's difference. The largest ones come first. */
