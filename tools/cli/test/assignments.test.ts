@@ -42,7 +42,7 @@ describe('the grader', () => {
     ]);
     expect((await grade('lab3b --out results/lab3a')).err).toContain('is for the results of lab3a');
     const canvas = 'results export canvas --roster roster.csv --from results';
-    expect((await run(`${canvas}/lab3a`)).out).toContain('Bob,bob,S,7');
+    expect(await run(`${canvas}/lab3a`)).toMatchObject({ out: expect.stringContaining('Bob,bob,S,7') });
     expect((await run(`${canvas}/lab3b`)).err).toMatch(/no column for lab3b.*download the gradebook again/);
     writeFiles(cwd, { 'grading.yaml': TERM.replace('Hours: { hours', 'Days: { days') });
     expect((await grade('lab3b')).err).toMatch(/lab3a has another .* Grade it again/);
@@ -148,8 +148,16 @@ describe('a student', () => {
   test("grades an assignment in a workflow, without the teacher's file", async () => {
     vi.spyOn(engine, 'discoverLabs').mockResolvedValue([withCourseTerms(raft, await termsIn(TERM))]);
     expect((await run('grade work/raft --seeds 1 --jobs 1 --assignment lab3a')).out).toContain('10 of 10');
+    expect((await run('grade work/raft --jobs 1 --assignment lab3b')).out).toContain('12 of 20');
     expect((await run('grade work/raft --assignment lab3c')).err).toContain('no assignment "lab3c"');
     expect((await run('new lab3a')).err).toContain('Name its lab here: raft');
+  });
+
+  test("is graded with the course's partial credit, seeds and limits", async () => {
+    const settings = TERM.replace('seeds: 1', 'seeds: 2\ncredit: share\nlimits: { lostRuns: 2 }');
+    vi.spyOn(engine, 'discoverLabs').mockResolvedValue([withCourseTerms(raft, await termsIn(settings))]);
+    const { out } = await run('grade work/raft --jobs 1 --assignment lab3a --json');
+    expect(JSON.parse(out)).toMatchObject({ credit: 'share', seeds: 2, labs: [{ terms: { lostRuns: 2 } }] });
   });
 
   test("gets the points of Go's rsm on top of the other assignments', and no unreleased part", async () => {

@@ -43,15 +43,16 @@ test("points aren't called unchanged if nobody has any, or if they are another l
   expect(said).not.toContain('No points changed.');
 });
 
-test('an export names the students that it has no result for, and an unfinished grading', async () => {
+test('an export names the students that it has no result for, and refuses an unfinished grading', async () => {
   const toy = new ToyClass('ann');
   await toy.grade();
-  mkdirSync(toy.in('out/unfinished'));
   const roster = toy.write(
     'moodle.csv',
     'Identifier,Full name,Grade,Maximum Grade\nann,Ann,,15\nbob,Bob,,15\n',
   );
   const options = { from: toy.in('out'), roster };
-  expect(await exported('moodle', options)).toMatch(/don't have them: Bob\.[^]*hasn't finished/);
+  expect(await exported('moodle', options)).toMatch(/don't have them: Bob\./);
   await expect(exported('moodle', { ...options, to: roster })).rejects.toThrow("can't write to it");
+  mkdirSync(toy.in('out/unfinished'));
+  await expect(exported('moodle', options)).rejects.toThrow("hasn't finished");
 });

@@ -65,7 +65,7 @@ describe('lockstep grade --config', () => {
     expect(report).toContain('Students do not have the test marked');
   });
 
-  test('reports a misspelled lab, even if another lab is selected', async () => {
+  test('stops at a misspelled lab, even if another lab is selected', async () => {
     const cwd = makeFolder({
       'ann/raft.ts': '',
       'grading.yaml':
@@ -74,7 +74,7 @@ describe('lockstep grade --config', () => {
     const args = ['grade', 'ann', '--config', 'grading.yaml', '--lab', 'raft', '--dry-run'];
     const { status, err } = await lockstep(args, { cwd });
     expect(err).toContain('an unknown lab, "Raft". Did you mean raft?');
-    expect(status).toBe(0);
+    expect(status).toBe(2);
   });
 
   test('reports an unknown value in grading.yaml, and where it is', async () => {

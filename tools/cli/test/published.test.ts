@@ -38,6 +38,9 @@ test('an assignment keeps its tests until the teacher asks for others', async ()
   expect(versionOf('lab3a')).toBe('1.6.0');
   writeFiles(cwd, { 'grading.yaml': from('1.7.0') });
   expect((await grade('lab3a')).err).toContain('testsFrom: 1.6.0 → 1.7.0');
+  await publish(from('1.7.0'), first);
+  writeFiles(cwd, { 'grading.yaml': from('1.7.0') });
+  await grade('lab3a');
   expect(versionOf('lab3a')).toBe('1.7.0');
 });
 
@@ -49,8 +52,10 @@ test('a renamed assignment keeps its tests, and a later week follows its lab', a
 });
 
 test('a class without assignments is warned too if its tests are unknown', async () => {
-  writeFiles(cwd, { 'grading.yaml': 'version: lockstep-grading/1\nlabs: { raft: { tests: [raft/A/*] } }' });
-  expect((await run('grade class --config grading.yaml --dry-run')).err).toContain('There is no record');
+  writeFiles(cwd, {
+    'new/grading.yaml': 'version: lockstep-grading/1\nlabs: { raft: { tests: [raft/A/*] } }',
+  });
+  expect((await run('grade class --config new/grading.yaml --dry-run')).err).toContain('There is no record');
 });
 
 test('a grading on newer tests changes nothing for students, and names the way back', async () => {

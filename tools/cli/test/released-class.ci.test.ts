@@ -239,7 +239,7 @@ describe('a term whose terms 758fe48d4 recorded', () => {
     }
   });
 
-  test("draws a warning once a late rule or a test's seeds have changed", async () => {
+  test("stops once a late rule or a test's seeds have changed", async () => {
     const cwd = await unpack();
     const settings = readFileSync(join(cwd, 'grading.yaml'), 'utf8');
     const changed = settings.replace('Hour: 2', 'Hour: 4').replace('re-election: 3', 're-election: 2');

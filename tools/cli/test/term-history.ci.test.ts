@@ -1,5 +1,5 @@
 import { readResults } from '@lockstep/grader';
-import { renameSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { renderStudentPage } from '../../grader/src/export/student-pages.tsx';
@@ -12,10 +12,6 @@ async function expectRefusal(name: string, message: string): Promise<void> {
   expect(await grade(name)).toMatchObject({ status: 2, err: expect.stringContaining(message) });
 }
 
-async function expectWarning(name: string, message: string): Promise<void> {
-  expect(await grade(name)).toMatchObject({ status: 0, err: expect.stringContaining(message) });
-}
-
 describe('a line for another assignment', () => {
   const shared = TERM.replace('b.csv', './a.csv');
 
@@ -23,23 +19,17 @@ describe('a line for another assignment', () => {
     ['part', 'B'],
     ['Assignment Name', 'Log replication'],
     ['HW #', '2'],
-    ['note', 'second week'],
+    ['note', '2'],
     ['作业', '日志'],
     ['', 'B'],
-  ])(
-    'may hide in the column %j of a shared list, until the teacher rules that out',
-    async (header, value) => {
-      writeFiles(cwd, {
-        'grading.yaml': shared,
-        'a.csv': `id,${header},extra days,room\nann,${value},2,7\n`,
-      });
-      const { status, err } = await grade('lab3a');
-      expect(status).toBe(2);
-      expect(err).toContain('a.csv, line 2: this line counts for lab3a, lab3b');
-      writeFiles(cwd, { 'grading.yaml': `${shared}${/ignoreColumns.*/.exec(err)?.[0]}` });
-      await expectWarning('lab3a', 'every line counts for each of these assignments');
-    },
-  );
+  ])('may hide in the column %j of a list, until the teacher rules that out', async (header, value) => {
+    writeFiles(cwd, { 'a.csv': `id,${header},extra days,room\nann,${value},2,7\n` });
+    const { status, err } = await grade('lab3a');
+    expect(status).toBe(2);
+    expect(err).toContain(`a.csv: the grader doesn't read the column "${header || 'no. 2'}"`);
+    writeFiles(cwd, { 'grading.yaml': `${TERM}${/ignoreColumns.*/.exec(err)?.[0]}` });
+    expect((await grade('lab3a')).status).toBe(0);
+  });
 
   test.each([
     ['a.csv', 'id,extra days,for\nann,2,lab3b\n'],
@@ -52,17 +42,16 @@ describe('a line for another assignment', () => {
 
   test.each([
     ['id,Lab,extra days\nann,Lab 3A,1\nbob,Lab 3B,1\n', 'its column "Lab" has "Lab 3B"'],
-    ['id,assignment,extra days\nann,Raft,1\nbob,Raft election,1\n', 'unused columns: assignment'],
-  ])("is only a possibility in an assignment's own list: %j", async (text, message) => {
+    ['id,assignment,extra days\nann,Raft,1\nbob,Raft election,1\n', 'read the column "assignment"'],
+  ])('is refused under another spelling or title: %j', async (text, message) => {
     writeFiles(cwd, { 'a.csv': text });
-    await expectWarning('lab3a', message);
+    await expectRefusal('lab3a', message);
   });
 
-  test("doesn't stop a class that is already graded", async () => {
-    writeFiles(cwd, { 'a.csv': 'id,part,extra days\nann,B,2\n' });
+  test('stops a class that is already graded too', async () => {
     await grade('lab3a');
     writeFiles(cwd, { 'grading.yaml': shared });
-    await expectWarning('lab3a', 'its column "part" has "B"');
+    await expectRefusal('lab3a', 'a.csv: every line would count for each of these assignments: lab3a, lab3b');
   });
 
   test("isn't confused with a section, a remark or a platform's title", async () => {
@@ -91,12 +80,13 @@ describe("a term's history", () => {
     await grade('lab3b');
     expect(rowsOf('lab3b')?.[0]?.points).toBe(10.8);
     writeFiles(cwd, { 'grading.yaml': TERM.replace(/lab3a:.*(?=lab3b)/s, '') });
+    for (const list of ['a.csv', 'appeals.csv']) rmSync(join(cwd, list));
     await expectRefusal('lab3b', 'move it out of results');
     move('results/lab3a', 'dropped');
     await grade('lab3b');
     expect(rowsOf('lab3b')?.[0]?.points).toBe(12);
     move('dropped', 'results/lab3a');
-    await expectWarning('lab3b', 'no assignment uses that folder');
+    await expectRefusal('lab3b', 'no assignment uses that folder');
   });
 
   test("may lie beside another class's, but an old copy of the settings hides no renaming", async () => {
@@ -122,13 +112,15 @@ describe("a term's history", () => {
     expect((await grade('lab3b')).status).toBe(0);
   });
 
-  test('only warns if nothing links a new student to one who left', async () => {
+  test('stops if a new student may be one who left, until both are listed', async () => {
     await correct('fixed', 'ann');
     move('class/ann', 'class/dee');
     writeFiles(cwd, { 'roster.csv': 'id\ndee\nbob\n', 'b.csv': 'id,handed in\n' });
-    await expectWarning('lab3b', 'ann used late days or hours');
+    await expectRefusal('lab3b', 'ann used late days or hours');
+    writeFiles(cwd, { 'roster.csv': 'id\nann\ndee\nbob\n' });
+    expect((await grade('lab3b')).status).toBe(0);
     writeFiles(cwd, { 'a.csv': 'id,handed in\n' });
-    await expectWarning('lab3a', 'The correction in results/lab3a/replacements/ann');
+    await expectRefusal('lab3a', 'The correction in results/lab3a/replacements/ann');
   });
 
   test('keeps the correction of a renamed submission', async () => {

@@ -112,6 +112,38 @@ describe('an entry with the same name', () => {
   });
 });
 
+describe('an address in one list, and a login in the other', () => {
+  const at = (login: string, name: string, domain = 'x.edu'): KnownPerson => ({
+    id: `${login}@${domain}`,
+    name,
+  });
+  const [eva, bo] = [at('elin', 'Eva Lin'), at('bberg', 'Bo Berg')];
+
+  test("keep namesakes apart if the others' addresses begin with their logins", () => {
+    expect(found('id,name\nelin2,Eva Lin\nbberg,Bo Berg', eva, bo)).toEqual([undefined, 'bberg']);
+    const logins = [eva, bo].map((one) => ({ ...one, id: one.id.replace(/@.*/, '') }));
+    expect(found('email,name\nelin2@x.edu,Eva Lin\nbberg@x.edu,Bo Berg', ...logins)).toEqual([
+      undefined,
+      'bberg@x.edu',
+    ]);
+  });
+
+  test('keep them apart if there is nobody else to go by', () => {
+    expect(found('id,name\nelin2,Eva Lin', eva)).toEqual([undefined]);
+  });
+
+  test('show which of two listed namesakes is meant', () => {
+    const list = 'id,name\nelin2,Eva Lin\nelin,Eva Lin\nbberg,Bo Berg';
+    expect(found(list, eva, at('elin2', 'Eva Lin'), bo)).toEqual(['elin', 'elin2', 'bberg']);
+  });
+
+  test("aren't compared if the class's addresses have another form, or the address is private", () => {
+    const list = 'id,name\nelin,Eva Lin\nbberg,Bo Berg';
+    expect(found(list, at('eva.lin', 'Eva Lin'), at('bo.berg', 'Bo Berg'))).toEqual(['elin', 'bberg']);
+    expect(found(list, at('sunny', 'Eva Lin', 'home.org'), bo)).toEqual(['elin', 'bberg']);
+  });
+});
+
 test.each(['Gradescope', 'Moodle', 'Canvas'] as const)(
   "work from %s doesn't count for a namesake on the roster",
   (platform) => {

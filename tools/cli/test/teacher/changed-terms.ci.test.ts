@@ -18,6 +18,16 @@ async function warnings(line: string): Promise<string> {
   return err;
 }
 
+/** Runs a command that must stop, and returns its reasons. */
+async function doubts(line: string): Promise<string> {
+  const { status, out, err } = await term.run(line);
+  expect({ status, out }, err).toEqual({ status: 2, out: '' });
+  return err;
+}
+
+const notGraded = (name: string, more = 'class') =>
+  doubts(`grade ${more} --config grading.yaml --assignment ${name}`);
+const notExported = (name: string) => doubts(`results export csv --from results/${name}`);
 const publish = (folder = 'course') => warnings(`course ${folder} --config grading.yaml`);
 const update = (folder = 'course') => warnings(`course ${folder} --config grading.yaml --update`);
 const grade = (name: string, more = 'class') =>
@@ -94,6 +104,7 @@ test.each(FIELDS)(
   async (field) => {
     const named = RegExp(`^  ${field === 'catalogue' ? 'testsFrom' : field}( \\(.*\\))?: .+ → .+$`, 'm');
     // Code that doesn't build needs no runs.
+    for (const list of ['roster', 'a', 'b', 'appeals']) rmSync(join(term.cwd, `${list}.csv`));
     for (const student of ['ann', 'bob']) write(`jobs/${student}/mapreduce.ts`, 'unfinished {');
     const property = fc.asyncProperty(changesOf(field), async ([before, after]) => {
       for (const path of ['course', 'results', 'grading.lock.json'])
@@ -105,8 +116,8 @@ test.each(FIELDS)(
       );
 
       write('grading.yaml', after);
-      expect(await exported('jobs')).toMatch(named);
-      expect(await grade('jobs', 'jobs/ann --dry-run')).toMatch(named);
+      expect(await notExported('jobs')).toMatch(named);
+      expect(await notGraded('jobs', 'jobs/ann --dry-run')).toMatch(named);
       expect(await update()).toMatch(named);
       expect((await grade('jobs', 'jobs')) + (await exported('jobs'))).not.toMatch(/→|record/);
     });
@@ -124,12 +135,12 @@ describe('an export', () => {
     await grade('lab3a');
     appendFileSync(join(term.cwd, 'appeals.csv'), 'ann,total,9,complaint upheld\nanne,total,9,mistyped\n');
     write('a.csv', read('a.csv').replace(',9', ',10'));
-    expect(await exported('lab3a')).toMatch(
+    expect(await notExported('lab3a')).toMatch(
       /overrides of Ann .*\n.*result: anne\n.*extensions or groups of Bob /,
     );
     write('appeals.csv', read('appeals.csv').replace(/^anne.*\n/m, ''));
     await grade('lab3a', 'class --student bob');
-    expect(await exported('lab3a')).toMatch(/now\):\n {2}the overrides of Ann \(ann\)\nThis export/);
+    expect(await notExported('lab3a')).toMatch(/now\):\n {2}the overrides of Ann \(ann\)\nGrade the class/);
     await grade('lab3a', 'class --student ann');
     expect(await exported('lab3a')).toBe('');
   });
@@ -138,7 +149,7 @@ describe('an export', () => {
     await grade('lab3a');
     write('grading.yaml', TERM.replace('hours: 10', 'hours: 2'));
     await grade('lab3a', 'class --student ann');
-    expect(await exported('lab3a')).toContain('  termLateHours: 10 → 2');
+    expect(await notExported('lab3a')).toContain('  termLateHours: 10 → 2');
     await grade('lab3a');
     expect(await exported('lab3a')).toBe('');
   });
@@ -147,7 +158,7 @@ describe('an export', () => {
     await grade('lab3a');
     await grade('lab3b');
     write('a.csv', read('a.csv').replace('17:30,', '17:30,1'));
-    expect(await exported('lab3b')).toMatch(/since results.lab3a was graded.*\n.*groups of Ann/);
+    expect(await notExported('lab3b')).toMatch(/since results.lab3a was graded.*\n.*groups of Ann/);
   });
 
   test("ignores a gradebook's new scores, and the flags of the grading", async () => {
@@ -159,20 +170,24 @@ describe('an export', () => {
     write('roster.csv', read('roster.csv').replace('ann,S,', 'ann,S,8'));
     expect(await exported('lab3a')).toBe('');
     write('hidden.ts', read('hidden.ts').replace('easy', 'hard'));
-    expect(await exported('lab3a')).toMatch(/hiddenTests \(raft.H.easy\): [\d.]+ → none/);
+    expect(await notExported('lab3a')).toMatch(/hiddenTests \(raft.H.easy\): [\d.]+ → none/);
   });
 
-  test('repeats the warning of a grader whose settings are outdated', async () => {
+  test('refuses results that differ from a course that was updated since', async () => {
     await publish();
-    write('grading.yaml', TERM.replace('10-01', '09-30'));
     await grade('lab3a');
-    expect(await exported('lab3a')).toMatch(/told other terms.*\n {2}due: 2026-10-01 .* → 2026-09-30/);
+    write('grading.yaml', TERM.replace('10-01', '10-02'));
+    await update();
+    write('grading.yaml', TERM);
+    expect(await notExported('lab3a')).toMatch(/told other terms.*\n {2}due: 2026-10-02 .* → 2026-10-01/);
   });
 
-  test("says so if it can't read the settings", async () => {
+  test("refuses if it can't read the settings, but opens results whose settings are gone", async () => {
     await grade('lab3a');
+    write('appeals.csv', 'student,test,points,reason\nbob,total,+2,appeal\n');
+    expect(await notExported('lab3a')).toMatch(/Can't check whether results.lab3a is up to date/);
     rmSync(join(term.cwd, 'grading.yaml'));
-    expect(await exported('lab3a')).toMatch(/Can't check whether results.lab3a is up to date/);
+    expect(await exported('lab3a')).toMatch(/results.lab3a is exported as it was graded/);
   });
 
   test('compares as much as the results of an earlier release record', async () => {
@@ -181,7 +196,7 @@ describe('an export', () => {
     });
     expect(await exported('lab3a')).toMatch(/^results.lab3a doesn't record its overrides[^\n]*\n$/);
     write('grading.yaml', read('grading.yaml').replace(/due: 20\d\d/, 'due: 2020'));
-    expect(await exported('lab3a')).toMatch(/now\):\n {2}due: .* → 2020.*\nThis export/);
+    expect(await notExported('lab3a')).toMatch(/now\):\n {2}due: .* → 2020.*\nGrade the class/);
   });
 });
 
@@ -234,10 +249,12 @@ describe('the lock file', () => {
 test('grading, exporting and updating all name a week that outdated settings withdraw', async () => {
   write('grading.yaml', TERM.replace(', released: false', ''));
   await publish();
+  await grade('lab3a');
   write('grading.yaml', TERM);
-  expect(await grade('lab3a')).toContain("don't release them: lab3c.");
-  expect(await exported('lab3a')).toContain("don't release them: lab3c.");
+  expect(await notGraded('lab3a')).toContain("don't release them: lab3c.");
+  expect(await notExported('lab3a')).toContain("don't release them: lab3c.");
   expect(await update()).toContain('This update withdraws lab3c from students.');
+  await exported('lab3a');
 });
 
 test('a week that an outdated update has withdrawn is named when it is graded again or exported', async () => {
@@ -248,8 +265,10 @@ test('a week that an outdated update has withdrawn is named when it is graded ag
   write('grading.yaml', TERM);
   expect(await update()).toContain('correct the settings and update again');
   write('grading.yaml', current);
-  expect(await grade('lab3c')).toContain("The settings release lab3c, but students don't have it.");
-  expect(await exported('lab3c')).toContain("The settings release lab3c, but students don't have it.");
+  expect(await notGraded('lab3c')).toContain("The settings release lab3c, but students don't have it.");
+  expect(await notExported('lab3c')).toContain("The settings release lab3c, but students don't have it.");
+  await update();
+  await exported('lab3c');
 });
 
 test("a week that is released later doesn't take last year's tests either", async () => {

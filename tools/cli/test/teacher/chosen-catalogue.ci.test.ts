@@ -12,6 +12,7 @@ const { ResultsFolder } = await import('@lockstep/grader');
 const { lockstepVersion } = await import('@lockstep/grader/terms');
 const { publicationOf, publicationsIn, termsIn } = await import('../../src/grading/course-terms.ts');
 const { prepareGrading } = await import('../../src/grading/prepare.ts');
+const { UsageErrors } = await import('../../src/terminal/exit.ts');
 const { readEdition } = await import('../../src/labs/course-edition.ts');
 
 term.useTerm();
@@ -66,9 +67,14 @@ async function lockOf(assignment: string): Promise<Files> {
 async function graded(cwd: string, submissions: string): Promise<string> {
   const options = { config: join(cwd, 'grading.yaml'), assignment: 'week', out: join(cwd, 'results/week') };
   const paths = [join(term.cwd, submissions)];
-  const { grading } = await prepareGrading(paths, term.labs, new ResultsFolder(options.out), options);
-  const warns = grading.notes.some((note) => /--update|but students have/.test(note));
-  return nameOf(grading.plans[0]?.catalogue.version) + (warns ? ' warns' : '');
+  try {
+    const { grading } = await prepareGrading(paths, term.labs, new ResultsFolder(options.out), options);
+    const warns = grading.notes.some((note) => note.includes('There is no record'));
+    return nameOf(grading.plans[0]?.catalogue.version) + (warns ? ' warns' : '');
+  } catch (error) {
+    if (error instanceof UsageErrors) return 'stops';
+    throw error;
+  }
 }
 
 async function published(cwd: string, folder: string, ...flags: string[]): Promise<string> {

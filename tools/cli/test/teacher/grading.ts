@@ -1,5 +1,6 @@
 /* The teacher's actions around grades, each with what must hold after it. */
 import type { Results } from '@lockstep/grader';
+import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { grade } from '../../src/commands/grade/grade.ts';
 import { answer } from '../../src/commands/results/answer.ts';
@@ -15,6 +16,8 @@ export class Grading {
   readonly #desk: Desk;
   /** The facts that each unlisted folder was last graded with. */
   readonly #tried = new Map<Lab, Map<Student, Facts>>();
+  /** The settings that each whole class was last graded with. */
+  readonly #gradedWith = new Map<Lab, string>();
   #wasStopped = false;
 
   constructor(desk: Desk) {
@@ -32,7 +35,12 @@ export class Grading {
     const rulesOf = ({ due, points, penalty, ceiling, remedy }: Facts): string =>
       [due, points, penalty, ceiling, remedy].join();
     const isMixed = student && rulesOf(then?.get(student) as Facts) !== rulesOf(model.factsOf(lab, student));
-    if (!this.#canGrade(lab) || isMixed === true || this.#shiftsOverride(lab, then)) {
+    if (
+      !this.#canGrade(lab) ||
+      this.#hasDoubt(lab, seen) ||
+      isMixed === true ||
+      this.#shiftsOverride(lab, then)
+    ) {
       expect([seen.status ?? EXIT.usage, after], seen.text).toEqual([EXIT.usage, before]);
       return;
     }
@@ -55,15 +63,22 @@ export class Grading {
       expect(this.#gradeIn(out, name), `${name} in ${lab}`).toEqual(model.gradeOf(lab, name, own));
     }
     model.graded.set(lab, facts);
+    this.#gradedWith.set(lab, student === undefined ? model.settings : '');
     if (seen.status !== undefined) this.#expectOutdatedNamed(seen);
   }
 
   /** Grades an assignment into a folder that the settings don't list. */
   async tryOut(lab: Lab): Promise<void> {
     const { model } = this.#desk;
-    const { status, text } = await this.#run(lab, { out: `try-${lab}` });
+    const seen = await this.#run(lab, { out: `try-${lab}` });
+    const { status, text } = seen;
     const isRecognized = model.hasAssignments || model.graded.has(lab);
-    if (!isRecognized || !this.#canGrade(lab) || this.#shiftsOverride(lab, this.#tried.get(lab)))
+    if (
+      !isRecognized ||
+      !this.#canGrade(lab) ||
+      this.#hasDoubt(lab, seen) ||
+      this.#shiftsOverride(lab, this.#tried.get(lab))
+    )
       return expect(status, text).toBe(EXIT.usage);
     this.#tried.set(lab, new Map(STUDENTS.map((name) => [name, model.factsOf(lab, name)])));
     for (const name of STUDENTS)
@@ -74,8 +89,9 @@ export class Grading {
 
   async dryRun(lab: Lab): Promise<void> {
     const before = LABS.map((one) => this.#desk.read('results', one, 'results.json'));
-    const { status, text } = await this.#run(lab, { out: '.lockstep/grade', dryRun: true });
-    if (this.#canGrade(lab))
+    const seen = await this.#run(lab, { out: '.lockstep/grade', dryRun: true });
+    const { status, text } = seen;
+    if (this.#canGrade(lab) && !this.#hasDoubt(lab, seen))
       expect([status, STUDENTS.filter((name) => text.includes(name))], text).toEqual([EXIT.ok, STUDENTS]);
     expect(LABS.map((one) => this.#desk.read('results', one, 'results.json'))).toEqual(before);
   }
@@ -85,6 +101,7 @@ export class Grading {
     const desk = this.#desk;
     const [file, results] = [`${lab}.csv`, this.#resultsIn(`results/${lab}`)];
     const before = desk.read(file);
+    this.#writeLists(lab);
     const options = { from: desk.in('results', lab), to: desk.in(file) };
     const { status, text } = await desk.run((io) => exportCommand(io, 'csv', options), stop);
     if (status !== EXIT.ok) expect(desk.read(file)).toBe(before);
@@ -93,11 +110,25 @@ export class Grading {
     const right = STUDENTS.map((name) =>
       this.#rightGrade(lab, name, days + (extra.find(({ id }) => id === name)?.days ?? 0)),
     );
-    const isRight = STUDENTS.every(
-      (name, i) => this.#gradeIn(`results/${lab}`, name).used === right[i]?.used,
+    const isRight = STUDENTS.every((name, i) =>
+      isDeepStrictEqual(this.#gradeIn(`results/${lab}`, name), right[i]),
     );
-    expect(status, text).toBe(isRight ? EXIT.ok : EXIT.usage);
-    if (!isRight || text.includes('out of date')) return;
+    const isFresh = (one: Lab): boolean =>
+      STUDENTS.every((name) =>
+        isDeepStrictEqual(desk.model.graded.get(one)?.get(name), desk.model.factsOf(one, name)),
+      );
+    const isSettled = LABS.slice(0, LABS.indexOf(lab) + 1).every(isFresh);
+    // An interrupted grading may leave results that a later one must finish.
+    const isClean = isRight && isSettled && !this.#wasStopped && !this.#hasDoubt(lab, { status, text });
+    if (isClean && lab === 'one' && this.#gradedWith.get(lab) === desk.model.settings)
+      expect(status, text).toBe(EXIT.ok);
+    if (!isRight) expect(status, text).toBe(EXIT.usage);
+    if (status !== EXIT.ok) return;
+    for (const [i, name] of STUDENTS.entries())
+      if (results.submissions[i]?.status === 'graded')
+        expect(right[i]?.points, name).toBe(
+          desk.model.gradeOf(lab, name, desk.model.factsOf(lab, name)).points,
+        );
     const lines = desk.read(file)?.trim().split('\n').slice(1) ?? [];
     expect(lines.map((line) => line.split(',')).map((cells) => [cells[4], cells.at(-1)])).toEqual(
       right.map(({ points, left }, i) => [
@@ -157,8 +188,7 @@ export class Grading {
   #run(lab: Lab, options: { out: string; student?: string[]; dryRun?: true }, stop?: Stop): Promise<Seen> {
     const desk = this.#desk;
     this.#wasStopped ||= stop !== undefined;
-    desk.write('roster.csv', desk.model.rosterOf(lab));
-    desk.write('overrides.csv', desk.model.overridesOf(lab));
+    this.#writeLists(lab);
     const all = {
       ...options,
       ...(desk.model.hasAssignments ? { assignment: lab } : { lab: [lab] }),
@@ -167,6 +197,22 @@ export class Grading {
       out: desk.in(options.out),
     };
     return desk.run((io) => grade(io, [desk.in('class')], all), stop);
+  }
+
+  #writeLists(current: Lab): void {
+    const desk = this.#desk;
+    for (const lab of desk.model.hasAssignments ? LABS : [current]) {
+      const { roster, overrides } = desk.model.listsOf(lab);
+      desk.write(roster.file, desk.model.rosterOf(lab));
+      desk.write(overrides, desk.model.overridesOf(lab));
+    }
+  }
+
+  /** The teacher here doesn't keep the course up to date, so it may have other terms than the settings. */
+  #hasDoubt(lab: Lab, { text }: Seen): boolean {
+    const isCourseOutdated =
+      this.#desk.read('grading.lock.json') !== undefined && /update the course/i.test(text);
+    return isCourseOutdated || this.#desk.model.hasDoubtfulTotal(lab);
   }
 
   #hasFinished({ status, text }: Seen, out: string): boolean {

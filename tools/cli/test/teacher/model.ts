@@ -90,7 +90,6 @@ export class Model {
       ] as const;
     });
     const shared = { version: 'lockstep-grading/1', seeds: 1 };
-    const lists = { roster: { file: 'roster.csv' }, overrides: 'overrides.csv' };
     const termLateDays = { days: this.days, extra: Object.fromEntries(this.extra) };
     if (this.hasAssignments) {
       const all = labs.map(
@@ -100,19 +99,30 @@ export class Model {
             late: { due, ...late },
             ...own
           },
-        ]) => [lab, { lab, due, late, ...own, ...lists }],
+        ]) => [lab, { lab, due, late, ...own, ...this.listsOf(lab) }],
       );
       return JSON.stringify({ ...shared, termLateDays, assignments: Object.fromEntries(all) });
     }
     return JSON.stringify({
       ...shared,
       labs: Object.fromEntries(labs),
-      ...lists,
+      ...this.listsOf('one'),
       termLateDays: {
         ...termLateDays,
         results: LABS.map((lab) => `results/${lab}`),
       },
     });
+  }
+
+  /** Each assignment has its own lists. Without assignments, the teacher rewrites one pair of lists for each lab. */
+  listsOf(lab: Lab): { roster: { file: string }; overrides: string } {
+    const folder = this.hasAssignments ? `lists-${lab}` : 'lists';
+    return { roster: { file: `${folder}/roster.csv` }, overrides: `${folder}/overrides.csv` };
+  }
+
+  /** Without assignments, an override of a total would count for every lab. */
+  hasDoubtfulTotal(lab: Lab): boolean {
+    return !this.hasAssignments && STUDENTS.some((name) => this.factsOf(lab, name).override?.of === 'total');
   }
 
   rosterOf(lab: Lab): string {
