@@ -94,7 +94,7 @@ describe("a term's history", () => {
     writeFiles(cwd, { 'grading.yaml': renamed, 'other.yaml': TERM, 'unrelated.yml': 'a: [' });
     writeFiles(cwd, { 'last-year.yaml': TERM.replaceAll('2026', '2025') });
     await expectRefusal('grad3a', 'add "results: results/lab3a"');
-    writeFiles(cwd, { 'other.yaml': TERM.replace('roster.csv', 'undergraduates.csv') });
+    writeFiles(cwd, { 'other.yaml': TERM.replace(/roster.csv|appeals.csv/g, 'undergraduate-$&') });
     expect((await grade('grad3a')).status).toBe(0);
   });
 

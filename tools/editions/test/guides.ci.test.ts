@@ -71,17 +71,18 @@ function makeDesk(guide: string): string {
   const copy = (from: string, to: string) =>
     cpSync(join(REPO_ROOT, from), join(desk, to), { recursive: true });
   const students = ['jdoe', 'asmith', ...Array.from({ length: 7 }, (_, i) => `s${i}`)];
-  for (const id of students) {
-    copy(`${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}`, `submissions/lab3a/${id}`);
-    appendFileSync(join(desk, `submissions/lab3a/${id}/raft.ts`), `export const owner = '${id}';\n`);
+  // Canvas names the uploads, and so shows that they were on time.
+  for (const [i, id] of students.entries()) {
+    const upload = `submissions/lab3a/${id}_${100 + i}_${i + 1}_raft.ts`;
+    copy(`${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}/raft.ts`, upload);
+    appendFileSync(join(desk, upload), `export const owner = '${id}';\n`);
   }
   copy(RAFTS, RAFTS);
   cpSync(join(desk, 'submissions/lab3a'), join(desk, 'submissions/lab3b'), { recursive: true });
   copy('tools/go/example', 'go');
   const settings = /```yaml\n([^]*?)```/.exec(guide)?.[1] ?? '';
   const [times = '', overrides = ''] = guide.match(/(?<=```csv\n)[^`]*/g) ?? [];
-  const files = {
-    secret: '5d41402abc4b2a76b9719d911017c592',
+  const term = {
     'roster.csv': [
       'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3A (1),Lab 3B (2)',
       ...students.map((id, i) => `${id},${100 + i},${id},${id},A,,`),
@@ -89,6 +90,10 @@ function makeDesk(guide: string): string {
     'grading.yaml': settings.replace(/parts: \[\w\]/g, FEW_TESTS).replace('released: false', ''),
     'lab3a-times.csv': times,
     'lab3a-overrides.csv': overrides,
+  };
+  const files = {
+    // The grader stops at settings or lists that a command doesn't use.
+    ...(settings.includes('assignments:') && term),
     'few.yaml': `version: lockstep-grading/1\nlabs:\n  raft: { ${FEW_TESTS} }`,
     '../machine.cjs': `Object.assign(require('os'), { availableParallelism: () => ${CORES}, totalmem: () => 2 ** 40 });
       process.constrainedMemory = () => 0;`,

@@ -60,9 +60,7 @@ export function withCourseScoring(read: ReadConfig, labs: readonly LabInfo[]): R
 /** Leaves out the secret and the other assignments' results. Neither changes an assignment's terms. */
 export function withoutTerm(read: ReadConfig): ReadConfig {
   const { secret: _, ...config } = read.config;
-  if (config.termLateDays) config.termLateDays = { ...config.termLateDays, results: [] };
-  if (config.termLateHours) config.termLateHours = { ...config.termLateHours, results: [] };
-  return { ...read, config, assignments: [] };
+  return { ...read, config, ignoresResults: true };
 }
 
 /** Plans a grading without the class lists, the secret and earlier results, which may not exist yet. */

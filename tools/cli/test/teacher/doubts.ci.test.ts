@@ -32,7 +32,7 @@ async function stops(line: string, reason: string): Promise<string> {
 }
 
 async function runAdvisedCommand(message: string): Promise<void> {
-  await succeeds(/lockstep (course .*--update)/.exec(message)?.[1] ?? '');
+  await succeeds(/course \S+ --config \S+ --update/.exec(message)?.[0] ?? message);
 }
 
 async function expectSettled(): Promise<void> {

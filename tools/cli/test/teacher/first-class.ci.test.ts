@@ -20,23 +20,22 @@ const ROUTINE = [
   /^(The points go into the column|Canvas applies its own late policy|The export is in) /,
 ];
 
-test('the guide leads through two weeks without a warning, until a second grader has old settings', async () => {
+test('the guide leads through two weeks without a warning, and stops a second grader who has old settings', async () => {
   const [[settings = ''], [times = '', noOverrides = '', overrides = '']] = [
     blocksOf('yaml'),
     blocksOf('csv'),
   ];
   const cwd = join(cli.makeFolder(), 'term');
   const write = (path: string, text: string): void => cli.writeFiles(cwd, { [path]: text });
-  const warningsOf = async (command: string): Promise<string[]> => {
+  const warningsOf = async (command: string, expected = 0): Promise<string[]> => {
     const fewer = command.startsWith('grade') ? ' --seeds 1 --jobs 1' : '';
     const { status, out, err } = await cli.lockstep((command + fewer).split(' '), { cwd });
-    expect(status, `${command}\n${out}${err}`).toBe(0);
+    expect(status, `${command}\n${out}${err}`).toBe(expected);
     return err.split('\n').filter((line) => line !== '' && !ROUTINE.some((pattern) => pattern.test(line)));
   };
   const released = settings.replace(/.*released: false.*\n/, '');
   cli.writeFiles(cwd, {
     'grading.yaml': settings,
-    secret: '5d41402abc4b2a76b9719d911017c592',
     'roster.csv': ROSTER,
   });
 
@@ -62,12 +61,18 @@ test('the guide leads through two weeks without a warning, until a second grader
   write('grading.yaml', released.replace('10-08', '10-12'));
   await warningsOf(commands.find((one) => one.endsWith('--update')) ?? '');
   write('grading.yaml', released);
-  const warnings = await warningsOf(commands.findLast((one) => one.startsWith('grade')) ?? '');
+  const warnings = await warningsOf(commands.findLast((one) => one.startsWith('grade')) ?? '', 2);
   expect(`${warnings.join('\n')}\n`).toContain(blocksOf('text')[0]);
 });
 
 /** A class in Go may hand in TypeScript, which needs no compiler here. */
 function handIn(folder: string): void {
-  for (const [student, example] of Object.entries({ jdoe: 'throws-on-start', asmith: 'async-loops' }))
-    cpSync(join(cli.ROOT, 'examples/submissions/raft', example), join(folder, student), { recursive: true });
+  for (const [upload, example] of Object.entries({
+    doejane_101_1: 'throws-on-start',
+    smithal_102_2: 'async-loops',
+  }))
+    cpSync(
+      join(cli.ROOT, 'examples/submissions/raft', example, 'raft.ts'),
+      join(folder, `${upload}_raft.ts`),
+    );
 }

@@ -19,6 +19,8 @@ export interface ReadConfig {
   readonly assignments?: readonly Assignment[];
   /** The one that `config` is for. Without it, a term's `config` has only the shared settings. */
   readonly assignment?: Assignment;
+  /** Plans the assignment as if it were the term's first, without reading any results. */
+  readonly ignoresResults?: true;
 }
 
 /** Reads `grading.yaml`. Throws {@link BadGrading}. */

@@ -60,7 +60,11 @@ export function readTermDays(
   if (days === undefined) return undefined;
   const { extra = {} } = termLateDays ?? termLateHours ?? {};
   const own = read.assignment?.results;
-  const { earlier, notes, doubts = [] } = placeInTerm(foldersOf(read), resolve(out ?? '.'), context, own);
+  const {
+    earlier,
+    notes,
+    doubts = [],
+  } = placeInTerm(read.ignoresResults ? [] : foldersOf(read), resolve(out ?? '.'), context, own);
   const people = Object.entries(extra).map(([key, more]) => {
     const { id = key, email = key.includes('@') ? key : undefined } =
       findInRoster(context.roster ?? [], [key]) ?? {};

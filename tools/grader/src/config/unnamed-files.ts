@@ -91,7 +91,7 @@ export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'exp
       const isSpreadsheet = SPREADSHEET.test(name);
       // A list is often saved from a spreadsheet of the same name.
       if (named.some((one) => one === file || (isSpreadsheet && stemOf(one) === stemOf(file)))) return [];
-      const table = tableOf(file);
+      const table = isSpreadsheet ? undefined : tableOf(file);
       if (table === undefined ? extname(name) === '.txt' : !listsStudents(table)) return [];
       const kind = KINDS.find(
         (one) => (one.name.test(name) || (table !== undefined && one.fits(table))) && isNew(one, table),
