@@ -9,6 +9,9 @@ interface ReasonText {
   readonly advice: string;
 }
 
+/** A term's own roster takes no times, and a platform's list is replaced by the next download. */
+const OWN_LIST = 'Use a CSV file with a column "id", and name it last in the assignment\'s `roster`.';
+
 /** The reasons to hold a grade, in the order of the teacher's list. Results store the ids, so never rename one. */
 export const HOLD_REASONS = {
   'internal-error': { title: 'Lockstep failed', advice: 'Grade again.' },
@@ -55,23 +58,23 @@ export const HOLD_REASONS = {
   },
   'marked-late': {
     title: 'The work is late by an unknown time',
-    advice: 'Add the time to the roster, in a column "handed in".',
+    advice: `List the time in a column "handed in". ${OWN_LIST}`,
   },
   'no-time': {
     title: 'The submission time is unknown',
-    advice: 'Add the times to the roster, in a column "handed in".',
+    advice: `List the times in a column "handed in". ${OWN_LIST}`,
   },
   'disputed-lateness': {
     title: "Gradescope's lateness differs from ours",
-    advice: 'Add the student\'s due date on Gradescope to the roster, in a column "extension".',
+    advice: `List the student's due date on Gradescope in a column "extension". ${OWN_LIST}`,
   },
   'unknown-extensions': {
     title: 'Gradescope may have granted an extension',
-    advice: 'Add the assignment\'s scores, from "Download Grades", to the roster.',
+    advice: 'Get the scores with "Download Grades", and name that file in the assignment\'s `roster`.',
   },
   'late-push': {
     title: 'The code is newer than its submission time',
-    advice: 'If that time counts, add it to the roster, in a column "handed in".',
+    advice: `If that time counts, list it in a column "handed in". ${OWN_LIST}`,
   },
   'odd-date': {
     title: 'A date is probably mistyped',

@@ -93,8 +93,8 @@ export function describeWouldGet({ points, possible }: SubmissionResult): string
 export function howToSettle(groups: readonly HeldGroup[], assignment: string | undefined): string[] {
   const place =
     assignment === undefined
-      ? 'The "accept" lines go under `accept:` in grading.yaml.'
-      : `The "accept" lines go under \`accept:\` in the assignment ${assignment} in grading.yaml.`;
+      ? 'To accept the points shown, copy the line that is offered under `accept:` in grading.yaml.'
+      : `To accept the points shown, copy the line that is offered under \`accept:\` in ${assignment} in grading.yaml.`;
   return [
     'No export has a held grade. Settle each reason, and grade again.',
     ...(groups.some(({ accept }) => accept !== undefined) ? [place] : []),

@@ -83,7 +83,7 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .held ol { margin: 0; padding: 0; max-width: 60rem; list-style: none; counter-reset: reason; }
 .held h3::before { counter-increment: reason; content: counter(reason) ". "; }
 .held ul { margin: .35rem 0; padding-left: 1.2rem; list-style: disc; overflow-wrap: anywhere; }
-.held ul p { margin: 0 0 .25rem; } .held summary { cursor: pointer; } .held code { color: var(--ink); }
+.held ul p { margin: 0 0 .25rem; } .held summary { cursor: pointer; } .held code { color: var(--ink); display: inline-block; }
 .failure h4 { margin: 0; font-size: 1rem; }
 .failure p { max-width: 100ch; overflow-wrap: anywhere; }
 .tests { display: flex; flex-wrap: wrap; gap: .3rem .5rem; margin: .4rem 0 0; padding: 0; list-style: none;
