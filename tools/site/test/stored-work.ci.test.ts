@@ -62,6 +62,7 @@ test('a student of 1.9.0 finds their code, own test, History, ticks, failure and
   expect(await ticksIn(tab)).toEqual(['0.1', '0.2', '1']);
   expect(await tab.text('.results .failure')).toContain("n3 accepted n1's appendEntries of term 1");
   await tab.click('History');
+  await tab.page.waitForSelector('.history[open]');
   const versions = await textsOf(tab.page, '.history li');
   expect(versions).toHaveLength(5);
   expect(versions.filter((text) => text.includes('passed part 0'))).not.toEqual([]);
