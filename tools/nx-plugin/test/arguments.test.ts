@@ -21,12 +21,14 @@ describe('the arguments for lockstep', () => {
 
   test("include the target's configured options, unless the command line overrides them", () => {
     const target = {
-      options: { impl: 'work/kv', with: ['raft=a'], seeds: 9, bail: false, firstSeed: 4 },
+      options: { impl: 'work/kv', with: ['raft=a'], seeds: 9, race: false, firstSeed: 4 },
       configurations: { quick: { seeds: 1, bail: true } },
     };
-    expect(passed('--impl=mine', { target })).toBe('--impl=mine --with raft=a --seeds 9 --first-seed 4');
+    expect(passed('--impl=mine', { target })).toBe(
+      '--impl=mine --with raft=a --seeds 9 --no-race --first-seed 4',
+    );
     expect(passed('--with raft=b', { target, configurationName: 'quick' })).toBe(
-      '--with raft=b --impl work/kv --seeds 1 --bail --first-seed 4',
+      '--with raft=b --impl work/kv --seeds 1 --no-race --first-seed 4 --bail',
     );
   });
 
