@@ -95,7 +95,8 @@ function describeTransaction(
     const condition = version === undefined ? '' : ` at version ${version}`;
     return `${shownKey(key)}${condition} := ${show(value)}`;
   });
-  const asked = `transact(reads ${input.reads.map(shownKey).join(' ') || 'nothing'}; ${writes.join(', ') || 'no writes'})`;
+  const reads = input.reads.map(shownKey).join(' ');
+  const asked = `transact(reads ${reads || 'nothing'}; ${writes.join(', ') || 'no writes'})`;
   if (!isTransacted(output)) return asked;
   const outcome = output.hasCommitted ? 'committed' : 'refused';
   if (output.entries.length === 0) return `${asked} = ${outcome}`;
