@@ -194,12 +194,12 @@ describe('in Chinese', () => {
   });
 });
 
-test('a stored sentence that no table has any more is still translated', () => {
+test('a stored sentence that no table has any more is shown in its English', () => {
   const stored = worded('<v> was never written to a disk.', {
     id: 'evidence/never written',
     values: { value: '<v>' },
   });
-  expect(translate(stored, 'zh-CN')).toBe('<v> 从未写入任何磁盘。');
+  expect(translate(stored, 'zh-CN')).toBe('<v> was never written to a disk.');
 });
 
 test('the name of a fault is translated', () => {

@@ -38,7 +38,7 @@ const LAB: LabInfo = {
 
 /** A failing run. Without a number of events, it crashed its process. */
 function failing(id: string, seed: string, events?: number, verdict: object = {}): Row {
-  const fail = { status: 'fail', kind: 'safety', property: 'agreement', message: 'no', atMs: 1 } as const;
+  const fail = { status: 'fail', kind: 'safety', property: 'progress', message: 'no', atMs: 1 } as const;
   return {
     test: id,
     seed,
@@ -363,7 +363,7 @@ describe('the table', () => {
 
 test('the table names the property of the run that is described below it', () => {
   const id = 'raft/A/one';
-  const shortest = failing(id, '2', 5, { property: 'validity' });
+  const shortest = failing(id, '2', 5, { property: 'mutual exclusion' });
   const runs = [failing(id, '1', 90), shortest].map((row) => {
     const { seed, verdict, traceHash } = written(row).failure;
     return {
@@ -380,7 +380,7 @@ test('the table names the property of the run that is described below it', () =>
   });
   const { io, said } = quietIo();
   showSuite(io, LAB, [resultOf(id, 'fail', { runs })], [shortest]);
-  expect(said.at(-1)).toMatch(/raft\/A\/one .* wrong command applied$/);
+  expect(said.at(-1)).toMatch(/raft\/A\/one .* lock held twice$/);
 });
 
 describe('after a save with --watch', () => {
@@ -418,7 +418,7 @@ describe('after a save with --watch', () => {
   });
 
   test.each([
-    [1100, 2000, ['✗ raft/A/one, seed 2: no agreement', '  no.']],
+    [1100, 2000, ['✗ raft/A/one, seed 2: no progress', '  no.']],
     [900, 2000, []],
     [1100, 1999, []],
   ])('a recording that takes %i ms for %i events first prints %j', async (ms, events, expected) => {
@@ -453,13 +453,13 @@ describe('after a save with --watch', () => {
     await runSuite(io, suite, awaitRuns, new AbortController().signal, (chosen) =>
       whileRecording(io, 'recording', (onVerdict) => (onVerdict(chosen), takeLong('recorded'))),
     );
-    expect(said.slice(1)).toEqual(['✗ raft/A/one, seed 2: no agreement', '  no.', 'chosen', 'recorded']);
+    expect(said.slice(1)).toEqual(['✗ raft/A/one, seed 2: no progress', '  no.', 'chosen', 'recorded']);
   });
 
   test("a failure is reported early, unless the code isn't written yet", () => {
     const { io } = quietIo();
     expect(earlyReport(io, failing('raft/A/one', '2', 5), 'the command')).toEqual([
-      '✗ raft/A/one, seed 2: no agreement',
+      '✗ raft/A/one, seed 2: no progress',
       '  no.',
       '  the command',
     ]);

@@ -65,7 +65,9 @@ export class CallStack {
   nowMs = 0;
   /** The message that the current step handles. */
   message: Received | Returned | undefined = undefined;
-  readonly #watcher = watcherOf(this);
+  /** The frames report their changes to it. */
+  readonly watcher = new Watcher();
+  readonly catches = new Catches();
   readonly #unwatched = unwatchedFrame(this);
 
   constructor(table: LineTable) {
@@ -80,28 +82,19 @@ export class CallStack {
     (statement: number) => this.#enter(statement),
     {
       declare: <T>(value: T, declaration: Declaration): T => {
-        this.#watcher.fields?.declare(value, declaration);
+        this.watcher.fields?.declare(value, declaration);
         return value;
       },
     },
   );
 
   #enter(statement: number): Frame {
-    if (this.#watcher.isReading) throw new Error('the code must not run while its state is read');
-    this.#watcher.settle();
-    if (this.#watcher.skips(statement) && this.table.statements[statement]?.isSynchronous)
+    if (this.watcher.isReading) throw new Error('the code must not run while its state is read');
+    this.watcher.settle();
+    if (this.watcher.skips(statement) && this.table.statements[statement]?.isSynchronous)
       return this.#unwatched;
-    return new WatchedFrame(this, statement, this.#watcher);
+    return new WatchedFrame(this, statement, this.watcher);
   }
-}
-
-const watchers = new WeakMap<CallStack, Watcher>();
-
-/** Returns the watcher to which a stack's frames report. */
-export function watcherOf(stack: CallStack): Watcher {
-  const watcher = watchers.get(stack) ?? new Watcher();
-  watchers.set(stack, watcher);
-  return watcher;
 }
 
 /** One call of a function. Instrumented code calls `at`, `pause` and `exit`. */
@@ -230,7 +223,7 @@ class WatchedFrame extends Frame {
   }
 
   get catches(): Catches {
-    return Catches.of(this.#stack);
+    return this.#stack.catches;
   }
 
   override at(statement: number): void {
@@ -292,7 +285,7 @@ function unwatchedFrame(stack: CallStack): Frame {
   const same = <T>(value?: T): T | undefined => value;
   const frame = {
     held: {},
-    catches: Catches.of(stack),
+    catches: stack.catches,
     at: same,
     exit: same,
     watch: same,

@@ -1,18 +1,9 @@
 /** Gets an error that the code has caught, and the id of the line that caught it. */
 type Listener = (error: unknown, line: number) => void;
 
-const ALL = new WeakMap<object, Catches>();
-
 /** Instrumented code passes values through these methods wherever it catches errors. */
 export class Catches {
   listener: Listener | undefined = undefined;
-
-  /** Returns the instance that belongs to a `CallStack`. */
-  static of(stack: object): Catches {
-    let catches = ALL.get(stack);
-    if (catches === undefined) ALL.set(stack, (catches = new Catches()));
-    return catches;
-  }
 
   /** Takes the error of a catch clause. */
   clause(line: number, error: unknown): unknown {

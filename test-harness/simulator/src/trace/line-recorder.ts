@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { MAX_DEPTH, watcherOf, type CallStack, type Frame, type Handling } from './call-stack.ts';
+import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-stack.ts';
 import { ChangeLog, changesIn, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
 import { FieldWatcher } from './field-watcher.ts';
@@ -84,7 +84,7 @@ export class LineRecorder {
 
   constructor(stack: CallStack, history?: HistoryRecorder) {
     this.#stack = stack;
-    this.#watcher = watcherOf(stack);
+    this.#watcher = stack.watcher;
     this.#watcher.skimmed = stack.table.statements.map(() => 0);
     this.#isOfField = history?.field !== undefined;
     const names = history && stack.table.statements.flatMap((one) => one.change?.name ?? one.declares ?? []);

@@ -1,4 +1,3 @@
-import { Catches } from '../trace/catches.ts';
 import type { CallStack } from '../trace/call-stack.ts';
 import type { Caught } from '../trace/record.ts';
 import { describeThrown } from './thrown.ts';
@@ -12,7 +11,8 @@ const MAX_ERRORS = 50;
 
 /** Collects the different programming errors that the code catches. Returns a function that stops, and lists them. */
 export function watchCaughtErrors(world: World, calls: CallStack): () => Caught[] {
-  const [catches, found] = [Catches.of(calls), new Map<string, Caught>()];
+  const { catches } = calls;
+  const found = new Map<string, Caught>();
   catches.listener = (thrown, line) => {
     const { running, nowUs, cause: event } = world;
     const { text: error } = describeThrown(thrown, world.isProxy);

@@ -59,7 +59,7 @@ export function showListing(io: Io, events: readonly TraceEvent[], options: List
 /** Prints the steps from the cause to the failure. */
 export function showWhy(
   io: Io,
-  { why = [], verdict, trace }: Failure,
+  { why, verdict, trace }: Failure,
   options: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly lines?: LineIndex },
 ): void {
   // The violation is printed next to the timeline, so its row only names it. Without a stack, a hang's row says more.
