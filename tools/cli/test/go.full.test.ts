@@ -122,7 +122,7 @@ describe('a student who writes Go', () => {
 
     const withoutGo = { cwd, env: { PATH: '' } };
     const replayed = await lockstepProcess(['replay', FILE, '--lang', 'zh-CN'], withoutGo);
-    expect([replayed.status, replayed.err]).toEqual([2, expect.stringContaining('PATH 中没有 "go"')]);
+    expect([replayed.status, replayed.err]).toEqual([4, expect.stringContaining('PATH 中没有 "go"')]);
     for (const isKept of [true, false]) {
       if (!isKept) rmSync(join(cwd, 'mit'), { recursive: true });
       expect((await lockstepProcess(['view', FILE, '--out', `${isKept}.html`], withoutGo)).status).toBe(0);
