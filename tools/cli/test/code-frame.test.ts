@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import { showCodeFrame } from '../src/failures/code-frame.ts';
 import { quietIo } from './run-cli.ts';
 
-/** The frame for a violation that a device detected in the call on line 2. */
-function frameOf(property: string): string[] {
+/** The frame for a violation that a device detected in the call on line 2. `blame` is 1 if its property blames that call. */
+function frameOf(property: string, blame?: 1): string[] {
+  const phrase = { id: property, values: blame === undefined ? {} : { blame } };
   const failure: Partial<Failure> = {
-    verdict: { status: 'fail', kind: 'safety', property, message: '', node: 'n1', atMs: 2 },
+    verdict: { status: 'fail', kind: 'safety', property, phrase, message: '', node: 'n1', atMs: 2 },
     source: { kind: 'reference' },
     layers: {},
     suites: [],
@@ -30,7 +31,7 @@ function frameOf(property: string): string[] {
 }
 
 test('a call that breaks a rule is quoted with its surroundings and its caller', () => {
-  expect(frameOf('output rule')).toEqual([
+  expect(frameOf('output rule', 1)).toEqual([
     '',
     '  At 1.0 ms, n1 ran this line: a.ts:2',
     '       1 | if (isOutput)',
