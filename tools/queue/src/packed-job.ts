@@ -1,5 +1,5 @@
 import { writeWhole } from '@lockstep/files';
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, dirname } from 'node:path';
 import { entryFile } from '@lockstep/test-harness/programs';
 import {
@@ -134,8 +134,7 @@ async function writeSuite(store: Store, hash: string, folder: string): Promise<s
   if (existsSync(path)) return path;
   const text = await store.get(hash);
   if (text === undefined) return undefined;
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  writeWhole(path, text, { isScratch: true });
+  writeWhole(path, text, { isPrivate: true, isScratch: true });
   return path;
 }
 

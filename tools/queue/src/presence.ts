@@ -36,19 +36,26 @@ export class Presence {
     this.#beatMs = beatMs;
   }
 
-  /** @param onOthers receives the list of other processes now and after every heartbeat. */
-  async start(onOthers: (others: readonly Party[]) => void): Promise<void> {
+  /**
+   * @param onOthers receives the list of other processes now and after every heartbeat.
+   * @param onError receives the errors of later heartbeats. Each writes, so it notices a Redis that has become full.
+   */
+  async start(
+    onOthers: (others: readonly Party[]) => void,
+    onError: (error: unknown) => void,
+  ): Promise<void> {
     const beat = async (): Promise<void> => onOthers(await this.#beat());
     await beat();
     this.#timer = setInterval(() => {
-      if (this.#redis.status === 'ready') void beat().catch(() => undefined);
+      if (this.#redis.status === 'ready') void beat().catch(onError);
     }, this.#beatMs);
   }
 
   async end(): Promise<void> {
     clearInterval(this.#timer);
     if (this.#redis.status !== 'ready') return;
-    await untilDisconnect(this.#redis, this.#redis.multi().del(this.#key).srem(ALL, this.#key).exec());
+    // If Redis refuses this, the key expires.
+    await untilDisconnect(this.#redis, this.#redis.pipeline().del(this.#key).srem(ALL, this.#key).exec());
   }
 
   async #beat(): Promise<Party[]> {

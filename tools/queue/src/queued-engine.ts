@@ -15,7 +15,7 @@ import {
   type Packed,
 } from './packed-job.ts';
 import { Presence, type Party } from './presence.ts';
-import { connect, onReconnect, placeOf, untilDisconnect } from './redis.ts';
+import { connect, onReconnect, placeOf, refusalOf, untilDisconnect } from './redis.ts';
 import { KEEP_SECONDS, Store } from './store.ts';
 
 /** How often to poll pending jobs in case an event was lost, in ms. */
@@ -37,6 +37,8 @@ export interface QueuedEngine extends Engine {
   watchJobs(onChange: (jobs: number) => void): void;
   /** The sandbox layers that all workers seen so far have in common. */
   walls(): readonly string[];
+  /** Aborts with a `QueueProblem` once Redis refuses to write. Stop the grading with it, because no job will end. */
+  readonly refused: AbortSignal;
   close(): Promise<void>;
 }
 
@@ -45,9 +47,14 @@ export interface QueuedEngine extends Engine {
  * `QueueProblem` if the queue is unusable.
  */
 export async function queuedEngine(engine: Engine, options: QueuedOptions): Promise<QueuedEngine> {
-  const redis = await connect(options.url, options.onNote);
-  const queue = new QueuedRuns(redis, await identityHere(engine, options.labs), options);
-  await queue.start();
+  const identity = await identityHere(engine, options.labs);
+  const queue = new QueuedRuns(await connect(options.url, options.onNote), identity, options);
+  try {
+    await queue.start();
+  } catch (error) {
+    await queue.close();
+    throw refusalOf(error, options.url) ?? error;
+  }
   // Each build starts a process, and we have more submissions in flight than cores. So limit concurrent builds to the
   // number of cores.
   const here = new PQueue({ concurrency: availableParallelism() });
@@ -62,6 +69,7 @@ export async function queuedEngine(engine: Engine, options: QueuedOptions): Prom
     },
     watchJobs: (onChange) => queue.watchJobs(onChange),
     walls: () => queue.walls,
+    refused: queue.refused.signal,
     close: () => queue.close(),
   };
 }
@@ -75,6 +83,7 @@ interface Awaited extends Packed {
 const INTERRUPTED: QueuedOutcome = { rows: [], wallMs: 0 };
 
 class QueuedRuns {
+  readonly refused = new AbortController();
   readonly #redis: Redis;
   readonly #store: Store;
   readonly #queue: Queue;
@@ -115,14 +124,17 @@ class QueuedRuns {
     this.#queue.on('error', () => undefined);
     this.#events.on('error', () => undefined);
     const collect = ({ jobId }: { readonly jobId: string }): void =>
-      void this.#collect(jobId).catch(() => undefined);
+      void this.#collect(jobId).catch((error: unknown) => this.#stopIfRefused(error));
     this.#events.on('completed', collect);
     this.#events.on('failed', collect);
     // Another grading may be waiting for the same job, and may remove it before we do.
     this.#events.on('removed', collect);
     onReconnect(this.#redis, place, this.#options.onNote, () => this.#check());
     this.#timer = setInterval(() => this.#check(), CHECK_MS);
-    await this.#presence.start((others) => this.#updateWorkers(others));
+    await this.#presence.start(
+      (others) => this.#updateWorkers(others),
+      (error) => this.#stopIfRefused(error),
+    );
   }
 
   get walls(): readonly string[] {
@@ -136,22 +148,31 @@ class QueuedRuns {
 
   /** Returns the job's outcome, or `undefined` if no worker could run it. */
   async run(job: Job, signal: AbortSignal | undefined): Promise<QueuedOutcome | undefined> {
-    if (signal === undefined) return this.#run(job, signal);
     // Redis may never reconnect, so an abort must not wait for it.
+    const ended = AbortSignal.any([this.refused.signal, ...(signal ? [signal] : [])]);
     const stop = new AbortController();
     const stopped = new Promise<QueuedOutcome>((resolve) => {
-      if (signal.aborted) resolve(INTERRUPTED);
-      signal.addEventListener('abort', () => resolve(INTERRUPTED), { signal: stop.signal });
+      if (ended.aborted) resolve(INTERRUPTED);
+      ended.addEventListener('abort', () => resolve(INTERRUPTED), { signal: stop.signal });
     });
-    try {
-      return await Promise.race([stopped, this.#run(job, signal)]);
-    } finally {
-      stop.abort();
-    }
+    const running = this.#run(job, ended).catch((error: unknown) => {
+      this.#stopIfRefused(error);
+      if (ended.aborted) return INTERRUPTED;
+      throw error;
+    });
+    const outcome = await Promise.race([stopped, running]).finally(() => stop.abort());
+    // A caller that isn't stopping would take the missing runs for failed ones.
+    if (outcome === INTERRUPTED && signal?.aborted !== true) this.refused.signal.throwIfAborted();
+    return outcome;
   }
 
-  async #run(job: Job, signal: AbortSignal | undefined): Promise<QueuedOutcome | undefined> {
-    if (signal?.aborted === true) return INTERRUPTED;
+  #stopIfRefused(error: unknown): void {
+    const problem = refusalOf(error, this.#options.url);
+    if (problem !== undefined) this.refused.abort(problem);
+  }
+
+  async #run(job: Job, signal: AbortSignal): Promise<QueuedOutcome | undefined> {
+    if (signal.aborted) return INTERRUPTED;
     const packed = await packJob(this.#store, job);
     // Many submissions may need the same reference runs.
     const outcome = this.#outcomes.get(packed.id) ?? this.#ask(packed, job, signal);
@@ -168,20 +189,20 @@ class QueuedRuns {
     this.#redis.disconnect();
   }
 
-  async #ask(packed: Packed, job: Job, signal: AbortSignal | undefined): Promise<QueuedOutcome | undefined> {
+  async #ask(packed: Packed, job: Job, signal: AbortSignal): Promise<QueuedOutcome | undefined> {
     const { id } = packed;
     let stop = (): void => undefined;
     try {
       return await new Promise((resolve, reject) => {
         stop = () => resolve(INTERRUPTED);
-        signal?.addEventListener('abort', stop);
+        signal.addEventListener('abort', stop);
         this.#awaited.set(id, { ...packed, job, settle: resolve });
         this.#send(id, job)
           .then(() => this.#collect(id))
           .catch(reject);
       });
     } finally {
-      signal?.removeEventListener('abort', stop);
+      signal.removeEventListener('abort', stop);
       this.#awaited.delete(id);
       await this.#forget(id);
       // Remove the outcome last. Until the job's data is deleted, any other caller with the same job must reuse this
@@ -228,7 +249,7 @@ class QueuedRuns {
       await this.#store.keep(new Set(all.flatMap(({ id, needs }) => [id, ...needs])));
       for (const { id } of all) await this.#collect(id);
     };
-    if (this.#redis.status === 'ready') check().catch(() => undefined);
+    if (this.#redis.status === 'ready') check().catch((error: unknown) => this.#stopIfRefused(error));
   }
 
   /** Removes a job unless it's active. A resumed grading can then pick up the result of an active job. */

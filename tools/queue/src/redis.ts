@@ -15,6 +15,26 @@ const SAFE_SETTINGS = {
   },
 } as const;
 
+/** Why Redis refuses to write, by the code in its reply. A script's error has that code in the middle. */
+const REFUSALS: readonly (readonly [code: RegExp, reason: string])[] = [
+  [/\bOOM\b/, 'its memory is full. Raise maxmemory or free some memory'],
+  [/\bREADONLY\b/, "it is a read-only replica. Use the primary's address"],
+  [/\bMISCONF\b/, "it can't write to its disk, which may be full. Make room there"],
+  [/\bNOREPLICAS\b/, 'it is read-only until more of its replicas are up. Start them'],
+  [/\bNOPERM\b/, 'this user lacks a permission. Allow it to read and write the keys lockstep:*'],
+];
+
+/** Explains why Redis refused a write. Returns `undefined` for any other error, such as a lost connection. */
+export function refusalOf(error: unknown, url: string): QueueProblem | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const [, reason] = REFUSALS.find(([code]) => code.test(error.message)) ?? [];
+  if (reason === undefined) return undefined;
+  return new QueueProblem(
+    `The Redis at ${placeOf(url)} cannot be used: ${reason}, and run the command again.`,
+    { cause: error },
+  );
+}
+
 /** The queue's host and port, without the password. */
 export function placeOf(url: string): string {
   const { host } = parse(url);
@@ -30,8 +50,8 @@ function parse(url: string): URL {
     !isDecodable(parsed.password)
   )
     throw new QueueProblem(
-      'The queue must be a Redis URL, such as redis://127.0.0.1:6379 or redis://:PASSWORD@HOST:6379. In a ' +
-        'password, write %25 for %, %2F for /, %23 for #, %3F for ? and %40 for @.',
+      'The queue must be a Redis URL, such as redis://127.0.0.1:6379. Put its password into ' +
+        'LOCKSTEP_QUEUE_PASSWORD, or add --queue-password-file.',
     );
   return parsed;
 }
@@ -79,7 +99,8 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
 }
 
 function wordsFor(message: string): string {
-  if (message.startsWith('NOAUTH')) return 'it requires a password, as in redis://:PASSWORD@HOST:PORT';
+  if (message.startsWith('NOAUTH'))
+    return 'it requires a password. Set LOCKSTEP_QUEUE_PASSWORD, or add --queue-password-file';
   if (message.startsWith('WRONGPASS')) return 'the password is wrong';
   return message.replace(/\.+$/, '');
 }

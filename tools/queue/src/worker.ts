@@ -8,7 +8,7 @@ import type { Redis } from 'ioredis';
 import { differenceOf, identityHere, queueOf, type Identity } from './identity.ts';
 import { QUEUE_PREFIX, resultOf, unpackJob, type JobData, type QueuedOutcome } from './packed-job.ts';
 import { Presence, type Party } from './presence.ts';
-import { connect, onReconnect, placeOf, QueueProblem, untilDisconnect } from './redis.ts';
+import { connect, onReconnect, placeOf, QueueProblem, refusalOf, untilDisconnect } from './redis.ts';
 import { Store } from './store.ts';
 
 /** If a job's worker dies more often than this, the grader runs the job itself. */
@@ -53,6 +53,11 @@ export async function work(engine: Engine, options: WorkOptions): Promise<void> 
   const slots = options.jobs;
   const self: Party = { role: 'worker', host: hostname(), slots, walls: [...osWalls()], identity };
   const presence = new Presence(redis, self, options.beatMs);
+  const refused = new AbortController();
+  const stopIfRefused = (error: unknown): void => {
+    const problem = refusalOf(error, options.url);
+    if (problem !== undefined) refused.abort(problem);
+  };
   try {
     const said = new Set<string>();
     await presence.start((others) => {
@@ -62,9 +67,13 @@ export async function work(engine: Engine, options: WorkOptions): Promise<void> 
         said.add(host + difference);
         options.onNote(`This worker can't take jobs from the grading on ${host}: it has ${difference}.`);
       }
-    });
+    }, stopIfRefused);
     onReconnect(redis, placeOf(options.url), options.onNote);
-    await new QueueWorker(engine, redis, identity, folder, options).run();
+    const signal = AbortSignal.any([options.signal, refused.signal]);
+    await new QueueWorker(engine, redis, identity, folder, { ...options, signal }).run();
+    refused.signal.throwIfAborted();
+  } catch (error) {
+    throw refusalOf(error, options.url) ?? error;
   } finally {
     await presence.end();
     redis.disconnect();

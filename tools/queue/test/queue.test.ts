@@ -284,9 +284,9 @@ describe.runIf(HAS_REDIS)(`runs that are sent to workers through a queue${WHY_NO
   });
 
   test.for(['redis://:50%@127.0.0.1', 'redis://:a/b@127.0.0.1', 'redis://:a#b@127.0.0.1'])(
-    'are refused for the address %s, with advice on escaping the password',
+    'are refused for the address %s, with another way to pass the password',
     async (url) => {
-      await expect(startWorker(undefined, { url })).rejects.toThrow('write %25 for %');
+      await expect(startWorker(undefined, { url })).rejects.toThrow('LOCKSTEP_QUEUE_PASSWORD');
     },
   );
 
@@ -303,6 +303,41 @@ describe.runIf(HAS_REDIS)(`runs that are sent to workers through a queue${WHY_NO
     });
     await queued.close();
     await locked.stop();
+  });
+
+  describe.for([
+    ['is full', 'maxmemory', '1', 'its memory is full'],
+    ['is read-only', 'min-replicas-to-write', '1', 'it is read-only'],
+  ] as const)('end with the reason if Redis %s', ([, setting, value, reason]) => {
+    const options = { labs: [LAB], onNote: () => undefined, beatMs: QUICK.beatMs };
+
+    test('at the start, and leave no connection open', async ({ onTestFinished }) => {
+      const refusing = await RedisServer.start({ [setting]: value });
+      const { url } = refusing;
+      const admin = new Redis(url);
+      onTestFinished(() => refusing.stop().finally(() => admin.disconnect()));
+      await expect(queuedEngine(new ScriptedEngine([LAB], mixed), { ...options, url })).rejects.toThrow(
+        reason,
+      );
+      await expect(startWorker(undefined, { url })).rejects.toThrow(reason);
+      await expect.poll(() => admin.info('clients'), { timeout: 30_000 }).toMatch(/^connected_clients:1\s/m);
+    });
+
+    test('while a worker has a job', async ({ onTestFinished }) => {
+      const refusing = await RedisServer.start();
+      const { url } = refusing;
+      const admin = new Redis(url);
+      onTestFinished(() => refusing.stop().finally(() => admin.disconnect()));
+      const queued = await queuedEngine(new ScriptedEngine([LAB], mixed), { ...options, url });
+      const worker = startWorker(
+        engineThat(async () => void (await admin.config('SET', setting, value))),
+        { url },
+      );
+      await grade(queued, { jobs: 2, signal: queued.refused });
+      await queued.close();
+      expect(() => queued.refused.throwIfAborted()).toThrow(reason);
+      await expect(worker).rejects.toThrow(reason);
+    });
   });
 
   describe('are not sent to a Redis', () => {

@@ -3,39 +3,45 @@ import { engine, type Engine } from '@lockstep/runs';
 import { bubblewrapRefusal, osWalls, type LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
 import { defaultJobs } from '../terminal/options.ts';
+import { withPassword, type QueueOptions } from '../terminal/queue-options.ts';
 
-/** The engine that executes the runs, and how many submissions it takes at once. */
+/** The engine that executes the runs, how many submissions it takes at once, and a signal if it can fail. */
 export type RunsWhere = readonly [
   engine: Engine,
-  pace: Pick<FolderOptions, 'jobs' | 'cores' | 'watchJobs' | 'walls'>,
+  pace: Pick<FolderOptions, 'jobs' | 'cores' | 'watchJobs' | 'walls' | 'signal'>,
 ];
 
 /** The options that choose between grading locally and using a queue. */
-export interface Where {
-  readonly queue?: string;
+export interface Where extends QueueOptions {
   readonly jobs?: number;
 }
 
 /** Calls `grade` with the local engine, or with one that sends the runs to a queue. */
 export async function withRunsWhere<T>(
-  { queue, jobs }: Where,
+  where: Where,
   labs: readonly LabInfo[],
   onNote: (sentence: string) => void,
   grade: (...where: RunsWhere) => Promise<T>,
 ): Promise<T> {
+  const { queue, jobs } = where;
   if (queue === undefined) {
     const here = jobs ?? defaultJobs();
     return grade(engine, { jobs: here, cores: Math.min(here, defaultJobs()), walls: osWalls });
   }
   // The Redis client is large, so load it only when it's needed.
   const { queuedEngine } = await import('@lockstep/queue');
-  const queued = await withQueueErrors(() => queuedEngine(engine, { url: queue, labs, onNote }));
+  const queued = await withQueueErrors(() =>
+    queuedEngine(engine, { url: withPassword(queue, where), labs, onNote }),
+  );
   const watchJobs = (onChange: (jobs: number) => void): void => queued.watchJobs(onChange);
   const walls = (): readonly string[] => queued.walls();
+  const pace = jobs === undefined ? { jobs: defaultJobs(), watchJobs } : { jobs };
   try {
-    return await grade(
-      queued,
-      jobs === undefined ? { jobs: defaultJobs(), watchJobs, walls } : { jobs, walls },
+    // If Redis fails, the grading stops as it does after Ctrl-C, and keeps its finished runs.
+    return await withQueueErrors(() =>
+      grade(queued, { ...pace, walls, signal: queued.refused }).finally(() =>
+        queued.refused.throwIfAborted(),
+      ),
     );
   } finally {
     await queued.close();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { GradeOptions } from '../../grading/prepare.ts';
 import type { Io } from '../../terminal/io.ts';
 import { collect, GRADER_SEEDS, parseCount } from '../../terminal/options.ts';
+import { queueOption, queuePasswordOption } from '../../terminal/queue-options.ts';
 
 interface GradeFlags extends GradeOptions {
   readonly examples?: string;
@@ -48,10 +49,10 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
       'how many submissions to grade at once (default: one per core, as memory allows)',
       parseCount,
     )
-    .option(
-      '--queue <redis://…>',
-      'send the runs to "lockstep worker" processes on other machines (see docs/queue.md)',
+    .addOption(
+      queueOption('send the runs to "lockstep worker" processes on other machines (see docs/queue.md)'),
     )
+    .addOption(queuePasswordOption())
     .option(
       '--out <folder>',
       'the folder for results.json, report.html, failure files and stored runs',

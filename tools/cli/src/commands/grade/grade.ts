@@ -181,7 +181,7 @@ async function run(
     return await withRunsWhere(options, labs, say, (engine, pace) =>
       gradeIntoFolder(withOwnLayers(withControlRuns(engine), grading), labs, submissions, grading, folder, {
         ...pace,
-        signal,
+        signal: pace.signal === undefined ? signal : AbortSignal.any([signal, pace.signal]),
         baselines,
         // A students' edition has at most the first steps of a solution.
         buildWorked: isStudentEdition() || options.storedOnly === true ? undefined : buildWorked,

@@ -6,16 +6,19 @@ import { EXIT } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
+import { withPassword, type QueueOptions } from '../../terminal/queue-options.ts';
 import { count } from '../../terminal/table.ts';
 
 /** The options of `lockstep worker`. */
-export interface WorkerOptions {
+export interface WorkerOptions extends QueueOptions {
   readonly queue: string;
   readonly jobs?: number;
 }
 
 /** Runs grading jobs from a queue. */
-export async function worker(io: Io, { queue, jobs = defaultJobs() }: WorkerOptions): Promise<number> {
+export async function worker(io: Io, options: WorkerOptions): Promise<number> {
+  const { queue, jobs = defaultJobs() } = options;
+  const url = withPassword(queue, options);
   const { work } = await import('@lockstep/queue');
   const labs = await usableLabs();
   const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
@@ -23,7 +26,7 @@ export async function worker(io: Io, { queue, jobs = defaultJobs() }: WorkerOpti
   await interruptible((signal) =>
     withQueueErrors(() =>
       work(engine, {
-        url: queue,
+        url,
         labs,
         jobs,
         signal,
