@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { keepNote, readCached, readNote, writeCached } from '../src/cache.ts';
+import { CHILD_GROUP } from '../src/own-cache.mjs';
+import { cacheFolder } from '../src/places.mjs';
 import { runChild } from '../src/process/child-process.ts';
 import { WORKING_WALLS } from '../src/process/os-walls.ts';
 import { folderOf } from './run/echo.ts';
@@ -30,6 +32,27 @@ describe('a cache file', () => {
   });
 });
 
+describe('the cache folder', () => {
+  afterEach(() => void vi.unstubAllEnvs());
+
+  const cacheIn = (folder: string, mode: number): string => {
+    chmodSync(folder, mode);
+    vi.stubEnv('LOCKSTEP_CACHE', folder);
+    return cacheFolder(folder);
+  };
+
+  it("is closed to other accounts, though not to root's children", () => {
+    const { mode, gid } = statSync(cacheIn(folderOf({}), 0o755));
+    expect(mode & 0o777).toBe(gid === CHILD_GROUP ? 0o750 : 0o700);
+  });
+
+  it('is a closed part of a folder that everyone shares', () => {
+    const shared = folderOf({});
+    expect(statSync(cacheIn(shared, 0o1777)).mode & 0o007).toBe(0);
+    expect(statSync(shared).mode & 0o7777).toBe(0o1777);
+  });
+});
+
 it("forgets which sandbox layers work when a child doesn't start", async () => {
   keepNote(WORKING_WALLS, 'stale');
   const child = { script: '/no/such/script.cjs', nodeFlags: [], dataMb: 1000, maxLineBytes: 1000 };
@@ -38,9 +61,10 @@ it("forgets which sandbox layers work when a child doesn't start", async () => {
 });
 
 it("checks the other user's access to our programs even if the sandbox is cached", { tags: 'ci' }, () => {
-  const cache = folderOf({});
+  const above = folderOf({});
+  const cache = join(above, 'cache');
   const wallsWith = (mode: number): string[] => {
-    chmodSync(cache, mode);
+    chmodSync(above, mode);
     const script = "console.log(...(await import('../src/process/os-walls.ts')).osWalls())";
     const printed = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
       cwd: import.meta.dirname,

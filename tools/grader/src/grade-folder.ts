@@ -7,6 +7,7 @@ import { BadGrading } from './formats/bad-grading.ts';
 import { describeGrading } from './describe-grading.ts';
 import { gradeClass, type Graded, type GradeOptions, type GradeProgress } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
+import { closeResults } from './output/private-folder.ts';
 import { hasWork, isSameRow, lostRows, mergeRows } from './formats/merge-rows.ts';
 import { checkHiddenTests } from './runs/hidden-tests.ts';
 import { withSpareCores } from './runs/spare-cores.ts';
@@ -77,6 +78,7 @@ export async function gradeIntoFolder(
   refuseTooMany(submissions.length, grading);
   const lock = await lockFolder(folder.path, options);
   try {
+    closeResults(folder.path);
     folder.refresh();
     if (lock !== undefined)
       return await update({ engine, labs, submissions, grading, folder, lock }, options);

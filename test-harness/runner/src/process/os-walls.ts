@@ -11,6 +11,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { keepNote, readNote } from '../cache.ts';
+import { CHILD_GROUP } from '../own-cache.mjs';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 import { nodeLibraries } from './node-libraries.ts';
 import { RESERVED_MB } from './node-version.ts';
@@ -102,7 +103,7 @@ export function sandboxedCompiler(command: readonly string[], needs: Needs): San
   const walls = osWalls();
   for (const folder of needs.writes ?? []) {
     mkdirSync(folder, { recursive: true });
-    if (walls.includes('other-user')) chownSync(folder, Number(NOBODY), Number(NOBODY));
+    if (walls.includes('other-user')) chownSync(folder, Number(NOBODY), CHILD_GROUP);
   }
   return sandboxed(command, { ...needs, hasOwnSession: true }, walls);
 }
@@ -157,7 +158,7 @@ function bubblewrap({ script, reads, writes = [], env = {}, hasOwnSession = fals
 }
 
 function otherUser(): string[] {
-  const who = [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups'];
+  const who = [`--reuid=${NOBODY}`, `--regid=${CHILD_GROUP}`, '--clear-groups'];
   const privileged = ['--no-new-privs', '--inh-caps=-all', '--bounding-set=-all'];
   return [find('setpriv') ?? 'setpriv', ...who, ...privileged, '--'];
 }

@@ -3,5 +3,6 @@ export { entryFile } from '../bundle/entry-file.ts';
 export { bundleOf, bundlerVersion, cachedBuild } from '../bundle/program-cache.ts';
 export type { Built, Program } from '../bundle/program-cache.ts';
 export { keepNote, readNote } from '../cache.ts';
+export { keepForChildren } from '../own-cache.mjs';
 export { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 export { closedToCompiler, sandboxedCompiler } from '../process/os-walls.ts';

@@ -39,7 +39,7 @@ export function writeErrorDetails(details: string): string | undefined {
     try {
       const file = join(folder, 'fault.txt');
       const text = `Node ${process.version}\n${process.argv.slice(2).join(' ')}\n\n${details}\n`;
-      writeWhole(file, visibleLines(text));
+      writeWhole(file, visibleLines(text), { isPrivate: true });
       return file;
     } catch {
       // The current folder may be read-only, so try the next one.

@@ -1,8 +1,13 @@
 import { writeWhole } from '@lockstep/files';
-import { cacheFolderHere, closedToCompiler, sandboxedCompiler } from '@lockstep/test-harness/programs';
+import {
+  cacheFolderHere,
+  closedToCompiler,
+  keepForChildren,
+  sandboxedCompiler,
+} from '@lockstep/test-harness/programs';
 import { MissingCompiler, osWalls } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
-import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FLAGS, Unbuildable } from '../source/workspace.ts';
@@ -76,7 +81,7 @@ async function compileNow(
 ): Promise<Buffer | string> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
   try {
-    chmodSync(folder, 0o755);
+    keepForChildren(folder);
     const [code, out, cache] = [join(folder, 'code'), join(folder, 'out'), buildCache()];
     writeFiles(code, workspace);
     const program = join(go.root, 'bin', GO);

@@ -314,10 +314,10 @@ export class Replacements {
     const { folder, ...stored } = record;
     const fill = (empty: string): void => {
       const sources = join(empty, basename(this.#sourcesOf(record)));
-      for (const [path, text] of files) writeWhole(join(sources, path), text);
-      writeWhole(join(empty, RECORD), toJson(stored));
+      for (const [path, text] of files) writeWhole(join(sources, path), text, { isPrivate: true });
+      writeWhole(join(empty, RECORD), toJson(stored), { isPrivate: true });
     };
-    writeFolder(join(this.#folder, folder), fill, { replaces: true });
+    writeFolder(join(this.#folder, folder), fill, { isPrivate: true, replaces: true });
   }
 
   #stored(engine: Reader, record: Replacement): Promise<Sources | undefined> {

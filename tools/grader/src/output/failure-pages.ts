@@ -19,7 +19,7 @@ export async function writeFailure(
   speech?: PageSpeech,
   reportName = REPORT,
 ): Promise<void> {
-  writeWhole(join(folder, path), toJson(failure));
+  writeWhole(join(folder, path), toJson(failure), { isPrivate: true });
   const report = relative(dirname(path), reportName);
   const file = basename(path);
   const commands = [{ name: 'Replay it', command: `npx lockstep replay ${file} --impl FOLDER` }];
@@ -29,7 +29,7 @@ export async function writeFailure(
   ];
   const view = { ...viewOfFailure(failure, commands), links };
   const page = await renderRunPage(speech?.sayRun(view) ?? view);
-  writeWhole(join(folder, pageOf(path)), page);
+  writeWhole(join(folder, pageOf(path)), page, { isPrivate: true });
 }
 
 /** The path of a failure file's HTML page. */

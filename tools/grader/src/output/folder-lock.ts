@@ -68,9 +68,9 @@ export async function lockFolder(
 
 function create(folder: string, name: string): void {
   try {
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
     // oxlint-disable-next-line house/whole-writes -- only the name and the time of a lock file count
-    writeFileSync(join(folder, name), '\n');
+    writeFileSync(join(folder, name), '\n', { mode: 0o600 });
   } catch (error) {
     throw new BadGrading(`The results cannot be written to ${folder}: ${(error as Error).message}`);
   }

@@ -20,6 +20,7 @@ const REPLACEMENTS = 'replacements';
 const SET_ASIDE = 'earlier';
 /** The subfolder for a grading in progress. */
 const UNFINISHED = 'unfinished';
+const PRIVATE = { isPrivate: true };
 
 /** A class's results folder, as given by `--out`. */
 export class ResultsFolder {
@@ -106,7 +107,7 @@ export class ResultsFolder {
    */
   setAside(isOtherClass: boolean): void {
     const aside = this.nextAside();
-    mkdirSync(aside, { recursive: true });
+    mkdirSync(aside, { recursive: true, mode: 0o700 });
     for (const name of [FAILURES, REPORT, TIMES, RESULTS, ...(isOtherClass ? [REPLACEMENTS] : [])]) {
       if (existsSync(join(this.path, name))) renameSync(join(this.path, name), join(aside, name));
     }
@@ -123,9 +124,10 @@ export class ResultsFolder {
       .filter((folder) => existsSync(join(this.path, folder)))
       .flatMap((folder) => readdirSync(join(this.path, folder)).map((file) => join(folder, file)));
     const files = [REPORT, TIMES, RESULTS, ...failures].filter((file) => existsSync(join(this.path, file)));
-    writeFolder(this.nextAside(), (aside) => {
-      for (const file of files) copyWhole(join(this.path, file), join(aside, file));
-    });
+    const fill = (aside: string): void => {
+      for (const file of files) copyWhole(join(this.path, file), join(aside, file), PRIVATE);
+    };
+    writeFolder(this.nextAside(), fill, PRIVATE);
   }
 
   /**
@@ -149,9 +151,10 @@ export class ResultsFolder {
       writeWhole(
         join(this.path, REPORT),
         renderReport(results, allTimes, undefined, this.#speech, similarity),
+        PRIVATE,
       );
-      writeWhole(join(this.path, TIMES), toJson(allTimes));
-      writeWhole(join(this.path, RESULTS), toJson(results));
+      writeWhole(join(this.path, TIMES), toJson(allTimes), PRIVATE);
+      writeWhole(join(this.path, RESULTS), toJson(results), PRIVATE);
     } catch (error) {
       throw new BadGrading(`The results cannot be written to ${this.path}: ${(error as Error).message}`);
     }

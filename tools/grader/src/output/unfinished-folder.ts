@@ -51,6 +51,7 @@ export class UnfinishedFolder {
     const started = performance.now();
     if (started < this.#nextPageAt) return;
     writeWhole(join(this.path, REPORT), renderReport(soFar(), undefined, all, this.#speech), {
+      isPrivate: true,
       isScratch: true,
     });
     const now = performance.now();
@@ -60,7 +61,7 @@ export class UnfinishedFolder {
   /** Moves the failure files into the results folder and deletes this folder. */
   moveTo(folder: string): void {
     for (const path of this.#kept) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      mkdirSync(dirname(join(folder, path)), { recursive: true, mode: 0o700 });
       for (const file of [path, pageOf(path)])
         if (existsSync(join(this.path, file))) renameSync(join(this.path, file), join(folder, file));
     }

@@ -24,7 +24,7 @@ export class StoredCode {
 
   /** @param hash see {@link keyOf}. */
   keep(name: string, lab: string, hash: string, files: Files): void {
-    writeWhole(this.#fileOf(name, lab), JSON.stringify({ hash, files: [...files] }));
+    writeWhole(this.#fileOf(name, lab), JSON.stringify({ hash, files: [...files] }), { isPrivate: true });
   }
 
   /** Returns nothing if the stored code isn't what this result is about. */

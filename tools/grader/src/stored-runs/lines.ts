@@ -19,6 +19,6 @@ export function readLines<Line>(file: string, schema: z.ZodType<Line>): Line[] {
 
 /** Appends a JSON line, creating the file if necessary. */
 export function appendLine(file: string, line: object): void {
-  mkdirSync(dirname(file), { recursive: true });
-  appendText(file, `${JSON.stringify(line)}\n`, { isScratch: true });
+  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+  appendText(file, `${JSON.stringify(line)}\n`, { isPrivate: true, isScratch: true });
 }
