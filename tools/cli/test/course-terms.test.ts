@@ -176,24 +176,21 @@ describe("a students' edition", () => {
 
 describe('the warning about references', async () => {
   const empty = await readPrevious(makeFolder(), labs);
-  const warnings = (own: LabInfo[], below: LabInfo[], given: LabInfo[], previous = empty): string => {
+  const warnings = (own: LabInfo[], below: LabInfo[], previous = empty): string => {
     const { io, said } = quietIo();
-    warnOfReferences({ ...io, err: (text) => io.out(text) }, { own, below }, given, previous);
+    warnOfReferences({ ...io, err: (text) => io.out(text) }, { own, below }, previous);
     return said.join('\n');
   };
 
-  test('appears when a lower layer is shipped, and when that lab is added later', () => {
-    expect(warnings([kv], [raft], [])).toContain('If they will ever write raft');
-    expect(warnings([kv, raft], [], [], { ...empty, labs: [kv], references: [raft] })).toContain(
-      'Git history',
-    );
+  test('appears when a lab is added whose reference students have had', () => {
+    expect(warnings([kv, raft], [], { ...empty, labs: [kv], references: [raft] })).toContain('Git history');
   });
 
   test('appears when a reference shares code with an open lab', () => {
-    expect(warnings([findLab(labs, 'shardkv'), raft], [kv], [kv])).toContain('our solution to shardkv');
+    expect(warnings([findLab(labs, 'shardkv'), raft], [kv])).toContain('our solution to shardkv');
   });
 
   test("doesn't appear for a reference that the teacher releases after its deadline", () => {
-    expect(warnings([kv], [raft], [raft], { ...empty, labs: [raft, kv] })).toBe('');
+    expect(warnings([kv], [raft], { ...empty, labs: [raft, kv] })).toBe('');
   });
 });

@@ -35,13 +35,20 @@ export const cli = await import('../run-cli.ts');
 /** The helpers of `small-term.ts`, likewise. */
 export const term = await import('../small-term.ts');
 
+const { referencePath } = await import('../../src/commands/course/edition.ts');
 const { engine } = await import('@lockstep/runs');
 engine.discoverLabs = () => Promise.resolve(term.labs);
 
-function packEdition(_root: string, { texts = new Map() }: Edition, target: string): Promise<string> {
+/** The editions that were packed so far. */
+export const packed: Edition[] = [];
+
+function packEdition(_root: string, edition: Edition, target: string): Promise<string> {
+  const { texts = new Map(), below } = edition;
+  packed.push(edition);
   const needed = [...texts].filter(([path]) => /(course\.json|README\.md)$/.test(path));
   const files = {
     ...Object.fromEntries(needed),
+    ...Object.fromEntries(below.map((lab) => [referencePath(lab), '{}'])),
     'package.json': JSON.stringify({ version: manifest.version }),
   };
   const name = 'lockstep-students-quick.tgz';

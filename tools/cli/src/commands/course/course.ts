@@ -81,7 +81,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const published = config !== undefined && isNew ? readLock(config)?.published : publishedIn(previous);
   if (read !== undefined) await checkAssignments(read, all, published);
   const labs = chooseLabs(all, previous, options, read);
-  const given = givenReferences(target, options).map((id) => findLab(all, id));
+  const given = givenReferences(target, options, labs, previous).map((id) => findLab(all, id));
   const own = labs.filter((lab) => !given.includes(lab));
   const released = Object.entries(releasedIn(target)).filter(([id]) => labs.some((lab) => lab.id === id));
   const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
@@ -95,7 +95,8 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     ),
     released: releasedDiffs(labs, solutions),
   };
-  warnOfReferences(io, edition, given, previous);
+  refuseUnaskedReferences(edition, given, previous);
+  warnOfReferences(io, edition, previous);
   const handouts = handoutsOf(labs, edition, terms);
   const update = planUpdate(target, previous.texts, courseTexts(labs, terms, handouts, previous.texts));
   const texts = new Map([
@@ -174,9 +175,31 @@ function readManifest(target: string, otherwise = '{}'): CourseManifest {
   return JSON.parse(existsSync(path) ? readText(path) : otherwise) as CourseManifest;
 }
 
-/** Lists the labs whose references are given to students, including those added by earlier commands. */
-function givenReferences(target: string, { reference }: CourseOptions): string[] {
-  return [...new Set([...(readManifest(target).lockstep?.references ?? []), ...wordsOf(reference ?? '')])];
+/**
+ * Lists the labs whose references are given to students, including those added by earlier commands. A lab that joins
+ * the course now is for students to write, so its reference goes.
+ */
+function givenReferences(
+  target: string,
+  { reference }: CourseOptions,
+  labs: readonly LabInfo[],
+  previous: Previous,
+): string[] {
+  const added = labs.filter((lab) => !previous.labs.includes(lab)).map(({ id }) => id);
+  const kept = (readManifest(target).lockstep?.references ?? []).filter((id) => !added.includes(id));
+  return [...new Set([...kept, ...wordsOf(reference ?? '')])];
+}
+
+/** A reference stays in the course's Git history, so the teacher must ask for it. Students may have it already. */
+function refuseUnaskedReferences({ below }: Edition, given: readonly LabInfo[], previous: Previous): void {
+  const unasked = below.filter((lab) => !given.includes(lab) && !previous.references.includes(lab));
+  if (unasked.length === 0) return;
+  const ids = unasked.map(({ id }) => id).join(',');
+  throw new UsageError(
+    `This course's labs build on ${ids}. If students will ever write it, add it to the course with --labs, or as ` +
+      'an assignment, which may have "released: false". To give them our solution as readable JavaScript ' +
+      `instead, add --reference ${ids}.`,
+  );
 }
 
 function newManifest(

@@ -13,24 +13,10 @@ import type { Edition } from './edition.ts';
 import { CONFLICT, type Update } from './merge.ts';
 import { stockCatalogue, type Previous } from './previous.ts';
 
-/**
- * Warns about our code that gives away a lab: code that this command ships, and code that students already have.
- *
- * @param given the labs whose references the teacher has asked for.
- */
-export function warnOfReferences(
-  io: Io,
-  { own, below }: Edition,
-  given: readonly LabInfo[],
-  previous: Previous,
-): void {
+/** Warns about our code that gives away a lab: code that this command ships, and code that students already have. */
+export function warnOfReferences(io: Io, { own, below }: Edition, previous: Previous): void {
   const warn = (text: string): void => io.err(io.errColors.yellow(said(io, text)));
   for (const lab of below.filter((one) => !previous.references.includes(one))) {
-    if (!given.includes(lab))
-      warn(
-        `Warning: this course needs our ${lab.id}, so students get its reference as readable JavaScript. It stays ` +
-          `in your Git history. If they will ever write ${lab.id}, add it with --labs before you commit.`,
-      );
     for (const other of own.filter((one) => sharesCode(lab, one)))
       warn(`Warning: the reference of ${lab.id} contains part of our solution to ${other.id}.`);
   }

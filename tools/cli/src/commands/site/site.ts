@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { editedStarter } from '../../labs/starter.ts';
+import { isStudentEdition } from '../../system/installation.ts';
 import { openInBrowser } from '../../system/open.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
@@ -12,16 +13,21 @@ import { said, type Io } from '../../terminal/io.ts';
 import { wordsOf } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { buildSite } from './build.ts';
+import { refuseInTerm } from './term-folder.ts';
 
 /** The options of `lockstep site`. */
 export interface SiteOptions {
   readonly out?: string;
   readonly labs?: string;
+  readonly withSolutions?: true;
   readonly port: number;
 }
 
 /** Builds the site, and writes it to a folder or serves it. */
-export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promise<number> {
+export async function site(io: Io, { out, labs = '', withSolutions, port }: SiteOptions): Promise<number> {
+  // A students' edition has only the solutions that the teacher has released.
+  const hasSolutions = !isStudentEdition();
+  if (out !== undefined && hasSolutions && withSolutions !== true) refuseInTerm(out);
   if (out !== undefined) checkFolder(resolve(out));
   io.err(`lockstep: ${said(io, 'building the site')}`);
   await nameEditedStarters(io, wordsOf(labs));
@@ -31,6 +37,7 @@ export async function site(io: Io, { out, labs = '', port }: SiteOptions): Promi
     io.out(
       said(io, `Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`),
     );
+    if (hasSolutions) io.out(said(io, 'It contains our solutions.'));
     return EXIT.ok;
   }
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
