@@ -6,7 +6,6 @@ seeds: 20
 credit: share
 safetyCeiling: 60
 # goEdition: 2026 # Set the year of your Go skeleton. Our example in Go is for 2025.
-secret: { file: secret } # openssl rand -hex 16 > secret
 roster: { file: roster.csv }
 late: { zone: America/New_York, penaltyPerHour: 1, maxPenalty: 50 }
 termLateHours: { hours: 72 }

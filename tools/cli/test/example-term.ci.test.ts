@@ -16,7 +16,7 @@ import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 const SAMPLE = 'lab3b';
 const labs = await discoverLabs();
 const example = readFileSync(join(ROOT, 'examples/term/grading.yaml'), 'utf8')
-  .replace(/^(secret|roster|termLateHours):.*/gm, '')
+  .replace(/^(roster|termLateHours):.*/gm, '')
   .replaceAll(', released: false', '');
 const config = join(makeFolder({ 'grading.yaml': example }), 'grading.yaml');
 const read = readGradingConfig(config);

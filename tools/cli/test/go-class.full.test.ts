@@ -9,7 +9,7 @@ import { RedisServer } from '../../queue/test/redis-server.ts';
 import { idleRaft, lockstep, lockstepProcess, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
 const CONFIG =
-  'version: lockstep-grading/1\nseeds: 1\nlabs:\n  raft:\n' +
+  'version: lockstep-grading/1\nseeds: 1\nsecret: none\nlabs:\n  raft:\n' +
   '    tests: [raft/A/initial-election, raft/E/prompt, raft/E/scale-worlds]\n';
 const GRADE = ['grade', 'class', '--config', 'grading.yaml', '--out', 'out'];
 /** This is correct, but slower than our own lab allows. */

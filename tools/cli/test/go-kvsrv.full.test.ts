@@ -40,7 +40,7 @@ test('each store earns only its own parts, and a class of an earlier release kee
     ...(await filesOf('class/cy', /./, BROKEN_RAFT)),
     ...(await filesOf('class/di', /./, ['for !c.', 'for false && !c.', 'kvsrv1/client.go'])),
     'grading.yaml':
-      'version: lockstep-grading/1\nseeds: 1\n' +
+      'version: lockstep-grading/1\nseeds: 1\nsecret: none\n' +
       'labs: { kv: { tests: [kv/A/lock-basic, kv/B/basic], parts: { A: 3, B: 7 } } }\n',
   });
   const results = join(cwd, 'out/results.json');

@@ -71,13 +71,25 @@ describe('a MapReduce in Go, without a Raft', () => {
     await lockstep(['submit', 'mapreduce', 'mit'], { cwd });
     const archive = readdirSync(cwd).find((name) => /\.(?:zip|tgz|gz)$/.test(name)) ?? '';
     renameSync(join(cwd, archive), join(cwd, 'class', archive.replace(/^[^.]+/, 'ann')));
+    writeFiles(cwd, { 'grading.yaml': 'version: lockstep-grading/1\nseeds: 1\nsecret: none\n' });
     const redis = await RedisServer.start();
     let stop = (): void => undefined;
     const onOutput = (_: string, interrupt: () => void): void => void (stop = interrupt);
     const worker = lockstepProcess(['worker', '--queue', redis.url, '--jobs', '1'], { cwd, onOutput });
     try {
       await lockstep(
-        ['grade', 'class', '--lab', 'mapreduce', '--seeds', '1', '--out', 'out', '--queue', redis.url],
+        [
+          'grade',
+          'class',
+          '--lab',
+          'mapreduce',
+          '--config',
+          'grading.yaml',
+          '--out',
+          'out',
+          '--queue',
+          redis.url,
+        ],
         { cwd },
       );
     } finally {

@@ -69,8 +69,12 @@ test('a new folder has starter and types with Chinese comments, and keeps its na
 });
 
 test("a class is graded in Chinese with the same results, and a student called “crash” isn't translated", async () => {
-  const cwd = makeFolder({ 'class/crash/raft.ts': '(', 'class/tests/raft.ts': '(' });
-  const args = ['grade', 'class', '--lab', 'raft', '--seeds', '1', '--out'];
+  const cwd = makeFolder({
+    'class/crash/raft.ts': '(',
+    'class/tests/raft.ts': '(',
+    'grading.yaml': 'version: lockstep-grading/1\n',
+  });
+  const args = ['grade', 'class', '--config', 'grading.yaml', '--lab', 'raft', '--seeds', '1', '--out'];
   await lockstep([...args, 'en'], { cwd });
   const { out } = await lockstep([...args, 'zh', '--lang', 'zh'], { cwd });
   expect(out).toMatch(/^提交 +分数 +测试 +原因\ncrash /);

@@ -5,7 +5,7 @@ import { codeWithoutComments, removalsIn } from '../src/commands/results/removal
 import { idleRaft, lockstep, makeFolder, ROOT } from './run-cli.ts';
 
 const SETTINGS =
-  'version: lockstep-grading/1\nseeds: 1\nlabs: { raft: { tests: [raft/A/initial-election] } }\n';
+  'version: lockstep-grading/1\nseeds: 1\nsecret: none\nlabs: { raft: { tests: [raft/A/initial-election] } }\n';
 
 test('a question is about whole lines that hold one statement, unless a loop could hang without it', () => {
   const code = `async function f(a: number) {

@@ -276,7 +276,8 @@ export default { resolve: { alias: { '@lockstep/api': api } } };
 
 test("vitest's files and a unit test don't disturb the type check, submit or the grader", async () => {
   const cwd = makeFolder({
-    'few.yaml': 'version: lockstep-grading/1\nlabs:\n  raft:\n    tests: [raft/A/initial-election]\n',
+    'few.yaml':
+      'version: lockstep-grading/1\nsecret: none\nlabs:\n  raft:\n    tests: [raft/A/initial-election]\n',
   });
   await lockstep(['new', 'raft', 'class/ann', '--step', '2'], { cwd });
   writeFiles(cwd, { 'class/ann/helper.test.ts': UNIT_TEST });

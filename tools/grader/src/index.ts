@@ -17,7 +17,7 @@ export type { Grading } from './config/grading.ts';
 export { noteOnMoved } from './config/needed-parts.ts';
 export type { LabPlan } from './config/plan.ts';
 export { findAssignment, forAssignment, type Assignment } from './config/assignments.ts';
-export { readGradingConfig } from './config/read.ts';
+export { readGradingConfig, readSecret } from './config/read.ts';
 export {
   doubtOnExtraDays,
   doubtsOnLostCorrections,

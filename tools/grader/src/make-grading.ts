@@ -41,6 +41,8 @@ export interface GradingInput {
   readonly suites?: Readonly<Record<string, readonly string[]>>;
   /** The lower layers of labs that don't set `layers`. Default: the references. */
   readonly below?: 'reference' | 'own';
+  /** The course secret. Default: the one that the settings name, if any. */
+  readonly secret?: string | undefined;
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The class's earlier results. The class is graded on the same tests as before. */
   readonly before?: ResultsHeader | undefined;
@@ -66,7 +68,7 @@ type Late = NonNullable<GradingConfig['late']>;
 export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { labs, read, seeds, suites = {}, below = 'reference', env = {}, withSuites } = input;
   const { config, folder, locate, assignment } = read;
-  const secret = readSecret(config.secret, folder, env);
+  const secret = input.secret ?? readSecret(config.secret, folder, env);
   const credit = config.credit ?? 'all-seeds';
   const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
   const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;

@@ -17,6 +17,8 @@ const lockSchema = z.object({
   version: z.literal(VERSION),
   /** The course's folder, relative to the lock file, if it's known. */
   course: z.string().optional(),
+  /** The fingerprint of the term's generated secret, so that a second grader doesn't generate another. */
+  secretCheck: z.string().optional(),
   published: z.array(publicationSchema),
 });
 

@@ -25,9 +25,9 @@ import {
   type Results,
 } from '@lockstep/grader';
 import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { notesOnChecks } from '../code/hidden-checks.ts';
 import { loadSuites } from '../code/load.ts';
 import { brokenLabs, refuseBroken } from '../labs/broken-labs.ts';
@@ -40,6 +40,7 @@ import { GRADER_SEEDS } from '../terminal/options.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { checkAssignments, chooseAssignment, settingsOfCourse, withCourseScoring } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
+import { chooseSecret, type ClassSecret } from './class-secret.ts';
 import { doubtsOnPublished, notesOnNoRecord, type Told } from './differences.ts';
 import { refuseDoubts } from './doubts.ts';
 import { findPublished } from './lock-file.ts';
@@ -55,6 +56,7 @@ export interface GradeOptions {
   readonly suite?: readonly string[];
   readonly jobs?: number;
   readonly queue?: string;
+  readonly queuePasswordFile?: string;
   readonly out: string;
   readonly fresh?: true;
   readonly storedOnly?: true;
@@ -104,6 +106,7 @@ export async function prepareGrading(
   const earlier = before ?? classBefore(folder, list.submissions) ?? gradedResults(read.assignment);
   const choices = chooseCatalogues(graded.labs, { read, published, results: earlier }, 'grading');
   const suites = suitesOf(options.suite ?? [], graded.labs);
+  const secret = secretFor(read, list, folder, earlier, options);
   const grading = await makeGrading({
     labs: graded.labs,
     read,
@@ -112,7 +115,7 @@ export async function prepareGrading(
     hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
     suites,
     below: belowFor(graded.labs, options.below),
-    env: process.env,
+    secret: secret.text,
     before: earlier,
     catalogues: cataloguesIn(choices),
     out: folder.path,
@@ -152,6 +155,7 @@ export async function prepareGrading(
   const baselines = new Map<string, Baseline>();
   for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
     baselines.set(lab.id, await baselineOf(lab, labs, read));
+  if (options.dryRun !== true) secret.keep();
   const settings = placesOf(options, suites, folder.path, published !== undefined);
   const submissions = withCountingAttempts(graded.submissions, grading);
   return { read, list: { ...graded, submissions }, grading: { ...grading, notes, settings }, baselines };
@@ -202,6 +206,24 @@ function placesOf(
     ...(below && { below }),
     ...(hasCourse && { hasCourse }),
   };
+}
+
+function secretFor(
+  read: ReadConfig,
+  { submissions }: ClassList,
+  folder: ResultsFolder,
+  own: Results | undefined,
+  { config, compare, expect, student, fresh }: GradeOptions,
+): ClassSecret {
+  const areAlone = submissions.every(({ isNamedAlone }) => isNamedAlone === true);
+  // A straggler has no row yet, but joins the class in the folder.
+  const joined = areAlone && (folder.results?.submissions.length ?? 0) > 1 ? folder.results : undefined;
+  const earlier = own ?? joined ?? (compare === undefined ? undefined : earlierResults(compare));
+  const comparedIn = compare?.endsWith('.json') === true ? dirname(compare) : compare;
+  const areOurs = submissions.every(({ handin }) => handin.path.startsWith(join(REPO_ROOT, 'examples', sep)));
+  const isClass = submissions.length > 1 || student !== undefined || (!areAlone && 'roster' in read.config);
+  const kind = areOurs || expect !== undefined ? 'examples' : isClass ? 'class' : 'trial';
+  return chooseSecret({ read, config, folder, earlier, comparedIn, kind, isFresh: fresh === true });
 }
 
 function readSettings({ config }: GradeOptions): ReadConfig {

@@ -104,7 +104,7 @@ export function readSecret(
   folder: string,
   env: Readonly<Record<string, string | undefined>>,
 ): string | undefined {
-  if (secret === undefined) return undefined;
+  if (secret === undefined || secret === 'none') return undefined;
   const isFile = 'file' in secret;
   const where = isFile ? resolve(folder, secret.file) : `the variable ${secret.env}`;
   // A secret is key material, so any bytes will do. Decoding it as a text file would change some courses' seeds.

@@ -146,9 +146,11 @@ export const gradingSchema = z.strictObject({
       'For Go: if the code has a data race, the lab earns at most this percentage of its points. Default: no cap.',
     ),
   secret: z
-    .union([z.strictObject({ file: z.string() }), z.strictObject({ env: z.string() })])
+    .union([z.strictObject({ file: z.string() }), z.strictObject({ env: z.string() }), z.literal('none')])
     .exactOptional()
-    .describe('The file or environment variable that holds the course secret. Seeds are derived from it.'),
+    .describe(
+      'The file or environment variable that holds the course secret, or `none` for seeds that students can compute. Default: a generated secret.',
+    ),
   goEdition: z
     .union([z.int(), z.string()])
     .exactOptional()

@@ -234,7 +234,7 @@ export function refusePrivateFiles(file: string, read: ReadConfig, target: strin
 function privatePaths(config: ReadConfig['config']): string[] {
   const { secret, roster, overrides, labs = {} } = config;
   return [
-    secret !== undefined && 'file' in secret ? secret.file : undefined,
+    typeof secret === 'object' && 'file' in secret ? secret.file : undefined,
     roster?.file,
     roster?.groups,
     overrides,
