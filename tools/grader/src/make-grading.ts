@@ -131,7 +131,10 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     ],
     doubts: [...doubts, ...doubtsOnPlans(plans, roster, read)],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
-    accept: acceptancesIn(config),
+    accept: acceptancesIn(
+      config,
+      labs.map(({ id }) => id),
+    ),
     ...(late === undefined ? {} : { late }),
   });
 }
@@ -219,13 +222,15 @@ function readLists(
   const ids = labs.map(({ id }) => id);
   const { roster, notes, ...ofClass } = readClassLists(config, folder, assignment?.sharedLists);
   const lists: UsedList[] = [...ofClass.lists];
+  // With `--lab`, one file serves all assignments of a term.
+  const others = Object.keys(config.labs ?? {}).filter((id) => !ids.includes(id));
+  const ofAccept = `"accept" would count for every lab that you grade with these settings. Move it under "labs: ${ids[0]}".`;
   const doubts = (): string[] => [
+    ...(config.accept !== undefined && others.length > 0 ? [ofAccept] : []),
     ...ofClass.doubts,
     ...doubtsOnLists(read, lists, assignment?.name ?? ids.join(', ')),
   ];
   if (config.overrides === undefined) return { roster, overrides: [], notes, doubts: doubts() };
-  // With `--lab`, one file serves all assignments of a term.
-  const others = Object.keys(config.labs ?? {}).filter((id) => !ids.includes(id));
   const counts = (target: string): boolean => !others.includes(target.toLowerCase().split('/')[0] ?? '');
   // With several labs, any other target already says which lab it's for.
   const isOpen = (target: string): boolean => (labs.length > 1 ? target === 'total' : counts(target));

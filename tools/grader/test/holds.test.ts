@@ -11,7 +11,7 @@ import {
 } from '../src/index.ts';
 import { parseResults } from '../src/migrations/results.ts';
 import { groupHeld } from '../src/points/held.ts';
-import { rowOf, ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
+import { makeToyGrading, rowOf, TOY, ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
 
 const LATE = { due: '2026-10-01 23:59:00', zone: 'UTC' };
 const PUNCTUAL = '2026-10-01 10:00';
@@ -436,6 +436,17 @@ describe('accept', () => {
     roster('id,name', 'ann,Ann Ames', 'ann2,Ann Ames', 'bo,Bo Berg');
     set({ accept: { 'no-time': [student] } });
     await expect(grade()).rejects.toThrow(message);
+  });
+
+  test("under a lab doesn't count for the next week's lab", async () => {
+    const accept = { 'no-time': 'all' } as const;
+    const settings = { late: LATE, labs: { toy: {}, next: { accept } } };
+    config = settings;
+    expect(rowOf(await grade(), 'ann').status).toBe('not-graded');
+    set({ labs: { toy: { accept }, next: {} } });
+    expect(rowOf(await grade(), 'ann').status).toBe('graded');
+    const { doubts } = await makeToyGrading([TOY], { ...settings, accept });
+    expect(doubts).toContainEqual(expect.stringContaining('Move it under "labs: toy"'));
   });
 
   test('needs one line for a reason that the whole class shares', async () => {

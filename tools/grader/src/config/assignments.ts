@@ -59,19 +59,7 @@ export function assignmentsOf(file: GradingFile, folder: string, locate: Locate)
 
 function configOf(term: GradingFile, own: AssignmentConfig): GradingConfig {
   const { assignments: _, ...shared } = term;
-  const {
-    lab,
-    due,
-    late,
-    roster,
-    overrides,
-    accept,
-    released: __,
-    results: ___,
-    parts = [],
-    points,
-    ...rest
-  } = own;
+  const { lab, due, late, roster, overrides, released: __, results: ___, parts = [], points, ...rest } = own;
   if (typeof points === 'number' && own.weight !== undefined)
     throw new BadGrading('"points" and "weight" mean the same here. Keep one.');
   const { tests = [] } = own;
@@ -93,7 +81,6 @@ function configOf(term: GradingFile, own: AssignmentConfig): GradingConfig {
     late: { ...(hasOwnRate ? withoutRate : shared.late), ...late, due },
     ...(roster && { roster: { ...shared.roster, ...roster, file } }),
     ...(overrides !== undefined && { overrides }),
-    ...(accept && { accept }),
   };
 }
 

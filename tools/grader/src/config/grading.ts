@@ -52,9 +52,12 @@ export interface Grading {
   readonly termDays?: TermDays | undefined;
 }
 
-/** Lists what `accept` in `grading.yaml` says. */
-export function acceptancesIn({ accept = {} }: GradingConfig): Acceptance[] {
-  return Object.entries(accept).flatMap(([key, students]): Acceptance[] => {
+/** Lists what `grading.yaml` accepts for a grading of these labs. */
+export function acceptancesIn(config: GradingConfig, labs: readonly string[]): Acceptance[] {
+  const entries = [config, ...labs.map((id) => config.labs?.[id])].flatMap((own) =>
+    Object.entries(own?.accept ?? {}),
+  );
+  return entries.flatMap(([key, students]): Acceptance[] => {
     const reason = key as HoldReason;
     return students === 'all' ? [{ reason }] : students.map((one) => ({ reason, student: String(one) }));
   });

@@ -40,6 +40,11 @@ const late = z.strictObject({
     .describe('The last late day on which work earns any points. Default: no limit.'),
 });
 
+const accept = z.partialRecord(
+  acceptableSchema,
+  z.union([z.literal('all'), z.array(z.union([z.string(), z.int()]))]),
+);
+
 const labConfig = z.strictObject({
   weight: amount
     .exactOptional()
@@ -86,6 +91,9 @@ const labConfig = z.strictObject({
     .exactOptional()
     .describe("Whose code to use for the underlying labs: the reference (default) or the student's own."),
   late: late.exactOptional().describe('A due date for this lab, which overrides the one for the class.'),
+  accept: accept
+    .exactOptional()
+    .describe('Settles held grades, but only when this lab or assignment is graded.'),
 });
 
 const header = z.union([z.string(), z.array(z.string()).min(1)]);
@@ -190,8 +198,7 @@ export const gradingSchema = z.strictObject({
     .string()
     .exactOptional()
     .describe('A CSV file with the columns student, test, points and reason.'),
-  accept: z
-    .partialRecord(acceptableSchema, z.union([z.literal('all'), z.array(z.union([z.string(), z.int()]))]))
+  accept: accept
     .exactOptional()
     .describe(
       'Settles held grades with the points that they would get. Each reason takes students, or `all`.',
@@ -267,7 +274,6 @@ const assignment = labConfig.extend({
   late: late.omit({ due: true }).exactOptional().describe("Changes to the term's late policy."),
   roster: gradingSchema.shape.roster.describe("Lists that extend the term's, such as times and extensions."),
   overrides: gradingSchema.shape.overrides,
-  accept: gradingSchema.shape.accept,
   released: z.boolean().exactOptional().describe('With `false`, `lockstep course` leaves it out.'),
   results: z.string().exactOptional().describe('The folder for its results. Default: `results/NAME`.'),
 });
