@@ -70,12 +70,13 @@ function makeDesk(guide: string): string {
   const desk = join(home, 'desk');
   const copy = (from: string, to: string) =>
     cpSync(join(REPO_ROOT, from), join(desk, to), { recursive: true });
-  const students = ['jdoe', 'asmith', ...Array.from({ length: 7 }, (_, i) => `s${i}`)];
+  const students = ['jdoe', 'asmith', ...Array.from('abcdefg', (letter) => `student${letter}`)];
   // Canvas names the uploads, and so shows that they were on time.
   for (const [i, id] of students.entries()) {
-    const upload = `submissions/lab3a/${id}_${100 + i}_${i + 1}_raft.ts`;
-    copy(`${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}/raft.ts`, upload);
-    appendFileSync(join(desk, upload), `export const owner = '${id}';\n`);
+    const upload = `submissions/lab3a/${id}_${100 + i}_${i + 1}_`;
+    const work = `${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}`;
+    for (const file of readdirSync(join(REPO_ROOT, work))) copy(`${work}/${file}`, upload + file);
+    appendFileSync(join(desk, `${upload}raft.ts`), `export const owner = '${id}';\n`);
   }
   copy(RAFTS, RAFTS);
   cpSync(join(desk, 'submissions/lab3a'), join(desk, 'submissions/lab3b'), { recursive: true });

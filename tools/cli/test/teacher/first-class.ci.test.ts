@@ -1,5 +1,5 @@
 /* Follows "Grading your first class" from top to bottom, with the files and commands on the page. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli } from './quick-courses.ts';
@@ -67,12 +67,11 @@ test('the guide leads through two weeks without a warning, and stops a second gr
 
 /** A class in Go may hand in TypeScript, which needs no compiler here. */
 function handIn(folder: string): void {
-  for (const [upload, example] of Object.entries({
-    doejane_101_1: 'throws-on-start',
-    smithal_102_2: 'async-loops',
-  }))
-    cpSync(
-      join(cli.ROOT, 'examples/submissions/raft', example, 'raft.ts'),
-      join(folder, `${upload}_raft.ts`),
-    );
+  const uploads = { doejane_101: 'throws-on-start', smithal_102: 'async-loops' };
+  for (const [student, example] of Object.entries(uploads)) {
+    const work = join(cli.ROOT, 'examples/submissions/raft', example);
+    // Canvas names the files, and so shows that they were on time.
+    for (const [i, file] of readdirSync(work).entries())
+      cpSync(join(work, file), join(folder, `${student}_${i + 1}_${file}`));
+  }
 }
