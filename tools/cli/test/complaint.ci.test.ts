@@ -43,7 +43,8 @@ test('calm', { points: 1, about: '${CODE}' }, async (cluster) => {
 });`,
 });
 const read = (path: string): string => readFileSync(join(cwd, path), 'utf8');
-let warnings = '';
+const hollow = read('hidden.ts');
+let refusal = '';
 
 beforeAll(async () => {
   cpSync(join(ROOT, 'tools/grader/test/fixtures/handed-in/okhan'), join(cwd, 'class/ann'), {
@@ -51,7 +52,10 @@ beforeAll(async () => {
   });
   writeFiles(cwd, { 'class/ann/raft.ts': read('class/ann/raft.ts').replace('_MS = 120', '_MS = 20') });
   const args = ['grade', 'class', '--config', 'grading.yaml', '--out', 'out', '--jobs', '1'];
-  warnings = (await lockstep(args, { cwd, env: { GITHUB_ACTIONS: '' } })).err;
+  const grade = () => lockstep(args, { cwd, env: { GITHUB_ACTIONS: '' } });
+  refusal = (await grade()).err;
+  writeFiles(cwd, { 'hidden.ts': read('hidden.ts').replace("agree('x'));", "agree('x')).toBeDefined();") });
+  await grade();
 });
 
 /** Also looks into archives, and into the compressed data of a run's page. */
@@ -108,11 +112,13 @@ test.each([
   expect(out.includes('lockstep replay')).toBe(isReplayable);
 });
 
-test('the teacher hears of a hidden test without a matcher, from grade and from test', async () => {
-  const args = ['test', 'raft', '--suite', 'hidden.ts', '--part', 'H', '--seeds', '1', '--jobs', '1'];
-  for (const text of [warnings, (await lockstep(args, { cwd })).out])
+test('a hidden test without a matcher stops the grader, and gets a warning from test', async () => {
+  writeFiles(cwd, { 'hollow/hidden.ts': hollow });
+  expect(refusal).toContain('Fix each of these tests');
+  const args = ['test', 'raft', '--suite', 'hollow/hidden.ts', '--part', 'H', '--seeds', '1', '--jobs', '1'];
+  for (const text of [refusal, (await lockstep(args, { cwd })).out])
     expect(text.match(/The hidden test .*/g)).toEqual([
-      expect.stringMatching(/hollow \(hidden.ts:3.*checks nothing/),
+      expect.stringMatching(/hollow \(.*hidden.ts:3.*checks nothing/),
     ]);
 });
 

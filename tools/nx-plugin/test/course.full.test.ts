@@ -76,7 +76,15 @@ test('a student takes a generated lab from its handout to a grade', async () => 
   const archive = readdirSync(course).find((name) => /\.(zip|tgz|tar\.gz)$/.test(name)) ?? '';
   mkdirSync(join(teacher.root, 'class'));
   cpSync(join(course, archive), join(teacher.root, 'class', archive));
-  const { stdout } = await teacher.run('lockstep', 'grade', 'class', '--lab', 'tally', '--seeds', '2');
+  const { stdout } = await teacher.run(
+    'lockstep',
+    'grade',
+    `class/${archive}`,
+    '--lab',
+    'tally',
+    '--seeds',
+    '2',
+  );
   expect(stdout).toContain('20 of 20');
 });
 
