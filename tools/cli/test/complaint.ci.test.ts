@@ -6,7 +6,7 @@ import {
   type ExportFormat,
   type Results,
 } from '@lockstep/grader';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
@@ -58,12 +58,17 @@ beforeAll(async () => {
   await grade();
 });
 
-/** Also looks into archives, and into the compressed data of a run's page. */
+/** Adds the compressed data of a run's page. */
+function withData(page: string): string {
+  const [, data] = /id="data">(.*?)</.exec(page) ?? [];
+  return page + (data === undefined ? '' : inflateRawSync(Buffer.from(data, 'base64')).toString());
+}
+
+/** Also looks into archives. */
 function secretsIn(content: string | Uint8Array): string[] {
   if (typeof content !== 'string')
     return textsInZip(content).flatMap(([name, file]) => secretsIn(name + file));
-  const [, data] = /id="data">(.*?)</.exec(content) ?? [];
-  const text = content + (data === undefined ? '' : inflateRawSync(Buffer.from(data, 'base64')).toString());
+  const text = withData(content);
   return [SECRET, CODE, ...SEEDS].filter((secret) => text.includes(secret));
 }
 
@@ -110,6 +115,9 @@ test.each([
   });
   expect(secretsIn(out + read(/student: (.*)/.exec(out)?.[1] ?? ''))).toEqual([seed]);
   expect(out.includes('lockstep replay')).toBe(isReplayable);
+  const file = /student: (.*)/.exec(out)?.[1] ?? '';
+  expect(file + withData(read(file))).not.toContain('calm');
+  expect(statSync(join(cwd, file)).mode & 0o777).toBe(0o600);
 });
 
 test('a hidden test without a matcher stops the grader, and gets a warning from test', async () => {

@@ -1,7 +1,8 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { exportCommand } from '../src/commands/results/export.ts';
+import { readRows } from '../src/commands/results/rows.ts';
 import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
 
 const SAMPLE = join(ROOT, 'tools/grader/test/fixtures/released-class/out');
@@ -47,6 +48,53 @@ test('an export names the file that it wrote', async () => {
     cwd: makeFolder(),
   });
   expect(err).toContain('The export is in pages.zip.');
+});
+
+test('an export is private, and remembers what it wrote', async () => {
+  const book = (cell: string): string => `Student,ID,SIS Login ID,Section,Raft (7)\nOmar,2,okhan,A,${cell}`;
+  const cwd = makeFolder({
+    'results.json': readFileSync(join(SAMPLE, 'results.json'), 'utf8'),
+    'to.csv': '',
+  });
+  const fill = async (cell: string, ...overwrite: string[]): Promise<string> => {
+    writeFileSync(join(cwd, 'book.csv'), book(cell));
+    const told: string[] = [];
+    const options = { from: cwd, roster: join(cwd, 'book.csv'), to: join(cwd, 'to.csv'), overwrite };
+    await exportCommand({ ...quietIo().io, err: (line) => void told.push(line) }, 'canvas', options);
+    return `${readFileSync(options.to, 'utf8')}${told.join('\n')}`;
+  };
+  expect(await fill('')).toContain('okhan,A,36');
+  expect(statSync(join(cwd, 'to.csv')).mode & 0o777).toBe(0o600);
+  expect(await fill('40')).toMatch(/Raft \(7\)\nThe points.*somebody changed them after an export: Omar/s);
+  expect(await fill('40', 'okhan')).toContain('okhan,A,36');
+});
+
+describe('--student', () => {
+  const results = JSON.parse(readFileSync(join(SAMPLE, 'results.json'), 'utf8'));
+  const rowOf = (name: string, ...students: object[]): object => ({
+    ...results.submissions[0],
+    name,
+    students,
+  });
+  const [cy, di] = [{ id: 'cy' }, { id: 'di' }];
+  const submissions = [
+    rowOf('101', { id: '101', name: 'Eva Lin' }),
+    rowOf('107', { id: '107', name: 'Eva Lin' }),
+    { ...rowOf('team', cy, di), members: [rowOf('team', cy), rowOf('team', di)] },
+  ];
+  const chosen = (student: string) =>
+    readRows(makeFolder({ 'results.json': JSON.stringify({ ...results, submissions }) }), [student]).results
+      .submissions;
+
+  test('refuses a name that two students have', () => {
+    expect(() => chosen('Eva Lin')).toThrow('could be Eva Lin (101) or Eva Lin (107)');
+    expect(chosen('107')).toMatchObject([{ name: '107' }]);
+  });
+
+  test("leaves out a teammate's own points", () => {
+    expect(chosen('di')).toMatchObject([{ members: [{ students: [di] }] }]);
+    expect(chosen('team')[0]?.members).toHaveLength(2);
+  });
 });
 
 test('an answer shows the data race that caps a lab, although no test failed', async () => {

@@ -16,7 +16,8 @@ function student(place: number): SubmissionResult {
   const failure = { kind: 'safety', property: 'order', message: `--><b>of ${name}</b>` } as const;
   return {
     name: `s${place}`,
-    students: [{ id: `s${place}`, name }],
+    students: [{ id: `s${place}`, name, email: `mail${place}@example.edu` }],
+    ...(place === 7 && { aliases: ['łukasz'] }),
     status: 'graded',
     points: place,
     possible: COUNT,
@@ -79,7 +80,14 @@ test.runIf(whyNot() === '')(
       expect(await textOf(page, 'figcaption')).toBe('Mean 49.5, median 49.5 of 100 points; 100 with a score');
       await click(page, 'Points');
       expect((await points()).slice(0, 3)).toEqual(['99', '98', '97']);
-      await page.type('[type=search]', 'zoe 137');
+      for (const typed of ['lukasz', 'mail7@example.edu', '159, Zoë']) {
+        await page.locator('[type=search]').fill(typed);
+        expect(await points()).toEqual(['7']);
+      }
+      await page.goto('about:blank');
+      await page.goBack();
+      await expect.poll(points).toEqual(['7']);
+      await page.locator('[type=search]').fill('zoe 137');
       expect(await points()).toEqual(['1']);
       await page.waitForSelector('tbody tr:not([hidden]) .part-way');
 

@@ -302,6 +302,14 @@ describe('a graded class', () => {
     expect(marked.map(([, line]) => line?.replaceAll('&amp;', '&'))).toEqual([given, given]);
   });
 
+  test("has the starter's comments marked too, but not the students' own", async () => {
+    const code = `${unlike(1)}  // Your code goes here.\n  // We wrote this.\n${unlike(3)}`;
+    const toy = classOf({ 'ann/toy.ts': code, 'bob/toy.ts': code });
+    await toy.grade(withBaseline([new Map([['toy.ts', '// Your code goes here.\n']])]));
+    const marked = [...toy.read('out/report.html').matchAll(/<i class="soft">\s*([^<\n]*)/g)];
+    expect(marked.map(([, line]) => line)).toEqual(['// Your code goes here.', '// Your code goes here.']);
+  });
+
   test("is copied for other checkers with our solutions, and with the roster's names and times", async () => {
     const toy = makeClass();
     toy.write('roster.csv', 'id,name,handed in\nann,Ann Abel,2026-10-01 10:00\n');

@@ -72,13 +72,14 @@ describe('the members of a group', () => {
     expect(comparePoints(before, results)).toMatchObject([{ name: 'cyd', before: 15, after: 3 }]);
   });
 
-  test("don't read each other's reasons", async () => {
+  test("don't read the reason for an override", async () => {
     const results = await grade('cyd,total,3,did little,student\n');
     const pages = Object.entries(
       unzipSync(exportResults('pages', { results, env: {} }).content as Uint8Array),
     );
     const telling = pages.flatMap(([name, page]) => (strFromU8(page).includes('did little') ? name : []));
-    expect(telling).toEqual(['by-hand/member-cyd.html']);
+    expect(pages.map(([name]) => name)).toContain('by-hand/member-cyd.html');
+    expect(telling).toEqual([]);
   });
 });
 

@@ -161,6 +161,7 @@ function StudentPage({ results, row, title, times }: Props): VNode {
   const who = mates.length > 0 ? say('Your group') : (student?.name ?? student?.id ?? row.name);
   const tests = reportedTests(results, row);
   const missed = tests.filter((test) => test.result?.status !== 'pass');
+  const explained = tests.filter((test) => missed.includes(test) || test.result?.override !== undefined);
   const isRun = row.labs.some(({ status }) => status === 'graded');
   return (
     <main>
@@ -173,7 +174,7 @@ function StudentPage({ results, row, title, times }: Props): VNode {
         <p class="soft">{visibleText(say(line))}</p>
       ))}
       {isRun && missed.length === 0 && <p>{say('All tests passed with every seed.')}</p>}
-      {isRun && missed.map((test) => <Missed row={row} test={test} />)}
+      {isRun && explained.map((test) => <Missed row={row} test={test} />)}
       {row.labs.map((lab) => (
         <LabRemarks result={lab} />
       ))}

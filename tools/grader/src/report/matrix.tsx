@@ -45,8 +45,8 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
                 title={`${test.id}: ${say(test.title)}`}
               >
                 <span>
+                  {test.hidden === true && <em>{say('hidden')} </em>}
                   {test.id.split('/').at(-1)}
-                  {test.hidden === true && <em> {say('hidden')}</em>}
                 </span>
               </th>
             ))}

@@ -37,7 +37,8 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .matrix th, .matrix td { border-bottom: 1px solid var(--line); padding: .2rem .45rem; text-align: center; }
 .matrix thead th { vertical-align: bottom; font-weight: 500; }
 .matrix .part { border-bottom: none; color: var(--soft); text-align: left; border-left: 2px solid var(--line); }
-.matrix .test span { writing-mode: vertical-rl; transform: rotate(180deg); white-space: nowrap; max-height: 16rem; }
+.matrix .test span { display: inline-block; writing-mode: vertical-rl; transform: rotate(180deg); white-space: nowrap;
+  max-height: 16rem; overflow: hidden; text-overflow: ellipsis; vertical-align: bottom; }
 .matrix .points-row th { color: var(--soft); font-size: .85em; font-weight: 400; }
 .matrix button { all: unset; cursor: pointer; } .matrix button:focus-visible { outline: 2px solid var(--link); }
 .matrix button:hover { text-decoration: underline; }
@@ -54,6 +55,7 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .matrix .student {
   position: sticky; left: 0; background: var(--page); text-align: left; white-space: nowrap; font-weight: 500;
 }
+.matrix.own .student { position: static; white-space: normal; max-width: none; } .own td { white-space: nowrap; }
 .matrix .total { text-align: right; white-space: nowrap; font-weight: 600; padding-right: .8rem; }
 .matrix .how { text-align: left; }
 .matrix td a { color: inherit; text-decoration: none; display: block; }
