@@ -109,6 +109,7 @@ test('the report links to each failing run, and only those files have a seed', (
 test.each([
   [[], SEEDS[0], true],
   [['--test', 'H/calm'], SEEDS[2], false],
+  [['--test', 'raft/hidden-2'], SEEDS[2], false],
 ])('the answer with %j reveals one seed and no hidden code', async (options, seed, isReplayable) => {
   const { out } = await lockstep(['results', 'answer', '--from', 'out', '--student', 'ann', ...options], {
     cwd,

@@ -52,12 +52,12 @@ describe('a held grade whose tests have all run', () => {
 
 test.each(FORMATS)('%s names a hidden test only by its number', async (format) => {
   const own = makeTest('toy/A/one', 9);
-  const whole = makeLab([own, makeTest('toy/H/lonely-leader', 10)]);
+  const whole = makeLab([own, makeTest('toy/H/lonely-leader', 10), makeTest('toy/H/lonely-too', 1)]);
   toy.handIn('class/ann');
   const results = await grade('id\nann\n', '', {
     labs: [makeLab([own])],
     script: ({ name, test: id }) => (name === 'ann' && id !== own.id ? 'fail' : 'pass'),
-    config: { labs: { toy: { safetyCeiling: 10 } } },
+    config: { labs: { toy: { safetyCeiling: 10, drop: ['toy/H/lonely-too'] } } },
     more: { suites: { toy: [toy.write('mine.ts')] }, withSuites: () => Promise.resolve(whole) },
   });
   expect(textOf(format, results)).toContain('toy/hidden-1');

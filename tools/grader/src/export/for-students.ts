@@ -1,4 +1,5 @@
 /* Every export may reach a student, so each starts from results without the teacher's secrets. */
+import { isSearch } from '../config/search-plan.ts';
 import type { LabResult, Results, SubmissionResult } from '../formats/results.ts';
 import { hasScore } from '../points/settle.ts';
 
@@ -29,13 +30,24 @@ export function forStudents(results: Results): Results {
     ...(members && { members: members.map(withoutDoubts) }),
   }));
   // Deductions, ceilings, races and advice name tests too, so replace the ids wherever they are.
-  return JSON.parse(JSON.stringify({ ...results, submissions }), (key, value: unknown) => {
-    if (typeof value === 'string') return names.get(value)?.id ?? value;
-    if (key === 'override') return { ...(value as object), reason: '' };
-    const { id, hidden } = Object(value) as { id?: string; hidden?: true };
-    const name = hidden && [...names.values()].find((one) => one.id === id);
-    return name ? { ...(value as object), title: name.title, about: '' } : value;
-  }) as Results;
+  return JSON.parse(
+    JSON.stringify({ ...results, labs: results.labs.map(withPublicDrops), submissions }),
+    (key, value: unknown) => {
+      if (typeof value === 'string') return names.get(value)?.id ?? value;
+      if (key === 'override') return { ...(value as object), reason: '' };
+      const { id, hidden } = Object(value) as { id?: string; hidden?: true };
+      const name = hidden && [...names.values()].find((one) => one.id === id);
+      return name ? { ...(value as object), title: name.title, about: '' } : value;
+    },
+  ) as Results;
+}
+
+/** Results don't list a dropped test, so only the catalogue shows that students have it. */
+function withPublicDrops(lab: Results['labs'][number]): Results['labs'][number] {
+  const { tests, goSuites = [] } = lab.terms.catalogue;
+  if (tests === undefined || lab.droppedTests === undefined) return lab;
+  const isPublic = (id: string): boolean => isSearch(id) || [tests, ...goSuites].some((suite) => id in suite);
+  return { ...lab, droppedTests: lab.droppedTests.filter(isPublic) };
 }
 
 /** If an override has settled a doubt, the lab's reason still describes it, and may name other students. */

@@ -60,7 +60,9 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const races = options.test === undefined ? row.labs.flatMap((one) => costlyRace(io, one)) : [];
   for (const line of races) io.out(visibleText(line));
   if (races.length > 0 && all.length === 0) return EXIT.ok;
-  const chosen = choose(row, all, options.test);
+  // A student knows a hidden test only by its number.
+  const [hidden] = [...hiddenNames(rows.results)].find(([, { id }]) => id === options.test) ?? [];
+  const chosen = choose(row, all, hidden ?? options.test);
   const { lab, test, isHidden } = chosen;
   const failure = await runOf(rows, chosen, paths, options);
   const { seed } = failure;
