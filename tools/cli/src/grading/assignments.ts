@@ -9,9 +9,10 @@ import {
   type ReadConfig,
 } from '@lockstep/grader';
 import type { Catalogue } from '@lockstep/grader/terms';
+import { squeeze } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { loadSuites } from '../code/load.ts';
 import { labOfAssignment } from '../labs/assignments.ts';
 import { brokenLabs } from '../labs/broken-labs.ts';
@@ -29,6 +30,23 @@ export function chooseAssignment(read: ReadConfig, name: string | undefined): Re
   const assignment = findAssignment(assignments, name);
   if (assignment !== undefined) return forAssignment(read, assignment);
   throw new BadGrading(`The settings of --config have no assignment "${name}". ${suggest(name, names)}`);
+}
+
+/** A later week's code also passes an earlier week's tests, so only its folder's name reveals the mistake. */
+export function doubtsOnFolders(
+  { assignment, assignments = [] }: ReadConfig,
+  paths: readonly string[],
+): string[] {
+  if (assignment === undefined) return [];
+  return paths.flatMap((path) => {
+    const named = assignments.filter(({ name }) => squeeze(name) === squeeze(basename(resolve(path))));
+    const [other] = named;
+    if (other === undefined || named.includes(assignment)) return [];
+    return (
+      `${path} seems to hold the work for ${other.name}, so use "--assignment ${other.name}". If it's the work for ` +
+      `${assignment.name}, rename the folder.`
+    );
+  });
 }
 
 /** Students have no `grading.yaml`, but their edition knows the released assignments. Throws `BadGrading`. */

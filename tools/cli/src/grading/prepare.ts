@@ -38,7 +38,13 @@ import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
 import { shortPath } from '../terminal/shell.ts';
-import { checkAssignments, chooseAssignment, settingsOfCourse, withCourseScoring } from './assignments.ts';
+import {
+  checkAssignments,
+  chooseAssignment,
+  doubtsOnFolders,
+  settingsOfCourse,
+  withCourseScoring,
+} from './assignments.ts';
 import { baselineOf } from './baseline.ts';
 import { chooseSecret, type ClassSecret } from './class-secret.ts';
 import { doubtsOnPublished, notesOnNoRecord, type Told } from './differences.ts';
@@ -138,6 +144,7 @@ export async function prepareGrading(
       ? []
       : [...doubtsOnPublished(chosen, told), ...doubtsOnUnnamedLists(read, 'grading')]),
     ...(isTrial ? [] : unnamed),
+    ...doubtsOnFolders(read, isClass ? paths : []),
     ...grading.doubts,
     ...doubtsOnLostDays(grading, matched, folder.path),
     ...(isClass ? doubtOnExtraDays(grading, matched) : []),

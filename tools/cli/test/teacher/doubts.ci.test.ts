@@ -203,6 +203,13 @@ test('settings that were not passed stop a class, but not a trial of one submiss
   await succeeds('grade class/ann --jobs 1 --seeds 1');
 });
 
+test("a folder with another assignment's name stops the grader until it is renamed", async () => {
+  renameSync(join(term.cwd, 'class'), join(term.cwd, 'Lab_3B'));
+  await stops(GRADE.replace('class', 'Lab_3B'), 'seems to hold the work for lab3b');
+  renameSync(join(term.cwd, 'Lab_3B'), join(term.cwd, 'lab3a'));
+  await succeeds(GRADE.replace('class', 'lab3a'));
+});
+
 describe('one file of overrides', () => {
   test("can't serve two assignments", async () => {
     edit('grading.yaml', 'b.csv }', 'b.csv }, overrides: appeals.csv');
