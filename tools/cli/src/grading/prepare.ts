@@ -1,17 +1,10 @@
 import {
   classBefore,
-  describeUnnamedConfigs,
-  doubtOnExtraDays,
-  doubtsOnLostCorrections,
-  doubtsOnLostDays,
   doubtsOnLostResults,
-  doubtsOnUnnamedLists,
   findAssignment,
   findSubmissions,
   gradedAgain,
-  labsWithoutWork,
   makeGrading,
-  matchClass,
   NO_CONFIG,
   readGradingConfig,
   readResults,
@@ -24,34 +17,26 @@ import {
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
+import { engine } from '@lockstep/runs';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, statSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
-import { notesOnChecks } from '../code/hidden-checks.ts';
+import { join, resolve, sep } from 'node:path';
 import { loadSuites } from '../code/load.ts';
-import { brokenLabs, refuseBroken } from '../labs/broken-labs.ts';
+import { refuseBroken } from '../labs/broken-labs.ts';
 import { findLab } from '../labs/choose.ts';
 import { isStudentEdition } from '../system/installation.ts';
 import { portablePath } from '../system/portable-path.ts';
 import { UsageError } from '../terminal/exit.ts';
-import { suggest } from '../terminal/nearest.ts';
 import { GRADER_SEEDS } from '../terminal/options.ts';
 import { shortPath } from '../terminal/shell.ts';
-import {
-  checkAssignments,
-  chooseAssignment,
-  doubtsOnFolders,
-  settingsOfCourse,
-  withCourseScoring,
-} from './assignments.ts';
+import { checkAssignments, chooseAssignment, settingsOfCourse, withCourseScoring } from './assignments.ts';
 import { baselineOf } from './baseline.ts';
 import { chooseSecret, type ClassSecret } from './class-secret.ts';
-import { doubtsOnPublished, notesOnNoRecord, type Told } from './differences.ts';
+import { checkClass } from './check-class.ts';
 import { refuseDoubts } from './doubts.ts';
 import { findPublished } from './lock-file.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
-import { cataloguesIn, chooseCatalogues, gradedResults, hadRecord } from './published.ts';
+import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
 
 /** The options of `lockstep grade`. */
 export interface GradeOptions {
@@ -129,70 +114,26 @@ export async function prepareGrading(
     isDryRun: options.dryRun === true,
     withSuites: loadSuites,
   });
-  const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
-  const matched = matchClass(list.submissions, grading.roster);
-  const chosen = [...choices].flatMap(([lab, { reason }]) => {
-    const terms = grading.terms[lab];
-    return terms === undefined ? [] : { lab, reason, terms };
+  const isSeen = isSeenByStudent(list, graded.labs);
+  const checked = await checkClass({
+    paths,
+    options,
+    folder,
+    read,
+    published,
+    labs,
+    list,
+    choices,
+    grading,
+    isSeen,
   });
-  const told = toldOf(options, { read, published }, folder);
-  const unnamed = told === undefined ? describeUnnamedConfigs(placesOfSettings(isClass ? paths : [])) : [];
-  // Grading one submission without settings is how people try out their own code.
-  const isTrial = !isClass && options.student === undefined;
-  refuseDoubts([
-    ...(told === undefined
-      ? []
-      : [...doubtsOnPublished(chosen, told), ...doubtsOnUnnamedLists(read, 'grading')]),
-    ...(isTrial ? [] : unnamed),
-    ...doubtsOnFolders(read, isClass ? paths : []),
-    ...grading.doubts,
-    ...doubtsOnLostDays(grading, matched, folder.path),
-    ...(isClass ? doubtOnExtraDays(grading, matched) : []),
-    ...(isClass && options.student === undefined ? doubtsOnLostCorrections(grading, matched, folder) : []),
-    ...doubtsOnLabs(read.config, labs),
-    ...(options.lab === undefined && ids !== undefined ? await doubtOnAbsentLabs(list) : []),
-    ...(isSeenByStudent(list, graded.labs) ? [] : await doubtsOnHiddenChecks(labs, grading)),
-  ]);
-  const notes = [
-    ...(told === undefined ? unnamed : notesOnNoRecord(chosen, told)),
-    ...grading.notes,
-    ...ofTerm,
-    ...(isClass && matched.doubt !== undefined ? [matched.doubt] : []),
-  ];
+  const notes = [...checked, ...grading.notes, ...ofTerm];
   const baselines = new Map<string, Baseline>();
-  for (const lab of isSeenByStudent(list, graded.labs) ? [] : graded.labs)
-    baselines.set(lab.id, await baselineOf(lab, labs, read));
+  for (const lab of isSeen ? [] : graded.labs) baselines.set(lab.id, await baselineOf(lab, labs, read));
   if (options.dryRun !== true) secret.keep();
   const settings = placesOf(options, suites, folder.path, published !== undefined);
   const submissions = withCountingAttempts(graded.submissions, grading);
   return { read, list: { ...graded, submissions }, grading: { ...grading, notes, settings }, baselines };
-}
-
-function toldOf(
-  { config: file, suite, below }: GradeOptions,
-  sources: Pick<Told, 'read' | 'published'>,
-  folder: ResultsFolder,
-): Told | undefined {
-  if (file === undefined) return undefined;
-  const hasOptions = suite !== undefined || below === 'own';
-  return { ...sources, file, hasOptions, hadRecord: hadRecord(sources.read, folder) };
-}
-
-/** Lists the folders in which a teacher may keep the settings that they forgot to pass. */
-function placesOfSettings(classes: readonly string[]): string[] {
-  return ['.', ...classes.flatMap((path) => [path, dirname(resolve(path))])];
-}
-
-/** Without --lab, a term's settings grade the labs of its other assignments too. */
-async function doubtOnAbsentLabs(list: ClassList): Promise<string[]> {
-  if (list.labs.length < 2 || list.submissions.length < 2) return [];
-  const absent = await labsWithoutWork(engine, list);
-  if (absent.length === 0 || absent.length === list.labs.length) return [];
-  const options = list.labs.flatMap((lab) => (absent.includes(lab) ? [] : `--lab ${lab.id}`));
-  return [
-    `These labs count towards the total, but nobody handed them in: ${absent.map(({ id }) => id).join(', ')}. ` +
-      `Name each lab that counts, as in: ${options.join(' ')}`,
-  ];
 }
 
 /** Returns what an export needs to read these settings again. */
@@ -267,13 +208,6 @@ function isSeenByStudent({ submissions }: ClassList, labs: readonly LabInfo[]): 
   return submissions.length === 1 && (isEdition || process.env['GITHUB_ACTIONS'] === 'true');
 }
 
-/** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
-function doubtsOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
-  const known = labs.map(({ id }) => id);
-  const others = Object.keys(config.labs ?? {}).filter((id) => !known.includes(id) && !brokenLabs.has(id));
-  return others.map((id) => `grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
-}
-
 /** A regrade uses all of the class's labs, even if the submission has work for only some of them. */
 function withLabsOf(before: Results | undefined, list: ClassList, labs: readonly LabInfo[]): ClassList {
   const ids = before?.labs.map(({ id }) => id) ?? [];
@@ -304,18 +238,4 @@ export function earlierResults(file: string): Results {
   const results = readResults(isFolder ? join(file, 'results.json') : file);
   if (results !== undefined) return results;
   throw new UsageError(`Can't read results from ${file}. Pass the results.json of an earlier grading.`);
-}
-
-/** A hidden test that passes without checking gives its points to everyone. */
-async function doubtsOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<string[]> {
-  const references = new ReferenceShelf(engine, labs);
-  const doubts: string[] = [];
-  for (const { lab, hidden, suites, awarded = [] } of plans) {
-    const tests = testsOf(lab).flatMap(({ id }) => (hidden.has(id) && !awarded.includes(id) ? id : []));
-    if (tests.length > 0 && (await references.bundleIfThere(lab.id)) !== undefined)
-      doubts.push(...(await notesOnChecks({ ...(await references.load(lab)), suites }, tests)));
-  }
-  return doubts.length === 0
-    ? []
-    : [...doubts, 'Fix each of these tests, or list it under "drop" or "award".'];
 }
