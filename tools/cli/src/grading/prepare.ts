@@ -20,7 +20,7 @@ import {
 import { engine } from '@lockstep/runs';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, statSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { loadSuites } from '../code/load.ts';
 import { refuseBroken } from '../labs/broken-labs.ts';
 import { findLab } from '../labs/choose.ts';
