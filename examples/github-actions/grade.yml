@@ -45,5 +45,5 @@ jobs:
         run: |
           node -e '
             const { submissions } = require("./results/results.json");
-            const isFull = ({ points, possible }) => possible > 0 && points >= possible;
+            const isFull = ({ status, points, possible }) => status === "graded" && possible > 0 && points >= possible;
             process.exit(submissions.length > 0 && submissions.every(isFull) ? 0 : 1);'

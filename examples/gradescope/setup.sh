@@ -1,34 +1,43 @@
 #!/usr/bin/env bash
-# Gradescope runs this once, when it builds the autograder's image.
+# Gradescope runs this once, when it builds the image. `lockstep autograder` puts the files that it reads into "source".
 set -euo pipefail
 root=${AUTOGRADER:-/autograder}
-assignment=$(cat "$root/source/assignment" 2>/dev/null || true) # written by pack.sh
-# To accept Go submissions, name a release from https://go.dev/dl here, such as go1.26.3.
-go_release=
+assignment=$(cat "$root/source/assignment" 2>/dev/null || true)
+go_release=$(cat "$root/source/go-release" 2>/dev/null || true)
+architecture=$(dpkg --print-architecture)
+export DEBIAN_FRONTEND=noninteractive
 
-if ! node -e 'process.exit(process.versions.node.split(".")[0] >= 24 ? 0 : 1)' 2>/dev/null; then
-  apt-get update
-  apt-get install -y --no-install-recommends npm
-  npm install --global node@24
-  hash -r
-fi
+# Ubuntu 22.04 has Node 12, and its npm runs on no other Node. So that npm only fetches a newer pair. It would refuse
+# to install a newer npm globally.
+apt-get update
+apt-get install -y --no-install-recommends ca-certificates curl npm
+mkdir -p "$root/node"
+npm install --prefix "$root/node" --ignore-scripts --no-audit --no-fund \
+  "node-linux-${architecture/amd64/x64}@24.23.0" npm@11.19.1
+export PATH=$root/node/node_modules/.bin:$root/go/bin:$PATH
 
 if [ -n "$go_release" ]; then
-  curl -fsSL "https://go.dev/dl/$go_release.linux-$(dpkg --print-architecture).tar.gz" | tar -xz -C /usr/local
-  ln -sf /usr/local/go/bin/go /usr/local/bin/go
+  curl -fsSL "https://go.dev/dl/$go_release.linux-$architecture.tar.gz" | tar -xz -C "$root"
 fi
 
+# The secret, the hidden tests and the class lists are in there, and students' code runs as another user.
+chmod go-rwx "$root/source"
 mkdir -p "$root/lockstep"
-tar -xzf "$root/source/lockstep.tar.gz" -C "$root/lockstep"
-cd "$root/lockstep"
-npm ci --ignore-scripts --no-audit --no-fund
-# Grade the starters once. This reveals mistakes in grading.yaml and a missing grading.lock.json. It also fills the
-# caches, so students don't wait for that.
+npm install --prefix "$root/lockstep" --ignore-scripts --no-audit --no-fund "$root/source/lockstep.tgz"
+lockstep=$root/lockstep/node_modules/.bin/lockstep
+package=$root/lockstep/node_modules/lockstep
+
+# A dry run on the starters stops the build at a mistake in the settings. It also fills the caches, so students don't
+# wait for that.
 trial=$(mktemp -d)
-cp -R labs/*/starter/. "$trial"
-npx lockstep grade "$trial" --config "$root/source/grading.yaml" --seeds 1 --jobs 1 --out "$trial/graded" \
-  ${assignment:+--assignment "$assignment"} ||
-  [[ $? -eq 3 && -n $go_release ]] # The starters aren't graded if only Go has the chosen tests.
-rm -r "$trial"
+trap 'rm -rf "$trial"' EXIT
+mkdir "$trial/starters"
+cp -R "$package"/labs/*/starter/. "$trial/starters"
+cd "$trial"
+"$lockstep" grade starters --config "$root/source/grading.yaml" --dry-run --jobs 1 --out graded \
+  ${assignment:+--assignment "$assignment"}
 # The first build compiles Go's standard library.
-if [ -n "$go_release" ]; then npx lockstep test raft --impl tools/go/example --test raft/A/initial-election --seeds 1; fi
+if [ -n "$go_release" ]; then
+  cp -R "$package/tools/go/example" example
+  "$lockstep" test raft --impl example --test raft/A/initial-election --seeds 1
+fi

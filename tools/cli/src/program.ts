@@ -1,6 +1,7 @@
 import { displayWidth, wrap } from '@lockstep/test-harness/text';
 import { Command, Help, InvalidArgumentError, Option } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
+import { addAutograder } from './commands/autograder/command.ts';
 import { addBackup } from './commands/backup/command.ts';
 import { addBugs } from './commands/bugs/command.ts';
 import { addChaos } from './commands/chaos/command.ts';
@@ -57,7 +58,7 @@ const GROUPS = [
       addGuest,
     ],
   ],
-  ['For teachers:', [addCourse, addGrade, addWorker, addResults, addBugs, addMutants]],
+  ['For teachers:', [addCourse, addGrade, addAutograder, addWorker, addResults, addBugs, addMutants]],
   ['For real clusters:', [addRun, addBackup, addChaos, addCheck, addMr]],
 ] as const;
 

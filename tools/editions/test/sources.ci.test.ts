@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
-import { packageFiles } from '../../cli/src/commands/course/edition.ts';
+import { packageFiles } from '../../cli/src/system/package-files.ts';
 
 const { dependencies, files } = JSON.parse(readFileSync(join(REPO_ROOT, 'package.json'), 'utf8'));
 const packed = new Set(packageFiles(REPO_ROOT, files));

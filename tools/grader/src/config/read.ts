@@ -56,7 +56,7 @@ function validated<T>(schema: ZodType<T>, data: unknown, locate: Locate): T {
 }
 
 /** Undoes what copying from a web page or a chat adds: no-break spaces, and a Markdown fence. */
-function plainYaml(text: string): string {
+export function plainYaml(text: string): string {
   return text.replace(/^[ \t]*(?:```|~~~)\w*[ \t]*$/gm, '').replace(/[\u00a0\u2007\u202f]/g, ' ');
 }
 

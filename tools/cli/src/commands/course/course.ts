@@ -9,7 +9,6 @@ import {
   type CourseTerms,
   type LabInfo,
 } from '@lockstep/test-harness/runner';
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { checkAssignments } from '../../grading/assignments.ts';
@@ -28,6 +27,7 @@ import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { languageNamed } from '../../language/language.ts';
 import { translate } from '../../language/translate.ts';
 import { LACKING_COMMANDS } from '../../system/edition.ts';
+import { makePrograms } from '../../system/package-files.ts';
 import { readText } from '../../system/read-files.ts';
 import { ORIGINALS } from '../../system/installation.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -302,16 +302,4 @@ function checkFolder(target: string, isUpdate: boolean): void {
   if (!isUpdate && names.length > 0 && !isStarted) {
     throw new UsageError(`${shortPath(target)} is not empty. Choose a new or empty folder for the course.`);
   }
-}
-
-/** A checkout has no prebuilt programs, so build them now. */
-function makePrograms(io: Io): void {
-  io.err(`lockstep: ${said(io, "building the programs for the students' package")}`);
-  const script = join(REPO_ROOT, 'tools/editions/src/prepare.ts');
-  const { status, stderr } = spawnSync(process.execPath, ['--import', 'tsx', script], {
-    cwd: REPO_ROOT,
-    encoding: 'utf8',
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  if (status !== 0) throw new Error(`can't build the programs: ${stderr}`);
 }

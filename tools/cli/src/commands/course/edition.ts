@@ -7,7 +7,8 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { create } from 'tar';
 import { importedLabs } from '../../labs/imported-labs.ts';
 import { TARBALL_NAME } from '../../system/installation.ts';
-import { tarballManifest, type Manifest } from '../../system/manifest.ts';
+import { tarballManifest } from '../../system/manifest.ts';
+import { manifestOf, packageFiles } from '../../system/package-files.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { RELATIVE_LINK } from './handouts.ts';
 
@@ -76,6 +77,7 @@ export function commandsLackingIn({ below }: Edition): string[] {
     'demo',
     'bugs',
     'course',
+    'autograder',
     ...(below.length > 1 && has('paxos', 'zab', 'dynamo') ? [] : ['compare']),
     ...(has('mapreduce') ? [] : ['mr']),
   ];
@@ -156,41 +158,6 @@ function refuseSolutions(root: string, { own, below }: Edition, files: readonly 
           'reference. Move what both need into the contract in libs/api.',
       );
   }
-}
-
-interface RootManifest extends Manifest {
-  readonly exports?: Readonly<Record<string, string>>;
-  readonly version: string;
-  readonly files: readonly string[];
-}
-
-function manifestOf(root: string): RootManifest {
-  return JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as RootManifest;
-}
-
-/** Expands the `files` list of package.json, so that a checkout and an installed package give the same result. */
-export function packageFiles(root: string, patterns: readonly string[]): string[] {
-  const wanted = patterns.map((pattern) => {
-    const text = pattern
-      .replace(/\/\*\*$/, '')
-      .replaceAll('.', '\\.')
-      .replaceAll('*', '[^/]*');
-    return new RegExp(`^${text}(/|$)`);
-  });
-  const tops = new Set(patterns.map((pattern) => pattern.split('/')[0] ?? ''));
-  const found = readdirSync(root, { withFileTypes: true })
-    .filter(({ name }) => tops.has(name))
-    .flatMap((top) => (top.isFile() ? top.name : filesBelow(root, top.name)));
-  const always = readdirSync(root).filter((name) => name === 'LICENSE');
-  return [...found.filter((path) => wanted.some((pattern) => pattern.test(path))), ...always].sort();
-}
-
-function filesBelow(root: string, folder: string): string[] {
-  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((item) => {
-    const path = `${folder}/${item.name}`;
-    if (item.isDirectory()) return item.name === 'node_modules' ? [] : filesBelow(root, path);
-    return item.isFile() ? [path] : [];
-  });
 }
 
 /** Writes a file of the package into the temporary folder. */
