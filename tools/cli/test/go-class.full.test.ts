@@ -135,7 +135,7 @@ describe('a class that writes Go', () => {
     symlinkSync(join(ROOT, 'tools/cli/bin/lockstep.mjs'), join(root, 'lockstep/node_modules/.bin/lockstep'));
     const { PATH = '', HOME = '' } = process.env;
     spawnSync('bash', [join(ROOT, 'examples/gradescope/run_autograder')], {
-      env: { PATH, HOME, AUTOGRADER: root, SEEDS: '1' },
+      env: { PATH, HOME, AUTOGRADER: root },
     });
     expect(JSON.parse(readFileSync(join(root, 'results/results.json'), 'utf8'))).toMatchObject({
       output: expect.stringMatching(/^([\d.]+) of \1 points\n[^]*Advice, which costs no points/),
