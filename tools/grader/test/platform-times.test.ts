@@ -111,7 +111,8 @@ describe('on Classroom 50', () => {
 test.each([
   [
     'Portuguese',
-    'Identificador,Nome completo,Endereço de email,Status,Nota,Nota máxima,A nota pode ser alterada,Última modificação (envio),Última modificação (nota),Comentários',
+    'Identificador,Nome completo,Endereço de email,Status,Nota,Nota máxima,A nota pode ser alterada,' +
+      'Última modificação (envio),Última modificação (nota),Comentários',
     'Participante ',
     'Sim',
     (day: number) => `"${day} de outubro de 2026, 10:00"`,

@@ -50,16 +50,17 @@ export function ownNames(
 }
 
 const IMPORT = /(?:\bfrom|\bimport)\s*\(?\s*(['"])\.\/([^'"\n]+)\1/g;
+const IMPORT_FROM_ANYWHERE = /(?:\bfrom|\bimport)\s*\(?\s*(['"])(\.\.?\/[^'"\n]+)\1/g;
 /** Larger files are refused anyway. */
 const MOST_BYTES = 1 << 20;
 
 /** Lists the sibling files that these sources import. */
-function importedNames(paths: readonly string[]): Set<string> {
+function importedNames(paths: readonly string[], pattern = IMPORT): Set<string> {
   const names = new Set<string>();
   for (const path of paths) {
     if (!/\.m?ts$/i.test(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) > MOST_BYTES)
       continue;
-    for (const [, , name = ''] of decodeLossy(readFileSync(path)).matchAll(IMPORT)) {
+    for (const [, , name = ''] of decodeLossy(readFileSync(path)).matchAll(pattern)) {
       names.add(name);
       names.add(name.replace(/\.js$/, '.ts'));
       names.add(`${name}.ts`);
@@ -68,14 +69,18 @@ function importedNames(paths: readonly string[]): Set<string> {
   return names;
 }
 
-/** Finds the files that a source file imports from its folder, directly or not, keyed by relative path. */
-export function importsOf(path: string): Map<string, string> {
+/**
+ * Finds the files that a source file imports from its folder, directly or not, keyed by relative path.
+ *
+ * @param followsParents also follows `../`. For a student's file, that may lead to a classmate's.
+ */
+export function importsOf(path: string, { followsParents = false } = {}): Map<string, string> {
   const folder = dirname(path);
   const found = new Map<string, string>();
   const queue = [path];
   // The loop also visits the files that it adds.
   for (const file of queue) {
-    for (const name of importedNames([file])) {
+    for (const name of importedNames([file], followsParents ? IMPORT_FROM_ANYWHERE : IMPORT)) {
       const imported = join(dirname(file), name);
       const isFile = /\.(m?ts|json)$/.test(name) && statSync(imported, { throwIfNoEntry: false })?.isFile();
       if (isFile !== true || queue.includes(imported)) continue;

@@ -16,15 +16,12 @@ import { parseAmount, type Table } from '../formats/tables.ts';
 import { parseMoment } from '../time/moments.ts';
 
 /** Columns in the platforms' own lists that never affect a grade. */
-const HARMLESS = [
-  ...`section, sections, root account, availability, last access, child course id, end-of-line indicator, scale, marker,
-    maximum grade, grade can be changed, last modified (grade), feedback comments, online text, allow submissions from, cut-off date,
-    marking workflow state,
-    canvas group id, group id, lab section, assignment url, starter code url, student repository url,
-    points awarded, points available, total score, max points, submission id, view count, submission count`.split(
-    ',',
-  ),
-];
+const HARMLESS = `
+  section, sections, root account, availability, last access, child course id, end-of-line indicator, scale, marker,
+  maximum grade, grade can be changed, last modified (grade), feedback comments, online text, allow submissions from,
+  cut-off date, marking workflow state, canvas group id, group id, lab section, assignment url, starter code url,
+  student repository url, points awarded, points available, total score, max points, submission id, view count,
+  submission count`.split(',');
 
 /** The titles of other assignments and totals in the gradebooks of Canvas, Blackboard, Brightspace and Gradescope. */
 const GRADEBOOK_COLUMNS = [
@@ -92,7 +89,7 @@ export function unusedColumns(table: Table, known: readonly string[]): string[] 
   );
 }
 
-/** Lists Moodle's own columns in any language. One that may hold groups, or that a teacher may have added, isn't among them. */
+/** Lists Moodle's columns in any language, except those that may hold groups or that a teacher may have added. */
 function harmlessInWorksheet(table: Table): string[] {
   const sheet = worksheetLayout(table);
   if (sheet === undefined) return [];

@@ -1,4 +1,4 @@
-/* Collects what an autograder needs to grade as the teacher's own machine does, and nothing else of the term's folder. */
+/* Collects what an autograder needs to grade as the teacher does, and nothing else of the term's folder. */
 import {
   BadGrading,
   importsOf,
@@ -52,7 +52,10 @@ function namedFiles({
 }: ReadConfig): [path: string, contents: Buffer][] {
   const lists = [roster?.file, roster?.groups, overrides].flatMap((paths) => paths ?? []);
   const suites = Object.values(labs).flatMap((lab) => lab?.suites ?? []);
-  const sources = suiteFiles(suites, folder).flatMap((path) => [path, ...importsOf(path).values()]);
+  const sources = suiteFiles(suites, folder).flatMap((path) => [
+    path,
+    ...importsOf(path, { followsParents: true }).values(),
+  ]);
   const paths = [...lists, ...sources].map((path) =>
     relative(folder, resolve(folder, path)).split(sep).join('/'),
   );
