@@ -68,3 +68,4 @@ export { ownCode } from './similarity/own-code.ts';
 export type { Baseline, KnownCode, Similarity } from './similarity/similarity.ts';
 export { withCountingAttempts } from './class/counting-attempt.ts';
 export { importsOf } from './class/renamed-files.ts';
+export { portableSettings } from './config/portable-settings.ts';
