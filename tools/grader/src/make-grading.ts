@@ -66,7 +66,7 @@ type Late = NonNullable<GradingConfig['late']>;
 
 /** Reads the files that a configuration names and plans each lab. Throws `BadGrading`. */
 export async function makeGrading(input: GradingInput): Promise<Grading> {
-  const { labs, read, seeds, suites = {}, below = 'reference', env = {}, withSuites } = input;
+  const { labs, read, seeds, suites = {}, env = {}, withSuites } = input;
   const { config, folder, locate, assignment } = read;
   const secret = input.secret ?? readSecret(config.secret, folder, env);
   const credit = config.credit ?? 'all-seeds';
@@ -86,14 +86,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
       whole: files.length === 0 ? lab : await withSuites(lab, files),
       suites: files,
       testsBySuite: await testsBySuite(lab, files, withSuites),
-      config: {
-        layers: below,
-        safetyCeiling: config.safetyCeiling ?? 100,
-        raceCeiling: config.raceCeiling ?? 100,
-        ...(locate === undefined && settingsOfCourse(lab)),
-        ...own,
-        ...(own.late && { late: withZoneOf(config, own.late) }),
-      },
+      config: settingsOfLab(lab, input),
       seeds,
       secret,
       unfairSeeds: config.unfairSeeds,
@@ -137,6 +130,22 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     ),
     ...(late === undefined ? {} : { late }),
   });
+}
+
+/** Returns a lab's own settings, with the class's as their defaults. */
+function settingsOfLab(
+  lab: LabInfo,
+  { read: { config, locate }, below = 'reference' }: GradingInput,
+): LabConfig {
+  const own = config.labs?.[lab.id] ?? {};
+  return {
+    layers: below,
+    safetyCeiling: config.safetyCeiling ?? 100,
+    raceCeiling: config.raceCeiling ?? 100,
+    ...(locate === undefined && settingsOfCourse(lab)),
+    ...own,
+    ...(own.late && { late: withZoneOf(config, own.late) }),
+  };
 }
 
 /** A lab's own late policy replaces the class's, except for the zone. */
@@ -224,7 +233,9 @@ function readLists(
   const lists: UsedList[] = [...ofClass.lists];
   // With `--lab`, one file serves all assignments of a term.
   const others = Object.keys(config.labs ?? {}).filter((id) => !ids.includes(id));
-  const ofAccept = `"accept" would count for every lab that you grade with these settings. Move it under "labs: ${ids[0]}".`;
+  const ofAccept =
+    `"accept" would count for every lab that you grade with these settings. ` +
+    `Move it under "labs: ${ids[0]}".`;
   const doubts = (): string[] => [
     ...(config.accept !== undefined && others.length > 0 ? [ofAccept] : []),
     ...ofClass.doubts,

@@ -20,7 +20,7 @@ const ROUTINE = [
   /^(The points go into the column|Canvas applies its own late policy|The export is in) /,
 ];
 
-test('the guide leads through two weeks without a warning, and stops a second grader who has old settings', async () => {
+test('the guide leads through two weeks without a warning, and stops a grader with old settings', async () => {
   const [[settings = ''], [times = '', noOverrides = '', overrides = '']] = [
     blocksOf('yaml'),
     blocksOf('csv'),
