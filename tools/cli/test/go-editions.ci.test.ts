@@ -9,7 +9,8 @@ import { lockstep, makeFolder, writeFiles } from './run-cli.ts';
 beforeEach(needGo);
 
 const CONFIG =
-  'version: lockstep-grading/1\nseeds: 1\nsecret: none\nlabs: { raft: { tests: [raft/A/initial-election, raft/D/snapshot-init] } }\n';
+  'version: lockstep-grading/1\nseeds: 1\nsecret: none\n' +
+  'labs: { raft: { tests: [raft/A/initial-election, raft/D/snapshot-init] } }\n';
 const GRADE = ['grade', 'class', '--config', 'grading.yaml', '--out', 'out'];
 const raft = async (edits: Edit[]): Promise<string> =>
   (await planted(edits)).files.get('raft1/raft.go') ?? '';

@@ -55,7 +55,8 @@ test('`raceCeiling` caps the points of code with a race, and the class report sh
     'class/ann/raft.go': await raft(),
     'class/bo/raft.go': await raft(UNLOCKED),
     'grading.yaml':
-      'version: lockstep-grading/1\nseeds: 1\nsecret: none\nraceCeiling: 75\nlabs: { raft: { tests: [raft/A/initial-election] } }\n',
+      'version: lockstep-grading/1\nseeds: 1\nsecret: none\n' +
+      'raceCeiling: 75\nlabs: { raft: { tests: [raft/A/initial-election] } }\n',
   });
   await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
   expect(readResults(join(cwd, 'out/results.json'))?.submissions).toMatchObject([

@@ -46,13 +46,16 @@ test('a grading ends with the reason if Redis fills up', { tags: 'ci' }, async (
   const redis = await RedisServer.start();
   context.onTestFinished(() => redis.stop());
   const cwd = makeFolder({ 'class/ann/raft.ts': idleRaft(), 'class/bob/raft.ts': idleRaft() });
-  const { status, err } = await lockstep(['grade', 'class', '--seeds', '1', '--queue', redis.url], {
-    cwd,
-    onOutput: (text) => {
-      if (text.includes('No workers are connected'))
-        spawnSync('redis-cli', ['-u', redis.url, 'config', 'set', 'maxmemory', '1']);
+  const { status, err } = await lockstep(
+    ['grade', 'class', '--lab', 'raft', '--seeds', '1', '--queue', redis.url],
+    {
+      cwd,
+      onOutput: (text) => {
+        if (text.includes('No workers are connected'))
+          spawnSync('redis-cli', ['-u', redis.url, 'config', 'set', 'maxmemory', '1']);
+      },
     },
-  });
+  );
   expect(err).toContain('its memory is full');
   expect(status).toBe(2);
 });

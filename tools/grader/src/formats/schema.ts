@@ -157,7 +157,8 @@ export const gradingSchema = z.strictObject({
     .union([z.strictObject({ file: z.string() }), z.strictObject({ env: z.string() }), z.literal('none')])
     .exactOptional()
     .describe(
-      'The file or environment variable that holds the course secret, or `none` for seeds that students can compute. Default: a generated secret.',
+      'The file or environment variable that holds the course secret, or `none` for seeds that students can ' +
+        'compute. Default: a generated secret.',
     ),
   goEdition: z
     .union([z.int(), z.string()])

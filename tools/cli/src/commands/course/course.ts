@@ -88,13 +88,9 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const today = await stockCatalogues(labs);
   const terms = await nextTerms(read, labs, previous, published, today);
   const layers = labs.flatMap((lab) => ownLayersOf(lab, terms.get(lab.id)?.standIns));
-  const edition = {
-    own,
-    below: [...new Set([...given, ...layers.map((id) => findLab(all, id))])].filter(
-      (lab) => !own.includes(lab),
-    ),
-    released: releasedDiffs(labs, solutions),
-  };
+  const needed = new Set([...given, ...layers.map((id) => findLab(all, id))]);
+  const below = [...needed].filter((lab) => !own.includes(lab));
+  const edition = { own, below, released: releasedDiffs(labs, solutions) };
   refuseUnaskedReferences(edition, given, previous);
   warnOfReferences(io, edition, previous);
   const handouts = handoutsOf(labs, edition, terms);
