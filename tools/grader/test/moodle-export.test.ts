@@ -48,7 +48,10 @@ describe("Moodle's worksheet, in any language,", () => {
   test("is refused unless its name or its ids show that it's the assignment's", () => {
     results = { ...results, assignment: 'week1' };
     expect(filled('15')).toMatch(/^15,/);
-    results = { ...results, submissions: results.submissions.map(({ exportName: _, ...row }) => row) };
+    results = {
+      ...results,
+      submissions: results.submissions.map((row) => ({ ...row, exportName: 'repository/' })),
+    };
     expect(() => filled('15')).toThrow(/Nothing shows that .* is the worksheet of week1/);
   });
 });

@@ -56,10 +56,12 @@ describe.each(SAMPLES)('%s', (path) => {
 
     const [report, junit] = [renderReport(results), exported('junit', results)];
     const pages = textsInZip(exportResults('pages', { results, env: {} }).content as Uint8Array);
-    for (const { name, labs } of submissions) {
+    for (const { name, labs, status: own } of submissions) {
       const [, page] = pages.find(([file]) => file.includes(name)) ?? [];
       const failed = labs.flatMap(({ tests }) => tests).filter(({ status }) => status === 'fail');
       expect(report).toContain(name);
+      expect(page === undefined).toBe(own === 'not-graded');
+      if (page === undefined) continue;
       for (const { id } of failed) for (const text of [page, junit]) expect(text).toContain(id);
     }
   });

@@ -53,7 +53,10 @@ function withPublicDrops(lab: Results['labs'][number]): Results['labs'][number] 
 /** If an override has settled a doubt, the lab's reason still describes it, and may name other students. */
 function withoutDoubts(row: SubmissionResult): SubmissionResult {
   if (row.status === 'not-graded') return row;
-  const withoutReason = ({ reason: _, ...lab }: LabResult): LabResult => lab;
+  const withoutReason = (lab: LabResult): LabResult => {
+    const { reason: _, ...rest } = lab;
+    return rest;
+  };
   const isPlain = (lab: LabResult): boolean => hasScore(lab) && (row.override ?? lab.override) === undefined;
   return { ...row, labs: row.labs.map((lab) => (isPlain(lab) ? lab : withoutReason(lab))) };
 }

@@ -74,7 +74,7 @@ function fileNameOf(name: string): string {
   if (safe === name) return name;
   // Keep the hash, which tells apart names that differ only in punctuation.
   const readable = name.replace(/[^\p{L}\p{M}\p{N}_-]+/gu, '-').replace(/^-+|-+$/g, '') || 'submission';
-  return `${[...readable].slice(0, 50).join('')}${safe.slice(safe.lastIndexOf('-'))}`;
+  return `${readable.replace(/(?<=^.{50}).+/u, '')}${safe.slice(safe.lastIndexOf('-'))}`;
 }
 
 /** Returns the name of the student's upload in a Canvas export. If it's a folder, the teacher has unpacked a zip. */

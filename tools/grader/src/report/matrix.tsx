@@ -106,7 +106,10 @@ interface HeadProps {
   readonly result: LabResult | undefined;
 }
 
-/** A link to a submission's details, followed by the submission's name if the link shows its students. The search reads its keys. */
+/**
+ * A link to a submission's details, followed by the submission's name if the link shows its students. The search reads
+ * the link's keys.
+ */
 export function StudentName({ submission }: Pick<HeadProps, 'submission'>): VNode {
   const people = peopleOf(submission);
   return (

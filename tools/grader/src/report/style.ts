@@ -55,7 +55,8 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .matrix .student {
   position: sticky; left: 0; background: var(--page); text-align: left; white-space: nowrap; font-weight: 500;
 }
-.matrix.own .student { position: static; white-space: normal; max-width: none; } .own td { white-space: nowrap; }
+.matrix.own .student { position: static; white-space: normal; max-width: none; }
+.own td { white-space: nowrap; }
 .matrix .total { text-align: right; white-space: nowrap; font-weight: 600; padding-right: .8rem; }
 .matrix .how { text-align: left; }
 .matrix td a { color: inherit; text-decoration: none; display: block; }
@@ -85,7 +86,8 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .held ol { margin: 0; padding: 0; max-width: 60rem; list-style: none; counter-reset: reason; }
 .held h3::before { counter-increment: reason; content: counter(reason) ". "; }
 .held ul { margin: .35rem 0; padding-left: 1.2rem; list-style: disc; overflow-wrap: anywhere; }
-.held ul p { margin: 0 0 .25rem; } .held summary { cursor: pointer; } .held code { color: var(--ink); display: inline-block; }
+.held ul p { margin: 0 0 .25rem; } .held summary { cursor: pointer; } .held code { color: var(--ink);
+  display: inline-block; }
 .failure h4 { margin: 0; font-size: 1rem; }
 .failure p { max-width: 100ch; overflow-wrap: anywhere; }
 .tests { display: flex; flex-wrap: wrap; gap: .3rem .5rem; margin: .4rem 0 0; padding: 0; list-style: none;

@@ -129,7 +129,6 @@ function LabSection({
   readonly isHeld: boolean;
 }): VNode {
   const failed = result.tests.filter((test) => test.status === 'fail' && !hasNotRun(test));
-  const notRun = result.tests.filter(hasNotRun);
   const noted = result.tests.filter(({ note }) => note !== undefined);
   const byHand = [
     ...(result.override === undefined ? [] : [describeOverride(result.lab, result.points, result.override)]),
@@ -172,16 +171,7 @@ function LabSection({
       {grouped(failed).map((group) => (
         <FailureGroup tests={group} />
       ))}
-      {notRun.length > 0 && (
-        <div class="failure odd">
-          <p>{say(NOT_RUN)}</p>
-          <ul class="tests">
-            {notRun.map(({ id }) => (
-              <li>{id}</li>
-            ))}
-          </ul>
-        </div>
-      )}
+      <NotRun tests={result.tests.filter(hasNotRun)} />
       {noted.map(({ id, note }) => (
         <div class="failure odd">
           <p>
@@ -190,6 +180,20 @@ function LabSection({
         </div>
       ))}
       <LabRemarks result={result} />
+    </div>
+  );
+}
+
+function NotRun({ tests }: { readonly tests: readonly TestResult[] }): VNode | null {
+  if (tests.length === 0) return null;
+  return (
+    <div class="failure odd">
+      <p>{say(NOT_RUN)}</p>
+      <ul class="tests">
+        {tests.map(({ id }) => (
+          <li>{id}</li>
+        ))}
+      </ul>
     </div>
   );
 }
