@@ -81,7 +81,10 @@ export function unfinished(lab: LabInfo, message: string, hash: string | undefin
 /** Adds up the results of the labs. */
 export function resultOf(name: string, outcomes: readonly LabOutcome[]): SubmissionResult {
   const holds = outcomes.flatMap(({ lab, holds: own = [] }) => own.map((doubt) => ({ ...doubt, lab })));
-  const labs = outcomes.map(({ holds: _, ...lab }) => lab);
+  const labs = outcomes.map((outcome) => {
+    const { holds: _, ...lab } = outcome;
+    return lab;
+  });
   return {
     name,
     ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),

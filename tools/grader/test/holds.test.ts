@@ -10,7 +10,7 @@ import {
   type SubmissionResult,
 } from '../src/index.ts';
 import { parseResults } from '../src/migrations/results.ts';
-import { groupHeld } from '../src/points/held.ts';
+import { groupHeld, type HeldGroup } from '../src/points/held.ts';
 import { makeToyGrading, rowOf, TOY, ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
 
 const LATE = { due: '2026-10-01 23:59:00', zone: 'UTC' };
@@ -265,40 +265,45 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
   },
 };
 
-describe.each(Object.entries(TROUBLES))('a grade that is held as %s', (reason, trouble) => {
-  async function held() {
-    await trouble.arises();
-    const graded = await grade();
-    expect(ofBo(graded)).toEqual([reason]);
-    const group = groupHeld(graded.results.submissions).find((one) => one.reason === reason);
-    const own = group?.grades.find(({ row }) => row.students?.some(({ id }) => id === 'bo'));
-    expect(own?.row.points).toBe(trouble.wouldGet);
-    return group;
-  }
+type Reason = keyof typeof TROUBLES;
+const REASONS = Object.keys(TROUBLES) as Reason[];
+const UNFINISHED: readonly Reason[] = ['internal-error', 'interrupted'];
+const UNOFFERED: readonly Reason[] = [...UNFINISHED, 'not-due', 'excused'];
 
-  test('is settled by following its advice', async () => {
-    const [text, follow] = trouble.advice;
-    expect((await held())?.advice).toContain(text);
-    follow();
-    expect(ofBo(await grade())).toBe(trouble.gets);
-  });
+/** Grades a class with this trouble, and returns its entry in the teacher's list. */
+async function held(reason: Reason): Promise<HeldGroup | undefined> {
+  await TROUBLES[reason].arises();
+  const graded = await grade();
+  expect(ofBo(graded)).toEqual([reason]);
+  const group = groupHeld(graded.results.submissions).find((one) => one.reason === reason);
+  const own = group?.grades.find(({ row }) => row.students?.some(({ id }) => id === 'bo'));
+  expect(own?.row.points).toBe(TROUBLES[reason].wouldGet);
+  return group;
+}
 
-  if (['internal-error', 'interrupted'].includes(reason))
-    test("can't be accepted", async () => {
-      expect((await held())?.accept).toBeUndefined();
-      expect(gradingSchema.shape.accept.safeParse({ [reason]: 'all' }).success).toBe(false);
-    });
-  else if (['not-due', 'excused'].includes(reason))
-    test("isn't offered a 0", async () => {
-      expect((await held())?.accept).toBeUndefined();
-    });
-  else
-    test('stays held in a regrade, and gets the points shown once its line is under accept', async () => {
-      const line = (await held())?.accept;
-      expect(ofBo(await grade())).toEqual([reason]);
-      set({ accept: gradingSchema.shape.accept.parse(parse(line ?? '')) });
-      expect(ofBo(await grade())).toBe(trouble.wouldGet);
-    });
+test.each(REASONS)('a grade that is held as %s is settled by following its advice', async (reason) => {
+  const [text, follow] = TROUBLES[reason].advice;
+  expect((await held(reason))?.advice).toContain(text);
+  follow();
+  expect(ofBo(await grade())).toBe(TROUBLES[reason].gets);
+});
+
+test.each(REASONS.filter((reason) => !UNOFFERED.includes(reason)))(
+  'a grade stays held as %s in a regrade, until its line is under accept',
+  async (reason) => {
+    const line = (await held(reason))?.accept;
+    expect(ofBo(await grade())).toEqual([reason]);
+    set({ accept: gradingSchema.shape.accept.parse(parse(line ?? '')) });
+    expect(ofBo(await grade())).toBe(TROUBLES[reason].wouldGet);
+  },
+);
+
+test.each(UNOFFERED)("the list doesn't offer to accept 0 points for %s", async (reason) => {
+  expect((await held(reason))?.accept).toBeUndefined();
+});
+
+test.each(UNFINISHED)("the settings can't accept %s", (reason) => {
+  expect(gradingSchema.shape.accept.safeParse({ [reason]: 'all' }).success).toBe(false);
 });
 
 test("late work is held while the term's allowance depends on a held grade", async () => {
@@ -317,7 +322,9 @@ test("late work is held while the term's allowance depends on a held grade", asy
 test('a row that an earlier version left for review is held', async () => {
   toy.write('class/bo.rar', 'text');
   const { results } = await grade();
-  const old = { ...results, submissions: results.submissions.map(({ holds: _, ...row }) => row) };
+  const old = JSON.parse(
+    JSON.stringify(results, (key, value: unknown) => (key === 'holds' ? undefined : value)),
+  ) as unknown;
   expect(ofBo({ results: parseResults(old) })).toEqual(['needs-review']);
 });
 
