@@ -1,127 +1,22 @@
-import {
-  byName,
-  findCeiling,
-  inDialect,
-  languageOf,
-  listAdvice,
-  locateEntry,
-  misplacedWork,
-  otherLanguage,
-  ReferenceShelf,
-  roundPoints,
-  safeFolderName,
-  sum,
-  testsOf,
-  type Engine,
-  type Loaded,
-  type LoadedLayer,
-  type TestScore,
-} from '@lockstep/runs';
+import { byName, ReferenceShelf, type Engine } from '@lockstep/runs';
 import PQueue from 'p-queue';
-import { show } from '@lockstep/test-harness/load';
-import type { Sources } from '@lockstep/test-harness/load';
-import {
-  isOtherEntry,
-  type Bundle,
-  type Dialect,
-  type LabInfo,
-  type Language,
-  type ReadOutcome,
-  type Row,
-} from '@lockstep/test-harness/runner';
-import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
-import { posix, relative } from 'node:path';
-import { describeMissing, isMissing } from './config/catalogue.ts';
-import { classEditions, otherEdition, recognizeIn } from './runs/class-edition.ts';
-import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
-import { withRaces } from './grade-races.ts';
-import { scoreSearch } from './grade-search.ts';
-import { listDigests } from './class/list-digests.ts';
-import { describeGrading, describeTests } from './describe-grading.ts';
-import { readExportNames } from './formats/export-names.ts';
-import { isSameRow } from './formats/merge-rows.ts';
-import { acceptedReasons } from './points/accept.ts';
-import { hold, type Hold } from './formats/holds.ts';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import type { Failure } from '@lockstep/test-harness/trace';
+import { classEditions } from './runs/class-edition.ts';
+import { describeGrading } from './describe-grading.ts';
 import { type Graded, TIMES_VERSION } from './formats/results.ts';
-import type { LabResult, SubmissionResult, TestResult, Times } from './formats/results.ts';
-import { anyPolicy, checkLists, refuseUnknownStudents } from './points/check-lists.ts';
-import { settle, type HandedIn } from './points/settle.ts';
-import { doubtOnDeadline } from './class/evidence.ts';
-import { lastCommitMs } from './class/last-commit.ts';
-import { matchClass, othersOf, type Identity, type MatchedClass } from './class/match.ts';
-import { otherVersions } from './class/other-versions.ts';
-import { hashOfCode, hashOfFiles } from './class/plain-code.ts';
-import { ROUTINE_NOTES } from './class/routine-notes.ts';
+import type { SubmissionResult, Times } from './formats/results.ts';
+import { checkLists, refuseUnknownStudents } from './points/check-lists.ts';
+import { matchClass, type Identity, type MatchedClass } from './class/match.ts';
 import { placeOf } from './class/replacements.ts';
 import type { Submission } from './class/submissions.ts';
-import { isShown, type Grading } from './config/grading.ts';
-import type { LabPlan } from './config/plan.ts';
-import { allowanceOf, describeOutOfTime, ranOutOfTime } from './config/allowance.ts';
-import { SeedCheck, type BuildWorked } from './runs/seed-check.ts';
-import {
-  doubtOnEmpty,
-  emptyFileIn,
-  held,
-  nothing,
-  refusal,
-  resultOf,
-  unfinished,
-  unscored,
-  type LabOutcome,
-} from './unscored.ts';
-import { isAtStake, withAward } from './points/remedies.ts';
+import type { Grading } from './config/grading.ts';
+import { SeedCheck } from './runs/seed-check.ts';
+import type { GradeOptions, GradeProgress } from './grade-options.ts';
+import { SubmissionGrader } from './grade-submission.ts';
+import { ClassSettler } from './settle-class.ts';
 
-export type { Graded };
-
-const NO_TESTS = hold('no-tests', 'None of the graded tests applies.');
-
-/** Callbacks that report a grading's progress. */
-export interface GradeProgress {
-  /** Called once with the number of submissions to grade. */
-  begins?(submissions: number): void;
-  /** Called when more runs are planned for a submission. */
-  planned(runs: number, submission: string): void;
-  /** Called after each run of a submission. */
-  ran(submission: string): void;
-  /** Called for each run that was executed rather than reused. */
-  made?(): void;
-  /** @param spentMs the wall time spent running this submission. */
-  finished(result: SubmissionResult, spentMs: number): void;
-}
-
-/** Options for {@link gradeClass}. Only `buildWorked` affects a score. */
-export interface GradeOptions {
-  /** Builds the solutions that check the seeds. If absent, no seed is replaced. */
-  readonly buildWorked?: BuildWorked | undefined;
-  /** Also writes the failure files that students mustn't see. */
-  readonly keepsPrivateRuns?: boolean | undefined;
-  /** How many submissions to grade at once. */
-  readonly jobs: number;
-  /** Registers a callback that changes `jobs` during the grading. */
-  readonly watchJobs?: ((onChange: (jobs: number) => void) => void) | undefined;
-  /**
-   * The operating system's sandbox layers, for `times.json`. If this is a function, it's called when grading ends.
-   */
-  readonly walls?: readonly string[] | (() => readonly string[]) | undefined;
-  readonly progress?: GradeProgress | undefined;
-  readonly signal?: AbortSignal | undefined;
-  /** Returns a failure file from an earlier grading, given its path in the output folder. */
-  readonly earlierFailure?: (path: string) => Failure | undefined;
-  /** Receives each failure file with its path in the output folder. */
-  readonly onFailure?: (path: string, failure: Failure) => Promise<void>;
-  /** Receives the sources of each lab that was graded, with the hash in its result. */
-  readonly onCode?:
-    | ((submission: string, lab: LabInfo, hash: string, sources: Sources) => Promise<void>)
-    | undefined;
-  /** Selects the students to grade. Default: all. */
-  readonly select?: (everybody: MatchedClass) => MatchedClass;
-  /** Allows the lists to name students who aren't part of this grading. */
-  readonly hasUnknownOthers?: boolean;
-  /** The rows of an earlier grading that stay. They tell us the class's edition. */
-  readonly kept?: readonly SubmissionResult[];
-  /** The class's rows in its last grading. They show which overrides a regrade has overtaken. */
-  readonly earlier?: readonly SubmissionResult[];
-}
+export type { Graded, GradeOptions, GradeProgress };
 
 /**
  * Grades a class. A submission can never make this function throw. After an internal error, its grade is
@@ -140,7 +35,7 @@ export async function gradeClass(
     options.buildWorked && new SeedCheck(engine, references, options.buildWorked, options.signal);
   const everybody = matchClass(submissions, grading.roster);
   checkClass(everybody, grading, options);
-  const contextOf = contextsIn(everybody, grading, options);
+  const settler = new ClassSettler(everybody, grading, options);
   const { identities, absent } = options.select?.(everybody) ?? everybody;
   const { kept = [] } = options;
   const editionOf = classEditions({ engine, submissions, kept, setting: grading.goEdition });
@@ -168,19 +63,7 @@ export async function gradeClass(
       editionOf,
     });
     const graded = await grader.grade();
-    const notes = [...(submission.notes ?? []), ...new Set(grader.notes)];
-    const committedMs = anyPolicy(grading) && lastCommitMs(submission.handin.path);
-    const context = contextOf(submission.name, identity);
-    const others = othersOf(identity, everybody.identities);
-    const handin = {
-      ...submission,
-      ...originOf(submission, context.earlier),
-      ...context,
-      notes,
-      committedMs,
-      others,
-    };
-    const result = withDigests(settle(graded, identity, handin, grading), grading);
+    const result = settler.present(graded, submission, identity, grader.notes);
     const { code, runs } = grader;
     const place = placeOf(submission.handin);
     times.push({ name: result.name, place, code, wallMs: Date.now() - began, runs });
@@ -189,17 +72,7 @@ export async function gradeClass(
   };
   options.progress?.begins?.(identities.size);
   const present = await queue.addAll([...identities].map((one) => () => gradeOne(one)));
-  const missing = absent.map((one) =>
-    withDigests(
-      settle(
-        nothing(one, grading, everybody.doubt),
-        one.identity,
-        contextOf(one.name, one.identity),
-        grading,
-      ),
-      grading,
-    ),
-  );
+  const missing = absent.map((one) => settler.absent(one));
   return {
     results: { ...describeGrading(grading), submissions: [...present, ...missing].sort(byName) },
     times: {
@@ -215,338 +88,9 @@ export async function gradeClass(
   };
 }
 
-/** Returns what the last grading and `accept` say about each row. Throws `BadGrading`. */
-function contextsIn(
-  { identities, absent }: MatchedClass,
-  { accept = [] }: Grading,
-  { earlier = [], hasUnknownOthers }: GradeOptions,
-): (name: string, identity: Identity) => Pick<HandedIn, 'earlier' | 'accepted'> {
-  const present = [...identities].map(([{ name }, identity]) => ({ name, identity }));
-  const acceptedFor = acceptedReasons(accept, [...present, ...absent], hasUnknownOthers);
-  return (name, { students }) => ({
-    accepted: acceptedFor(name),
-    earlier:
-      earlier.find((row) => row.name === name) ??
-      earlier.find((row) => isSameRow(row, { name, students: [...students] })),
-  });
-}
-
-/** A correction is as late as the upload that it corrects, whose name shows the platform and its mark. */
-function originOf(
-  { platform, isNamedAlone, exportName }: Submission,
-  earlier: SubmissionResult | undefined,
-): Pick<Submission, 'platform' | 'isMarkedLate' | 'exportName'> {
-  const name = exportName ?? (isNamedAlone === true ? earlier?.exportName : undefined);
-  if (platform !== undefined || name === undefined) return {};
-  const item = name.replace(/\/$/, '');
-  const known = readExportNames([item]).get(item);
-  return {
-    exportName: name,
-    ...(known && { platform: known.platform }),
-    ...(known?.isLate === true && { isMarkedLate: true }),
-  };
-}
-
-function withDigests(row: SubmissionResult, grading: Grading): SubmissionResult {
-  return grading.settings === undefined ? row : { ...row, lists: listDigests(row, grading) };
-}
-
 function checkClass(everybody: MatchedClass, grading: Grading, { hasUnknownOthers }: GradeOptions): void {
   const { identities, absent } = everybody;
   checkLists([...identities.values(), ...absent.map(({ identity }) => identity)], grading, hasUnknownOthers);
   if ([...identities.keys()].some(({ isNamedAlone }) => isNamedAlone !== true))
     refuseUnknownStudents(everybody);
-}
-
-/** Go has no rule for a test that no longer exists, and would skip it. But its points are awarded in every language. */
-function labInDialect(
-  { lab, hidden, search, missing = [], choose }: LabPlan,
-  language: Language,
-  dialect: Dialect,
-): LabInfo {
-  const awarded = language.partsOf?.(lab, dialect) === undefined ? missing : [];
-  const isAdded = (id: string): boolean => hidden.has(id) || id === search?.test.id || awarded.includes(id);
-  return inDialect(lab, language, dialect, isAdded, choose);
-}
-
-/** Seeds that didn't run for lack of time count as failed, although a slow machine may be the cause. */
-function doubtOnTimeLimit({ lab, tests }: LabResult): Hold[] {
-  if (!tests.some(({ skipped, failure }) => skipped > 0 && failure?.property === 'bounded time')) return [];
-  return [hold('out-of-time', `${lab} reached its time limit, so its remaining seeds count as failed.`)];
-}
-
-interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading' | 'seedCheck'> {
-  readonly allLabs: readonly LabInfo[];
-  readonly options: GradeOptions;
-  readonly submission: Submission;
-  readonly identity: Identity;
-  readonly editionOf: ReturnType<typeof classEditions>;
-}
-
-class SubmissionGrader {
-  readonly #task: SubmissionTask;
-  /** Notes for the teacher, such as where the sources were found. */
-  readonly notes: string[] = [];
-  /** A hash of each lab's code without comments and white space. */
-  readonly code: Record<string, string> = {};
-  runs = 0;
-  spentMs = 0;
-
-  constructor(task: SubmissionTask) {
-    this.#task = task;
-  }
-
-  /** Returns the result before ceilings, overrides and lateness. */
-  async grade(): Promise<SubmissionResult> {
-    const { grading, submission, options } = this.#task;
-    const labs: LabOutcome[] = [];
-    const read = await this.#read();
-    for (const plan of grading.plans) {
-      const result = await this.#gradeLab(plan, read);
-      labs.push(result);
-      if (result.hash !== undefined && !(read instanceof Error) && read.ok)
-        await options.onCode?.(submission.name, plan.lab, result.hash, read.sources);
-    }
-    return resultOf(submission.name, labs);
-  }
-
-  /** Reads the submission once, for all labs. */
-  async #read(): Promise<ReadOutcome | Error> {
-    const { engine, submission } = this.#task;
-    const { problem, handin, sources } = submission;
-    if (sources !== undefined) return { ok: true, sources };
-    if (problem !== undefined) return { ok: false, code: 'refused-file', message: problem };
-    try {
-      return await engine.readSubmission(handin);
-    } catch (error) {
-      return error instanceof Error ? error : new Error(String(error));
-    }
-  }
-
-  async #gradeLab(plan: LabPlan, read: ReadOutcome | Error): Promise<LabOutcome> {
-    const { lab } = plan;
-    let hash: string | undefined;
-    try {
-      refuseFault(this.#task.options.signal, undefined);
-      if (read instanceof Error) throw read;
-      if (!read.ok) return held(lab, 'refused', hold('unreadable', read.message));
-      const language = await languageOf(read.sources);
-      if (language !== undefined) return await this.#gradeIn(language, plan, read.sources);
-      const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);
-      if (sources === undefined) {
-        const work = misplacedWork(lab, read.sources, this.#task.allLabs);
-        const { identity, grading } = this.#task;
-        const early = doubtOnDeadline(identity.entries, plan.late ?? grading.late, Date.now());
-        if (work !== undefined) return held(lab, 'missing', hold('unclear-files', work));
-        if (early !== undefined) return held(lab, 'missing', { ...early, text: `${missing} ${early.text}` });
-        return unscored(lab, 'missing', missing);
-      }
-      if (plan.excludesTypeScript === true) return held(lab, 'not-graded', NO_TESTS);
-      const { problem, doubt } = otherVersions(
-        lab,
-        read.sources,
-        spelled ?? posix.join(folder ?? '', lab.entry),
-      );
-      if (problem !== undefined) return held(lab, 'missing', hold('unclear-files', problem));
-      if (spelled !== undefined) this.notes.push(ROUTINE_NOTES.spelled(lab.entry, spelled));
-      if (folder !== undefined) this.notes.push(ROUTINE_NOTES.found(lab.entry, folder));
-      this.code[lab.id] = hashOfCode(lab.entry, sources.files);
-      const built = await this.#task.engine.buildSources(sources, lab);
-      if (!built.ok) return refusal(lab, lab, sources, built);
-      ({ hash } = built.bundle);
-      const layers = await this.#layersOf(plan, read.sources);
-      if ('refused' in layers) return { ...layers.refused, hash };
-      const result = await this.#score(plan, built.bundle, layers.loaded);
-      const empty = result.points === 0 ? emptyFileIn(lab, sources) : undefined;
-      const holds = [
-        ...(result.holds ?? []),
-        ...(doubt === undefined ? [] : [hold('unclear-files', doubt)]),
-        ...(empty === undefined || empty === lab.entry ? [] : [doubtOnEmpty(empty)]),
-      ];
-      return this.#besideGo(lab, read.sources, { ...result, holds });
-    } catch (error) {
-      return unfinished(lab, error instanceof Error ? error.message : String(error), hash);
-    }
-  }
-
-  /** The TypeScript next to a Raft in Go may be only the course's starter. */
-  #besideGo(lab: LabInfo, { ignored = [] }: Sources, result: LabOutcome): LabOutcome {
-    const go = ignored.find(isOtherEntry);
-    if (go === undefined) return result;
-    const note = `There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
-    if (result.points === 0) return held(lab, 'missing', hold('unclear-files', note));
-    return { ...result, holds: [...(result.holds ?? []), hold('unclear-files', note)] };
-  }
-
-  /** If the compiler is missing or broken, this throws, and the submission stays ungraded. */
-  async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabOutcome> {
-    const common = await this.#task.editionOf(plan.lab, language);
-    const dialect = recognizeIn(common, language, plan.lab, sources);
-    if (typeof dialect === 'string') return held(plan.lab, 'refused', hold('unclear-files', dialect));
-    const other = otherEdition(dialect, common);
-    if (other !== undefined) return { ...held(plan.lab, 'refused', hold('no-tests', other)), dialect };
-    const lab = labInDialect(plan, language, dialect);
-    if (lab.parts.length === 0) return held(plan.lab, 'not-graded', NO_TESTS);
-    // Only now do we know which of Go's own suites applies.
-    const missing = testsOf(lab).flatMap((test) =>
-      isMissing(test) && isAtStake(plan, test.id) ? test.id : [],
-    );
-    if (missing.length > 0)
-      return held(plan.lab, 'not-graded', hold('no-tests', describeMissing(lab, missing)));
-    this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
-    const warnings = [...language.warnings(sources, lab)];
-    const facts = { dialect, ...(warnings.length === 0 ? {} : { warnings }) };
-    const built = await language.build(sources, lab, { tests: testsOf(lab).map(({ id }) => id) });
-    if (!built.ok) {
-      // Only a compile error is certain to be the student's fault.
-      if (built.code === 'syntax') return { ...unscored(plan.lab, 'refused', built.message), ...facts };
-      return { ...held(plan.lab, 'refused', hold('unreadable', built.message)), ...facts };
-    }
-    const skippedTests =
-      lab.skipped?.filter(({ id }) => testsOf(plan.lab).some((test) => test.id === id)) ?? [];
-    const { search, ...unsearched } = plan;
-    const applied = skippedTests.some(({ id }) => id === search?.test.id) ? unsearched : plan;
-    const result = await this.#score({ ...applied, lab }, built.bundle, {}, sources);
-    const hasOwnTests =
-      language.partsOf?.(lab, dialect) !== undefined ||
-      (plan.otherTests ?? []).length > 0 ||
-      testsOf(lab).some(({ id }) => language.textOf?.(id, dialect) !== undefined);
-    const own = hasOwnTests && { ownTests: describeTests({ ...plan, lab }, this.#task.grading.seeds) };
-    return { ...result, ...facts, ...own, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
-  }
-
-  async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers'], inGo?: Sources): Promise<LabOutcome> {
-    const { options, submission, ...rest } = this.#task;
-    const { lab, suites } = plan;
-    const { progress, signal } = options;
-    const wallMs = allowanceOf(plan, rest.grading);
-    const holds = new Map<string, Hold>();
-    const task = {
-      ...rest,
-      grading: { ...rest.grading, limits: { ...rest.grading.limits, wallMs } },
-      seedCheck: plan.replacesUnfairSeeds === true ? rest.seedCheck : undefined,
-      keepsPrivateRuns: options.keepsPrivateRuns,
-      onNote: (note: string) => void this.notes.push(note),
-      onHold: (doubt: Hold) => void holds.set(doubt.text, doubt),
-      plan,
-      loaded: { lab, source: { kind: 'folder', path: this.#path }, bundle, layers, suites },
-      signal,
-      known: (row: Row) => this.#earlierFailure(plan, bundle.hash, row),
-      onPlanned: (runs: number) => progress?.planned(runs, submission.name),
-      onRun: () => progress?.ran(submission.name),
-    } satisfies LabTask;
-    const tested = await scoreLab(task);
-    const searched = await scoreSearch(task, tested);
-    this.spentMs += tested.spentMs + searched.spentMs;
-    this.runs += tested.runs + searched.runs;
-    const rows = [...tested.rows, ...searched.rows];
-    if (ranOutOfTime(rows))
-      return {
-        ...held(lab, 'not-graded', hold('out-of-time', describeOutOfTime(wallMs))),
-        hash: bundle.hash,
-      };
-    const failures = [...tested.failures, ...searched.failures];
-    const tests: TestResult[] = [];
-    const scores = [...tested.scores, ...searched.scores].map((score) => withAward(plan, score));
-    for (const score of scores) tests.push(await this.#testResult(plan, score, failures));
-    const own = Object.entries(layers).flatMap(([id, { bundle: below, path }]) =>
-      path === undefined ? [] : [[id, below.hash] as const],
-    );
-    const points = sum(tests.map((test) => test.points));
-    const counts = ({ test }: Row): boolean => isAtStake(plan, test);
-    const ceiling = findCeiling(plan, scores, rows.filter(counts));
-    const advice = listAdvice(
-      tested.rows,
-      (id) => isShown(id, plan, task.grading),
-      lab.dialect && (await otherLanguage()),
-    );
-    const result: LabResult = {
-      lab: lab.id,
-      status: 'graded',
-      hash: bundle.hash,
-      points,
-      possible: sum(tests.map(({ possible }) => possible)),
-      ...(ceiling === undefined ? {} : { ceiling: { ...ceiling, before: points } }),
-      tests,
-      ...(advice.length === 0 ? {} : { advice }),
-      ...(own.length === 0 ? {} : { below: Object.fromEntries(own) }),
-      ...(own.length > 0 && lab.standIns && { standIns: lab.standIns }),
-    };
-    const raced = plan.raceCeiling === undefined ? tested.rows : tested.rows.filter(counts);
-    const checked = inGo === undefined ? result : await withRaces(result, task, inGo, raced);
-    return { ...checked, holds: [...holds.values(), ...doubtOnTimeLimit(result)] };
-  }
-
-  /** The submission's path relative to the working directory. */
-  get #path(): string {
-    return relative(process.cwd(), this.#task.submission.handin.path) || '.';
-  }
-
-  /** Returns the lower layers, or the lab's result if the submission's own are missing or don't build. */
-  async #layersOf(
-    plan: LabPlan,
-    everything: Sources,
-  ): Promise<{ loaded: Loaded['layers'] } | { refused: LabOutcome }> {
-    const { engine, references, allLabs } = this.#task;
-    if (plan.layers !== 'own') return { loaded: await references.layersOf(plan.lab) };
-    const layers: Record<string, LoadedLayer> = {};
-    for (const id of plan.lab.layers) {
-      const below = references.lab(plan.lab.standIns?.[id] ?? id);
-      const { sources, folder = '', spelled, missing = '' } = locateEntry(below, everything);
-      const doubt =
-        sources === undefined
-          ? misplacedWork(below, everything, allLabs)
-          : otherVersions(below, everything, spelled ?? posix.join(folder, below.entry)).problem;
-      const why = `${plan.lab.title} is graded on top of the student's own implementation.`;
-      // The student may have written the layer, and only left it out of the upload.
-      if (doubt !== undefined || sources === undefined)
-        return { refused: held(plan.lab, 'refused', hold('unclear-files', `${doubt ?? missing} ${why}`)) };
-      const built = await engine.buildSources(sources, below);
-      if (!built.ok) return { refused: refusal(plan.lab, below, sources, built) };
-      const reference = await references.bundleIfThere(id);
-      layers[id] = { bundle: built.bundle, path: this.#path, ...(reference && { reference }) };
-    }
-    return { loaded: layers };
-  }
-
-  /** `results.json` has this path, so it mustn't contain a hidden seed. */
-  #artefact(plan: LabPlan, test: string, seed: string): string {
-    const file = failureFileName(test, isShown(test, plan, this.#task.grading) ? seed : 'private');
-    return `failures/${safeFolderName(this.#task.submission.name)}/${file}`;
-  }
-
-  /** Finds an earlier recording with the same trace hash. */
-  #earlierFailure(plan: LabPlan, hash: string, { test, seed, traceHash, verdict }: Row): Failure | undefined {
-    const earlier = this.#task.options.earlierFailure?.(this.#artefact(plan, test, seed));
-    const isSame =
-      earlier?.implementation.hash === hash &&
-      earlier.test.id === test &&
-      earlier.seed === seed &&
-      earlier.traceHash === traceHash &&
-      verdict.status === 'fail' &&
-      earlier.verdict.message === verdict.message;
-    return isSame ? earlier : undefined;
-  }
-
-  /** Converts a score for the results, and emits its failure file if there is one. */
-  async #testResult(
-    plan: LabPlan,
-    { failure, interval: { low, high }, ...score }: TestScore,
-    failures: readonly Failure[],
-  ): Promise<TestResult> {
-    const { grading, options } = this.#task;
-    const whole = { ...score, interval: { low: roundPoints(low), high: roundPoints(high) } };
-    if (failure === undefined) return whole;
-    // A failure found by a search has the test id of the scenario that it came from.
-    const recorded = failures.find(({ test: { id } }) => id === score.id || id.startsWith(`${score.id}/`));
-    const { seed: _, ...hidden } = failure;
-    const isPublic = isShown(score.id, plan, grading);
-    if (recorded === undefined) return { ...whole, failure: isPublic ? { ...failure } : hidden };
-    const artefact = this.#artefact(plan, recorded.test.id, recorded.seed);
-    await options.onFailure?.(artefact, recorded);
-    const { explanation } = recorded.verdict;
-    const run = { ...(explanation && { explanation }), artefact };
-    const shown = { ...failure, traceHash: recorded.traceHash, ...run };
-    return { ...whole, failure: isPublic ? shown : { ...hidden, privateRun: run } };
-  }
 }

@@ -124,10 +124,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     ],
     doubts: [...doubts, ...doubtsOnPlans(plans, roster, read)],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
-    accept: acceptancesIn(
-      config,
-      labs.map(({ id }) => id),
-    ),
+    accept: acceptancesIn(config, labs),
     ...(late === undefined ? {} : { late }),
   });
 }

@@ -75,7 +75,10 @@ export function held(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded',
 /** The result of a lab that an internal error or an interrupt left without a score. */
 export function unfinished(lab: LabInfo, message: string, hash: string | undefined): LabOutcome {
   const reason = message === 'Interrupted.' ? 'interrupted' : 'internal-error';
-  return { ...unscored(lab, 'not-graded', message, hash), holds: [hold(reason, message)] };
+  return {
+    ...unscored(lab, 'not-graded', message, hash),
+    holds: [hold(reason, message.split('\n')[0] ?? '')],
+  };
 }
 
 /** Adds up the results of the labs. */

@@ -96,7 +96,7 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
       toy.handIn('class/bo');
       how = {
         script: ({ name }) => {
-          if (name === 'bo') throw new Error('The disk is full.');
+          if (name === 'bo') throw new Error('The disk is full.\n    at write (/lockstep/files.ts:1:1)');
           return 'pass';
         },
       };
@@ -304,6 +304,10 @@ test.each(UNOFFERED)("the list doesn't offer to accept 0 points for %s", async (
 
 test.each(UNFINISHED)("the settings can't accept %s", (reason) => {
   expect(gradingSchema.shape.accept.safeParse({ [reason]: 'all' }).success).toBe(false);
+});
+
+test('the hold for an internal error has no stack trace', async () => {
+  expect((await held('internal-error'))?.text).toBe('The disk is full.');
 });
 
 test("late work is held while the term's allowance depends on a held grade", async () => {

@@ -53,8 +53,8 @@ export interface Grading {
 }
 
 /** Lists what `grading.yaml` accepts for a grading of these labs. */
-export function acceptancesIn(config: GradingConfig, labs: readonly string[]): Acceptance[] {
-  const entries = [config, ...labs.map((id) => config.labs?.[id])].flatMap((own) =>
+export function acceptancesIn(config: GradingConfig, labs: readonly { readonly id: string }[]): Acceptance[] {
+  const entries = [config, ...labs.map(({ id }) => config.labs?.[id])].flatMap((own) =>
     Object.entries(own?.accept ?? {}),
   );
   return entries.flatMap(([key, students]): Acceptance[] => {

@@ -101,7 +101,8 @@ export function readOverrides(file: string, encoding?: string, options: Override
     if (cell('reason') === '') throw new BadGrading(`${where}: an override needs a reason.`);
     if (/^\d{1,2}$/.test(cell('reason')))
       throw new BadGrading(
-        `${where}: the reason is "${cell('reason')}". If the points have a decimal comma, write a point instead, and add a reason.`,
+        `${where}: the reason is "${cell('reason')}". If the points have a decimal comma, ` +
+          'write a point instead, and add a reason.',
       );
     const override = {
       student: plainNumber(cell('student')),

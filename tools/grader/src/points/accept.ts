@@ -36,7 +36,8 @@ function rowsMeant(student: string, rows: readonly Named[], hasUnknownOthers: bo
     exact.length > 0 ? exact : rows.filter(({ identity }) => identity.keys.has(plainKey(student)));
   if (meant.length > 1)
     throw new BadGrading(
-      `"accept" names "${student}", which matches several students. Use one of ${meant.map(({ name }) => name).join(', ')}.`,
+      `"accept" names "${student}", which matches several students. ` +
+        `Use one of ${meant.map(({ name }) => name).join(', ')}.`,
     );
   if (meant.length === 0 && !hasUnknownOthers) {
     const identities = rows.map(({ identity }) => identity);

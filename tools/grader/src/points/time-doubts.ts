@@ -35,7 +35,7 @@ export function doubtsOnTime(timing: Timing, nowMs: number): Hold[] {
   return [...pushes, ...disputedLateness(timing, timeMs), ...oddDates(timing, timeMs)];
 }
 
-/** Grows with the penalty for work from this time. It ignores the term's allowance, because using that is a cost too. */
+/** Grows with the penalty for work from this time. It ignores the term's allowance, whose use is a cost too. */
 function costAt({ own }: Timing, atMs: number): number {
   return own.reduce((cost, policy) => cost + 1 - lateness(atMs, 0, policy).factor, 0);
 }

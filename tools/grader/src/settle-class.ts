@@ -1,0 +1,89 @@
+import { listDigests } from './class/list-digests.ts';
+import { readExportNames } from './formats/export-names.ts';
+import { isSameRow } from './formats/merge-rows.ts';
+import { acceptedReasons } from './points/accept.ts';
+import type { SubmissionResult } from './formats/results.ts';
+import { anyPolicy } from './points/check-lists.ts';
+import { settle, type HandedIn } from './points/settle.ts';
+import { lastCommitMs } from './class/last-commit.ts';
+import { othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
+import type { Submission } from './class/submissions.ts';
+import type { Grading } from './config/grading.ts';
+import { nothing } from './unscored.ts';
+import type { GradeOptions } from './grade-options.ts';
+
+/** Turns the scores of a class's students into their rows. */
+export class ClassSettler {
+  readonly #everybody: MatchedClass;
+  readonly #grading: Grading;
+  readonly #earlier: readonly SubmissionResult[];
+  readonly #acceptedFor: ReturnType<typeof acceptedReasons>;
+
+  /** @throws `BadGrading` if `accept` names a student who isn't in the class. */
+  constructor(everybody: MatchedClass, grading: Grading, { earlier = [], hasUnknownOthers }: GradeOptions) {
+    this.#everybody = everybody;
+    this.#grading = grading;
+    this.#earlier = earlier;
+    const present = [...everybody.identities].map(([{ name }, identity]) => ({ name, identity }));
+    this.#acceptedFor = acceptedReasons(
+      grading.accept ?? [],
+      [...present, ...everybody.absent],
+      hasUnknownOthers,
+    );
+  }
+
+  /** @param notes what the grading noticed about the submission. */
+  present(
+    graded: SubmissionResult,
+    submission: Submission,
+    identity: Identity,
+    notes: readonly string[],
+  ): SubmissionResult {
+    return this.#settle(graded, identity, {
+      ...submission,
+      ...originOf(submission, this.#earlierRow(submission.name, identity)),
+      notes: [...(submission.notes ?? []), ...notes],
+      committedMs: anyPolicy(this.#grading) && lastCommitMs(submission.handin.path),
+      others: othersOf(identity, this.#everybody.identities),
+    });
+  }
+
+  absent(student: Absent): SubmissionResult {
+    return this.#settle(nothing(student, this.#grading, this.#everybody.doubt), student.identity, {});
+  }
+
+  #settle(result: SubmissionResult, identity: Identity, handin: HandedIn): SubmissionResult {
+    const context = {
+      accepted: this.#acceptedFor(result.name),
+      earlier: this.#earlierRow(result.name, identity),
+    };
+    return withDigests(settle(result, identity, { ...handin, ...context }, this.#grading), this.#grading);
+  }
+
+  #earlierRow(name: string, { students }: Identity): SubmissionResult | undefined {
+    return (
+      this.#earlier.find((row) => row.name === name) ??
+      this.#earlier.find((row) => isSameRow(row, { name, students: [...students] }))
+    );
+  }
+}
+
+/** A correction is as late as the upload that it corrects, whose name shows the platform and its mark. */
+function originOf(
+  { platform, isNamedAlone, exportName }: Submission,
+  earlier: SubmissionResult | undefined,
+): Pick<Submission, 'platform' | 'isMarkedLate' | 'exportName'> {
+  const name = exportName ?? (isNamedAlone === true ? earlier?.exportName : undefined);
+  if (platform !== undefined || name === undefined) return {};
+  const item = name.replace(/\/$/, '');
+  const known = readExportNames([item]).get(item);
+  return {
+    exportName: name,
+    ...(known && { platform: known.platform }),
+    ...(known?.isLate === true && { isMarkedLate: true }),
+  };
+}
+
+function withDigests(row: SubmissionResult, grading: Grading): SubmissionResult {
+  return grading.settings === undefined ? row : { ...row, lists: listDigests(row, grading) };
+}
