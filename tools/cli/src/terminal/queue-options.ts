@@ -26,7 +26,7 @@ export function queueOption(description: string): Option {
 export function queuePasswordOption(): Option {
   return new Option(
     '--queue-password-file <file>',
-    "read the queue's password from the first line of this file (default: LOCKSTEP_QUEUE_PASSWORD)",
+    "read the queue's password from the first line of this file, instead of LOCKSTEP_QUEUE_PASSWORD",
   );
 }
 
