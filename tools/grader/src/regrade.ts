@@ -11,6 +11,7 @@ import { describeGrading } from './describe-grading.ts';
 import {
   differenceOf,
   hasWork,
+  isAbsent,
   isSameRow,
   lostRows,
   testIdsOf,
@@ -20,7 +21,6 @@ import {
 import type { ResultsFolder } from './output/results-folder.ts';
 import type { Results, SubmissionResult } from './formats/results.ts';
 import { refuseShiftedOverrides } from './points/override-worth.ts';
-import { isAbsent } from './unscored.ts';
 
 /**
  * Decides how a grading treats the results already in its folder. That depends on what the teacher named:

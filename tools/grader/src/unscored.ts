@@ -7,6 +7,7 @@ import type { Absent } from './class/match.ts';
 import { followImports } from './class/plain-code.ts';
 import type { Grading } from './config/grading.ts';
 import { hold, type Hold } from './formats/holds.ts';
+import { NOTHING } from './formats/merge-rows.ts';
 import type { LabResult, SubmissionResult } from './formats/results.ts';
 
 /** A lab's result on its way into a row, which takes over its holds. */
@@ -34,8 +35,6 @@ export function emptyFileIn({ entry }: LabInfo, { files }: Sources): string | un
   return followImports(entry, files).reached.find((path) => files.get(path)?.trim() === '');
 }
 
-const NOTHING = 'Nothing was handed in.';
-
 /**
  * Returns the result for a student without a submission. The student gets 0 only if their deadline has passed and
  * there is no sign that they handed anything in.
@@ -55,16 +54,6 @@ export function nothing(
     return held(lab, why.reason === 'unreadable' ? 'refused' : 'not-graded', why);
   });
   return resultOf(name, labs);
-}
-
-/** True for the row of a student who has no submission. */
-export function isAbsent({ labs, holds = [] }: SubmissionResult): boolean {
-  const isUnknown = ({ status, needsReview, hash }: LabResult): boolean =>
-    status === 'not-graded' && needsReview === true && hash === undefined;
-  return (
-    holds.every(({ reason }) => reason !== 'no-tests') &&
-    labs.every((lab) => lab.reason === NOTHING || isUnknown(lab))
-  );
 }
 
 /** The result of a lab that has no score until the teacher has settled a doubt. */

@@ -1,5 +1,5 @@
 import { byName } from '@lockstep/runs';
-import type { Results, SubmissionResult } from './results.ts';
+import type { LabResult, Results, SubmissionResult } from './results.ts';
 
 /* Merges a regrade of some students into their class's results. */
 
@@ -80,6 +80,19 @@ export function mergeRows(
     names.has(row.name) || (!hasWork(row) && now.some((own) => isSameRow(row, own)));
   const kept = before.filter((row) => !isReplaced(row));
   return [...kept, ...now].sort(byName);
+}
+
+/** The reason in the row of a student who gets 0 for want of a submission. */
+export const NOTHING = 'Nothing was handed in.';
+
+/** True for the row of a student who has no submission. */
+export function isAbsent({ labs, holds = [] }: SubmissionResult): boolean {
+  const isUnknown = ({ status, needsReview, hash }: LabResult): boolean =>
+    status === 'not-graded' && needsReview === true && hash === undefined;
+  return (
+    holds.every(({ reason }) => reason !== 'no-tests') &&
+    labs.every((lab) => lab.reason === NOTHING || isUnknown(lab))
+  );
 }
 
 /** True if the row has a score for a submission or an override. */

@@ -1,9 +1,8 @@
 import { count } from '@lockstep/runs';
 import type { VNode } from 'preact';
-import { hasWork } from '../formats/merge-rows.ts';
+import { hasWork, isAbsent } from '../formats/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 import type { Similarity } from '../similarity/similarity.ts';
-import { isAbsent } from '../unscored.ts';
 import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
