@@ -7,6 +7,7 @@ import type { Absent } from './class/match.ts';
 import { followImports } from './class/plain-code.ts';
 import type { Grading } from './config/grading.ts';
 import { hold, type Hold } from './formats/holds.ts';
+import { NOTHING } from './formats/merge-rows.ts';
 import type { LabResult, SubmissionResult } from './formats/results.ts';
 
 /** A lab's result on its way into a row, which takes over its holds. */
@@ -34,8 +35,6 @@ export function emptyFileIn({ entry }: LabInfo, { files }: Sources): string | un
   return followImports(entry, files).reached.find((path) => files.get(path)?.trim() === '');
 }
 
-const NOTHING = 'Nothing was handed in.';
-
 /**
  * Returns the result for a student without a submission. The student gets 0 only if their deadline has passed and
  * there is no sign that they handed anything in.
@@ -57,16 +56,6 @@ export function nothing(
   return resultOf(name, labs);
 }
 
-/** True for the row of a student who has no submission. */
-export function isAbsent({ labs, holds = [] }: SubmissionResult): boolean {
-  const isUnknown = ({ status, needsReview, hash }: LabResult): boolean =>
-    status === 'not-graded' && needsReview === true && hash === undefined;
-  return (
-    holds.every(({ reason }) => reason !== 'no-tests') &&
-    labs.every((lab) => lab.reason === NOTHING || isUnknown(lab))
-  );
-}
-
 /** The result of a lab that has no score until the teacher has settled a doubt. */
 export function held(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded', doubt: Hold): LabOutcome {
   return { ...unscored(lab, status, doubt.text), needsReview: true, holds: [doubt] };
@@ -75,13 +64,19 @@ export function held(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded',
 /** The result of a lab that an internal error or an interrupt left without a score. */
 export function unfinished(lab: LabInfo, message: string, hash: string | undefined): LabOutcome {
   const reason = message === 'Interrupted.' ? 'interrupted' : 'internal-error';
-  return { ...unscored(lab, 'not-graded', message, hash), holds: [hold(reason, message)] };
+  return {
+    ...unscored(lab, 'not-graded', message, hash),
+    holds: [hold(reason, message.split('\n')[0] ?? '')],
+  };
 }
 
 /** Adds up the results of the labs. */
 export function resultOf(name: string, outcomes: readonly LabOutcome[]): SubmissionResult {
   const holds = outcomes.flatMap(({ lab, holds: own = [] }) => own.map((doubt) => ({ ...doubt, lab })));
-  const labs = outcomes.map(({ holds: _, ...lab }) => lab);
+  const labs = outcomes.map((outcome) => {
+    const { holds: _, ...lab } = outcome;
+    return lab;
+  });
   return {
     name,
     ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),

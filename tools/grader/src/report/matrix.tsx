@@ -45,8 +45,8 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
                 title={`${test.id}: ${say(test.title)}`}
               >
                 <span>
+                  {test.hidden === true && <em>{say('hidden')} </em>}
                   {test.id.split('/').at(-1)}
-                  {test.hidden === true && <em> {say('hidden')}</em>}
                 </span>
               </th>
             ))}
@@ -106,7 +106,10 @@ interface HeadProps {
   readonly result: LabResult | undefined;
 }
 
-/** A link to a submission's details, followed by the submission's name if the link shows its students. The search reads its keys. */
+/**
+ * A link to a submission's details, followed by the submission's name if the link shows its students. The search reads
+ * the link's keys.
+ */
 export function StudentName({ submission }: Pick<HeadProps, 'submission'>): VNode {
   const people = peopleOf(submission);
   return (
