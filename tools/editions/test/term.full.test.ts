@@ -24,7 +24,7 @@ labs:
 
 const PRIVATE = {
   secret: 'a-secret-that-nobody-may-learn',
-  'roster.csv': 'id,name\nann,Annelie Abelsson\n',
+  'roster.csv': 'id,name,handed in\nann,Annelie Abelsson,2026-10-01 10:00\n',
   'overrides.csv': 'student,test,points,reason\nann,kv,20,a private reason\n',
   'hidden.ts': suiteWith('// a hidden script'),
 };
