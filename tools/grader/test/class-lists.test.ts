@@ -61,9 +61,9 @@ describe('a CSV list', () => {
   ])('is read in %s if that is named, and refused otherwise', (encoding, bytes, name) => {
     const path = file(Buffer.from(`id,name\r1,Ann\r2,${bytes}\r`, 'latin1'));
     expect(readRoster(path, {}, encoding).roster[1]?.name).toBe(name);
-    expect(() => readRoster(path)).toThrow(/line 3, isn't valid UTF-8.*"encoding: .*grading\.yaml/);
+    expect(() => readRoster(path)).toThrow(/line 3, isn't valid UTF-8.*"encoding:".*grading\.yaml/);
     expect(() => readTable(path, { setting: '--encoding' })).toThrow(
-      /"--encoding windows-1252", for example\.$/,
+      /with "--encoding"\. .* gbk for Chinese, .* for Western Europe\.$/,
     );
   });
 
@@ -140,6 +140,9 @@ describe('a CSV list', () => {
   test('may be joined from two, if they have the same separator and columns', () => {
     expect(rows(`${table(',')}\ufeff${table(',')}`)).toEqual(clean);
     expect(() => rows(table(',') + table(';'))).toThrow('line 3, has another separator than the header');
+    for (const list of ['id,name,email\n2;Doe, Jo;j@uni.edu\n', 'id,name\n2;Doe, Jo, Jr.\n'])
+      expect(() => rows(list)).toThrow('line 2, has another separator than the header');
+    expect(rows('name;id\nDoe, Jo;2\n')).toEqual([['2', 'Doe, Jo', undefined]]);
     expect(() => rows('id,name\n1,Ann\nname,id\nBo,2\n')).toThrow(
       'line 3, repeats the header in another order',
     );

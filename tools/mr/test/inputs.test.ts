@@ -35,7 +35,7 @@ describe('the input of a job', () => {
   });
 
   it('is read in the code page that is named, and in no other', async () => {
-    await expect(count(latin('Pe\xf1a\n'))).rejects.toThrow(/text\.txt, line 1, .*"--encoding windows-1252"/);
+    await expect(count(latin('Pe\xf1a\n'))).rejects.toThrow(/text\.txt, line 1, .*"--encoding"/);
     expect(await count(latin('Pe\xf1a\n'), { encoding: 'windows-1250' })).toEqual(['Peńa 1']);
     expect(await count(latin('\x8aimon\n'), WESTERN)).toEqual(['Šimon 1']);
   });

@@ -75,6 +75,8 @@ export function readTable(
 
 /** Refuses a line whose cells would end up under the wrong titles. */
 function refuseMisfit(where: string, cells: readonly string[], titles: readonly string[]): void {
+  if (titles.length > 1 && SEPARATORS.some((mark) => isSeparatedBy(mark, cells, titles.length)))
+    throw new BadGrading(`${where}, has another separator than the header. Use the same one on every line.`);
   const beyond = cells.slice(titles.length).find((cell) => cell !== '');
   if (beyond !== undefined) {
     throw new BadGrading(
@@ -83,10 +85,14 @@ function refuseMisfit(where: string, cells: readonly string[], titles: readonly 
     );
   }
   if (titles.length === 1) return;
-  if (cells.length === 1 && SEPARATORS.some((mark) => cells[0]?.split(mark).length === titles.length))
-    throw new BadGrading(`${where}, has another separator than the header. Use the same one on every line.`);
   if (isDeepStrictEqual(cells.toSorted(), titles.toSorted()))
     throw new BadGrading(`${where}, repeats the header in another order. Give all lines the same columns.`);
+}
+
+/** True if a line has too few or too many cells, but another mark in it would give one for each column. */
+function isSeparatedBy(mark: string, cells: readonly string[], columns: number): boolean {
+  if (cells.length === columns || cells[0]?.includes(mark) !== true) return false;
+  return cells.join('').split(mark).length === columns;
 }
 
 interface TableRecord {
