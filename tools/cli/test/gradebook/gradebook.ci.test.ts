@@ -97,6 +97,7 @@ const actionArbitrary = fc.record({
     'wait',
     'settle',
     'uphold',
+    'uphold, then award',
     'award',
     'edit by hand',
     'ease the penalty',
@@ -111,6 +112,11 @@ type Action = typeof actionArbitrary extends fc.Arbitrary<infer T> ? T : never;
 
 /** Whatever the teacher has done, an export follows. A teacher who isn't thorough skips the step that should come first. */
 async function act(teacher: Teacher, { kind, assignment, student: nth, isThorough }: Action): Promise<void> {
+  if (kind === 'uphold, then award') {
+    for (const step of ['uphold', 'award'] as const)
+      await act(teacher, { kind: step, assignment, student: nth, isThorough });
+    return;
+  }
   const { term } = teacher;
   const student = term.students[nth % term.students.length] as Student;
   if (kind === 'wait') term.today += 1 + (nth % 3);
@@ -178,7 +184,7 @@ test.for(NAMES)(
         teacher.clear();
       },
     );
-    const numRuns = Number(process.env['LOCKSTEP_SEEDS'] ?? 4);
+    const numRuns = Number(process.env['LOCKSTEP_SEEDS'] ?? 5);
     await fc.assert(property, {
       seed: SEED + NAMES.indexOf(platform),
       numRuns,
