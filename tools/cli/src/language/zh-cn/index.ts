@@ -17,6 +17,7 @@ import { DYNAMO } from './dynamo.ts';
 import { DYNAMO_EXPLAIN } from './dynamo-explain.ts';
 import { DYNAMO_PICTURE } from './dynamo-picture.ts';
 import { EXPLAIN } from './explain.ts';
+import exported from './exports.json';
 import faults from './faults.json';
 import { FIGURE_2 } from './figure-2.ts';
 import { FOLLOW } from './follow.ts';
@@ -28,6 +29,7 @@ import { GO_SHARDS } from './go-shards.ts';
 import grading from './grading.json';
 import help from './help.json';
 import { HISTORY } from './history.ts';
+import holds from './holds.json';
 import { KV } from './kv.ts';
 import { KV_EXPLAIN } from './kv-explain.ts';
 import { KV_PICTURE } from './kv-picture.ts';
@@ -152,6 +154,8 @@ export const CHINESE: Translations = {
     ...report,
     ...grading,
     ...complaints,
+    ...exported,
+    ...holds,
     ...sentences,
     ...notes,
     'Part 0': '第 0 部分',
