@@ -155,7 +155,10 @@ describe("a term's history", () => {
     expect((await fill('Grades-DS-Lab_3B-7.csv')).err).toContain('an assignment other than lab3a');
     expect((await fill('Grades-DS-Lab_3B-7.csv', ' --column Grade')).out).toContain('Ann,10');
     expect((await fill('Grades-DS-Lab_3A-6.csv')).err).not.toContain('worksheet of');
-    expect(await fill('sheet.csv')).toMatchObject({ status: 0, err: expect.stringContaining('Check that') });
+    expect(await fill('sheet.csv')).toMatchObject({
+      status: 2,
+      err: expect.stringContaining('Nothing shows'),
+    });
     const results = readResults(join(cwd, 'results/lab3a/results.json'));
     const out = results?.submissions.map((row) => renderStudentPage(results, row)).join();
     expect(out).toContain('Handed in at 2026-10-01 17:30:00 Europe/Berlin');

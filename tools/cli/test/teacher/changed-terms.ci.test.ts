@@ -191,6 +191,7 @@ describe('an export', () => {
   });
 
   test('compares as much as the results of an earlier release record', async () => {
+    for (const list of ['a', 'b', 'appeals']) rmSync(join(term.cwd, `${list}.csv`));
     cpSync(join(cli.ROOT, 'tools/grader/test/fixtures/released-term-36863eb7'), term.cwd, {
       recursive: true,
     });

@@ -20,7 +20,7 @@ term.useTerm();
 type Files = Record<string, string>;
 
 const LOCK = 'grading.lock.json';
-const HEAD = 'version: lockstep-grading/1\nseeds: 1\nlate: { zone: UTC }\n';
+const HEAD = 'version: lockstep-grading/1\nseeds: 1\nsecret: none\nlate: { zone: UTC }\n';
 const WEEK = 'week: { lab: raft, tests: [raft/A/initial-election], due: 2026-10-08 12:00 }';
 const OTHER_WEEK = 'other: { lab: raft, tests: [raft/B/basic-agree], due: 2026-10-01 12:00 }';
 const OTHER_LAB = 'store: { lab: mapreduce, due: 2026-10-01 12:00 }';
