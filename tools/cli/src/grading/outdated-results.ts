@@ -86,11 +86,12 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
   }
 }
 
-/** The headers that a folder's settings name. Call {@link refuseOutdated} first, which reports invalid settings. */
-export function rosterColumnsOf(folder: ResultsFolder): NonNullable<ExportInput['columns']> {
+/** How a folder's settings read lists. Call {@link refuseOutdated} first, which reports invalid settings. */
+export function listSettingsOf(folder: ResultsFolder): Pick<ExportInput, 'columns' | 'encoding'> {
   const [{ results }, file] = [folder, settingsOf(folder)];
   if (results === undefined || file === undefined || !existsSync(file)) return {};
-  return narrowed(readGradingConfig(file), { folder, results }).config.roster?.columns ?? {};
+  const { roster, encoding } = narrowed(readGradingConfig(file), { folder, results }).config;
+  return { columns: roster?.columns ?? {}, ...(encoding !== undefined && { encoding }) };
 }
 
 function settingsOf({ path, times }: ResultsFolder): string | undefined {

@@ -1,5 +1,5 @@
 /* Each doubt about a whole class stops the command, and following its message to the letter settles it. */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, term } from './quick-courses.ts';
@@ -285,4 +285,13 @@ test('an export refuses a new override until the class is graded again', async (
   await stops(EXPORT, 'the overrides of Ann');
   await expectSettled();
   expect(pointsOf('ann')).toBe(8);
+});
+
+test('an export reads the gradebook in the encoding that the settings name', async () => {
+  write('grading.yaml', `${TERM}encoding: gbk\n`);
+  const gradebook = read('roster.csv').replace('Ann,', '\xc0\xee\xe6\xc3,');
+  writeFileSync(join(term.cwd, 'roster.csv'), gradebook, 'latin1');
+  await succeeds(GRADE);
+  const { out } = await term.run('results export canvas --from results/lab3a --roster roster.csv');
+  expect(out).toContain('李婷,ann,S,10');
 });

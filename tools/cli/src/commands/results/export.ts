@@ -10,7 +10,7 @@ import {
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { refuseOutdated, rosterColumnsOf } from '../../grading/outdated-results.ts';
+import { refuseOutdated, listSettingsOf } from '../../grading/outdated-results.ts';
 import { speechOf } from '../../grading/speech.ts';
 import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -110,7 +110,7 @@ async function make(
       ...(speech === undefined ? {} : { speech }),
       ...(roster === undefined
         ? {}
-        : { roster, columns: rosterColumnsOf(folder), history: readExportHistory(folder.path) }),
+        : { roster, ...listSettingsOf(folder), history: readExportHistory(folder.path) }),
       ...(overwrite === undefined ? {} : { overwrite }),
       ...(column === undefined ? {} : { column }),
       ...(encoding === undefined ? {} : { encoding }),
