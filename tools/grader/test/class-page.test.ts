@@ -80,14 +80,18 @@ test.runIf(whyNot() === '')(
       expect(await textOf(page, 'figcaption')).toBe('Mean 49.5, median 49.5 of 100 points; 100 with a score');
       await click(page, 'Points');
       expect((await points()).slice(0, 3)).toEqual(['99', '98', '97']);
+      // After Back, a browser restores the box's text without an input event.
+      const restore = (text: string): Promise<unknown> =>
+        page.evaluate(
+          `document.querySelector('[type=search]').value = '${text}'; dispatchEvent(new Event('pageshow')); ` +
+            'new Promise((done) => setTimeout(done))',
+        );
       for (const typed of ['lukasz', 'mail7@example.edu', '159, Zoë']) {
-        await page.locator('[type=search]').fill(typed);
+        await restore(typed);
         expect(await points()).toEqual(['7']);
       }
-      await page.goto('about:blank');
-      await page.goBack();
-      await expect.poll(points).toEqual(['7']);
-      await page.locator('[type=search]').fill('zoe 137');
+      await restore('');
+      await page.type('[type=search]', 'zoe 137');
       expect(await points()).toEqual(['1']);
       await page.waitForSelector('tbody tr:not([hidden]) .part-way');
 
