@@ -21,9 +21,8 @@ beforeAll(async () => {
   teacher = await projectWith(await packed());
   writeFileSync(join(teacher, 'grading.yaml'), SETTINGS);
   // No course's package is larger than one with every lab.
-  const labs = readdirSync(join(teacher, 'node_modules/lockstep/labs')).filter(
-    (name) => name !== 'README.md',
-  );
+  const folder = join(teacher, 'node_modules/lockstep/labs');
+  const labs = readdirSync(folder).filter((name) => existsSync(join(folder, name, 'lab.ts')));
   const made = await lockstep(teacher, 'course', 'course', '--config', 'grading.yaml', '--labs', labs.join());
   if (made.status !== 0) throw new Error(made.output);
 });

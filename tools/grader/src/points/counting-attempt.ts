@@ -2,9 +2,9 @@
 import type { Grading } from '../config/grading.ts';
 import { daysLeft } from '../config/term-days.ts';
 import type { Submission } from '../formats/submission.ts';
-import { handedInMs } from '../points/settle.ts';
+import { handedInMs } from './settle.ts';
 import { deadlineOf, lateness } from '../time/late.ts';
-import { matchClass, type Identity } from './match.ts';
+import { matchClass, type Identity } from '../class/match.ts';
 
 /** Replaces each submission with its last attempt that can earn points. If none can, the last attempt stays. */
 export function withCountingAttempts(submissions: readonly Submission[], grading: Grading): Submission[] {
