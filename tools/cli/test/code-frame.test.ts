@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { showCodeFrame } from '../src/failures/code-frame.ts';
 import { quietIo } from './run-cli.ts';
 
-/** The frame for a violation that a device detected in the call on line 2. `blame` is 1 if its property blames that call. */
+/** The frame for a violation that a device detected in the call on line 2. With `blame`, that call is at fault. */
 function frameOf(property: string, blame?: 1): string[] {
   const phrase = { id: property, values: blame === undefined ? {} : { blame } };
   const failure: Partial<Failure> = {

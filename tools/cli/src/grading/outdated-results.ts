@@ -26,6 +26,7 @@ import { doubtsOnPublished, linesOf } from './differences.ts';
 import { refuseDoubts } from './doubts.ts';
 import { findPublished } from './lock-file.ts';
 import { findSettings } from './migrations/find-settings.ts';
+import { noteOnUnrecordedLists } from './migrations/unrecorded-lists.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
 import { hadRecord } from './published.ts';
 
@@ -45,7 +46,7 @@ interface Findings {
 
 /**
  * Throws a usage error if grading again could change the results, or would stop. That includes the earlier assignments
- * whose late days they depend on. Returns notes on what an archive or an earlier release gives no way to check.
+ * whose late days they depend on. Returns notes on what can't be checked.
  */
 export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {
   const { results } = folder;
@@ -76,7 +77,7 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
     if (isEarlier && hasOwnDates === false) return {};
     const now = await planAgain(graded, read);
     const changes = doubtsOnChanges(graded, now);
-    const notes = noteOnUnrecorded(graded, now);
+    const notes = noteOnUnrecordedLists(where, results, now);
     if (changes.length > 0 || isEarlier) return { doubts: changes, notes };
     const ofCourse = await doubtsOnCourse(graded, read, file);
     return { doubts: [...ofCourse, ...doubtsOnUnnamedLists(read, 'export'), ...now.doubts], notes };
@@ -140,15 +141,6 @@ function doubtsOnChanges({ folder, results }: Graded, now: Grading): string[] {
   ];
 }
 
-function noteOnUnrecorded({ folder, results }: Graded, now: Grading): string[] {
-  const where = shortPath(folder.path);
-  const hasLists = now.roster.length + now.overrides.length > 0;
-  if (!hasLists || results.submissions.every(({ lists }) => lists !== undefined)) return [];
-  return [
-    `${where} doesn't record its overrides and extensions. If you have changed any since, grade again.`,
-  ];
-}
-
 /** Returns a lab's terms, and the private settings that also affect its points, such as hidden tests. */
 function gradedBy(header: Header, id: string): Parameters<typeof compareTerms>[0] {
   const lab = header.labs.find((one) => one.id === id);
@@ -182,7 +174,7 @@ function linesOnLists({ submissions }: Results, now: Grading): string[] {
   ];
 }
 
-/** The course may have changed since the grading, and earlier releases only warned about a difference. */
+/** The course may have changed since the grading. */
 async function doubtsOnCourse(
   { folder, results }: Graded,
   read: ReadConfig,

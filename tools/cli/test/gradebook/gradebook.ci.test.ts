@@ -110,7 +110,7 @@ const actionArbitrary = fc.record({
 
 type Action = typeof actionArbitrary extends fc.Arbitrary<infer T> ? T : never;
 
-/** Whatever the teacher has done, an export follows. A teacher who isn't thorough skips the step that should come first. */
+/** An export follows each action. A teacher who isn't thorough doesn't grade before it, or doesn't import it. */
 async function act(teacher: Teacher, { kind, assignment, student: nth, isThorough }: Action): Promise<void> {
   if (kind === 'uphold, then award') {
     for (const step of ['uphold', 'award'] as const)

@@ -136,8 +136,8 @@ export class Teacher {
     cli.writeFiles(this.#folder, { [book]: this.#platform.gradebook(this.#column(assignment)) });
     utimesSync(join(this.#folder, book), this.#commands, this.#commands);
     const flags = overwritten.map((one) => ` --overwrite ${this.#idOf(one)}`).join('');
-    const line = `results export ${this.#platform.format} --from results/${assignment} --roster ${book} --to downloads/import.csv`;
-    const { status, err } = await this.#run(line + flags);
+    const line = `results export ${this.#platform.format} --from results/${assignment} --roster ${book}`;
+    const { status, err } = await this.#run(`${line} --to downloads/import.csv${flags}`);
     if (status !== 0) return err;
     for (const [student, points] of this.#exported()) {
       const context = `${student.login} in ${assignment}\n${err}`;
