@@ -100,7 +100,8 @@ export class Teacher {
       for (const { reason, advice } of holds) {
         const override = desk.overrides.get(student);
         if (/column "(handed in|extension)"/.test(advice)) desk.lookedUp.add(student);
-        else if (reason === 'override-scope' && override) override.scope = 'student';
+        else if (reason === 'override-scope')
+          for (const one of desk.overrides.values()) one.scope = 'student';
         else if (/unclear-owner|class-list/.test(reason)) this.#identified.add(student);
         else if (reason === 'outdated-override') {
           const earned = term.earned(student, assignment, desk.downloadedOn) ?? 0;
