@@ -1,6 +1,8 @@
 """Grades a submission with Lockstep for Classroom 50. README.md explains where to put this file."""
 
+import gzip
 import hashlib
+import lzma
 import subprocess
 import sys
 import tempfile
@@ -10,15 +12,24 @@ from pathlib import Path
 LAB = "raft"
 ASSIGNMENT = ""  # in a course with assignments, one of this lab's, such as "lab3a"
 MINUTES = 13  # Classroom 50 ends a job after 15 minutes
+MOST_BYTES = 10 * 1024 * 1024 - 100_000  # its limit for this folder, less some room for the script
+PACKAGE = Path(__file__).resolve().with_name("lockstep-students.tar.xz")
 
 deadline = time.monotonic() + MINUTES * 60
 tests = ["--assignment", ASSIGNMENT] if ASSIGNMENT else ["--lab", LAB]
 work = Path("work", LAB) if Path("work", LAB).is_dir() else Path(".")
 
-# The full package has solutions, and is larger than Classroom 50 allows.
-packages = list(Path(__file__).resolve().parent.glob("lockstep-students-*.tgz"))
-if len(packages) != 1:
-    sys.exit("The autograder's folder needs exactly one lockstep-students-*.tgz, from the course's folder \"lockstep\".")
+
+def copy_package(course: Path) -> None:
+    """Copies the students' package, which has no solutions. With gzip, that of a large course exceeds the limit."""
+    found = list(course.glob("lockstep/lockstep-students-*.tgz"))
+    if len(found) != 1:
+        sys.exit(f'{course} isn\'t a course created by "lockstep course".')
+    packed = lzma.compress(gzip.decompress(found[0].read_bytes()))
+    if len(packed) > MOST_BYTES:
+        sys.exit("The course's package is too large for Classroom 50. Use a course with fewer labs.")
+    PACKAGE.write_bytes(packed)
+    print(f"Wrote {PACKAGE}")
 
 
 def hash_of_code() -> str:
@@ -30,9 +41,17 @@ def hash_of_code() -> str:
     return digest.hexdigest()
 
 
+if len(sys.argv) > 1:
+    copy_package(Path(sys.argv[1]))
+    sys.exit()
+if not PACKAGE.exists():
+    sys.exit(f"{PACKAGE.name} is missing. To create it, run this script with the course's folder as its argument.")
+
 # Install Lockstep outside the student's checkout, so that nothing there can affect the grading.
 with tempfile.TemporaryDirectory() as folder:
-    install = ["npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund", str(packages[0])]
+    package = Path(folder, "lockstep.tar")
+    package.write_bytes(lzma.decompress(PACKAGE.read_bytes()))
+    install = ["npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund", package]
     subprocess.run(install, cwd=folder, check=True)
     lockstep = f"{folder}/node_modules/.bin/lockstep"
     results = Path(folder, "results")

@@ -1,5 +1,5 @@
 /* Both autograders, from an installed package to the file that their platform reads. */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { create } from 'tar';
 import { beforeAll, expect, test } from 'vitest';
@@ -55,7 +55,6 @@ test("Gradescope's autograder installs itself, and grades by the settings on sec
 
 test("Classroom 50's autograder fits its limit, and gives the same code the same secret seeds", async () => {
   const folder = emptyFolder();
-  cpSync(join(teacher, 'course/lockstep'), folder, { recursive: true });
   const script = readFileSync(
     join(teacher, 'node_modules/lockstep/examples/github-actions/autograder.py'),
     'utf8',
@@ -65,6 +64,8 @@ test("Classroom 50's autograder fits its limit, and gives the same code the same
     .replace('ASSIGNMENT = ""', 'ASSIGNMENT = "week1"')
     .replace('"--out", results]', '"--out", results, "--json"]');
   writeFileSync(join(folder, 'autograder.py'), edited);
+  const copied = await run(folder, 'python3', ['autograder.py', join(teacher, 'course')]);
+  expect(copied.status, copied.output).toBe(0);
   const bundle = await create({ gzip: true, cwd: folder }, ['.']).concat();
   expect(bundle.length).toBeLessThanOrEqual(CLASSROOM_50_BYTES);
 
