@@ -62,6 +62,15 @@ function executed(folder: string, out: string): string[] {
   return all.flatMap(({ verdict, wallMs }) => (old.has(wallMs) ? [] : verdict.status));
 }
 
+/** These samples have a late penalty, but lack some submission times. So a regrade would hold those grades. */
+function acceptMissingTimes(cwd: string, assignment: string): void {
+  const file = join(cwd, 'grading.yaml');
+  const start = new RegExp(`${assignment}:( \\{ |\\n {4})`);
+  const accept = (found: string, gap: string) =>
+    `${found}accept: { no-time: all }${gap === ' { ' ? ', ' : gap}`;
+  writeFileSync(file, readFileSync(file, 'utf8').replace(start, accept));
+}
+
 const GRADE = ['grade', 'class', '--config', 'grading.yaml', '--jobs', '1'];
 
 // Omar passes all 8 runs. Jane fails hers, and has an override.
@@ -71,6 +80,7 @@ describe('a term that 1.9.0 graded', () => {
 
   test('keeps its points and passes, repeats its failures once, and lists an override', async () => {
     const cwd = restore(SAMPLE, 'jdoe', 'okhan');
+    acceptMissingTimes(cwd, 'lab3a');
     const { status, out, err } = await regrade(cwd);
     expect(status, err).toBe(0);
     expect(out + err).not.toMatch(/→|former results|--update/);
@@ -229,6 +239,7 @@ describe('a term whose terms 758fe48d4 recorded', () => {
       const before = await exportCsv();
       expect([before.status, before.err]).toEqual([0, '']);
 
+      if (name === 'election') acceptMissingTimes(cwd, name);
       const args = ['grade', 'class', '--config', 'grading.yaml', '--assignment', name];
       const { status, err } = await lockstep(args, { cwd });
       expect(status, err).toBe(0);
