@@ -54,6 +54,7 @@ export function chooseCatalogues(
   for (const lab of labs) {
     const isListed = config.labs === undefined || lab.id in config.labs;
     const evidence = {
+      assignment: read.assignment?.name,
       asked: config.labs?.[lab.id]?.testsFrom,
       graded: gradedCatalogue(lab.id, results),
       ...(isListed && publishedCatalogues(lab, sources)),

@@ -7,6 +7,8 @@ import { lockstepVersion } from '@lockstep/runs';
 
 /** The catalogues that an assignment could have, by their source. */
 export interface Evidence {
+  /** Its name, if the settings have assignments. */
+  readonly assignment?: string | undefined;
   /** `testsFrom` in its settings. */
   readonly asked?: string | undefined;
   /** That of its own results, unless they are only a trial. */
@@ -69,8 +71,9 @@ function askedCatalogue(lab: string, version: string, evidence: Evidence): Catal
   if (found !== undefined) return found;
   const recorded = recordedFor(lab, evidence).map((one) => one.version);
   const known = new Set([...recorded, ...FROZEN_VERSIONS, lockstepVersion()]);
+  const name = evidence.assignment ?? lab;
   throw new BadGrading(
-    `Neither the lock file nor the results have the tests of ${lab} from "${version}". "testsFrom" takes one of ` +
+    `Neither the lock file nor the results have the tests of ${name} from "${version}". "testsFrom" takes one of ` +
       `these versions: ${[...known].join(', ')}.`,
   );
 }

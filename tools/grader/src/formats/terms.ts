@@ -2,7 +2,7 @@
  * An assignment's terms: its tests, points, rules of scoring, due date and late rules. The course, the lock file and
  * the results each record them whole, and we compare every field.
  */
-import { CREDIT_POLICIES, roundPoints } from '@lockstep/runs';
+import { CREDIT_POLICIES } from '@lockstep/runs';
 import * as z from 'zod';
 
 const setting = z.number().nullable();
@@ -120,7 +120,10 @@ function isByTest(value: Value | ByTest): value is ByTest {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Points are stored with six decimals. A share that is computed from stored points can differ in the last one. */
+const ROUNDING = 1e-5;
+
 function isSame(one: Value | undefined, other: Value | undefined): boolean {
-  if (typeof one === 'number' && typeof other === 'number') return roundPoints(one) === roundPoints(other);
+  if (typeof one === 'number' && typeof other === 'number') return Math.abs(one - other) < ROUNDING;
   return JSON.stringify(one) === JSON.stringify(other);
 }
