@@ -323,6 +323,17 @@ test("late work is held while the term's allowance depends on a held grade", asy
   expect(ofBo(await grade({ out: 'second' }))).toBe(13.5);
 });
 
+test('a new late upload on Canvas is held until it has its own time', async () => {
+  onCanvas('_LATE');
+  underPenalty('bo,2026-10-02 10:00');
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([13.5, 13.5]);
+  remove('class/bergbo_LATE_102_7_toy.ts');
+  toy.write('class/bergbo_LATE_102_9_toy.ts');
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([['marked-late'], ['marked-late']]);
+  underPenalty('bo,2026-10-03 10:00');
+  expect(ofBo(await grade())).toBe(12);
+});
+
 test('a row that an earlier version left for review is held', async () => {
   toy.write('class/bo.rar', 'text');
   const { results } = await grade();

@@ -137,6 +137,7 @@ function doubtsOnChanges({ folder, results }: Graded, now: Grading): string[] {
   return [
     `The settings or lists have changed since ${where} was graded (then → now):`,
     ...lines,
+    'If a colleague graded these results, first copy their settings and lists, or you lose their changes.',
     `Grade the class into ${where} again. If these changes are for other work, undo them instead.`,
   ];
 }

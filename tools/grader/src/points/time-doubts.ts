@@ -1,5 +1,6 @@
 /* Finds the doubts about a submission's time. A doubt holds the grade only if it could change the penalty. */
 import { hold, type Hold } from '../formats/holds.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
 import { endsBeforeDue, lateness, type LatePolicy } from '../time/late.ts';
@@ -7,7 +8,9 @@ import { formatUtc } from '../time/moments.ts';
 import { DAY_MS } from '../time/zones.ts';
 
 /** What is known about when a student handed in. */
-export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | 'handedInAt'> {
+export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | 'handedInAt' | 'exportName'> {
+  /** The student's row in the last grading. */
+  readonly earlier?: SubmissionResult | undefined;
   /** The time that the penalty is based on, in ms since 1970. */
   readonly timeMs: number | undefined;
   /** The time of a clone's last commit, in ms since 1970. */
@@ -32,7 +35,12 @@ export function doubtsOnTime(timing: Timing, nowMs: number): Hold[] {
   const { timeMs } = timing;
   const pushes = latePush(timing);
   if (timeMs === undefined) return pushes.length > 0 ? pushes : unknownTime(timing, nowMs);
-  return [...pushes, ...disputedLateness(timing, timeMs), ...oddDates(timing, timeMs)];
+  return [
+    ...pushes,
+    ...outdatedTime(timing, timeMs, nowMs),
+    ...disputedLateness(timing, timeMs),
+    ...oddDates(timing, timeMs),
+  ];
 }
 
 /** Grows with the penalty for work from this time. It ignores the term's allowance, whose use is a cost too. */
@@ -46,6 +54,17 @@ function unknownTime(timing: Timing, nowMs: number): Hold[] {
   if (timing.isMarkedLate === true)
     return [hold('marked-late', 'The platform marked this as late but gave no time.')];
   return timing.platform === 'Canvas' ? [] : [hold('no-time', 'No list says when this was handed in.')];
+}
+
+/** Canvas's times are typed by hand, so the list may still have the time of an upload that this one has replaced. */
+function outdatedTime(timing: Timing, timeMs: number, nowMs: number): Hold[] {
+  const { earlier, exportName, isMarkedLate } = timing;
+  if (isMarkedLate !== true || earlier?.exportName === undefined) return [];
+  const hasSameTime = Date.parse(earlier.handedInAt ?? '') === timeMs;
+  const wasHeld = earlier.holds?.some(({ reason }) => reason === 'marked-late') === true;
+  const isNewUpload = wasHeld || earlier.exportName !== exportName;
+  if (!hasSameTime || !isNewUpload || costAt(timing, nowMs) <= costAt(timing, timeMs)) return [];
+  return [hold('marked-late', 'This is a new upload, but its listed time is that of the earlier one.')];
 }
 
 /** Students can set the time of a commit and of a tag, so neither changes the points by itself. */
