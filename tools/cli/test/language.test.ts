@@ -1,3 +1,4 @@
+import { UnreadableText } from '@lockstep/test-harness/decode';
 import { worded, type Phrase } from '@lockstep/sentences';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -208,4 +209,9 @@ test('a stored sentence that no table has any more is shown in its English', () 
 
 test('the name of a fault is translated', () => {
   expect(inChinese('backup falls behind')).toBe('备节点落后');
+});
+
+test('the refusal of a file in a code page is wholly in Chinese', () => {
+  const message = new UnreadableText('invalid', 3, 'utf-8').describe('a.csv', '--encoding');
+  expect(translate(message, 'zh-CN')).toMatch(/^a\.csv 第 3 行不是有效的 UTF-8。.*"--encoding" 指明/);
 });
