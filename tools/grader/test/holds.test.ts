@@ -334,6 +334,36 @@ test('a new late upload on Canvas is held until it has its own time', async () =
   expect(ofBo(await grade())).toBe(12);
 });
 
+test.each<[string, HoldReason]>([
+  ['2026-10-01 10:00', 'marked-late'],
+  ['2027-10-02 10:00', 'odd-date'],
+])('late work on Canvas whose time is typed as %s is held as %s', async (time, reason) => {
+  onCanvas('_LATE');
+  underPenalty(`bo,${time}`);
+  expect(ofBo(await grade())).toEqual([reason]);
+});
+
+test('work that an earlier grading had is held while the folder lacks it', async () => {
+  toy.handIn('class/bo');
+  expect(ofBo(await grade())).toBe(15);
+  remove('class/bo');
+  const gone = ['maybe-handed-in'];
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([gone, gone]);
+  toy.handIn('class/bo');
+  expect(ofBo(await grade())).toBe(15);
+});
+
+test('old code from Moodle is held if the list has the time of a newer upload', async () => {
+  toy.handIn('class/Bo Berg_12_assignsubmission_file');
+  underPenalty(`bo,${PUNCTUAL}`);
+  expect(ofBo(await grade())).toBe(15);
+  underPenalty('bo,2026-10-03 10:00');
+  const outdated = ['maybe-handed-in'];
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([outdated, outdated]);
+  underPenalty(`bo,${PUNCTUAL}`);
+  expect(ofBo(await grade())).toBe(15);
+});
+
 test('a row that an earlier version left for review is held', async () => {
   toy.write('class/bo.rar', 'text');
   const { results } = await grade();

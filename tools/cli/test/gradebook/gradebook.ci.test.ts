@@ -126,7 +126,7 @@ async function act(teacher: Teacher, { kind, assignment, student: nth, isThoroug
   if (kind === 'ease the penalty') term.decisions[assignment].penalty = 5;
   if (kind === 'award' || kind === 'ease the penalty') await teacher.publish();
   if (kind === 'settle') teacher.settle(assignment, (await teacher.grade(assignment)) ?? new Map());
-  const complains = kind === 'uphold' && term.workOf(term.teamOf(student), assignment) !== undefined;
+  const complains = kind === 'uphold' && teacher.knowsWorkOf(student, assignment);
   if (complains) {
     teacher.hasStaleSettings = false;
     teacher.uphold(student, assignment, 2, isThorough ? 'student' : '');

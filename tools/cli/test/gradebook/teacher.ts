@@ -111,6 +111,14 @@ export class Teacher {
       }
   }
 
+  /** True if the student has handed in, and the grader can tell which work is theirs. */
+  knowsWorkOf(student: Student, assignment: Assignment): boolean {
+    const { term } = this;
+    const isUnmatched =
+      this.#name === 'brightspace' && term.hasNamesake(student) && !this.#identified.has(student);
+    return !isUnmatched && term.workOf(term.teamOf(student), assignment) !== undefined;
+  }
+
   /** Promises a student more than they have earned. */
   uphold(student: Student, assignment: Assignment, more: number, scope: string): void {
     const { term } = this;

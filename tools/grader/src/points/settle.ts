@@ -19,6 +19,7 @@ import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unscopedOverrides } from './override-doubts.ts';
+import { doubtsOnDownload } from './download-doubts.ts';
 import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
 
@@ -209,6 +210,7 @@ class Settlement {
       ...this.#found(result).filter((doubt) => !isMoot(doubt, result) && !this.#isOverridden(doubt, result)),
       ...doubtOnOthers(this.#handin.others),
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
+      ...doubtsOnDownload(row, this.#earlier, this.#handin.platform),
       ...this.#doubtsOnTime(row),
       ...this.#doubtOnTermDays(),
       ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),

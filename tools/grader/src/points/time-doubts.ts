@@ -38,8 +38,9 @@ export function doubtsOnTime(timing: Timing, nowMs: number): Hold[] {
   return [
     ...pushes,
     ...outdatedTime(timing, timeMs, nowMs),
+    ...contradictedMark(timing, timeMs, nowMs),
     ...disputedLateness(timing, timeMs),
-    ...oddDates(timing, timeMs),
+    ...oddDates(timing, timeMs, nowMs),
   ];
 }
 
@@ -65,6 +66,15 @@ function outdatedTime(timing: Timing, timeMs: number, nowMs: number): Hold[] {
   const isNewUpload = wasHeld || earlier.exportName !== exportName;
   if (!hasSameTime || !isNewUpload || costAt(timing, nowMs) <= costAt(timing, timeMs)) return [];
   return [hold('marked-late', 'This is a new upload, but its listed time is that of the earlier one.')];
+}
+
+/** A time that was typed for late work may be that of the student's first attempt. */
+function contradictedMark(timing: Timing, timeMs: number, nowMs: number): Hold[] {
+  const isPunctual = timing.policies.every(({ dueMs }) => timeMs <= dueMs);
+  if (timing.isMarkedLate !== true || !isPunctual || costAt(timing, nowMs) === 0) return [];
+  return [
+    hold('marked-late', 'The platform marked this as late, but its listed time is before the deadline.'),
+  ];
 }
 
 /** Students can set the time of a commit and of a tag, so neither changes the points by itself. */
@@ -115,12 +125,14 @@ function asClock(ms: number): string {
   return parts.map((part) => String(part).padStart(2, '0')).join(':');
 }
 
-function oddDates(timing: Timing, timeMs: number): Hold[] {
+function oddDates(timing: Timing, timeMs: number, nowMs: number): Hold[] {
   const { entries, policies } = timing;
   const early = entries.find((entry) => endsBeforeDue(entry, policies));
   if (early !== undefined && costAt(timing, timeMs) > 0)
     return [hold('odd-date', `The extension (${early.extendedTo}) ends before the due date.`)];
   const aheadMs = Math.min(...policies.map(({ dueMs }) => dueMs)) - timeMs;
+  if (timeMs > nowMs && -aheadMs > TOO_EARLY_MS && costAt(timing, timeMs) > 0)
+    return [hold('odd-date', "The submission time hasn't come yet. Check its year.")];
   if (
     aheadMs < TOO_EARLY_MS ||
     costAt(timing, timeMs + Math.round(aheadMs / YEAR_MS) * YEAR_MS + DAY_MS) === 0
