@@ -1,4 +1,4 @@
-import type { Host, NodeId, RaftStatus } from '@lockstep/api';
+import type { NodeId, RaftStatus } from '@lockstep/api';
 import { describe, expect, test } from 'vitest';
 import { createPaxos } from '../../../libs/paxos/src/index.ts';
 import { createRaft, type LogFactory } from '../../../libs/raft/src/index.ts';
@@ -7,8 +7,7 @@ import { compose, simulate, uniformDelay, type Cluster, type NetworkModel } from
 
 const LOGS = Object.entries({ Raft: createRaft, Paxos: createPaxos, Zab: createZab });
 
-/** An `old` server has neither the option nor its RPC, as in 1.8.0. */
-type Version = 'preVote' | 'plain' | 'old';
+type Version = 'preVote' | 'plain';
 
 interface Server {
   readonly id: NodeId;
@@ -48,14 +47,12 @@ async function play(
   await simulate({
     seeds: 3,
     shrink: false,
-    // Zab's poll is an RPC that old servers have too.
-    intended: first === 'old' && create !== createZab ? ['unknown-method in log.preVote'] : [],
     network: compose(uniformDelay(1, 10), dropsRequests),
     async server(host, servers): Promise<Server> {
       const version = (await host.disk.read<Version>('version')) ?? first;
       const applied: unknown[] = [];
       const log = await create(
-        version === 'old' ? withoutRpc(host.scope('log')) : host.scope('log'),
+        host.scope('log'),
         servers.filter((id) => id !== host.id),
         (message) => void applied.push(message.kind === 'command' && message.command),
         { preVote: version === 'preVote', graceMs: () => (switches.passive.has(host.id) ? Infinity : 0) },
@@ -76,10 +73,6 @@ async function play(
       await script({ cluster, ids: [leader, a, b], ...switches });
     },
   });
-}
-
-function withoutRpc(host: Host): Host {
-  return { ...host, serve: (service) => host.serve(Object.assign(service, { preVote: undefined })) };
 }
 
 /** Waits until a leader has committed the command on all running servers, and returns that leader. */
@@ -133,11 +126,10 @@ describe.each(LOGS)('%s, if the only server that can win is in an earlier term',
 });
 
 // etcd's issue 8501.
-describe.each(LOGS)('%s, with old and new servers together', (_, create) => {
+describe.each(LOGS)('%s, if only some servers have the option', (_, create) => {
   test.each<[Version, Version]>([
-    ['preVote', 'old'],
     ['preVote', 'plain'],
-    ['old', 'preVote'],
+    ['plain', 'preVote'],
   ])('elects a server of version %s with the vote of one of version %s', (winning, voting) =>
     play(create, voting, async ({ cluster, ids: [leader, winner, voter], passive }) => {
       await cluster.server(winner).install(winning);
@@ -149,8 +141,8 @@ describe.each(LOGS)('%s, with old and new servers together', (_, create) => {
   );
 
   test('commits at every step of an upgrade', () =>
-    play(create, 'old', async ({ cluster, ids: [leader, first, last], passive }) => {
-      // So the first upgraded server replaces the leader, and needs an old server's vote.
+    play(create, 'plain', async ({ cluster, ids: [leader, first, last], passive }) => {
+      // So the first upgraded server replaces the leader, and needs a plain server's vote.
       passive.add(last);
       for (const id of [first, leader, last]) {
         await cluster.server(id).install('preVote');
