@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
@@ -88,6 +88,7 @@ describe('the generated sample suite', async () => {
   test.for(isFull ? labs : ['raft'])('passes unchanged, for %s', async (lab) => {
     const cwd = makeFolder({});
     await lockstep(['new', lab, 'mine', '--suite'], { cwd });
+    if (process.platform !== 'win32') expect(statSync(join(cwd, 'mine')).mode & 0o777).toBe(0o700);
     const run = ['test', lab, '--suite', 'mine/hidden.ts', '--part', 'H', '--seed', '1'];
     const { status, out } = await lockstep(run, { cwd });
     expect([status, out]).toEqual([0, expect.stringContaining(`✓ ${lab}/H/`)]);

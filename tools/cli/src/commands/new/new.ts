@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/files';
+import { writeWhole, type WriteOptions } from '@lockstep/files';
 import { workFolder } from '@lockstep/runs';
 import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
@@ -117,10 +117,11 @@ function refuseFile(target: string): void {
 export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}`): Promise<number> {
   const lab = findLab(await usableLabs(), labId);
   const target = resolve(folder);
-  const written = addFiles(target, {
+  const files = {
     'hidden.ts': asHiddenTest(sampleFor(io, lab)),
     'tsconfig.json': suiteSettings(lab, target, REPO_ROOT),
-  });
+  };
+  const written = addFiles(target, files, { isPrivate: true });
   showWritten(io, target, written);
   io.out(said(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
   const file = shellWord(join(shortPath(target), 'hidden.ts'));
@@ -187,7 +188,7 @@ export function writeWork(
 }
 
 /** Writes the files that are missing or outdated. */
-function addFiles(target: string, files: Files): Written {
+function addFiles(target: string, files: Files, options: WriteOptions = {}): Written {
   const added: string[] = [];
   const updated: string[] = [];
   const kept: string[] = [];
@@ -200,7 +201,7 @@ function addFiles(target: string, files: Files): Written {
         continue;
       }
       (isThere ? updated : added).push(path);
-      writeWhole(file, text);
+      writeWhole(file, text, options);
     }
   } catch (error) {
     throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
