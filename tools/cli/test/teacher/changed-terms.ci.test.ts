@@ -140,7 +140,7 @@ describe('an export', () => {
     );
     write('appeals.csv', read('appeals.csv').replace(/^anne.*\n/m, ''));
     await grade('lab3a', 'class --student bob');
-    expect(await notExported('lab3a')).toMatch(/now\):\n {2}the overrides of Ann \(ann\)\nGrade the class/);
+    expect(await notExported('lab3a')).toMatch(/now\):\n {2}the overrides of Ann \(ann\)\nIf a colleague/);
     await grade('lab3a', 'class --student ann');
     expect(await exported('lab3a')).toBe('');
   });
@@ -197,7 +197,7 @@ describe('an export', () => {
     });
     expect(await exported('lab3a')).toMatch(/^results.lab3a doesn't record its overrides[^\n]*\n$/);
     write('grading.yaml', read('grading.yaml').replace(/due: 20\d\d/, 'due: 2020'));
-    expect(await notExported('lab3a')).toMatch(/now\):\n {2}due: .* → 2020.*\nGrade the class/);
+    expect(await notExported('lab3a')).toMatch(/now\):\n {2}due: .* → 2020.*\nIf a colleague/);
   });
 });
 
