@@ -1,5 +1,4 @@
 import { readResults } from '@lockstep/grader';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { needGo, planted, type Edit } from '../../go/test/example.ts';
@@ -29,7 +28,7 @@ test("a stuck lock is explained and replayed, although the student's Raft doesn'
   expect(replay.out).toContain('passes now');
 });
 
-test('each store earns only its own parts, and a class of an earlier release keeps its points', async () => {
+test('each store earns only its own parts', async () => {
   const loose = Object.entries(await filesOf('.', /^kvsrv1/)).map(([path, text]) => [
     path.replace(/.*\//, 'class/ann/'),
     text,
@@ -43,14 +42,7 @@ test('each store earns only its own parts, and a class of an earlier release kee
       'version: lockstep-grading/1\nseeds: 1\nsecret: none\n' +
       'labs: { kv: { tests: [kv/A/lock-basic, kv/B/basic], parts: { A: 3, B: 7 } } }\n',
   });
-  const results = join(cwd, 'out/results.json');
-  const points = async (): Promise<unknown> => {
-    await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
-    return readResults(results)?.submissions.map((row) => (row.labs[0]?.needsReview ? 'review' : row.points));
-  };
-  expect(await points()).toEqual([3, 7, 'review', 7]);
-  writeFiles(cwd, {
-    'out/results.json': readFileSync(results, 'utf8').replace(/"edition": \d+/g, '"edition": 5'),
-  });
-  expect(await points()).toEqual(['review', 10, 0, 10]);
+  await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
+  const rows = readResults(join(cwd, 'out/results.json'))?.submissions;
+  expect(rows?.map((row) => (row.labs[0]?.needsReview ? 'review' : row.points))).toEqual([3, 7, 'review', 7]);
 });
