@@ -1,82 +1,30 @@
-import { rmSync } from 'node:fs';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import {
-  gradingSchema,
-  HOLD_REASONS,
-  renderReport,
-  type GradingConfig,
-  type HoldReason,
-  type SubmissionResult,
-} from '../src/index.ts';
+import { gradingSchema, HOLD_REASONS, renderReport, type HoldReason } from '../src/index.ts';
 import { parseResults } from '../src/migrations/results.ts';
 import { groupHeld, type HeldGroup } from '../src/points/held.ts';
-import { makeToyGrading, rowOf, TOY, ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
+import {
+  config,
+  failsTwo,
+  grade,
+  inTeam,
+  LATE,
+  ofBo,
+  onCanvas,
+  onGradescope,
+  overrides,
+  PUNCTUAL,
+  remove,
+  roster,
+  runAs,
+  set,
+  toy,
+  underPenalty,
+  useNewClass,
+} from './held-class.ts';
+import { rowOf } from './helpers.ts';
 
-const LATE = { due: '2026-10-01 23:59:00', zone: 'UTC' };
-const PUNCTUAL = '2026-10-01 10:00';
-const failsTwo: Script = ({ test: id }) => (id === 'toy/A/two' ? 'late' : 'pass');
-
-let toy: ToyClass;
-let how: How;
-let config: Partial<GradingConfig>;
-beforeEach(() => {
-  vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-10-20T12:00:00Z') });
-  toy = new ToyClass('ann');
-  how = {};
-  config = { roster: { file: ['roster.csv', 'times.csv'] }, overrides: 'overrides.csv' };
-  roster('id,name', 'ann,Ann Ames', 'bo,Bo Berg');
-  times();
-  overrides();
-});
-afterEach(() => void vi.useRealTimers());
-
-const roster = (...lines: string[]): void => void toy.write('roster.csv', lines.join('\n'));
-const times = (...lines: string[]): void =>
-  void toy.write('times.csv', ['id,handed in,extension', ...lines].join('\n'));
-const overrides = (...lines: string[]): void =>
-  void toy.write(
-    'overrides.csv',
-    ['student,test,points,reason,scope,bonus,note for student', ...lines].join('\n'),
-  );
-const remove = (path: string): void => rmSync(toy.in(path), { recursive: true });
-const set = (more: Partial<GradingConfig>): void => void (config = { ...config, ...more });
-const grade = (more: How = {}): Promise<ToyGrade> => toy.grade({ ...how, config, ...more });
-
-/** Bo's points, or the reasons why his grade is held. */
-function ofBo({ results }: Pick<ToyGrade, 'results'>): number | HoldReason[] | undefined {
-  const rows = results.submissions.flatMap((row): SubmissionResult[] => row.members ?? [row]);
-  const row = rows.find(({ students }) => students?.some(({ id }) => id === 'bo'));
-  return row?.status === 'graded' ? row.points : row?.holds?.map(({ reason }) => reason);
-}
-
-/** Sets a penalty. Ann is on time. */
-function underPenalty(...lines: string[]): void {
-  set({ late: LATE });
-  times(`ann,${PUNCTUAL}`, ...lines);
-}
-
-function onCanvas(mark: '_LATE' | ''): void {
-  roster('id,name,Canvas User ID', 'ann,Ann Ames,101', 'bo,Bo Berg,102');
-  toy.write(`class/bergbo${mark}_102_7_toy.ts`);
-  underPenalty();
-}
-
-/** Bo hands in three days after the class's deadline. */
-function onGradescope(lateness?: string): void {
-  toy.handIn('class/submission_1');
-  toy.write(
-    'class/submission_metadata.yml',
-    'submission_1:\n  :submitters:\n  - :sid: bo\n  :created_at: 2026-10-04 20:00:00.000000000 Z\n',
-  );
-  underPenalty();
-  if (lateness !== undefined) roster('SID,Name,Lateness (H:M:S)', 'ann,Ann Ames,', `bo,Bo Berg,${lateness}`);
-}
-
-function inTeam(): void {
-  roster('id,name,group', 'ann,Ann Ames,', 'bo,Bo Berg,team', 'cy,Cy Cruz,team');
-  toy.handIn('class/team');
-}
+useNewClass();
 
 interface Trouble {
   readonly arises: () => unknown;
@@ -94,25 +42,25 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
   'internal-error': {
     arises: () => {
       toy.handIn('class/bo');
-      how = {
+      runAs({
         script: ({ name }) => {
           if (name === 'bo') throw new Error('The disk is full.\n    at write (/lockstep/files.ts:1:1)');
           return 'pass';
         },
-      };
+      });
     },
     wouldGet: 0,
-    advice: ['Grade again', () => (how = {})],
+    advice: ['Grade again', () => runAs({})],
     gets: 15,
   },
   interrupted: {
     arises: () => {
       toy.handIn('class/bo');
       const stop = new AbortController();
-      how = { signal: stop.signal, script: ({ name }) => (name === 'bo' && stop.abort(), 'pass') };
+      runAs({ signal: stop.signal, script: ({ name }) => (name === 'bo' && stop.abort(), 'pass') });
     },
     wouldGet: 0,
-    advice: ['Grade again', () => (how = {})],
+    advice: ['Grade again', () => runAs({})],
     gets: 15,
   },
   'class-list': {
@@ -139,6 +87,16 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     advice: ["Put the work into the class's folder", () => toy.handIn('class/bo')],
     gets: 15,
   },
+  'outdated-download': {
+    arises: async () => {
+      toy.handIn('class/bo');
+      await grade();
+      remove('class/bo');
+    },
+    wouldGet: 0,
+    advice: ['Put the work back', () => toy.handIn('class/bo')],
+    gets: 15,
+  },
   unreadable: {
     arises: () => toy.write('class/bo.rar', 'text'),
     wouldGet: 0,
@@ -149,7 +107,7 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     arises: () => {
       toy.write('class/bo/toy.ts', 'export const n = 1;');
       toy.write('class/bo/toy_v2.ts', 'export const n = 2;');
-      how = { script: failsTwo };
+      runAs({ script: failsTwo });
     },
     wouldGet: 10,
     advice: ['Leave only the files that count', () => remove('class/bo/toy_v2.ts')],
@@ -158,7 +116,9 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
   'out-of-time': {
     arises: () => {
       toy.handIn('class/bo');
-      how = { script: ({ name }) => (name === 'bo' && config.limits === undefined ? 'out-of-time' : 'pass') };
+      runAs({
+        script: ({ name }) => (name === 'bo' && config.limits === undefined ? 'out-of-time' : 'pass'),
+      });
     },
     wouldGet: 0,
     advice: ['Raise `seconds`', () => set({ limits: { seconds: 9000 } })],
@@ -168,10 +128,10 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     arises: () => {
       toy.handIn('class/bo');
       const bundle = { name: 'worked', hash: 'hash of worked', js: '', map: '' };
-      how = {
+      runAs({
         script: failsTwo,
         buildWorked: (_, { lab }) => Promise.resolve({ lab, bundle, takes: () => true }),
-      };
+      });
     },
     wouldGet: 10,
     advice: ['under `award`', () => set({ labs: { toy: { award: ['toy/A/two'] } } })],
@@ -242,7 +202,7 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
   'outdated-override': {
     arises: async () => {
       toy.handIn('class/bo');
-      how = { script: failsTwo };
+      runAs({ script: failsTwo });
       overrides('bo,total,13,complaint upheld');
       await grade();
       set({ labs: { toy: { award: ['toy/A/two'] } } });
@@ -268,7 +228,9 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
 type Reason = keyof typeof TROUBLES;
 const REASONS = Object.keys(TROUBLES) as Reason[];
 const UNFINISHED: readonly Reason[] = ['internal-error', 'interrupted'];
-const UNOFFERED: readonly Reason[] = [...UNFINISHED, 'not-due', 'excused'];
+const UNOFFERED: readonly Reason[] = REASONS.filter(
+  (reason) => TROUBLES[reason].wouldGet === 0 || reason === 'several-submissions',
+);
 
 /** Grades a class with this trouble, and returns its entry in the teacher's list. */
 async function held(reason: Reason): Promise<HeldGroup | undefined> {
@@ -298,7 +260,7 @@ test.each(REASONS.filter((reason) => !UNOFFERED.includes(reason)))(
   },
 );
 
-test.each(UNOFFERED)("the list doesn't offer to accept 0 points for %s", async (reason) => {
+test.each(UNOFFERED)("the list doesn't offer to accept the points for %s", async (reason) => {
   expect((await held(reason))?.accept).toBeUndefined();
 });
 
@@ -347,7 +309,7 @@ test('work that an earlier grading had is held while the folder lacks it', async
   toy.handIn('class/bo');
   expect(ofBo(await grade())).toBe(15);
   remove('class/bo');
-  const gone = ['maybe-handed-in'];
+  const gone = ['outdated-download'];
   expect([ofBo(await grade()), ofBo(await grade())]).toEqual([gone, gone]);
   toy.handIn('class/bo');
   expect(ofBo(await grade())).toBe(15);
@@ -358,7 +320,7 @@ test('old code from Moodle is held if the list has the time of a newer upload', 
   underPenalty(`bo,${PUNCTUAL}`);
   expect(ofBo(await grade())).toBe(15);
   underPenalty('bo,2026-10-03 10:00');
-  const outdated = ['maybe-handed-in'];
+  const outdated = ['outdated-download'];
   expect([ofBo(await grade()), ofBo(await grade())]).toEqual([outdated, outdated]);
   underPenalty(`bo,${PUNCTUAL}`);
   expect(ofBo(await grade())).toBe(15);
@@ -376,13 +338,13 @@ test('a row that an earlier version left for review is held', async () => {
 test.each<[string, () => unknown, number]>([
   ['Canvas does not mark the work as late', () => onCanvas(''), 15],
   ['late work costs nothing', () => (onCanvas('_LATE'), set({ late: { ...LATE, penaltyPerDay: 0 } })), 15],
-  ['the work earns nothing', () => (onCanvas('_LATE'), (how = { script: () => 'late' })), 0],
+  ['the work earns nothing', () => (onCanvas('_LATE'), runAs({ script: () => 'late' })), 0],
   ['his extension is still running', () => (onCanvas('_LATE'), underPenalty('bo,,30')), 15],
   ['Gradescope counts the same late days', () => onGradescope('60:00:00'), 10.5],
   ['the teacher grants more than Gradescope', () => (onGradescope('68:01:00'), underPenalty('bo,,3')), 15],
   ['an override sets the total', () => (onCanvas('_LATE'), overrides('bo,total,9,by hand')), 9],
   ['he has only points by hand', () => (underPenalty(), overrides('bo,toy,9,oral exam')), 9],
-  ['the graded files earn all points', () => (TROUBLES['unclear-files'].arises(), (how = {})), 15],
+  ['the graded files earn all points', () => (TROUBLES['unclear-files'].arises(), runAs({})), 15],
   ['every member has the override', () => (inTeam(), overrides('bo,total,3,copied', 'cy,total,3,copied')), 3],
   ['the override names the group', () => (inTeam(), overrides('team,total,3,copied')), 3],
 ])("Bo's grade is settled if %s", async (_, arrange, points) => {
@@ -408,115 +370,6 @@ test.each([
   expect(ofBo(await grade({ paths: ['mail/toy.ts'], students: ['bo'] }))).toEqual(outcome);
 });
 
-describe('an override', () => {
-  beforeEach(() => toy.handIn('class/bo'));
-
-  test.each([
-    ['bo,toy,13,appeal', ['outdated-override']],
-    ['bo,total,8,a penalty of 2', ['outdated-override']],
-    ['bo,total,15,appeal', 15],
-    ['bo,total,0,copied', 0],
-  ])('"%s" ends as %j after an award lifts the work from 10 to 15', async (line, outcome) => {
-    how = { script: failsTwo };
-    overrides(line);
-    await grade();
-    set({ labs: { toy: { award: ['toy/A/two'] } } });
-    expect(ofBo(await grade())).toEqual(outcome);
-  });
-
-  test('is watched in a class in which few have handed in', async () => {
-    roster('id', 'ann', 'bo', 'cy', 'di', 'ed', 'flo');
-    await TROUBLES['outdated-override'].arises();
-    expect(ofBo(await grade())).toEqual(['outdated-override']);
-    set({ labs: { toy: { weight: 30 } } });
-    await expect(grade()).rejects.toThrow('a maximum that has changed');
-  });
-
-  test('that lowers the points stays settled until the work earns more', async () => {
-    overrides('bo,total,8,a penalty');
-    await grade();
-    expect(ofBo(await grade())).toBe(8);
-  });
-
-  test('of 0 for missing work is held when the work turns up', async () => {
-    remove('class/bo');
-    toy.handIn('class/cy');
-    roster('id', 'ann', 'bo', 'cy');
-    overrides('bo,total,0,nothing arrived');
-    await grade();
-    toy.handIn('class/bo');
-    expect(ofBo(await grade())).toEqual(['outdated-override']);
-  });
-
-  test.each(['total,150', 'toy,15.5', 'toy/A/two,50', 'total,6 of 5'])(
-    'of %s needs to be a bonus',
-    async (cells) => {
-      overrides(`bo,${cells},appeal`);
-      await expect(grade()).rejects.toThrow('write "yes" in a column "bonus"');
-      overrides(`bo,${cells},appeal,,yes`);
-      expect(ofBo(await grade())).toBeGreaterThan(15);
-    },
-  );
-
-  test('with an unquoted decimal comma and no reason is refused', async () => {
-    overrides('bo,total,4,5,');
-    await expect(grade()).rejects.toThrow(/line 2.*decimal comma/);
-  });
-
-  test("keeps its note apart from its reason, and a member's note from the group", async () => {
-    remove('class/bo');
-    inTeam();
-    overrides('ann,total,9,ill,,,Get well soon.', 'bo,total,3,copied,,,See me.', 'cy,total,3,copied');
-    const graded = await grade();
-    expect(rowOf(graded, 'ann').override).toEqual({ earned: 15, reason: 'ill', note: 'Get well soon.' });
-    expect(rowOf(graded, 'team').override).toEqual({ earned: 15, reason: 'copied' });
-  });
-});
-
-describe('accept', () => {
-  test('settles only its own students and its own reason', async () => {
-    toy.handIn('class/bo');
-    set({ late: LATE, accept: { 'no-time': ['Ann Ames'], draft: 'all' } });
-    const graded = await grade();
-    expect([rowOf(graded, 'ann').status, ofBo(graded)]).toEqual(['graded', ['no-time']]);
-  });
-
-  test.each([
-    ['Bo Burg', /not in the class\. Did you mean Bo Berg/],
-    ['Ann Ames', /several students\. Use one of ann, ann2/],
-  ])('refuses %s', async (student, message) => {
-    roster('id,name', 'ann,Ann Ames', 'ann2,Ann Ames', 'bo,Bo Berg');
-    set({ accept: { 'no-time': [student] } });
-    await expect(grade()).rejects.toThrow(message);
-  });
-
-  test("under a lab doesn't count for the next week's lab", async () => {
-    const accept = { 'no-time': 'all' } as const;
-    const settings = { late: LATE, labs: { toy: {}, next: { accept } } };
-    config = settings;
-    expect(rowOf(await grade(), 'ann').status).toBe('not-graded');
-    set({ labs: { toy: { accept }, next: {} } });
-    expect(rowOf(await grade(), 'ann').status).toBe('graded');
-    const { doubts } = await makeToyGrading([TOY], { ...settings, accept });
-    expect(doubts).toContainEqual(expect.stringContaining('Move it under "labs: toy"'));
-  });
-
-  test('needs one line for a reason that the whole class shares', async () => {
-    for (let i = 0; i < 12; i++) toy.handIn(`class/s${i}`);
-    config = { late: LATE };
-    const { results } = await grade();
-    expect(groupHeld(results.submissions)).toMatchObject([{ accept: 'no-time: all' }]);
-    set({ accept: { 'no-time': 'all' } });
-    expect(groupHeld((await grade()).results.submissions)).toEqual([]);
-  });
-
-  test('gets an id with leading zeros in quotes', async () => {
-    toy.handIn('class/007');
-    config = { late: LATE };
-    expect(groupHeld((await grade()).results.submissions)[0]?.accept).toBe('no-time: ["007", ann]');
-  });
-});
-
 test('the report opens with the held grades, and has no such list if all are settled', async () => {
   onCanvas('_LATE');
   const [top = ''] = renderReport((await grade()).results).split('Hardest tests');
@@ -529,4 +382,23 @@ test('the report opens with the held grades, and has no such list if all are set
     expect(top).toContain(text);
   underPenalty('bo,2026-10-03 10:00');
   expect(renderReport((await grade()).results)).not.toContain('is held');
+});
+
+test('a due date with the wrong year holds the whole class in one group, until it is corrected', async () => {
+  toy.handIn('class/bo');
+  underPenalty('bo,2026-10-02 10:00');
+  set({ late: { ...LATE, due: '2025-10-01 23:59:00' } });
+  const groups = groupHeld((await grade()).results.submissions);
+  expect(groups).toMatchObject([
+    { reason: 'odd-date', advice: expect.stringContaining('`due`'), grades: [{}, {}] },
+  ]);
+  expect(groups[0]?.accept).toBeUndefined();
+  set({ late: LATE });
+  expect(ofBo(await grade())).toBe(13.5);
+});
+
+test("one member's extension covers the group", async () => {
+  inTeam();
+  underPenalty('bo,2026-10-03 10:00', 'cy,,2');
+  expect(ofBo(await grade())).toBe(15);
 });

@@ -30,11 +30,19 @@ export const HOLD_REASONS = {
   },
   'maybe-handed-in': {
     title: 'Work may have been handed in',
-    advice: "Put the work into the class's folder, with the student's id in its name.",
+    advice:
+      "Put the work into the class's folder, with the student's id in its name. " +
+      'If there is none, override the total with 0.',
+  },
+  'outdated-download': {
+    title: "The class's folder lacks the newest work",
+    advice: "Download the submissions again, and check that the class list is this assignment's.",
   },
   unreadable: {
     title: "The work can't be read",
-    advice: 'Replace the submission with one complete copy, as source files or a zip archive.',
+    advice:
+      'Replace the submission with one complete copy, as source files or a zip archive. ' +
+      'If there is none, override the total with 0.',
   },
   'unclear-files': {
     title: "It's unclear which files to grade",
@@ -97,7 +105,7 @@ export const HOLD_REASONS = {
     advice: 'Correct the points, or write "yes" in a column "bonus".',
   },
   'outdated-override': {
-    title: 'The work now earns more than its override',
+    title: 'The work or its points have changed since an override',
     advice: 'Remove the override, or change its points.',
   },
   'not-due': {
@@ -131,12 +139,21 @@ export function isAcceptable(reason: HoldReason): boolean {
   return acceptableSchema.safeParse(reason).success;
 }
 
+/** True if the doubt is about whose work a student's is. No override settles that, because it hides the work. */
+export function isAboutOwner(reason: HoldReason): boolean {
+  return reason === 'unclear-owner' || reason === 'class-list';
+}
+
 /** One doubt about a student's grade. */
 export const holdSchema = z.strictObject({
   reason: holdReasonSchema.describe('A stable id, which `accept` in `grading.yaml` uses too.'),
   text: z.string().describe("What is doubtful. It's for the teacher, and may name other students."),
   advice: z.string().describe('The step that settles the grade.'),
   lab: z.string().exactOptional().describe('Present if the doubt concerns only this lab.'),
+  mark: z
+    .string()
+    .exactOptional()
+    .describe('Present if `accept` names the student for an earlier doubt. `NAME/MARK` accepts this one.'),
 });
 
 /** See {@link holdSchema}. */

@@ -235,6 +235,17 @@ const score = z.strictObject({
     })
     .exactOptional(),
   override: override.exactOptional(),
+  givenFor: z
+    .record(z.string(), z.strictObject({ earnedPercent: z.number(), work: z.string(), terms: z.string() }))
+    .exactOptional()
+    .describe(
+      'For each override of a lab or of `total`: what the work earned when the override was given, and ' +
+        'fingerprints of that work and those terms.',
+    ),
+  accepted: z
+    .record(z.string(), z.string())
+    .exactOptional()
+    .describe('For each reason under which `accept` names these students: the `mark` of the accepted doubt.'),
   notes: z.array(z.string()).exactOptional().describe('Notes for the teacher.'),
   points: z
     .number()

@@ -3,28 +3,32 @@ import type { Submission } from '../formats/submission.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 
-const GONE = "An earlier grading had work from this student, but the class's folder has none.";
-const SAME_CODE = "The listed time is later than at the last grading, but the code hasn't changed.";
-
-/** These platforms list the times in a file that is downloaded apart from the submissions. */
-const LISTS_TIMES: readonly Submission['platform'][] = ['Moodle', 'Gradescope'];
-
-/** Lists the doubts about whether the class's folder has a student's work. Each stays until other code arrives. */
+/**
+ * Holds a grade if the student is known to have newer work than the class's folder has. The hold stays until other
+ * code arrives, or the time is corrected.
+ */
 export function doubtsOnDownload(
   row: SubmissionResult,
   earlier: SubmissionResult | undefined,
-  platform: Submission['platform'],
+  { platform, isMarkedLate }: Pick<Submission, 'platform' | 'isMarkedLate'>,
 ): Hold[] {
   if (earlier === undefined) return [];
-  const wasHeld = (text: string): boolean => earlier.holds?.some((one) => one.text === text) === true;
+  const wasHeld = earlier.holds?.some(({ reason }) => reason === 'outdated-download') === true;
   const isAbsent = row.exportName === undefined && row.labs.every(({ status }) => status === 'missing');
-  if (isAbsent) return codeOf(earlier) !== '' || wasHeld(GONE) ? [hold('maybe-handed-in', GONE)] : [];
+  if (isAbsent) {
+    const text = "An earlier grading had work from this student, but the class's folder has none.";
+    const advice =
+      "Put the work back into the class's folder. If it no longer counts, override the total with 0.";
+    return codeOf(earlier) !== '' || wasHeld ? [hold('outdated-download', text, advice)] : [];
+  }
 
-  if (!LISTS_TIMES.includes(platform) || codeOf(row) === '' || codeOf(row) !== codeOf(earlier)) return [];
+  // The teacher types the time of work that is only marked as late, or that comes from no platform, and may correct it.
+  const isTimeTyped = platform === undefined || isMarkedLate === true;
+  if (isTimeTyped || codeOf(row) === '' || codeOf(row) !== codeOf(earlier)) return [];
   const [nowMs, beforeMs] = [Date.parse(row.handedInAt ?? ''), Date.parse(earlier.handedInAt ?? '')];
-  const hasMoved = nowMs > beforeMs || (nowMs === beforeMs && wasHeld(SAME_CODE));
-  const advice = "Download the submissions again, and check that the class list is this assignment's.";
-  return hasMoved ? [hold('maybe-handed-in', SAME_CODE, advice)] : [];
+  const hasMoved = nowMs > beforeMs || (nowMs === beforeMs && wasHeld);
+  const text = "The listed time is later than at the last grading, but the code hasn't changed.";
+  return hasMoved ? [hold('outdated-download', text)] : [];
 }
 
 function codeOf({ labs }: SubmissionResult): string {

@@ -1,6 +1,7 @@
 /* The teacher's list of held grades, which the terminal and the report both show. */
 import { count, shortPoints } from '@lockstep/runs';
-import { HOLD_REASONS, isAcceptable, type Hold, type HoldReason } from '../formats/holds.ts';
+import { HOLD_REASONS, isAboutOwner, isAcceptable, type Hold, type HoldReason } from '../formats/holds.ts';
+import { isSameRow } from '../formats/merge-rows.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 
 /** Held grades that the same step settles. */
@@ -11,7 +12,7 @@ export interface HeldGroup {
   /** What is doubtful, if that is the same for all of these grades. */
   readonly text?: string;
   readonly grades: readonly HeldGrade[];
-  /** The line under `accept` that gives these students the points shown, where that can be right. */
+  /** The line under `accept` that gives students the points shown. It names only those for whom that can be right. */
   readonly accept?: string;
 }
 
@@ -22,11 +23,13 @@ export interface HeldGrade {
   readonly texts: readonly string[];
 }
 
-/** With more students than this, the line under `accept` says `all`. */
+/** With more students than this, the line under `accept` may say `all`. */
 const MOST_NAMES = 8;
 
-/** Accepting these would give 0 to students who owe nothing yet. */
-const NOT_OFFERED: readonly HoldReason[] = ['not-due', 'excused'];
+/** The answer to these doubts is a policy for the class. For any other, `all` would hide the next student's trouble. */
+const CLASS_WIDE: readonly HoldReason[] = ['no-time', 'unknown-extensions', 'unfair-test'];
+
+type RowDoubt = Hold & { readonly row: SubmissionResult };
 
 /** Lists the held rows. If a group's members have their own points, each has a row. */
 export function heldRows(submissions: readonly SubmissionResult[]): SubmissionResult[] {
@@ -43,24 +46,17 @@ export function groupHeld(submissions: readonly SubmissionResult[]): HeldGroup[]
     const steps = [...new Set(own.map(({ advice }) => advice))];
     return steps.map((advice) => {
       const same = own.filter((one) => one.advice === advice);
-      return groupOf(reason, advice, same, steps.length === 1);
+      const accept = acceptLine(reason, same, steps.length === 1, submissions);
+      return { ...groupOf(reason, advice, same), ...(accept !== undefined && { accept }) };
     });
   });
 }
 
-/** @param isWhole true if nobody else is held for this reason. */
-function groupOf(
-  reason: HoldReason,
-  advice: string,
-  doubts: readonly (Hold & { readonly row: SubmissionResult })[],
-  isWhole: boolean,
-): HeldGroup {
+function groupOf(reason: HoldReason, advice: string, doubts: readonly RowDoubt[]): HeldGroup {
   const textsIn = (some: readonly Hold[]): string[] => [...new Set(some.map(({ text }) => text))];
   const rows = [...new Set(doubts.map(({ row }) => row))];
   const [text, ...others] = textsIn(doubts);
   const isShared = text !== undefined && others.length === 0;
-  const names = [...new Set(rows.map(({ name }) => asYaml(name)))];
-  const who = isWhole && names.length > MOST_NAMES ? 'all' : `[${names.join(', ')}]`;
   return {
     reason,
     title: HOLD_REASONS[reason].title,
@@ -70,8 +66,42 @@ function groupOf(
       row,
       texts: isShared ? [] : textsIn(doubts.filter((one) => one.row === row)),
     })),
-    ...(isAcceptable(reason) && !NOT_OFFERED.includes(reason) && { accept: `${reason}: ${who}` }),
   };
+}
+
+/**
+ * The line repeats the students who are already accepted, because it replaces the reason's line in the settings.
+ *
+ * @param isWhole true if nobody else is held for this reason.
+ */
+function acceptLine(
+  reason: HoldReason,
+  doubts: readonly RowDoubt[],
+  isWhole: boolean,
+  submissions: readonly SubmissionResult[],
+): string | undefined {
+  const offered = doubts.filter((doubt) => mayBeRight(doubt, submissions));
+  if (offered.length === 0) return undefined;
+  const names = new Set(
+    offered.map(({ row, mark }) => (mark === undefined ? row.name : `${row.name}/${mark}`)),
+  );
+  const isForAll = CLASS_WIDE.includes(reason) && isWhole && offered.length === doubts.length;
+  if (isForAll && names.size > MOST_NAMES) return `${reason}: all`;
+  const accepted = submissions
+    .flatMap((row): SubmissionResult[] => row.members ?? [row])
+    .filter((row) => row.accepted?.[reason] !== undefined && offered.every((one) => one.row !== row));
+  return `${reason}: [${[...new Set([...accepted.map(({ name }) => name), ...names])].map(asYaml).join(', ')}]`;
+}
+
+/** True if accepting the doubt would settle the grade, and would give no 0 to a student who may have earned more. */
+function mayBeRight({ reason, lab: id, row }: RowDoubt, submissions: readonly SubmissionResult[]): boolean {
+  if (!isAcceptable(reason)) return false;
+  const hasTwoRows = submissions.some((other) => other.name !== row.name && isSameRow(other, row));
+  if (reason === 'several-submissions' && hasTwoRows) return false;
+  const lab = row.labs.find((one) => one.lab === id);
+  if (isAboutOwner(reason) && row.labs.every(({ hash }) => hash === undefined)) return false;
+  const isChosen = (row.override ?? lab?.override) !== undefined;
+  return isChosen || (row.points > 0 && lab?.points !== 0);
 }
 
 /** YAML would read `007` as 7, and `null` as nothing. */

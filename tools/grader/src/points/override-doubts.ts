@@ -3,43 +3,38 @@ import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../class/match.ts';
 import type { Override } from '../config/overrides.ts';
 import type { LabPlan } from '../config/plan.ts';
-import { hold, type Hold } from '../formats/holds.ts';
-import type { LabResult, SubmissionResult } from '../formats/results.ts';
+import { hold, isAboutOwner, type Hold } from '../formats/holds.ts';
+import type { LabResult } from '../formats/results.ts';
 import { memberNamed } from './members.ts';
 import { worthOf } from './override-worth.ts';
+import { isOutdated, isUnchanged, type Standing } from './situation.ts';
 
-type Scored = Pick<SubmissionResult, 'points' | 'possible' | 'override'>;
-
-/**
- * Finds the overrides of a lab or of the total that the earned points have overtaken, for example after an award.
- *
- * @param earlier the student's row in the last grading.
- */
-export function outdatedOverrides(row: SubmissionResult, earlier: SubmissionResult | undefined): Hold[] {
-  if (earlier === undefined) return [];
-  const check = (now: Scored, before: Scored | undefined, lab?: string): Hold[] => {
-    const wasHeld = earlier.holds?.some((one) => one.reason === 'outdated-override' && one.lab === lab);
-    if (now.override === undefined || before === undefined || !isOvertaken(now, before, wasHeld === true))
-      return [];
-    const [points, earned] = [now.points, now.override.earned].map(shortPoints);
-    const text = `The override of ${lab ?? 'total'} gives ${points} points, but the work now earns ${earned}.`;
-    return [{ ...hold('outdated-override', text), ...(lab !== undefined && { lab }) }];
-  };
-  if (row.override !== undefined) return check(row, earlier);
-  const before = ({ lab }: LabResult): LabResult | undefined => earlier.labs.find((one) => one.lab === lab);
-  return row.labs.flatMap((lab) => check(lab, before(lab), lab.lab));
+/** Finds the overrides of a lab or of the total whose work has changed, or earns other points, as after an award. */
+export function outdatedOverrides(standings: readonly Standing[]): Hold[] {
+  return standings.filter(isOutdated).map(({ target, scored, given, now }) => {
+    const amounts = [
+      scored.points,
+      scored.override?.earned ?? 0,
+      (given.earnedPercent * scored.possible) / 100,
+    ];
+    const [points, earned, before] = amounts.map(shortPoints);
+    const text =
+      given.work === now.work
+        ? `The override of ${target} gives ${points} points. The work earned ${before} then, and earns ${earned} now.`
+        : `The override of ${target} gives ${points} points, but the work has changed since, and earns ${earned}.`;
+    return { ...hold('outdated-override', text), ...(target !== 'total' && { lab: target }) };
+  });
 }
 
-/** Compares shares, because the maximum may have changed. */
-function isOvertaken(now: Scored, before: Scored, wasHeld: boolean): boolean {
-  const given = ({ points, possible }: Scored): number => shortPoints((100 * points) / possible);
-  const earned = ({ override, possible }: Scored): number =>
-    given({ points: override?.earned ?? 0, possible });
-  if (before.override === undefined || given(now) !== given(before) || earned(now) <= given(now))
-    return false;
-  // A 0 for work that earned points is a sanction, which no award changes.
-  const isSanction = now.points === 0 && earned(before) > 0;
-  return wasHeld || (earned(now) > earned(before) && !isSanction);
+/** Returns the doubts that remain beside an override of the total, and tells the teacher why they do. */
+export function unansweredBy(total: Standing, doubts: readonly Hold[]): Hold[] {
+  const remaining = isUnchanged(total) ? doubts.filter(({ reason }) => isAboutOwner(reason)) : doubts;
+  return remaining.map((doubt) => {
+    const why = isAboutOwner(doubt.reason)
+      ? "An override doesn't settle this."
+      : 'The work or the terms have changed since the override.';
+    return { ...doubt, text: `${doubt.text} ${why}` };
+  });
 }
 
 /** Finds the lines that name only some members of a group, and don't say whether they are for all. */

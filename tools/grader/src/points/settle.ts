@@ -5,9 +5,10 @@ import type { Identity } from '../class/match.ts';
 import type { Person, Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
-import { hold, isAcceptable, type Hold, type HoldReason } from '../formats/holds.ts';
+import { hold, isAboutOwner, isAcceptable, type Hold } from '../formats/holds.ts';
 import { daysLeft, isSamePerson } from '../config/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
+import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
@@ -18,10 +19,11 @@ import { parseMoment } from '../time/moments.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
-import { misfitOverrides, outdatedOverrides, unscopedOverrides } from './override-doubts.ts';
+import { misfitOverrides, outdatedOverrides, unansweredBy, unscopedOverrides } from './override-doubts.ts';
 import { doubtsOnDownload } from './download-doubts.ts';
 import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
+import { isUnchanged, standingsOf, type Standing } from './situation.ts';
 
 /** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
@@ -43,7 +45,7 @@ export interface HandedIn extends Pick<
   /** The students' row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
   /** The doubts that the teacher has settled under `accept`. */
-  readonly accepted?: ReadonlySet<HoldReason>;
+  readonly accepted?: readonly Accepted[];
 }
 
 /**
@@ -150,22 +152,26 @@ class Settlement {
 
   settle(result: SubmissionResult, remarks: readonly string[]): SubmissionResult {
     const scored = this.#score(result);
-    const doubts = this.#doubts(scored, result);
-    const holds = doubts.filter(({ reason }) => this.#handin.accepted?.has(reason) !== true);
-    const accepted = doubts.filter((doubt) => !holds.includes(doubt));
+    const targets = this.#share.overrides.map(({ target }) => target);
+    const standings = standingsOf(targets, scored, this.#earlier, this.#grading);
+    const doubts = this.#doubts(scored, result, standings);
+    const { open, settled, marks } = answerDoubts(doubts, this.#handin.accepted ?? [], scored, this.#earlier);
+    const givenFor = Object.fromEntries(standings.map(({ target, given }) => [target, given]));
     const notes = [
       ...new Set([
         ...this.#notes(result),
         ...remarks,
         ...(scored.labs.some((lab) => lab.status === 'graded') ? this.#notesOnTime() : []),
-        ...accepted.map(({ text }) => `Accepted: ${text}`),
+        ...settled.map(({ text }) => `Accepted: ${text}`),
       ]),
     ];
     return {
       ...scored,
-      ...(holds.length > 0 && { status: 'not-graded', holds }),
+      ...(open.length > 0 && { status: 'not-graded', holds: [...open] }),
+      ...(standings.length > 0 && { givenFor }),
+      ...(Object.keys(marks).length > 0 && { accepted: marks }),
       ...(notes.length > 0 && { notes }),
-      labs: scored.labs.map((lab) => this.#reviewed(lab, result)),
+      labs: scored.labs.map((lab) => this.#reviewed(lab, result, standings, settled)),
     };
   }
 
@@ -201,33 +207,31 @@ class Settlement {
     };
   }
 
-  /** Lists the doubts that could change the row's points. An override of the total leaves only those about itself. */
-  #doubts(row: SubmissionResult, result: SubmissionResult): Hold[] {
-    const ofOverrides = [...this.#share.unscoped, ...outdatedOverrides(row, this.#earlier)];
-    if (row.override !== undefined) return ofOverrides;
+  /** Lists the doubts that could change the row's points, apart from those that an override answers. */
+  #doubts(row: SubmissionResult, result: SubmissionResult, standings: readonly Standing[]): Hold[] {
     const hasPoints = row.labs.some(({ points }) => points > 0);
-    return [
-      ...this.#found(result).filter((doubt) => !isMoot(doubt, result) && !this.#isOverridden(doubt, result)),
+    const total = standings.find(({ target }) => target === 'total');
+    const ofWork = [
+      ...this.#found(result).filter(
+        (doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings),
+      ),
       ...doubtOnOthers(this.#handin.others),
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
-      ...doubtsOnDownload(row, this.#earlier, this.#handin.platform),
+      ...doubtsOnDownload(row, this.#earlier, this.#handin),
       ...this.#doubtsOnTime(row),
       ...this.#doubtOnTermDays(),
       ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),
-      ...ofOverrides,
+    ];
+    return [
+      ...(total === undefined ? ofWork : unansweredBy(total, ofWork)),
+      ...this.#share.unscoped,
+      ...outdatedOverrides(total === undefined ? standings : [total]),
     ];
   }
 
   /** The doubts of the earlier stages. */
   #found({ holds = [] }: SubmissionResult): Hold[] {
     return [...holds, ...(this.#identity.holds ?? []), ...(this.#handin.holds ?? [])];
-  }
-
-  /** An override of the lab settles a doubt about its work. An override of one test says nothing about the others. */
-  #isOverridden({ reason, lab: id }: Hold, { labs }: SubmissionResult): boolean {
-    const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
-    const isAboutWork = id === undefined ? reason === 'unclear-files' : isAcceptable(reason);
-    return isAboutWork && concerned.every(({ lab }) => this.#overrideOf(lab) !== undefined);
   }
 
   /** These students' row in the last grading, in which a group's members may have had their own points. */
@@ -313,12 +317,15 @@ class Settlement {
   }
 
   /** A lab whose doubts are all settled has a score. */
-  #reviewed(lab: LabResult, result: SubmissionResult): LabResult {
+  #reviewed(
+    lab: LabResult,
+    result: SubmissionResult,
+    standings: readonly Standing[],
+    accepted: readonly Hold[],
+  ): LabResult {
     const { needsReview, ...rest } = lab;
     const isOpen = (doubt: Hold): boolean =>
-      doubt.lab === lab.lab &&
-      !this.#isOverridden(doubt, result) &&
-      this.#handin.accepted?.has(doubt.reason) !== true;
+      doubt.lab === lab.lab && !isOverridden(doubt, result, standings) && !accepted.includes(doubt);
     if (needsReview !== true || result.holds?.some(isOpen) === true) return lab;
     if (lab.status !== 'not-graded') return rest;
     // Students read this reason, and a doubt about who handed in may name others.
@@ -438,6 +445,20 @@ class Settlement {
 /** True if the lab's points may go into a gradebook. */
 export function hasScore({ status, needsReview }: LabResult): boolean {
   return status !== 'not-graded' && needsReview !== true;
+}
+
+/** An override of the lab settles a doubt about its work. An override of one test says nothing about the others. */
+function isOverridden(
+  { reason, lab: id }: Hold,
+  { labs }: SubmissionResult,
+  standings: readonly Standing[],
+): boolean {
+  const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
+  const isAboutWork =
+    id === undefined ? reason === 'unclear-files' : isAcceptable(reason) && !isAboutOwner(reason);
+  const isAnswered = ({ lab }: LabResult): boolean =>
+    standings.some((one) => one.target === lab && isUnchanged(one));
+  return isAboutWork && concerned.every(isAnswered);
 }
 
 /** If the graded files earn all points, no other file could earn more. */

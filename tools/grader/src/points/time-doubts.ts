@@ -24,8 +24,8 @@ export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | '
   readonly lastDueMs: number;
 }
 
-/** No assignment is open for this long, so a time that early probably has the wrong year. */
-const TOO_EARLY_MS = 200 * DAY_MS;
+/** No assignment is open for this long, so a time that far from the deadline probably has the wrong year. */
+const TOO_FAR_MS = 200 * DAY_MS;
 const YEAR_MS = 365.25 * DAY_MS;
 /** Gradescope's due dates have no seconds, and ours often end in 59. */
 const TOLERANCE_MS = 60_000;
@@ -131,12 +131,17 @@ function oddDates(timing: Timing, timeMs: number, nowMs: number): Hold[] {
   if (early !== undefined && costAt(timing, timeMs) > 0)
     return [hold('odd-date', `The extension (${early.extendedTo}) ends before the due date.`)];
   const aheadMs = Math.min(...policies.map(({ dueMs }) => dueMs)) - timeMs;
-  if (timeMs > nowMs && -aheadMs > TOO_EARLY_MS && costAt(timing, timeMs) > 0)
+  if (timeMs > nowMs && -aheadMs > TOO_FAR_MS && costAt(timing, timeMs) > 0)
     return [hold('odd-date', "The submission time hasn't come yet. Check its year.")];
-  if (
-    aheadMs < TOO_EARLY_MS ||
-    costAt(timing, timeMs + Math.round(aheadMs / YEAR_MS) * YEAR_MS + DAY_MS) === 0
-  )
+  if (timeMs - timing.lastDueMs > TOO_FAR_MS && costAt(timing, timeMs) > 0)
+    return [
+      hold(
+        'odd-date',
+        'The submission time is many months after the due date.',
+        'Correct the year of `due` in grading.yaml, or that of the time. If both are right, override the total.',
+      ),
+    ];
+  if (aheadMs < TOO_FAR_MS || costAt(timing, timeMs + Math.round(aheadMs / YEAR_MS) * YEAR_MS + DAY_MS) === 0)
     return [];
   return [
     hold('odd-date', 'The submission time is many months before the due date. Check the year of both.'),
