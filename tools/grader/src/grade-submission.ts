@@ -131,7 +131,9 @@ export class SubmissionGrader {
     try {
       refuseFault(this.#task.options.signal, undefined);
       if (read instanceof Error) throw read;
-      if (!read.ok) return held(lab, 'refused', hold('unreadable', read.message));
+      const { hasSeveral = false } = this.#task.submission;
+      if (!read.ok)
+        return held(lab, 'refused', hold(hasSeveral ? 'several-submissions' : 'unreadable', read.message));
       const language = await languageOf(read.sources);
       if (language !== undefined) return await this.#gradeIn(language, plan, read.sources);
       const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);

@@ -24,6 +24,8 @@ export {
   doubtsOnLostDays,
   doubtsOnLostResults,
 } from './class/history.ts';
+export { doubtOnOtherList } from './class/other-list.ts';
+export { doubtOnSameUploads } from './class/same-uploads.ts';
 export { checkTermDays, notesOnOutdatedTerm, resultsIn } from './config/term-days.ts';
 export { describeUnnamedConfigs, doubtsOnUnnamedLists } from './config/unnamed-files.ts';
 export { suiteFiles } from './config/suite-files.ts';

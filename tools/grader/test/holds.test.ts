@@ -36,7 +36,7 @@ interface Trouble {
 }
 
 /** Only a class in Go, old results or a whole term show these, so they have tests of their own. */
-type Elsewhere = 'no-tests' | 'unused-override' | 'needs-review' | 'term-days';
+type Elsewhere = 'same-uploads' | 'no-tests' | 'unused-override' | 'needs-review' | 'term-days';
 
 const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
   'internal-error': {

@@ -157,7 +157,7 @@ test.each(['Gradescope', 'Moodle', 'Canvas'] as const)(
 test.each([
   ['Gradescope', 'it came from "1"'],
   ['Moodle', 'it came from "1"'],
-  ['Brightspace', "Add the student's id to its name"],
+  ['Brightspace', "If it's theirs"],
 ] as const)(
   'if two students from %s have the name of one on the roster, she needs review',
   (platform, advice) => {

@@ -2,6 +2,8 @@
 import {
   describeUnnamedConfigs,
   doubtOnExtraDays,
+  doubtOnOtherList,
+  doubtOnSameUploads,
   doubtsOnLostCorrections,
   doubtsOnLostDays,
   doubtsOnUnnamedLists,
@@ -10,7 +12,7 @@ import {
   type ClassList,
   type Grading,
   type ReadConfig,
-  type ResultsFolder,
+  ResultsFolder,
 } from '@lockstep/grader';
 import type { Choice } from '@lockstep/grader/terms';
 import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
@@ -59,6 +61,14 @@ export async function checkClass(planned: Planned): Promise<string[]> {
     ...(isTrial ? [] : unnamed),
     ...doubtsOnFolders(read, isClass ? paths : []),
     ...grading.doubts,
+    ...doubtOnOtherList(matched.identities.values()),
+    ...(isClass
+      ? await doubtOnSameUploads(
+          engine,
+          { read, grading, matched, out: folder.path },
+          (path) => new ResultsFolder(path),
+        )
+      : []),
     ...doubtsOnLostDays(grading, matched, folder.path),
     ...(isClass ? doubtOnExtraDays(grading, matched) : []),
     ...(isClass && options.student === undefined ? doubtsOnLostCorrections(grading, matched, folder) : []),

@@ -1,5 +1,5 @@
-import { readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { readExportNames } from '../formats/export-names.ts';
 import { METADATA } from './gradescope.ts';
@@ -23,6 +23,12 @@ export function isUnpacked(zip: string, folder: string): boolean {
     statSync(join(folder, name), { throwIfNoEntry: false })?.size;
   const isWhole = files.every(({ name, originalSize }) => sizeOf(name) === originalSize);
   return (files.length > 0 && isWhole) || platformOfArchive(zip) !== undefined;
+}
+
+/** True for the export of a whole class whose submissions are all next to it. */
+export function isUnpackedInPlace(zip: string): boolean {
+  const isThere = ({ name }: UnzipFileInfo): boolean => existsSync(join(dirname(zip), name));
+  return filesIn(zip).every(isThere) && platformOfArchive(zip) !== undefined;
 }
 
 /** Lists the files in a zip. A damaged zip counts as empty here, and is reported when it's graded. */

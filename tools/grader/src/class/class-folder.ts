@@ -12,7 +12,8 @@ import { looseFiles, type LooseFile } from './loose-files.ts';
 import { ownNames, withLowerExtension } from './renamed-files.ts';
 import { ROUTINE_NOTES } from './routine-notes.ts';
 import type { Person, Submission } from '../formats/submission.ts';
-import { isUnpacked } from './class-archive.ts';
+import { isUnpacked, isUnpackedInPlace } from './class-archive.ts';
+import { platformIdOf } from './other-list.ts';
 
 /** One student's files and folders in the class folder, as absolute paths. */
 interface Pile {
@@ -30,6 +31,8 @@ interface Pile {
   /** Set if the platform exports each attempt separately. */
   attempt?: Chosen;
 }
+
+type Problem = Pick<Submission, 'problem' | 'hasSeveral'>;
 
 const SOURCE = /\.(ts|mts|json|go|mod)$/;
 
@@ -135,6 +138,7 @@ export class ClassFolder {
       name,
       students,
       ...(first === undefined ? {} : { platform: first.platform, exportName }),
+      ...platformIdOf(first),
       ...(handedIn === undefined ? {} : { handedIn }),
       ...(known?.handedInAt === undefined ? {} : { handedInAt: known.handedInAt }),
       ...(pile.exports.some(({ isLate }) => isLate === true) ? { isMarkedLate: true as const } : {}),
@@ -146,9 +150,8 @@ export class ClassFolder {
     };
   }
 
-  #handin(name: string, pile: Pile): Pick<Submission, 'handin' | 'problem'> {
-    const problem = problemOf(pile);
-    const why = problem === undefined ? {} : { problem };
+  #handin(name: string, pile: Pile): Pick<Submission, 'handin'> & Problem {
+    const why = problemOf(pile);
     const [whole] = [...pile.folders, ...pile.archives];
     if (whole !== undefined) {
       const path = pile.folders.length === 1 ? archiveWithin(whole) : whole;
@@ -179,24 +182,37 @@ function emptyPile(name: string): Pile {
  * Explains why a student's files can't be graded. If it's unclear which files count, we report that instead of
  * guessing.
  */
-function problemOf({ exports, folders, archives, files, typed, others }: Pile): string | undefined {
+function problemOf({ exports, folders, archives, files, typed, others }: Pile): Problem {
   const sources = [...files.values()].flat();
   const everything = [...folders, ...archives, ...sources];
   // In Brightspace, the name in a group's attempt includes the member who handed it in.
   if (new Set(exports.map(({ person, attempt }) => (attempt === undefined ? person : ''))).size > 1) {
     const all = list([...everything, ...typed, ...others]);
-    return `These files have the same id but different names: ${all}. Remove those that aren't this student's.`;
+    return several(
+      `These files have the same id but different names: ${all}. Remove those that aren't this student's.`,
+    );
   }
   const twice = [...files].find(([, paths]) => paths.length > 1);
   if (twice !== undefined) {
     const [file, paths] = twice;
-    return `This student has more than one ${show(file)}: ${list(paths)}. Delete all but the right one.`;
+    return several(
+      `This student has more than one ${show(file)}: ${list(paths)}. Delete all but the right one.`,
+    );
   }
   const hasCode = [...files.keys()].some((file) => /\.(m?ts|go)$/.test(file));
   if (folders.length + archives.length > (hasCode ? 0 : 1)) {
-    return `This student has more than one submission: ${list(everything)}. Delete all but the right one.`;
+    return several(
+      `This student has more than one submission: ${list(everything)}. Delete all but the right one.`,
+    );
   }
-  if (everything.length > 0) return undefined;
+  return everything.length > 0 ? {} : { problem: whyUnreadable(typed, others) };
+}
+
+function several(problem: string): Problem {
+  return { problem, hasSeveral: true };
+}
+
+function whyUnreadable(typed: readonly string[], others: readonly string[]): string {
   if (others.length === 0)
     return (
       `The student typed in text or a link instead of uploading a file: ${list(typed)}. Only files can be ` +
@@ -283,7 +299,9 @@ export function classItems(folder: string): ClassItem[] {
     const path = join(folder, item.name);
     // Browsers add a number when they download a file again.
     const stem = item.name.replace(ARCHIVE_NAME, '').replace(/ \(\d+\)$/, '');
-    const isPacked = stem !== item.name && folders.has(stem) && isUnpacked(path, join(folder, stem));
+    const isPacked =
+      stem !== item.name &&
+      ((folders.has(stem) && isUnpacked(path, join(folder, stem))) || isUnpackedInPlace(path));
     // A student's name may begin with a dot.
     return isIgnored(item.name) || isPacked || isResults(path) ? [] : [{ item }];
   });

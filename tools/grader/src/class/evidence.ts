@@ -2,6 +2,7 @@ import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../config/roster.ts';
 import { hold, type Hold } from '../formats/holds.ts';
+import type { Submission } from '../formats/submission.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
 import { formatUtc, parseExtension } from '../time/moments.ts';
 import { DAY_MS } from '../time/zones.ts';
@@ -53,6 +54,24 @@ export function evidenceInList({
     'maybe-handed-in',
     'There is no submission, but a teacher has entered a score.',
     'Override the total with that score.',
+  );
+}
+
+/**
+ * Returns what Blackboard's gradebook says about a submission of this student. It has a column for each assignment,
+ * and only Blackboard's own download shows which is ours: its names start with the title.
+ */
+export function evidenceInGradebook(
+  { ungraded = [] }: RosterEntry,
+  submissions: readonly Submission[],
+): Hold | undefined {
+  const name = submissions.find(({ platform }) => platform === 'Blackboard')?.exportName;
+  const starts = name?.split('_').map((_, i, parts) => squeeze(parts.slice(0, i + 1).join('')));
+  const title = ungraded.find((one) => starts?.includes(squeeze(one)) ?? true);
+  if (title === undefined) return undefined;
+  return hold(
+    'maybe-handed-in',
+    `The class list says that work for ${show(title)} needs grading, but it isn't here. Download it.`,
   );
 }
 

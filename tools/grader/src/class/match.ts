@@ -1,9 +1,11 @@
 import { squeeze, UNREADABLE_WORK, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
-import { findInRoster, type Roster, type RosterEntry } from '../config/roster.ts';
+import { findInRoster, withList, type Roster, type RosterEntry } from '../config/roster.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
-import { evidenceInList, mentions, remarksOnIgnored } from './evidence.ts';
+import { compareIds, doubtOnLine, type ComparedId } from './other-list.ts';
+import { adviceOnOwner, adviceOnPart } from './owner-advice.ts';
+import { evidenceInGradebook, evidenceInList, mentions, remarksOnIgnored } from './evidence.ts';
 import { hasName, mayBeSame, personFinder, type PersonFinder } from '../config/find-people.ts';
 import type { Person, Submission } from './submissions.ts';
 import { isNamedIn, ownerInBrightspace, ownerOfName } from './typed-names.ts';
@@ -23,6 +25,8 @@ export interface Identity {
   readonly notes: readonly string[];
   /** Doubts about the match. They hold the grade. */
   readonly holds?: readonly Hold[];
+  /** Set if both the download and a list have the platform's id of the submission. */
+  readonly comparedId?: ComparedId;
 }
 
 /** A student who has no submission that can be graded. */
@@ -43,6 +47,40 @@ export interface MatchedClass {
 
 /** Finds the students of each submission, and those without one. */
 export function matchClass(submissions: readonly Submission[], roster: Roster): MatchedClass {
+  return matchStudents(submissions, withLinesOfSubmissions(submissions, roster));
+}
+
+/**
+ * The results show a submission's name next to its students, so a teacher may type that name into a list of times.
+ * Such a line is about those students, and adds nobody to the class.
+ */
+function withLinesOfSubmissions(submissions: readonly Submission[], roster: Roster): Roster {
+  const lines = new Map(
+    submissions.flatMap((submission) => {
+      const line = findInRoster(roster, [submission.name]);
+      return line?.onlyIn === 'supplement' ? [[submission, line] as const] : [];
+    }),
+  );
+  if (lines.size === 0) return roster;
+  const all = new Set(lines.values());
+  const { identities } = matchStudents(
+    submissions,
+    roster.filter((entry) => !all.has(entry)),
+  );
+  let merged = roster;
+  for (const [submission, line] of lines) {
+    const owners = identities.get(submission)?.entries ?? [];
+    const names = [line.name, line.email].flatMap((name) => name ?? []);
+    if (!owners.some(({ keys }) => names.every((name) => keys.has(plainKey(name))))) continue;
+    merged = merged.flatMap((entry) => {
+      if (entry === line) return [];
+      return owners.includes(entry) ? withList([entry], [{ ...line, keys: entry.keys }], false) : entry;
+    });
+  }
+  return merged;
+}
+
+function matchStudents(submissions: readonly Submission[], roster: Roster): MatchedClass {
   const clones = matchClones(submissions, roster);
   const groups = new Groups(submissions, roster);
   const peopleOf = (some: readonly Submission[]): Person[] => some.flatMap(({ students }) => students);
@@ -81,7 +119,9 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
     const evidence =
       files.length > 0
         ? unreadable(files)
-        : (evidenceFor(entry, clues, missing) ?? sharedWork(entry, identities));
+        : (evidenceFor(entry, clues, missing) ??
+          evidenceInGradebook(entry, submissions) ??
+          sharedWork(entry, identities));
     return {
       name: taken.has(entry.id) ? `${entry.id} (${entry.name ?? 'absent'})` : entry.id,
       identity: { students: [personOf(entry)], keys: entry.keys, entries: [entry], notes: [] },
@@ -90,7 +130,13 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
   });
   const unclaimed = work.filter((file) => !claimed.has(file) && !named.has(file));
   const doubt = roster.length === 0 ? undefined : doubtOf(identities, groups, missing);
-  const ownerless = [...withoutOwner(identities, missing), ...unclaimed];
+  const ownerless = [
+    ...withoutOwner(identities, missing),
+    ...unclaimed.map((name) => ({
+      name,
+      adviceFor: ({ id }: RosterEntry) => adviceOnPart(stemOf(name), id),
+    })),
+  ];
   return {
     identities,
     absent: [...(doubt === undefined ? withOwnerless(absent, ownerless) : absent), ...rowsFor(unclaimed)],
@@ -161,18 +207,17 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
 }
 
 /** Says how the teacher can settle whether a submission is this student's. */
-function adviceOn({ submission, sender, isUnmatched }: Clue, entry: RosterEntry): string {
+function adviceOn({ submission, sender, isUnmatched, added }: Clue, entry: RosterEntry): string {
   const name = show(submission.exportName ?? submission.name);
   if (sender === entry && !isUnmatched)
     return `${name} has this student's id, but the class list puts them in another group. Check the groups.`;
   // If the platform gave the id, renaming the submission changes nothing. Brightspace's ids aren't in any list.
   const hasOtherId = sender !== entry && submission.platform !== 'Brightspace';
   const namesake = hasOtherId ? submission.students.find((person) => hasName(entry, person)) : undefined;
-  if (namesake === undefined)
-    return (
-      `${name} may be this student's work, but the class list doesn't confirm it. ` +
-      "Add the student's id to its name."
-    );
+  if (namesake === undefined) {
+    const advice = adviceOnOwner(submission, added, entry);
+    return `${name} may be this student's work, but the class list doesn't confirm it. ${advice}`;
+  }
   return (
     `${name} may be this student's work, but it came from ${show(namesake.email ?? namesake.id)}. ` +
     "If it's theirs, put that id or email on their line of the class list."
@@ -200,8 +245,15 @@ function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Iden
   );
 }
 
+/** A submission or a file whose student is unknown. */
+interface Ownerless {
+  readonly name: string;
+  /** The step that gives it to this student. */
+  readonly adviceFor: (entry: RosterEntry) => string;
+}
+
 /** Lists the submissions whose student neither a platform nor their name identifies. */
-function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Roster): string[] {
+function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Roster): Ownerless[] {
   const hasUnlinked = missing.some(({ github }) => github === undefined);
   return [...identities].flatMap(([submission, { entries }]) => {
     // GitHub Classroom's list of grades has a line for each account, even if no student has claimed the account.
@@ -210,7 +262,8 @@ function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Ro
     const isAnonymous = submission.students.length === 0 || submission.platform === 'Brightspace';
     const isOpen =
       isAnonymous && entries.every(isAccount) && !missing.some((entry) => mayBeOf(submission, entry));
-    return isOpen ? [submission.exportName ?? submission.name] : [];
+    const adviceFor = (entry: RosterEntry): string => adviceOnOwner(submission, entries, entry);
+    return isOpen ? [{ name: submission.exportName ?? submission.name, adviceFor }] : [];
   });
 }
 
@@ -218,20 +271,26 @@ function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Ro
  * Holds back the students who may own these submissions. If enough students have no GitHub account in a list that has
  * accounts, the submissions are taken to be theirs.
  */
-function withOwnerless(absent: readonly Absent[], names: readonly string[]): readonly Absent[] {
-  if (names.length === 0) return absent;
+function withOwnerless(absent: readonly Absent[], all: readonly Ownerless[]): readonly Absent[] {
+  const [first] = all;
+  if (first === undefined) return absent;
+  const names = all.map(({ name }) => name);
   const unlinked = absent.filter(({ identity }) => identity.entries[0]?.github === undefined);
   const candidates = new Set(unlinked.length >= names.length ? unlinked : absent);
   const some = `${names
     .slice(0, 3)
     .map((name) => show(name))
     .join(', ')}${names.length > 3 ? ' …' : ''}`;
-  const evidence = hold(
-    'unclear-owner',
-    `No student was found for ${some}, so this student may have handed in after all. Add the owner's id to the name, ` +
-      "correct the class list, or move it out of the class's folder.",
-  );
-  return absent.map((one) => (candidates.has(one) ? { evidence, ...one } : one));
+  return absent.map((one) => {
+    const [entry] = one.identity.entries;
+    if (entry === undefined || !candidates.has(one)) return one;
+    const evidence = hold(
+      'unclear-owner',
+      `No student was found for ${some}, so this student may have handed in after all. Look at ${show(first.name)}. ` +
+        `${first.adviceFor(entry)} If it's nobody's, move it out of the class's folder.`,
+    );
+    return { evidence, ...one };
+  });
 }
 
 /** Returns the reason why the matching is too unreliable to give absent students 0 points, if it is. */
@@ -342,7 +401,10 @@ function identify(
     submission.students.length > 0 || entries.length > 0
       ? found.map(([person, entry]) => (entry === undefined ? person : personOf(entry)))
       : [];
-  return identityOf(submission, people, students, entries, holds);
+  // A group on Moodle has a number of its own, so the ids can be compared only here.
+  const comparedId = compareIds(submission, entries);
+  const identity = identityOf(submission, people, students, entries, [...holds, ...doubtOnLine(comparedId)]);
+  return { ...identity, ...(comparedId && { comparedId }) };
 }
 
 /** Brightspace's ids aren't in any list, but they do show that two submissions come from different students. */

@@ -7,6 +7,7 @@ import { platformOfArchive } from './class-archive.ts';
 import { classItems, archiveWithin, ClassFolder, type ClassItem } from './class-folder.ts';
 import { exportNameOf, readExportNames, type ExportName } from '../formats/export-names.ts';
 import { METADATA, readGradescope, readAutograder } from './gradescope.ts';
+import { platformIdOf } from './other-list.ts';
 import { importsOf } from './renamed-files.ts';
 import type { Person, Submission } from '../formats/submission.ts';
 
@@ -110,7 +111,23 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   if (labs.some((lab) => holdsWork(absolute, lab)) || readAutograder(absolute) !== undefined)
     return [alone(absolute, archiveWithin(absolute))];
   if (isOfOneStudent(absolute)) return [alone(absolute, archiveWithin(absolute))];
-  return new ClassFolder(classWithin(absolute, labs), labs).submissions();
+  const folder = classWithin(absolute, labs);
+  refusePackedClass(folder);
+  return new ClassFolder(folder, labs).submissions();
+}
+
+/** Among work that students named themselves, an archive that looks like a class is one student's. */
+function refusePackedClass(folder: string): void {
+  const items = classItems(folder).filter(
+    ({ item, known }) => known === undefined && (item.isDirectory() || ARCHIVE_NAME.test(item.name)),
+  );
+  const paths = items.map(({ item }) => join(folder, item.name));
+  const [first] = paths;
+  if (first === undefined || paths.some((path) => platformOfArchive(path) === undefined)) return;
+  throw new NothingToGrade(
+    `${relative(process.cwd(), first)} is a whole class exported from ${platformOfArchive(first)}. Unpack it in ` +
+      'that folder. If you already have, move it out of the folder.',
+  );
 }
 
 /**
@@ -211,6 +228,7 @@ function alone(path: string, work = path): Submission {
     handin: { name, path: work },
     students,
     isNamedAlone: true,
+    ...platformIdOf(exported),
     ...(isKnown ? { platform: exported.platform, exportName: exportNameOf(path) } : {}),
     ...(exported?.attempt === undefined ? {} : { handedIn: exported.attempt }),
     ...(exported?.isLate === true ? { isMarkedLate: true as const } : {}),

@@ -41,6 +41,8 @@ export const GROUP = headers(`
 `);
 /** In Gradescope's scores, this column shows how late a submission is. */
 export const LATENESS = headers('lateness (h:m:s)');
+/** Gradescope's download names each folder after this number. */
+export const SUBMISSION_ID = headers('submission id');
 /** Classroom 50's "Download scores" has one line for a group, with all its members in this column. */
 export const MEMBERS = headers('usernames');
 export const ROLE = headers('role');

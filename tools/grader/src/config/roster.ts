@@ -126,6 +126,7 @@ interface Places {
   readonly submissionTag: string | undefined;
   /** Moodle's id, such as `Participant 12345`. Its file names have only the number. */
   readonly participant: string | undefined;
+  readonly submissionId: string | undefined;
   /** All columns that identify a student. */
   readonly keys: readonly string[];
 }
@@ -167,6 +168,7 @@ function placesIn(file: string, table: Table, columns: RosterColumns, isFirst: b
     repository: find(usual.REPOSITORY),
     submissionTag: find(usual.SUBMISSION_TAG),
     participant: sheet?.id ?? find(['identifier']),
+    submissionId: find(usual.SUBMISSION_ID),
     keys: headers.filter(isKey),
   };
 }
@@ -241,6 +243,9 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     ...(submissionTag === '' ? {} : { submissionTag, ...pushTimeIn(submissionTag) }),
     ...(status === '' ? {} : { status }),
     ...latenessIn(cell(row, at.lateness)),
+    // Without a time, the line only names a student, which is true for any assignment.
+    ...((handedIn ?? extension.extendedTo) === undefined ? {} : listedIdIn(where, row, at)),
+    ...ungradedIn(row),
   };
   return {
     id,
@@ -258,6 +263,21 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     place: where,
     rows: [index],
   };
+}
+
+function listedIdIn(place: string, row: TableRow, at: Places): Pick<RosterEntry, 'listedId'> {
+  const participant = participantNumber(cell(row, at.participant));
+  if (participant !== undefined) return { listedId: { platform: 'Moodle', id: participant, place } };
+  const id = plainNumber(cell(row, at.submissionId));
+  return id === '' ? {} : { listedId: { platform: 'Gradescope', id, place } };
+}
+
+/** Reads Blackboard's columns, such as `Lab 2 [Total Pts: 100 Score] |4711`. */
+function ungradedIn(row: TableRow): Pick<RosterEntry, 'ungraded'> {
+  const ungraded = Object.entries(row).flatMap(([header, text = '']) =>
+    /^needs (grading|marking)/i.test(text) ? (/^(.*?) *\[[^[]*\] *\|\d+$/.exec(header)?.[1] ?? []) : [],
+  );
+  return ungraded.length === 0 ? {} : { ungraded };
 }
 
 /** Reads Gradescope's `73:00:01`. A spreadsheet may drop the first zero and the seconds. */

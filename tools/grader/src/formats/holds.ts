@@ -20,6 +20,10 @@ export const HOLD_REASONS = {
     title: "The class list doesn't fit the submissions",
     advice: 'Correct the class list.',
   },
+  'same-uploads': {
+    title: 'The submissions were graded for another assignment',
+    advice: "Download this assignment's submissions.",
+  },
   'unclear-owner': {
     title: "It's unclear whose work this is",
     advice: "Correct the class list or the submission's name.",

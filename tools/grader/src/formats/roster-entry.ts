@@ -1,4 +1,10 @@
-import type { Person } from './submission.ts';
+import type { Person, PlatformId } from './submission.ts';
+
+/** The id of the submission that a line describes. */
+export interface ListedId extends PlatformId {
+  /** The file and the line. */
+  readonly place: string;
+}
 
 /** A student on the class list. */
 export interface RosterEntry extends Person {
@@ -17,6 +23,9 @@ export interface RosterEntry extends Person {
   readonly repository?: string;
   /** The platform's tag for the submission. Teammates have the same tag. */
   readonly submissionTag?: string;
+  readonly listedId?: ListedId;
+  /** The titles of the gradebook's columns in which Blackboard shows work that needs grading. */
+  readonly ungraded?: readonly string[];
   /** The submission's status, exactly as the list has it. */
   readonly status?: string;
   /** The platform doesn't consider the submission late. */

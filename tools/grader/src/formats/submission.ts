@@ -11,6 +11,13 @@ export interface Person {
   readonly email?: string;
 }
 
+/** An id that both a platform's download and its list have, and that no other assignment has. */
+export interface PlatformId {
+  readonly platform: 'Moodle' | 'Gradescope';
+  /** Moodle's number of a participant or a group, or Gradescope's number of an upload. */
+  readonly id: string;
+}
+
 /** The work of one student or group. */
 export interface Submission {
   /**
@@ -37,6 +44,9 @@ export interface Submission {
   readonly isMarkedLate?: true;
   /** A sentence that explains why it can't be graded. */
   readonly problem?: string;
+  /** The problem is that the student has several uploads, and it's unclear which counts. */
+  readonly hasSeveral?: true;
+  readonly platformId?: PlatformId;
   /** The platform that exported it. */
   readonly platform?: ExportName['platform'];
   /** The platform's name for the submission or its first file. A folder's name ends with `/`. */

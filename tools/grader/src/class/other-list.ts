@@ -1,0 +1,57 @@
+/*
+ * A line of a platform's list describes a submission only if no id contradicts that. Moodle numbers the participants
+ * anew for each assignment, and Gradescope numbers each upload.
+ */
+import type { ExportName } from '../formats/export-names.ts';
+import { hold, type Hold } from '../formats/holds.ts';
+import type { ListedId, RosterEntry } from '../formats/roster-entry.ts';
+import type { Submission } from '../formats/submission.ts';
+
+const ADVICE = 'Download the submissions and the class list again, both from this assignment.';
+
+/** A list's id for a submission, and the id that the download has. */
+export interface ComparedId extends ListedId {
+  readonly downloaded: string;
+}
+
+/** Returns the id in an exported name, if the platform's list has it too. */
+export function platformIdOf(known: ExportName | undefined): Pick<Submission, 'platformId'> {
+  if (known?.platform !== 'Moodle' && known?.platform !== 'Gradescope') return {};
+  return { platformId: { platform: known.platform, id: known.id } };
+}
+
+/** Finds the id in a line that contradicts the download, or else one that confirms it. */
+export function compareIds(
+  { platformId }: Submission,
+  entries: readonly RosterEntry[],
+): ComparedId | undefined {
+  if (platformId === undefined) return undefined;
+  const all = entries.flatMap(({ listedId }) =>
+    listedId?.platform === platformId.platform ? { ...listedId, downloaded: platformId.id } : [],
+  );
+  return all.find(differs) ?? all[0];
+}
+
+/** Holds a submission whose line in the class list describes another one. */
+export function doubtOnLine(compared: ComparedId | undefined): Hold[] {
+  if (compared === undefined || !differs(compared)) return [];
+  const { place, id, downloaded } = compared;
+  const text = `${place}: this line is for submission ${id}, but the download has submission ${downloaded}.`;
+  return [hold('class-list', text, ADVICE)];
+}
+
+/** Checks for a list that contradicts most submissions. Its other lines can't be trusted either. */
+export function doubtOnOtherList(identities: Iterable<{ readonly comparedId?: ComparedId }>): string[] {
+  const all = [...identities].flatMap(({ comparedId }) => comparedId ?? []);
+  const others = all.filter(differs);
+  const [first] = others;
+  if (first === undefined || others.length < 2 || others.length * 2 <= all.length) return [];
+  return [
+    `${others.length} of ${all.length} submissions have other ids in the class list than in the download ` +
+      `(${first.place} has ${first.id}, not ${first.downloaded}). ${ADVICE}`,
+  ];
+}
+
+function differs({ id, downloaded }: ComparedId): boolean {
+  return id !== downloaded;
+}

@@ -1,0 +1,43 @@
+/* Says how to connect a submission with a student. Each step works for any id, however short. */
+import { show } from '@lockstep/test-harness/load';
+import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { Submission } from '../formats/submission.ts';
+import { plainKey } from '../formats/tables.ts';
+
+/**
+ * Returns the step that gives a submission to this student.
+ *
+ * @param added the submission's students who are only in a further list.
+ */
+export function adviceOnOwner(
+  submission: Submission,
+  added: readonly RosterEntry[],
+  entry: RosterEntry,
+): string {
+  const [person] = [...added, ...(submission.platform === 'Brightspace' ? [] : submission.students)];
+  if (person === undefined) return adviceOnName(submission, entry);
+  const id = person.email ?? person.id;
+  if (!entry.keys.has(plainKey(id))) return adviceOnId(id);
+  return `If it's theirs, change their name in the class list to ${show(person.name ?? id)}.`;
+}
+
+/** Tells the teacher to put a student's id in place of the name that the student chose. */
+export function adviceOnPart(name: string, id: string): string {
+  return `If it's theirs, replace ${show(name)} with ${show(id)} in its name.`;
+}
+
+function adviceOnName({ platform, exportName, students, handin }: Submission, entry: RosterEntry): string {
+  const [person] = students;
+  if (platform !== 'Brightspace' || exportName === undefined || person?.name === undefined)
+    return adviceOnPart(handin.name, entry.id);
+  // The rest of the name has the time of the attempt.
+  const rest = exportName.slice(`${person.id} - ${person.name}`.length).replace(/\/$/, '');
+  const owner = entry.name === undefined ? entry.id : `${entry.name} ${entry.id}`;
+  const renamed = show(`${person.id} - ${owner}${rest}`);
+  return `If it's theirs, rename it to ${renamed}. Do the same for any other name that starts with ${person.id}.`;
+}
+
+/** Tells the teacher to add an id that a platform gave. Renaming the submission wouldn't change that id. */
+function adviceOnId(id: string): string {
+  return `If it's theirs, put ${show(id)} on their line of the class list, in a column "login".`;
+}
