@@ -48,6 +48,22 @@ describe('the grader', () => {
     expect((await grade('lab3b')).err).toMatch(/lab3a has another .* Grade it again/);
   });
 
+  test('exports nothing while the class has work that is newer than the grading', async () => {
+    const exported = () => run('results export csv --from results/lab3a');
+    await grade('lab3a');
+    writeFiles(cwd, { 'class/ann/raft.ts': `${idleRaft()}\nexport const fixed = true;` });
+    expect(await exported()).toMatchObject({
+      status: 2,
+      err: expect.stringMatching(/graded:\n +class.ann\n/),
+    });
+    await grade('lab3a --student bob');
+    expect((await exported()).status).toBe(2);
+    await grade('lab3a --student ann');
+    expect((await exported()).status).toBe(0);
+    writeFiles(cwd, { 'class/cy/raft.ts': idleRaft() });
+    expect((await exported()).err).toMatch(/graded:\n +class.cy\n/);
+  });
+
   test("warns if a regrade gets another week's code", async () => {
     await grade('lab3a');
     expect((await grade('lab3a')).err).not.toContain('has changed');

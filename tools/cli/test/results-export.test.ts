@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { exportCommand } from '../src/commands/results/export.ts';
@@ -22,7 +22,7 @@ async function exported(
   const roster = join(folder, 'gradebook.csv');
   await exportCommand({ ...io, err: (line) => void told.push(line) }, format, {
     from: folder,
-    ...('gradebook.csv' in files ? { roster } : {}),
+    ...('gradebook.csv' in files ? { roster, outOf: 40 } : {}),
   });
   return { out: said.join('\n'), err: told.join('\n') };
 }
@@ -59,7 +59,13 @@ test('an export is private, and remembers what it wrote', async () => {
   const fill = async (cell: string, ...overwrite: string[]): Promise<string> => {
     writeFileSync(join(cwd, 'book.csv'), book(cell));
     const told: string[] = [];
-    const options = { from: cwd, roster: join(cwd, 'book.csv'), to: join(cwd, 'to.csv'), overwrite };
+    const options = {
+      from: cwd,
+      roster: join(cwd, 'book.csv'),
+      to: join(cwd, 'to.csv'),
+      outOf: 40,
+      overwrite,
+    };
     await exportCommand({ ...quietIo().io, err: (line) => void told.push(line) }, 'canvas', options);
     return `${readFileSync(options.to, 'utf8')}${told.join('\n')}`;
   };
@@ -67,6 +73,51 @@ test('an export is private, and remembers what it wrote', async () => {
   expect(statSync(join(cwd, 'to.csv')).mode & 0o777).toBe(0o600);
   expect(await fill('40')).toMatch(/Raft \(7\)\nThe points.*somebody changed them after an export: Omar/s);
   expect(await fill('40', 'okhan')).toContain('okhan,A,36');
+});
+
+describe('--to', () => {
+  const folderWith = (files: Readonly<Record<string, string>> = {}): string =>
+    makeFolder({ 'results.json': readFileSync(join(SAMPLE, 'results.json'), 'utf8'), ...files });
+  const write = (format: string, from: string, to: string, force = false) =>
+    exportCommand(quietIo().io, format, { from, to, force });
+
+  test("replaces another assignment's export, and a stopped export removes it", async () => {
+    const to = join(makeFolder(), 'import.csv');
+    await write('junit', folderWith(), to);
+    await write('csv', folderWith(), to);
+    expect(readFileSync(to, 'utf8')).toContain('okhan');
+    await expect(write('canvas', folderWith(), to)).rejects.toThrow('pass it with --roster');
+    expect(existsSync(to)).toBe(false);
+  });
+
+  test('never removes a file that somebody has edited, and replaces it only with --force', async () => {
+    const from = folderWith();
+    const to = join(from, 'import.csv');
+    await write('csv', from, to);
+    writeFileSync(to, 'mine');
+    await expect(write('csv', from, to)).rejects.toThrow('replace it with --force');
+    await expect(write('canvas', from, to, true)).rejects.toThrow('pass it with --roster');
+    expect(readFileSync(to, 'utf8')).toBe('mine');
+    await write('csv', from, to, true);
+    expect(readFileSync(to, 'utf8')).toContain('okhan');
+  });
+
+  test('never replaces a list that the settings name', async () => {
+    const times = {
+      version: 'lockstep-times/1',
+      startedAt: '',
+      wallMs: 0,
+      jobs: 1,
+      walls: [],
+      submissions: [],
+    };
+    const from = folderWith({
+      'times.json': JSON.stringify({ ...times, settings: { file: 'grading.yaml', suites: {} } }),
+      'grading.yaml': 'version: lockstep-grading/1\noverrides: appeals.csv\n',
+      'appeals.csv': '',
+    });
+    await expect(write('csv', from, join(from, 'appeals.csv'), true)).rejects.toThrow("can't write to it");
+  });
 });
 
 describe('--student', () => {
@@ -80,7 +131,11 @@ describe('--student', () => {
   const submissions = [
     rowOf('101', { id: '101', name: 'Eva Lin' }),
     rowOf('107', { id: '107', name: 'Eva Lin' }),
-    { ...rowOf('team', cy, di), members: [rowOf('team', cy), rowOf('team', di)] },
+    {
+      ...rowOf('team', cy, di),
+      aliases: ['dlogin'],
+      members: [rowOf('team', cy), { ...rowOf('team', di), aliases: ['dlogin'] }],
+    },
   ];
   const chosen = (student: string) =>
     readRows(makeFolder({ 'results.json': JSON.stringify({ ...results, submissions }) }), [student]).results
@@ -93,6 +148,7 @@ describe('--student', () => {
 
   test("leaves out a teammate's own points", () => {
     expect(chosen('di')).toMatchObject([{ members: [{ students: [di] }] }]);
+    expect(chosen('dlogin')).toEqual(chosen('di'));
     expect(chosen('team')[0]?.members).toHaveLength(2);
   });
 });

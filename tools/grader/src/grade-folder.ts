@@ -5,6 +5,7 @@ import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
 import { BadGrading } from './formats/bad-grading.ts';
 import { describeGrading } from './describe-grading.ts';
+import { recordUploads, uploadsIn } from './export/graded-uploads.ts';
 import { gradeClass, type Graded, type GradeOptions, type GradeProgress } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { closeResults } from './output/private-folder.ts';
@@ -29,6 +30,8 @@ export interface FolderOptions extends Pick<
 > {
   /** Grade only these students, given by name, id or email. Default: all. */
   readonly students?: readonly string[];
+  /** The paths that the submissions were found at. An export checks them for newer work. */
+  readonly paths?: readonly string[];
   /**
    * How many of this machine's cores to use. Idle cores help with the submissions that are still being graded.
    * Default: 0.
@@ -115,6 +118,8 @@ async function update(
     onMade: () => progress?.made?.(),
   });
   await checkHiddenTests(stored, labs, grading, signal);
+  const gradedLabs = grading.plans.map(({ lab }) => lab);
+  const uploads = await uploadsIn(engine, options.paths ?? [], gradedLabs);
   const replacement = await regrade.replacement(engine);
   const handedIn = replacement?.graded ?? regrade.submissions;
   const graded = await gradeClass(stored, labs, handedIn, grading, {
@@ -155,6 +160,8 @@ async function update(
     ? await compare({ results: merged, roster: grading.roster, code: folder.code, baselines, handedIn })
     : { results: merged, similarity: undefined };
   lock.assertHeld();
+  const ownTimes = regrade.kept.length === 0 ? undefined : short.times.submissions;
+  const times = { ...short.times, ...recordUploads(uploads, folder, ownTimes) };
   const changed = rowsWithOtherPoints(folder.results, results);
   const former =
     changed.length > 0 && folder.results ? { results: folder.results, path: folder.nextAside() } : undefined;
@@ -162,7 +169,7 @@ async function update(
     folder.setAside(regrade.isOfOthers);
   else if (former !== undefined) folder.copyAside(changed);
   if (signal?.aborted !== true) replacement?.keep();
-  await folder.write({ ...short, results, similarity }, regrade.kept.length === 0 ? undefined : updated);
+  await folder.write({ results, times, similarity }, regrade.kept.length === 0 ? undefined : updated);
   folder.code.keepOnly(rows.map(({ name }) => name));
   return { results, updated, former, faults, similarity };
 }

@@ -45,6 +45,8 @@ export type { Difference, Expected } from './points/expected.ts';
 export { EXPORT_FORMATS, exportResults } from './export/formats.ts';
 export type { ExportFormat } from './export/formats.ts';
 export { readExportHistory, writeExportHistory } from './export/export-history.ts';
+export { ungradedUploads } from './export/graded-uploads.ts';
+export { namedLists } from './config/other-settings.ts';
 export { hiddenNames } from './export/for-students.ts';
 export type { Exported, ExportInput, GradebookChange } from './export/export-input.ts';
 export { gradeClass } from './grade-class.ts';

@@ -57,7 +57,8 @@ export class ClassSettler {
       accepted: this.#acceptedFor(result.name),
       earlier: this.#earlierRow(result.name, identity),
     };
-    return withDigests(settle(result, identity, { ...handin, ...context }, this.#grading), this.#grading);
+    const row = settle(result, identity, { ...handin, ...context }, this.#grading);
+    return withDigests(withOwnLines(row, identity), this.#grading);
   }
 
   #earlierRow(name: string, { students }: Identity): SubmissionResult | undefined {
@@ -82,6 +83,18 @@ function originOf(
     ...(known && { platform: known.platform }),
     ...(known?.isLate === true && { isMarkedLate: true }),
   };
+}
+
+/** Adds what exports need from the students' own lines. A member's row keeps only that member's other ids. */
+function withOwnLines(row: SubmissionResult, { entries }: Identity): SubmissionResult {
+  const replacedTimes = entries.flatMap((entry) => entry.replacedTimes ?? []);
+  const times = replacedTimes.length > 0 && { replacedTimes };
+  const members = row.members?.map(({ aliases: all = [], ...member }) => {
+    const own = entries.filter(({ id }) => id === member.students?.[0]?.id);
+    const aliases = all.filter((alias) => own.some(({ keys }) => keys.has(alias)));
+    return { ...member, ...(aliases.length > 0 && { aliases }), ...times };
+  });
+  return { ...row, ...times, ...(members && { members }) };
 }
 
 function withDigests(row: SubmissionResult, grading: Grading): SubmissionResult {

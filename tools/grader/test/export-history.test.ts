@@ -167,3 +167,21 @@ describe('an export', () => {
     expect(exported([0, 0, 0])).toEqual([0, 0, 0]);
   });
 });
+
+test('an export says which held students still have points from an earlier one', () => {
+  download(_, _, _);
+  exported([0, 15, _]);
+  download(0, 15, 7);
+  exported([_, 15, _]);
+  expect(said).toContain('stay in the gradebook until you export new ones: S1 (1: 0).');
+});
+
+test('each sentence about a held grade is translated by itself', () => {
+  const holds = [{ reason: 'no-time' as const, text: 'Why.', advice: 'How.' }];
+  const submissions = graded.submissions
+    .slice(0, 1)
+    .map((row) => ({ ...row, status: 'not-graded' as const, holds }));
+  const speech = { tag: 'xx', say: (text: unknown) => `<${String(text)}>`, sayRun: <T>(view: T) => view };
+  const { notes } = exportResults('csv', { results: { ...graded, submissions }, speech, env: {} });
+  expect(notes).toEqual(['<Held, and left out: 1.> <Why.> <How.>']);
+});

@@ -74,10 +74,13 @@ describe('an exported gradebook', () => {
   ] as const)('for %s lets no name become a formula', (format, list, expected) => {
     const roster = join(root, 'formulas.csv');
     writeFileSync(roster, list);
+    const maximum = format === 'blackboard' ? {} : { outOf: 20 };
     const submissions = canvas.results.submissions
       .slice(0, 1)
       .map((row) => ({ ...row, points: 9, students: [{ id: format === 'moodle' ? 'P1' : 'ann' }] }));
-    expect(write(format, { results: { ...canvas.results, submissions }, roster })).toContain(expected);
+    expect(write(format, { results: { ...canvas.results, submissions }, roster, ...maximum })).toContain(
+      expected,
+    );
   });
 
   test('for Canvas has the required columns, unchanged names and all points', () => {
@@ -120,7 +123,7 @@ describe('an exported gradebook', () => {
     const cells = { '5020': 'EX', '5021': 'N/A', '5022': '"7,50"', '5023': '' };
     const rows = Object.entries(cells).map(([id, cell]) => `"Student, No ${id}",${id},u,A,${cell}\n`);
     writeFileSync(file, `Student,ID,SIS Login ID,Section,Lab 2 (811)\n${rows.join('')}`);
-    const input = { results: canvas.results, roster: file, overwrite: ['all'], env: {} };
+    const input = { results: canvas.results, roster: file, outOf: 20, overwrite: ['all'], env: {} };
     const { content, changes } = exportResults('canvas', input);
     const points = pointsOf(canvas, 1);
     expect(rowsOf(content as string).map((row) => [row['ID'], Number(row['Lab 2 (811)'])])).toEqual([
@@ -171,7 +174,10 @@ describe('an exported gradebook', () => {
 
   test('is refused if the column is ambiguous', () => {
     const file = join(root, 'two.csv');
-    writeFileSync(file, 'Student,ID,SIS Login ID,Section,Lab 1 (1),Lab 2 (2)\n"Doe, Jane",4999,jdoe,A,,\n');
+    writeFileSync(
+      file,
+      'Student,ID,SIS Login ID,Section,Lab 1 (1),Lab 2 (2)\nPoints Possible,,,,5,5\n"Doe, Jane",4999,jdoe,A,,\n',
+    );
     const { results } = canvas;
     expect(() => write('canvas', { results, roster: file })).toThrow('several: Lab 1 (1), Lab 2 (2)');
     expect(write('canvas', { results, roster: file, column: 'Lab 2' })).toContain('Lab 2 (2)');

@@ -1,6 +1,6 @@
 import { utimesSync } from 'node:fs';
-import { beforeEach, describe, expect, test } from 'vitest';
-import { exportResults, type ExportInput, type Results } from '../src/index.ts';
+import { assert, beforeEach, describe, expect, test } from 'vitest';
+import { exportResults, ResultsFolder, type ExportInput, type Results } from '../src/index.ts';
 import { ToyClass } from './helpers.ts';
 
 let toy: ToyClass;
@@ -57,7 +57,101 @@ describe("Moodle's worksheet, in any language,", () => {
 });
 
 test('a gradebook is read with the headers that the settings name', () => {
-  const roster = toy.write('book.csv', 'Student,Kennung,Section,Toy (7)\nAna Lima,101,A,\n');
+  const roster = toy.write(
+    'book.csv',
+    'Student,Kennung,Section,Toy (7)\nPoints Possible,,,15\nAna Lima,101,A,\n',
+  );
   const { content } = exportResults('canvas', { results, roster, columns: { id: 'Kennung' }, env: {} });
   expect(content).toContain('Ana Lima,A,15');
+});
+
+describe('a submission that Moodle got after the graded one', () => {
+  const GRADED = 'Thursday, 1 October 2026, 10:00 AM';
+  const NEWER = 'Thursday, 1 October 2026, 11:00 AM';
+  const sheet = (name: string, ofAna: string): string =>
+    toy.write(
+      name,
+      [
+        'Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)',
+        `Participant 101,Ana Lima,Submitted,,15,Yes,"${ofAna}",-`,
+        `Participant 102,Bo Berg,Submitted,,15,Yes,"${GRADED}",-`,
+      ].join('\n'),
+    );
+  const gradeWith = async (lists: string): Promise<void> => {
+    sheet('old.csv', GRADED);
+    toy.write('times.csv', 'id,handed in\n101,2026-10-01 08:00\n');
+    const late = { due: '2026-10-01 23:59', zone: 'America/New_York' };
+    ({ results } = await toy.grade({ config: { roster: { file: lists.split(', ') }, late } }));
+  };
+  const exported = (ofAna: string, more: Partial<ExportInput> = {}) =>
+    exportResults('moodle', { results, roster: sheet('new.csv', ofAna), env: {}, ...more });
+
+  test.each(['old.csv', 'old.csv, times.csv'])(
+    'leaves the cell alone, with the times of %s',
+    async (lists) => {
+      await gradeWith(lists);
+      expect(exported(GRADED).content).toContain('Ana Lima,Submitted,15');
+      const { content, notes } = exported(NEWER, { overwrite: ['all'] });
+      expect(content).toContain('Bo Berg,Submitted,15');
+      expect(content).not.toContain('Ana');
+      expect(notes.join('\n')).toContain('a newer submission than the graded one: Ana Lima');
+    },
+  );
+
+  test('is noticed by the time of the grading if the results have no other', () => {
+    const times = new ResultsFolder(toy.in('out')).times ?? assert.fail('no times');
+    const gradedAt = (startedAt: string) => exported(NEWER, { times: { ...times, startedAt } }).content;
+    expect(gradedAt('2026-09-29T00:00:00Z')).not.toContain('Ana');
+    expect(gradedAt('2026-10-03T00:00:00Z')).toContain('Ana');
+  });
+});
+
+describe('the column that an export takes unasked', () => {
+  const fill = (title: string, assignment?: string, maximum = '15', more: Partial<ExportInput> = {}) => {
+    const lines = [`Student,ID,Section,${title} (7)`, `Points Possible,,,${maximum}`, 'Ana Lima,101,A,'];
+    const own = { ...results, ...(assignment !== undefined && { assignment }) };
+    return exportResults('canvas', {
+      results: own,
+      roster: toy.write('book.csv', lines.join('\n')),
+      env: {},
+      ...more,
+    }).content;
+  };
+
+  test.each([['Lab 3A', 'lab3a'], ['LAB-3a: Toy', 'lab3a'], ['Toy'], ['Lab 2: Toy'], ['Lab 2']])(
+    'may be "%s"',
+    (title, assignment?: string) => {
+      expect(fill(title, assignment)).toContain('101,A,15');
+    },
+  );
+
+  test.each([
+    ['Lab 3A quiz', 'lab3a'],
+    ['Pre-lab 3A', 'lab3a'],
+    ['Lab 3A 2', 'lab3a'],
+    ['Toy quiz'],
+    ['Midterm'],
+  ])('isn\'t "%s"', (title, assignment?: string) => {
+    expect(() => fill(title, assignment)).toThrow(`choose it with --column: ${title} (7)`);
+    expect(fill(title, assignment, '15', { column: title })).toContain('101,A,15');
+  });
+
+  test('needs a maximum, which --out-of gives only if the gradebook has none', () => {
+    expect(() => fill('Toy', undefined, '')).toThrow('such as --out-of 15');
+    expect(fill('Toy', undefined, '', { outOf: 30 })).toContain('101,A,30');
+    expect(() => fill('Toy', undefined, '15', { outOf: 30 })).toThrow('has a maximum of 15');
+  });
+
+  test("isn't in the worksheet of a quiz that begins with the assignment's name", () => {
+    const submissions = results.submissions.map((row) => ({ ...row, exportName: 'repository/' }));
+    const text = 'ID,Name,Status,Grade,Maximum,Open,Graded\nParticipant 101,Ana Lima,Submitted,,15,Yes,-';
+    const into = (name: string) =>
+      exportResults('moodle', {
+        results: { ...results, submissions, assignment: 'lab3a' },
+        roster: toy.write(name, text),
+        env: {},
+      }).content;
+    expect(into('Grades-CS-451-Lab 3A-41 (1).csv')).toContain('Submitted,15');
+    expect(() => into('Grades-CS-451-Lab 3A quiz-42.csv')).toThrow('Nothing shows');
+  });
 });

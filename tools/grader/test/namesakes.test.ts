@@ -211,6 +211,7 @@ test("one student's export finds her by name in a gradebook that numbers the cla
   toy.write('all.csv', 'id,name\n101,Eva Lin\n102,Bo Berg\n107,Ann Ames\n');
   const { results } = await toy.grade({ config: { roster: { file: 'all.csv' } } });
   const { changes = [] } = exportResults('canvas', {
+    outOf: 15,
     results: { ...results, submissions: results.submissions.filter(({ name }) => name === '101') },
     wholeClass: results,
     isExcerpt: true,
@@ -253,6 +254,7 @@ describe.each([
       [header, lineOf('107', 'Eva Lin'), lineOf('102', 'Bo Berg')].join('\n'),
     );
     const { changes = [], notes } = exportResults(format, {
+      outOf: 20,
       results: { ...results, submissions },
       roster,
       env: {},

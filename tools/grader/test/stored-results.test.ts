@@ -12,6 +12,9 @@ const SAMPLES = readdirSync(FIXTURES, { recursive: true, encoding: 'utf8' })
   .filter((path) => path.startsWith('released-') && path.endsWith('results.json'))
   .sort();
 
+/** Its rows have the note that their times are unknown. */
+const DOUBTFUL = join('released-term-0692f385e', 'results', 'lab3a', 'results.json');
+
 const textOf = (path: string): string => readFileSync(join(FIXTURES, path), 'utf8');
 const open = (path: string): Results =>
   readResults(join(FIXTURES, path)) ?? assert.fail(`${path} doesn't open`);
@@ -39,16 +42,17 @@ describe.each(SAMPLES)('%s', (path) => {
     // The migration drops Go's number of rules, and renames some bounds.
     const changed = new Set(['rules', 'property', 'phrase']);
     const stored: unknown = JSON.parse(textOf(path), (key, value: unknown) =>
-      changed.has(key) ? undefined : value,
+      changed.has(key) || (path === DOUBTFUL && key === 'status' && value === 'graded') ? undefined : value,
     );
     const results = open(path);
     expect(results).toMatchObject(stored as Results);
     expect(parseResults(JSON.parse(JSON.stringify(results)))).toEqual(results);
   });
 
-  test("is shown and exported with each student's points", () => {
-    const results = open(path);
-    const { submissions } = JSON.parse(textOf(path)) as Results;
+  test("is shown and exported with each student's points, unless a note doubts them", () => {
+    const stored = JSON.parse(textOf(path)) as Results;
+    const submissions = stored.submissions.map(({ notes: _, ...row }) => row);
+    const results = path === DOUBTFUL ? parseResults({ ...stored, submissions }) : open(path);
     const rows = parse<Record<string, string>>(exported('csv', results), { columns: true, bom: true });
     expect(rows.map((row) => row['points'] && Number(row['points']))).toEqual(
       submissions.map(({ status, points }) => (status === 'graded' ? expect.closeTo(points, 2) : '')),
@@ -93,4 +97,47 @@ test("results from the frozen versions get their catalogue's own points, and old
 test("a zone's abbreviation becomes the name that it stood for", () => {
   const text = textOf('released-term-36863eb7/results/lab3a/results.json').replace('America/New_York', 'PST');
   expect(parseResults(JSON.parse(text)).labs[0]?.terms.due).toBe('2026-10-01 20:59 (America/Los_Angeles)');
+});
+
+describe('a grade of 1.9.0', () => {
+  const stored = JSON.parse(textOf(DOUBTFUL)) as Results;
+  const [{ notes: _, lists: __, ...row } = assert.fail('no row')] = stored.submissions;
+  const opened = (changes: object) =>
+    parseResults({ ...stored, submissions: [{ ...row, ...changes }] }).submissions[0];
+  const late = { days: 1, charged: 1, factor: 0.9, before: 1 };
+  const LATE = 'The platform marked this as late but gave no time.';
+
+  test('with a doubt in its notes keeps its points, and is shown but not exported', () => {
+    const results = open(DOUBTFUL);
+    const holds = [
+      { reason: 'needs-review', text: expect.stringContaining('unknown'), advice: 'Grade again.' },
+    ];
+    expect(results.submissions).toMatchObject(
+      [1, 25].map((points) => ({ status: 'not-graded', points, holds })),
+    );
+    expect(renderReport(results)).toContain('2 grades are held');
+    expect(exported('csv', results)).toContain('okhan,,25,,');
+  });
+
+  test.each([
+    ['a note that we have never seen', { notes: ['Something is odd.'] }],
+    [
+      'no work, because its deadline is unknown',
+      { labs: [{ ...row.labs[0], status: 'missing', tests: [] }] },
+    ],
+    ["Gradescope's lateness", { late, exportName: 'submission_12/' }],
+  ])('is held with %s', (_about, changes) => {
+    expect(opened(changes)?.status).toBe('not-graded');
+  });
+
+  test("is held for each member if their group's is", () => {
+    expect(opened({ notes: [LATE], members: [row] })?.members).toMatchObject([{ status: 'not-graded' }]);
+  });
+
+  test.each([
+    ['harmless notes', { late, notes: ['raft.ts was found in "src".', 'Ann gets 22.5 points.'] }],
+    ['an override of the total', { notes: [LATE], override: { earned: 1, reason: 'ill' } }],
+  ])('is settled with %s', (_about, changes) => {
+    expect(opened(changes)?.status).toBe('graded');
+  });
 });

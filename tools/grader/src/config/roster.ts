@@ -428,7 +428,11 @@ export function withList(roster: Roster, list: Roster, isClass: boolean): Roster
       const person = { ...(name === undefined ? {} : { name }), ...(email === undefined ? {} : { email }) };
       // A later list's time is the teacher's decision on when the work was handed in.
       const { pushedAt: _pushedAt, ...decided } = entry;
-      const before = further.handedIn === undefined ? entry : decided;
+      const replacedTimes = [...(entry.replacedTimes ?? []), entry.handedIn ?? []].flat();
+      const before =
+        further.handedIn === undefined
+          ? entry
+          : { ...decided, ...(replacedTimes.length > 0 && { replacedTimes }) };
       all.set(own, { ...person, ...before, ...details, keys: new Set([...entry.keys, ...keys]) });
     } else if (isClass) all.set(further, further);
   }

@@ -21,7 +21,7 @@ const IDENTITY = {
 export function toClassroom50(input: ExportInput): Exported {
   const { results, env } = input;
   const row = onlyRow(input, 'Classroom 50');
-  const refusal = whyNoScore(row);
+  const refusal = whyNoScore(row, input.speech);
   if (refusal !== undefined) throw new BadGrading(refusal);
   if (shortPoints(row.points) > shortPoints(row.possible))
     throw new BadGrading(

@@ -22,6 +22,34 @@ export function namesLab(column: string, { id, title }: Pick<Lab, 'id' | 'title'
 }
 
 /**
+ * True if a title means these results and nothing else. It must name the assignment, or without one every lab, and may
+ * add only the names of the labs. So `Lab 3A: Raft` is `lab3a`, and `Lab 3A quiz` isn't.
+ */
+export function meansWork(
+  title: string,
+  { assignment, labs }: Pick<Results, 'assignment' | 'labs'>,
+): boolean {
+  const required = assignment === undefined ? labs : [{ id: assignment, title: assignment }];
+  return required.every((one) => namesLab(title, one)) && hasOnlyNames(title, { assignment, labs });
+}
+
+/** Without an assignment's name, any numbering may stand beside a lab's, as in `Lab 2: Raft`. */
+const NUMBERING = /(?:lab|assignment|homework|project)(?:\d+[a-z]?)?|\d+/g;
+
+/** True if nothing is left of a title without the names of the assignment and its labs. */
+export function hasOnlyNames(
+  title: string,
+  { assignment, labs }: { readonly assignment?: string | undefined; readonly labs: readonly Lab[] },
+): boolean {
+  const names = [assignment ?? '', ...labs.flatMap((lab) => [lab.id, lab.title])].map(squeeze);
+  const rest = names
+    .filter((name) => name !== '')
+    .sort((a, b) => b.length - a.length)
+    .reduce((text, name) => text.replace(name, ' '), squeeze(title));
+  return (assignment === undefined ? rest.replace(NUMBERING, '') : rest).trim() === '';
+}
+
+/**
  * Decides whether a column is for a single lab or for the total. Returns a lab if the column matches it in both title
  * and points. Returns `undefined` if the column seems to be for the total.
  *

@@ -133,6 +133,13 @@ export class ColumnHistory {
     return isUnimported || shown === null ? 'write' : 'unclear';
   }
 
+  /** Returns our points that the cell has, or will have once the last export of this download is imported. */
+  standing(student: string): number | undefined {
+    const { download, written = [] } = this.#cells.get(student) ?? {};
+    if (download === this.#now.download) return written.at(-1);
+    return written.findLast((one) => this.#shows(this.#now.points.get(student), one));
+  }
+
   /** Notes that the export writes these points. */
   record(student: string, points: number): void {
     const { column, download } = this.#now;

@@ -11,6 +11,8 @@ export interface ExportInput {
   readonly roster?: string;
   /** The column that gets the points. Required if the gradebook has several assignments. */
   readonly column?: string;
+  /** The column's maximum, if the gradebook doesn't have it. */
+  readonly outOf?: number;
   /**
    * Export only these labs, or `['all']` for the total. By default, the labs are inferred from the gradebook's
    * column.
@@ -27,7 +29,7 @@ export interface ExportInput {
   readonly history?: ExportHistory;
   /** The students whose points are replaced whoever wrote them, or `['all']`. */
   readonly overwrite?: readonly string[];
-  /** The language of the students' pages. The default is English. */
+  /** The language of the students' pages, and of the notes that quote a hold. The default is English. */
   readonly speech?: PageSpeech;
   readonly env: Readonly<Record<string, string | undefined>>;
 }

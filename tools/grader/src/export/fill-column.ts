@@ -1,5 +1,5 @@
 /* Decides for each student of a gradebook whether their cell gets points, and names those who are left out. */
-import { roundPoints } from '@lockstep/runs';
+import { roundPoints, shortPoints } from '@lockstep/runs';
 import { evidenceInList } from '../class/evidence.ts';
 import { hasName, personFinder, type KnownPerson } from '../config/find-people.ts';
 import { findInRoster, type RosterEntry } from '../config/roster.ts';
@@ -13,6 +13,7 @@ import { ColumnHistory, type CellVerdict, type ExportHistory } from './export-hi
 import type { ExportInput, GradebookChange } from './export-input.ts';
 import type { Gradebook } from './gradebook.ts';
 import { notesOnHeld } from './held.ts';
+import { hasNewerWork } from './newer-work.ts';
 import { selectLabs } from './select-labs.ts';
 
 /** The placeholders that platforms write in a cell without points. */
@@ -42,10 +43,14 @@ export interface Filled {
   readonly history: ExportHistory;
 }
 
-type Verdict = CellVerdict | 'no-number' | 'has-work' | 'above-maximum';
+type Verdict = CellVerdict | 'no-number' | 'has-work' | 'newer-work' | 'above-maximum';
 
 const TO_OVERWRITE =
   'To replace points that are in the gradebook, add --overwrite with an id, or with "all".';
+
+const TO_DOWNLOAD =
+  "Download the submissions again. If the platform's list has their times, put today's copy under `roster`. Then " +
+  'grade again.';
 
 /** Why the cell of a settled grade is left alone. */
 const LEFT_ALONE: Readonly<Record<Exclude<Verdict, 'write' | 'same'>, (students: string) => string>> = {
@@ -56,12 +61,15 @@ const LEFT_ALONE: Readonly<Record<Exclude<Verdict, 'write' | 'same'>, (students:
   'no-number': (students) => `Left unchanged, because their cell isn't a number: ${students}.`,
   'has-work': (students) =>
     `Left unchanged: ${students}. The grader found no work from them, but the gradebook shows points or a submission.`,
+  'newer-work': (students) =>
+    `Left unchanged, because the platform has a newer submission than the graded one: ${students}.`,
   'above-maximum': (students) =>
     `Left unchanged, because the platform takes no points above the maximum: ${students}.`,
 };
 
 /** Puts the settled grades into a column. Throws {@link BadGrading}. */
-export function fillColumn(input: ExportInput, book: Gradebook, target: Target): Filled {
+export function fillColumn(input: ExportInput, book: Gradebook, column: Target): Filled {
+  const target = { ...column, possible: maximumOf(column, input) };
   const { results, notes } = resultsFor(input, target);
   const { byEntry, unknown } = match(input, book, byMember(results));
   const textOf = ({ rows: [first = 0] }: RosterEntry): string =>
@@ -71,14 +79,19 @@ export function fillColumn(input: ExportInput, book: Gradebook, target: Target):
   const filled = new Map<number, string>();
   const changes: GradebookChange[] = [];
   const left = new Map<keyof typeof LEFT_ALONE, string[]>();
+  const doubted: RosterEntry[] = [];
   for (const entry of book.roster) {
     const result = byEntry.get(entry);
+    if (result?.status === 'not-graded') doubted.push(entry);
     if (result?.status !== 'graded') continue;
     const [student, before, points] = [entry.name ?? entry.id, textOf(entry), scaled(result, target)];
     const verdict =
       obstacle(entry, result, before, target) ??
+      (hasNewerWork(entry, result, input) ? 'newer-work' : undefined) ??
       (overwritten.has(entry) ? 'write' : history.verdict(entry.id, points));
+    if (verdict === 'newer-work' || verdict === 'has-work') doubted.push(entry);
     if (verdict === 'write') {
+      if (target.possible === 0 && points > 0) throw hasNoMaximum(book, target, result);
       history.record(entry.id, points);
       for (const row of entry.rows) filled.set(row, String(points));
       changes.push({ student, before, after: String(points) });
@@ -96,7 +109,9 @@ export function fillColumn(input: ExportInput, book: Gradebook, target: Target):
     ...notesOnUnmatched(book, unknown, without),
     ...[...left].map(([verdict, students]) => LEFT_ALONE[verdict](students.join(', '))),
     ...(left.has('changed') || left.has('foreign') || left.has('unclear') ? [TO_OVERWRITE] : []),
-    ...notesOnHeld(results),
+    ...(left.has('newer-work') || left.has('has-work') ? [TO_DOWNLOAD] : []),
+    ...notesOnHeld(results, input.speech),
+    ...notesOnStanding(doubted, history),
   );
   const rows = book.table.rows.flatMap((row, i): TableRow[] => {
     const points = filled.get(i);
@@ -149,8 +164,33 @@ function scaled({ points, possible }: SubmissionResult, target: Target): number 
   return Math.round(roundPoints(exact) * 100) / 100;
 }
 
+/** `--out-of` is only for a column without a maximum. */
+function maximumOf({ header, possible }: Target, { outOf }: ExportInput): number {
+  if (outOf === undefined || possible === 0 || possible === outOf) return outOf ?? possible;
+  throw new BadGrading(`The column "${header}" has a maximum of ${possible}. Remove --out-of.`);
+}
+
+function hasNoMaximum({ file }: Gradebook, { header }: Target, { possible }: SubmissionResult): BadGrading {
+  return new BadGrading(
+    `${file} has no maximum for the column "${header}". Give it with --out-of, such as --out-of ` +
+      `${shortPoints(possible)} for Lockstep's own points.`,
+  );
+}
+
+/** Leaving a student out doesn't take back the points that we gave them before the doubt arose. */
+function notesOnStanding(doubted: readonly RosterEntry[], history: ColumnHistory): string[] {
+  const students = doubted.flatMap(({ id, name = id }) => {
+    const points = history.standing(id);
+    return points === undefined ? [] : `${name} (${id}: ${points})`;
+  });
+  if (students.length === 0) return [];
+  return [
+    `The points of an earlier export stay in the gradebook until you export new ones: ${students.join(', ')}.`,
+  ];
+}
+
 function notesOnScale(rows: readonly SubmissionResult[], { possible: there }: Target): string[] {
-  if (there === 0) return ["The gradebook has no maximum for this column, so the points aren't converted."];
+  if (there === 0) return [];
   const maxima = new Set(rows.flatMap(({ status, possible }) => (status === 'graded' ? possible : [])));
   return [...maxima]
     .filter((here) => here > 0 && here !== there)
@@ -233,7 +273,7 @@ function notesOnUnmatched(
   return notes;
 }
 
-/** A row's aliases don't say which member of a group they belong to, so each member gets all of them. */
+/** A group's aliases don't say which member they belong to, so each member gets all of them. */
 function peopleOf({ name, students = [{ id: name }], aliases = [] }: SubmissionResult): KnownPerson[] {
   return students.map((student) => ({ ...student, aliases }));
 }

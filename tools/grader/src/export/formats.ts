@@ -71,7 +71,7 @@ export function exportResults(format: ExportFormat, input: ExportInput): Exporte
   const notes = [
     ...exported.notes,
     // The gradebook formats write their own notes about held grades, because they may export only one lab.
-    ...(exported.changes === undefined ? notesOnHeld(results) : []),
+    ...(exported.changes === undefined ? notesOnHeld(results, input.speech) : []),
     ...(above.length === 0
       ? []
       : [`An override gives these students more than the maximum: ${above.map(fullName).join(', ')}.`]),

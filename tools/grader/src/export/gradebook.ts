@@ -13,7 +13,7 @@ import {
   type Table,
   type TableRow,
 } from '../formats/tables.ts';
-import { namesLab } from './column-lab.ts';
+import { hasOnlyNames, meansWork } from './column-lab.ts';
 import type { ExportInput } from './export-input.ts';
 
 /** The file that the teacher downloaded from a platform. */
@@ -49,10 +49,11 @@ export class Gradebook {
     this.file = file;
     this.table = table;
     this.#input = input;
-    const headersOf = (field: 'id' | 'name' | 'email'): string[] =>
+    const headersOf = (field: 'id' | 'name' | 'email' | 'handedIn'): string[] =>
       [input.columns?.[field] ?? [], found[field] ?? []].flat();
     const columns = { id: headersOf('id'), name: headersOf('name'), email: headersOf('email') };
-    this.roster = parseRoster(file, table, { ...found, ...columns }, true).roster;
+    const times = { handedIn: headersOf('handedIn') };
+    this.roster = parseRoster(file, table, { ...columns, ...times }, true).roster;
     this.download = createHash('sha256')
       .update(JSON.stringify([statSync(file).mtimeMs, table.rows]))
       .digest('hex')
@@ -86,25 +87,28 @@ export class Gradebook {
         `${this.file} has several columns "${column}". Use the full title, such as "${own}".`,
       );
     }
-    const { labs, assignment: id } = this.#input.results;
+    const { results, labs } = this.#input;
+    const { assignment: id } = results;
+    const meant = possible.filter((header) => meansWork(shortTitle(header), results));
     // A gradebook's only column may be last week's.
     if (id !== undefined) {
-      const [own, ...more] = possible.filter((header) => namesLab(shortTitle(header), { id, title: id }));
+      const [own, ...more] = meant;
       if (own !== undefined && more.length === 0) return own;
       if (own === undefined) throw columnMissing(`${this.file} has no column for ${id}.`, possible);
       throw new BadGrading(`Choose the column for ${id} with --column, among these: ${possible.join(', ')}.`);
     }
-    const isOfLabs = (header: string): boolean => labs.every((lab) => namesLab(header, lab));
-    const named = this.#input.labs === undefined ? [] : possible.filter(isOfLabs);
-    const [only, ...others] = named.length > 0 ? named : possible;
-    if (only !== undefined && others.length === 0) return only;
+    const [only, ...others] = labs !== undefined && meant.length > 0 ? meant : possible;
     if (only === undefined) throw columnMissing(`${this.file} has no assignment column.`, []);
-    throw new BadGrading(
-      `Choose the column for the points with --column. ${this.file} has several: ${possible.join(', ')}.`,
-    );
+    if (others.length > 0)
+      throw new BadGrading(
+        `Choose the column for the points with --column. ${this.file} has several: ${possible.join(', ')}.`,
+      );
+    if (hasOnlyNames(shortTitle(only), results)) return only;
+    const all = results.labs.map((lab) => lab.id).join(', ');
+    throw columnMissing(`${this.file} has no column for ${all}.`, possible);
   }
 
-  /** Parses the points possible. An empty text gives 0, which turns scaling off. */
+  /** Parses the points possible. An empty text gives 0. */
   amount(text: string, column: string): number {
     const amount = text === '' ? 0 : parseAmount(text);
     if (amount !== undefined) return amount;

@@ -16,7 +16,7 @@ import { circumstancesOf, summaryOf } from './summary.ts';
 /** Formats one submission's results for Gradescope. A held grade has only a message for the student. */
 export function toGradescope(input: ExportInput): Exported {
   const row = onlyRow(input, 'A Gradescope autograder');
-  const why = whyNoScore(row);
+  const why = whyNoScore(row, input.speech);
   if (why === undefined) return { content: withScore(input, row), notes: [] };
   const content = toJson({
     output: visibleLines([NO_SCORE, ...problemsWithUpload(row)].join('\n')),

@@ -3,6 +3,7 @@ import { fullName } from '../class/row-names.ts';
 import type { Hold } from '../formats/holds.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
 import { groupHeld } from '../points/held.ts';
+import type { PageSpeech } from '../report/language.ts';
 
 /** True if the row's grade is held, or that of any of its members. */
 export function isHeld(row: SubmissionResult): boolean {
@@ -15,18 +16,24 @@ export function holdsOn({ holds = [] }: SubmissionResult, labs: readonly string[
 }
 
 /** Tells the teacher why one number can't stand for this row. Returns `undefined` if it can. */
-export function whyNoScore(row: SubmissionResult): string | undefined {
+export function whyNoScore(row: SubmissionResult, speech: PageSpeech | undefined): string | undefined {
   const members = row.members ?? [];
   const [doubt] = [row, ...members].flatMap(({ holds = [] }) => holds);
-  if (isHeld(row)) return `${fullName(row)} has no score to export. ${doubt?.text ?? ''}`;
+  if (isHeld(row)) return joinSaid([`${fullName(row)} has no score to export.`, doubt?.text ?? ''], speech);
   if (members.every(({ points }) => points === row.points)) return undefined;
   return `The members of ${fullName(row)} have their own points. Choose one of them with --student.`;
 }
 
 /** Names the students whose grades are held, with one line for each reason. */
-export function notesOnHeld({ submissions }: Results): string[] {
-  return groupHeld(submissions).map(({ title, text = `${title}.`, advice, grades }) => {
+export function notesOnHeld({ submissions }: Results, speech: PageSpeech | undefined): string[] {
+  return groupHeld(submissions).map(({ title, text, advice, grades }) => {
     const students = grades.map(({ row }) => fullName(row)).join(', ');
-    return `Held, and left out: ${students}. ${text} ${advice}`;
+    const reason = text ?? `${speech?.say(title) ?? title}.`;
+    return joinSaid([`Held, and left out: ${students}.`, reason, advice], speech);
   });
+}
+
+/** Translates each sentence before joining them, because no translation fits the whole. */
+function joinSaid(sentences: readonly string[], speech: PageSpeech | undefined): string {
+  return sentences.map((sentence) => speech?.say(sentence) ?? sentence).join(' ');
 }

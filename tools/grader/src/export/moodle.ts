@@ -7,7 +7,7 @@ import { BadGrading } from '../formats/bad-grading.ts';
 import { participantNumber, worksheetLayout, type WorksheetLayout } from '../formats/moodle-worksheet.ts';
 import type { TableRow } from '../formats/tables.ts';
 import { parseMoment } from '../time/moments.ts';
-import { namesLab } from './column-lab.ts';
+import { meansWork, namesLab } from './column-lab.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { fillColumn } from './fill-column.ts';
 import { Gradebook, linesOf, readGradebook, type Download } from './gradebook.ts';
@@ -92,13 +92,14 @@ function withPlainTime(row: TableRow, header: string, file: string): TableRow {
 /** Refuses a worksheet unless its name, its ids or the teacher's `--column` show that it's this assignment's. */
 function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }: ExportInput): void {
   const { assignment: id, submissions } = results;
-  if (id === undefined || column !== undefined || namesLab(basename(file), { id, title: id })) return;
+  if (id === undefined || column !== undefined) return;
+  if (titlesIn(basename(file)).some((title) => meansWork(title, results))) return;
   const shapeOf = (name: string): string =>
     ` ${tokensOf(name)
       .join(' ')
       .replace(/\d+/g, '0')
       .replace(/\b[a-z]\b/g, 'a')} `;
-  if (shapeOf(basename(file)).includes(shapeOf(id)))
+  if (!namesLab(basename(file), { id, title: id }) && shapeOf(basename(file)).includes(shapeOf(id)))
     throw new BadGrading(
       `${file} seems to be the worksheet of an assignment other than ${id}. To use it anyway, add --column.`,
     );
@@ -108,6 +109,14 @@ function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }:
     submissions.some(({ exportName }) => exportName?.includes(`_${number}_assignsubmission`));
   if (!numbers.some(isOurs))
     throw new BadGrading(
-      `Nothing shows that ${file} is the worksheet of ${id}. If it is, put "${id}" into its name, or add --column.`,
+      `Nothing shows that ${file} is the worksheet of ${id}. If it is, name it "${id}.csv", or add --column.`,
     );
+}
+
+/** Lists the possible titles in `Grades-COURSE-TITLE-41.csv`. Both the course and the title may contain hyphens. */
+function titlesIn(name: string): string[] {
+  const stem = name.replace(/(?: \(\d+\))?\.\w+$/, '');
+  return [stem, stem.replace(/-+\d+$/, '')].flatMap((text) =>
+    text.split('-').map((_, from, parts) => parts.slice(from).join('-')),
+  );
 }

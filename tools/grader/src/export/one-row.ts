@@ -24,7 +24,7 @@ import { hasNotRun, NOT_RUN } from '../report/cause.ts';
  * @throws {@link BadGrading} unless there is exactly one row, or if the teacher chose a row that has no score.
  */
 export function onlyRow(
-  { results: { submissions }, isExcerpt }: ExportInput,
+  { results: { submissions }, isExcerpt, speech }: ExportInput,
   format: string,
 ): SubmissionResult {
   const [only, ...others] = submissions;
@@ -36,7 +36,7 @@ export function onlyRow(
   }
   const [member, ...mates] = only.members ?? [];
   const row = member !== undefined && mates.length === 0 ? member : only;
-  const refusal = isExcerpt === true ? whyNoScore(row) : undefined;
+  const refusal = isExcerpt === true ? whyNoScore(row, speech) : undefined;
   if (refusal !== undefined) throw new BadGrading(refusal);
   return row;
 }

@@ -52,7 +52,7 @@ export function toStudentPages({ results, times, speech }: ExportInput): Exporte
   for (const [i, member] of members.entries())
     files.set(byHandPage(`member-${ids[i]}`), strToU8(renderStudentPage(results, member, speech, times)));
   if (files.size === 0)
-    throw new BadGrading(['There is no page to write.', ...notesOnHeld(results)].join('\n'));
+    throw new BadGrading(['There is no page to write.', ...notesOnHeld(results, speech)].join('\n'));
   const ofMembers = `These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
   const note =
     `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +

@@ -219,6 +219,13 @@ const score = z.strictObject({
     .exactOptional()
     .describe('Why the grade is held. Present if it is `not-graded`.'),
   handedInAt: z.string().exactOptional().describe('ISO 8601, UTC.'),
+  replacedTimes: z
+    .array(z.string())
+    .exactOptional()
+    .describe(
+      "The submission times that a later list corrected, as the lists have them. An export doesn't take these " +
+        'for newer work.',
+    ),
   exportName: z
     .string()
     .exactOptional()
@@ -408,6 +415,13 @@ export const timesSchema = z.strictObject({
     })
     .exactOptional()
     .describe('Where an export finds the settings. Paths are relative to this file.'),
+  uploads: z
+    .strictObject({
+      folders: z.array(z.string()).describe("The class's folders, relative to this file."),
+      digests: z.array(z.string()).describe('A digest of the files of each submission that was there.'),
+    })
+    .exactOptional()
+    .describe('Lets an export notice a submission that was added or replaced after the grading.'),
   submissions: z.array(
     z.strictObject({
       name: z.string(),

@@ -12,6 +12,8 @@ export interface RosterEntry extends Person {
   readonly keys: ReadonlySet<string>;
   /** When the work was handed in, exactly as the list has it. */
   readonly handedIn?: string;
+  /** The times in earlier lists that {@link handedIn} corrects. */
+  readonly replacedTimes?: readonly string[];
   /** When the last commit was pushed, in ISO 8601, if the platform records that apart from the commit's time. */
   readonly pushedAt?: string;
   readonly extraDays?: number;

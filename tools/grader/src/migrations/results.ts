@@ -11,6 +11,7 @@ import {
 } from '../formats/results.ts';
 import { lateTerms, type LatePolicy } from '../time/late.ts';
 import { isZone } from '../time/zones.ts';
+import { doubtsOnOldRow } from './doubtful-rows.ts';
 import { upgradeTerms, type NumberedTerms } from './terms.ts';
 
 type OldLab = Omit<Results['labs'][number], 'terms' | 'edition'> & {
@@ -40,15 +41,14 @@ const STEPS: readonly ((results: OldResults) => OldResults)[] = [
   withoutGoRules,
   withTodaysViolations,
   withCatalogues,
+  withDoubtsHeld,
 ];
 
 /** Parses the contents of a `results.json` of any release. Throws if they aren't valid results. */
 export function parseResults(data: unknown): Results {
-  const results = data as OldResults;
+  const results = withHolds(data as OldResults);
   const isCurrent = results.labs.every(({ terms }) => terms?.catalogue !== undefined);
-  return resultsSchema.parse(
-    withHolds(isCurrent ? results : STEPS.reduce((older, step) => step(older), results)),
-  );
+  return resultsSchema.parse(isCurrent ? results : STEPS.reduce((older, step) => step(older), results));
 }
 
 /** 1.0.0 didn't name itself. */
@@ -181,4 +181,17 @@ function withHolds(results: OldResults): OldResults {
     ...(row.members && { members: row.members.map(upgrade) }),
   });
   return { ...results, submissions: results.submissions.map(upgrade) };
+}
+
+/** Up to 1.9.0, a doubtful grade counted as settled. Only a group's row has its members' notes. */
+function withDoubtsHeld(results: OldResults): OldResults {
+  const upgrade = (row: OldScore, notes = row.notes ?? []): OldScore => {
+    const doubts = doubtsOnOldRow({ ...row, notes }, results.labs);
+    return {
+      ...row,
+      ...(doubts.length > 0 && { status: 'not-graded', holds: [...(row.holds ?? []), ...doubts] }),
+      ...(row.members && { members: row.members.map((member) => upgrade(member, notes)) }),
+    };
+  };
+  return { ...results, submissions: results.submissions.map((row) => upgrade(row)) };
 }

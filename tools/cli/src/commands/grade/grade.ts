@@ -87,7 +87,9 @@ export async function grade(
     return EXIT.ok;
   }
   const [graded, isInterrupted] = await interruptible(async (signal) => {
-    const result = await withUsageErrors(() => run(io, labs, prepared, folder, options, signal));
+    const result = await withUsageErrors(() =>
+      run(io, labs, { ...prepared, paths }, folder, options, signal),
+    );
     return [result, signal.aborted] as const;
   });
   if (graded.faults.length > 0) writeErrorDetails(graded.faults.join('\n\n'));
@@ -157,7 +159,7 @@ function previewOf(
 async function run(
   io: Io,
   labs: readonly LabInfo[],
-  { list: { submissions }, grading, baselines }: Prepared,
+  { list: { submissions }, grading, baselines, paths }: Prepared & { readonly paths: readonly string[] },
   folder: ResultsFolder,
   options: GradeOptions,
   signal: AbortSignal,
@@ -183,6 +185,7 @@ async function run(
         ...pace,
         signal: pace.signal === undefined ? signal : AbortSignal.any([signal, pace.signal]),
         baselines,
+        paths,
         // A students' edition has at most the first steps of a solution.
         buildWorked: isStudentEdition() || options.storedOnly === true ? undefined : buildWorked,
         ...(options.student === undefined ? {} : { students: options.student }),

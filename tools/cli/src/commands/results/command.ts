@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
 import { collect, parseCount } from '../../terminal/options.ts';
 import type { AnswerOptions } from './answer.ts';
@@ -7,6 +7,11 @@ import type { OralOptions } from './oral.ts';
 
 /** The default budget of `results oral`. */
 const ORAL_RUNS = 400;
+
+function parseMaximum(text: string): number {
+  if (/^\d+(\.\d+)?$/.test(text) && Number(text) > 0) return Number(text);
+  throw new InvalidArgumentError('It must be a number of points above 0.');
+}
 
 /** Adds `lockstep results`. */
 export function addResults(program: Command, io: Io, settle: (status: number) => void): void {
@@ -20,9 +25,11 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     )
     .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
     .option('--to <file>', 'the file to write (default: the terminal)')
+    .option('--force', "replace the file of --to even if it isn't an earlier export")
     .option('--student <id>', 'export only this student (name, id or email); repeatable', collect)
     .option('--roster <file>', 'the gradebook you downloaded from the platform')
     .option('--column <name>', 'the gradebook column to fill in')
+    .option('--out-of <points>', "the column's maximum, if the gradebook doesn't have it", parseMaximum)
     .option('--lab <lab>', 'export only this lab\'s points, or "all" for the total; repeatable', collect)
     .option(
       '--overwrite <id>',

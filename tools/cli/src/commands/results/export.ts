@@ -3,33 +3,41 @@ import {
   EXPORT_FORMATS,
   exportResults,
   readExportHistory,
+  ungradedUploads,
   writeExportHistory,
   type Exported,
   type ExportFormat,
+  type ResultsFolder,
 } from '@lockstep/grader';
+import { engine } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
-import { existsSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { refuseDoubts } from '../../grading/doubts.ts';
 import { refuseOutdated, listSettingsOf } from '../../grading/outdated-results.ts';
 import { speechOf } from '../../grading/speech.ts';
-import { writeOutput } from '../../system/write-output.ts';
+import { usableLabs } from '../../labs/choose.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
+import { shortPath } from '../../terminal/shell.ts';
 import { renderTable } from '../../terminal/table.ts';
 import { showChanges } from './changes.ts';
+import { ExportFile } from './export-file.ts';
 import { readRows } from './rows.ts';
 
 /** The options of `lockstep results export`. */
 export interface ExportOptions {
   readonly from: string;
   readonly to?: string;
+  readonly force?: boolean;
   readonly student?: readonly string[];
   readonly roster?: string;
   readonly column?: string;
+  readonly outOf?: number;
   readonly lab?: readonly string[];
   readonly overwrite?: readonly string[];
   readonly encoding?: string;
 }
+
+const MOST_NAMES = 8;
 
 /** Writes results in another tool's format. */
 export async function exportCommand(
@@ -42,16 +50,33 @@ export async function exportCommand(
     io.out(renderTable(io, [{ title: said(io, 'format') }, { title: said(io, 'description') }], rows));
     return EXIT.ok;
   }
+  const target = options.to === undefined ? undefined : new ExportFile(options.to, options);
+  try {
+    return await write(io, format, options, target);
+  } catch (error) {
+    if (target?.removeEarlier() === true)
+      io.err(
+        visibleText(said(io, `Removed the earlier export in ${target.path}, so that nobody uploads it.`)),
+      );
+    throw error;
+  }
+}
+
+async function write(
+  io: Io,
+  format: string,
+  options: ExportOptions,
+  target: ExportFile | undefined,
+): Promise<number> {
   if (!isFormat(format)) {
     throw new UsageError(
       `There is no format ${format}. Choose one of ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
     );
   }
-  refuseOverwriting(options);
   const { content, notes, changes, history } = await make(format, { ...options, ...speechOf(io) });
   if (changes !== undefined) showChanges(io, changes);
   for (const note of notes) io.err(visibleText(said(io, note)));
-  if (options.to !== undefined) writeOutput(options.to, content, { isPrivate: true });
+  if (target !== undefined) target.write(content);
   else if (typeof content === 'string') io.out(forTerminal(content));
   else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
   if (history !== undefined) remember(io, options.from, history);
@@ -73,13 +98,19 @@ function remember(io: Io, folder: string, history: NonNullable<Exported['history
   }
 }
 
-/** An export leaves out most of a gradebook's columns and some of its rows. */
-function refuseOverwriting({ to, roster, from }: ExportOptions): void {
-  const inputs = [roster ?? [], join(from, 'results.json'), join(from, 'exports.json')]
-    .flat()
-    .filter(existsSync);
-  if (to !== undefined && existsSync(to) && inputs.some((file) => realpathSync(file) === realpathSync(to)))
-    throw new UsageError(`The export reads ${to}, so it can't write to it. Choose another file with --to.`);
+/** The results say nothing about work that arrived after the grading, and would give it 0 or old points. */
+async function refuseUngraded(folder: ResultsFolder): Promise<void> {
+  if (folder.times?.uploads === undefined) return;
+  const labs = (await usableLabs()).filter(({ id }) => folder.results?.labs.some((lab) => lab.id === id));
+  const places = (await ungradedUploads(engine, folder, labs)).map((place) => shortPath(place));
+  if (places.length === 0) return;
+  const where = shortPath(folder.path);
+  const more = places.length > MOST_NAMES ? ' …' : '';
+  refuseDoubts([
+    `These submissions are new or have changed since ${where} was graded:`,
+    `  ${places.slice(0, MOST_NAMES).join(', ')}${more}`,
+    `Grade the class into ${where} again. If they are for other work, rename the class's folder instead.`,
+  ]);
 }
 
 /** Keeps the byte order mark. The output may be redirected to a file, and spreadsheets need the mark. */
@@ -97,9 +128,10 @@ async function make(
   { from, student, speech, ...options }: ExportOptions & ReturnType<typeof speechOf>,
 ): Promise<Exported> {
   const { folder, results, isExcerpt } = readRows(from, student);
-  const { roster, column, lab, overwrite, encoding } = options;
+  const { roster, column, outOf, lab, overwrite, encoding } = options;
   try {
     const unchecked = await refuseOutdated(folder);
+    await refuseUngraded(folder);
     const exported = exportResults(format, {
       results,
       times: folder.times,
@@ -113,6 +145,7 @@ async function make(
         : { roster, ...listSettingsOf(folder), history: readExportHistory(folder.path) }),
       ...(overwrite === undefined ? {} : { overwrite }),
       ...(column === undefined ? {} : { column }),
+      ...(outOf === undefined ? {} : { outOf }),
       ...(encoding === undefined ? {} : { encoding }),
     });
     return { ...exported, notes: [...exported.notes, ...unchecked] };

@@ -75,14 +75,14 @@ function rowsOfOne(all: readonly SubmissionResult[], student: string): Submissio
   throw new UsageError(`"${student}" could be ${rows.map(fullName).join(' or ')}. Use the student's id.`);
 }
 
-/** The group's own name stands for all members. Its aliases don't say whose they are. */
+/** The group's own name stands for all members. */
 function membersNamed({ name, members = [] }: SubmissionResult, typed: string): SubmissionResult[] {
-  const named = members.filter(
-    ({ students = [] }) => rowsOfStudent([{ name: '', students }], typed).length > 0,
-  );
+  const named = members.filter((member) => rowsOfStudent([{ ...member, name: '' }], typed).length > 0);
   if (named.length === 1) return named;
   if (rowsOfStudent([{ name }], typed).length > 0) return members;
-  const ids = members.flatMap(({ students = [] }) => students.map(({ id }) => id));
+  const ids = members.flatMap(({ students = [] }) =>
+    students.map((one) => fullName({ name: one.id, students: [one] })),
+  );
   throw new UsageError(
     `The members of ${name} have their own points. Use one of these ids: ${ids.join(', ')}.`,
   );

@@ -1,0 +1,108 @@
+/* A grading records what the class's folder held, so that an export can notice work that has arrived since. */
+import type { Engine } from '@lockstep/runs';
+import { isIgnored } from '@lockstep/test-harness/load';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { createHash } from 'node:crypto';
+import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join, relative, resolve, sep } from 'node:path';
+import { placeOf } from '../class/replacements.ts';
+import { findSubmissions, NothingToGrade } from '../class/submissions.ts';
+import { digest } from '../formats/digest.ts';
+import type { Times } from '../formats/results.ts';
+import type { ResultsFolder } from '../output/results-folder.ts';
+
+type Reader = Pick<Engine, 'readSubmission'>;
+
+/** A submission as it lies on the disk. */
+export interface Upload {
+  readonly name: string;
+  readonly place: string;
+  /** The class's folder, unless the submission was named alone. */
+  readonly folder: string | undefined;
+  readonly digest: string;
+}
+
+/** Lists the submissions at these paths. A path that is gone or empty has none. */
+export async function uploadsIn(
+  engine: Reader,
+  paths: readonly string[],
+  labs: readonly LabInfo[],
+): Promise<Upload[]> {
+  const uploads: Upload[] = [];
+  for (const path of paths) {
+    try {
+      const { submissions } = await findSubmissions(engine, [path], labs, labs);
+      for (const { name, handin, isNamedAlone } of submissions) {
+        const files = [...(handin.files?.values() ?? [handin.path])];
+        const folder = isNamedAlone === true ? undefined : resolve(path);
+        uploads.push({ name, place: placeOf(handin), folder, digest: digestOf(files) });
+      }
+    } catch (error) {
+      if (!(error instanceof NothingToGrade)) throw error;
+    }
+  }
+  return uploads;
+}
+
+/**
+ * Returns the record of a grading's uploads.
+ *
+ * @param graded present if the other students keep their rows. Their uploads then count as they were before.
+ */
+export function recordUploads(
+  uploads: readonly Upload[],
+  { path, times }: ResultsFolder,
+  graded: Times['submissions'] | undefined,
+): Pick<Times, 'uploads'> {
+  const earlier = graded && times?.uploads;
+  const nameOf = (folder: string): string => relative(path, folder).split(sep).join('/');
+  const isCounted = ({ name, place, folder }: Upload): boolean =>
+    folder === undefined ||
+    earlier?.folders.includes(nameOf(folder)) !== true ||
+    graded?.some((one) => one.name === name || one.place === place) === true;
+  const own = uploads.flatMap(({ folder }) => (folder === undefined ? [] : nameOf(folder)));
+  const folders = [...new Set([...(earlier?.folders ?? []), ...own])];
+  const digests = new Set([
+    ...(earlier?.digests ?? []),
+    ...uploads.filter(isCounted).map((one) => one.digest),
+  ]);
+  return folders.length === 0 ? {} : { uploads: { folders, digests: [...digests].sort() } };
+}
+
+/** Lists the paths of the submissions that were added or replaced since a folder's grading. */
+export async function ungradedUploads(
+  engine: Reader,
+  { path, times }: ResultsFolder,
+  labs: readonly LabInfo[],
+): Promise<string[]> {
+  const { folders = [], digests = [] } = times?.uploads ?? {};
+  const paths = folders.map((folder) => resolve(path, folder)).filter(existsSync);
+  const uploads = await uploadsIn(engine, paths, labs);
+  return uploads.filter((one) => !digests.includes(one.digest)).map(({ place }) => place);
+}
+
+/** Of a larger file, only the size counts. */
+const MOST_BYTES = 20 << 20;
+/** Deeper folders hold no code that we grade. */
+const MOST_DEPTH = 20;
+
+/** Digests names and contents. It leaves out times, which change when a folder is copied. */
+function digestOf(paths: readonly string[], depth = 0): string {
+  return digest(paths.toSorted().map((path) => [basename(path), contentOf(path, depth)])).slice(0, 16);
+}
+
+function contentOf(path: string, depth: number): string | number {
+  try {
+    const stats = lstatSync(path);
+    if (stats.isFile())
+      return stats.size > MOST_BYTES
+        ? stats.size
+        : createHash('sha256').update(readFileSync(path)).digest('hex');
+    const names = stats.isDirectory() && depth < MOST_DEPTH ? readdirSync(path) : [];
+    const inner = names.filter((name) => !isIgnored(name)).map((name) => join(path, name));
+    return digestOf(inner, depth + 1);
+  } catch {
+    // The grading reports what it can't read.
+    return 'unreadable';
+  }
+}
