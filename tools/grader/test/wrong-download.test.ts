@@ -124,11 +124,11 @@ describe("last week's download", () => {
       toy.write(`${folder}/${layout(i, week)}`, `export const n = ${i}.${version};`);
   }
 
-  async function doubts(week: 1 | 2, accept = ''): Promise<string[]> {
+  async function doubts(week: 1 | 2, setting = ''): Promise<string[]> {
     const file = toy.write(
       'grading.yaml',
       'version: lockstep-grading/1\nlate: { zone: UTC }\nassignments:\n' +
-        `  week1: { lab: toy, due: 2020-10-01 10:00 }\n  week2: { lab: toy, due: 2020-10-08 10:00, ${accept} }\n`,
+        `  week1: { lab: toy, due: 2020-10-01 10:00 }\n  week2: { lab: toy, due: 2020-10-08 10:00, ${setting} }\n`,
     );
     const term = readGradingConfig(file);
     const assignment = term.assignments?.[week - 1];
@@ -136,7 +136,12 @@ describe("last week's download", () => {
     const read = forAssignment(term, assignment);
     const grading = await makeToyGrading([TOY], read.config, toy.folder);
     const { submissions } = await findSubmissions(engine, [toy.in(assignment.name)], [TOY], [TOY]);
-    const incoming = { read, grading, matched: matchClass(submissions, []), out: assignment.results };
+    const incoming = {
+      read,
+      grading,
+      matched: matchClass(submissions, grading.roster),
+      out: assignment.results,
+    };
     return doubtOnSameUploads(engine, incoming, (path) => new ResultsFolder(path));
   }
 
@@ -157,6 +162,22 @@ describe("last week's download", () => {
     expect(await doubts(2, /"(accept: .*)"/.exec(doubt)?.[1])).toEqual([]);
     await toy.grade({ paths: ['week2'], out: 'results/week2' });
     expect(await doubts(1)).toEqual([]);
+  });
+
+  test("of Moodle's worksheet stops a class of groups", async () => {
+    const worksheet = (first: number): void => {
+      const lines = [0, 1, 2].map((i) => `Participant ${first + i},Team ${i},2020-10-01 09:00`);
+      toy.write('list.csv', ['Identifier,Group,Last modified (submission)', ...lines].join('\n'));
+    };
+    worksheet(11);
+    download('week1', moodleGroups, 1);
+    await toy.grade({ paths: ['week1'], out: 'results/week1', config: { roster: { file: 'list.csv' } } });
+    download('week2', moodleGroups, 2, [2, 2, 2]);
+    expect(await doubts(2, 'roster: { file: list.csv }')).toEqual([
+      expect.stringContaining('used for week1'),
+    ]);
+    worksheet(21);
+    expect(await doubts(2, 'roster: { file: list.csv }')).toEqual([]);
   });
 
   test.each([

@@ -4,10 +4,12 @@ import { resolve } from 'node:path';
 import { hasName } from '../config/find-people.ts';
 import type { Grading } from '../config/grading.ts';
 import type { ReadConfig } from '../config/read.ts';
+import { participantNumber } from '../formats/moodle-worksheet.ts';
 import type { Results, Times } from '../formats/results.ts';
 import type { Submission } from '../formats/submission.ts';
 import type { Identity, MatchedClass } from './match.ts';
 import { hashOfCode, hashOfFiles } from './plain-code.ts';
+import { keysOfRow } from './row-names.ts';
 
 /** The results in a folder. */
 interface Stored {
@@ -36,7 +38,7 @@ interface Upload {
 const LEAST_UNCHANGED = 3;
 
 /**
- * Checks for a class whose uploads were mostly graded for another assignment of the term.
+ * Checks for a class whose uploads or worksheet were graded for another assignment of the term.
  *
  * @param open reads a folder of results.
  */
@@ -61,11 +63,31 @@ export async function doubtOnSameUploads(
     });
   const other = others.find(({ stored }) => isMostlyIn(stored, uploads));
   // Of two assignments that share a download, only the one that is graded second needs to say so.
-  if (other === undefined || isMostlyIn(open(out), uploads)) return [];
+  if (other === undefined || isMostlyIn(open(out), uploads)) {
+    const user = others.find(({ stored }) => hasParticipants(stored, matched));
+    if (user === undefined || hasParticipants(open(out), matched)) return [];
+    return [
+      `Moodle's worksheet was already used for ${user.name}. Download this assignment's. If it is the worksheet of ` +
+        `${assignment.name}, first grade ${user.name} again with its own.`,
+    ];
+  }
   return [
     `Most of these submissions were already graded for ${other.name}. Download those of ${assignment.name}. If ` +
       `the same work counts for both, add "accept: { same-uploads: all }" to ${assignment.name} in grading.yaml.`,
   ];
+}
+
+/** A group's folder has no participant's number, so only other results can show whose worksheet this is. */
+function hasParticipants({ results }: Stored, { identities }: MatchedClass): boolean {
+  const known = new Set(results?.submissions.flatMap(keysOfRow));
+  const participants = [...identities.values()]
+    .flatMap(({ comparedId, entries }) => (comparedId === undefined ? entries : []))
+    .flatMap(({ listedId, keys }) =>
+      listedId?.platform === 'Moodle'
+        ? [...keys].filter((key) => participantNumber(key) === listedId.id)
+        : [],
+    );
+  return participants.filter((key) => known.has(key)).length * 2 > participants.length;
 }
 
 /** Moodle's number for a group lasts the whole term. */

@@ -66,7 +66,8 @@ export const HOLD_REASONS = {
   },
   draft: {
     title: 'The work was never submitted',
-    advice: "If it doesn't count, override the total with 0.",
+    advice:
+      "Check that the class list is this assignment's. If the work doesn't count, override the total with 0.",
   },
   'marked-late': {
     title: 'The work is late by an unknown time',
