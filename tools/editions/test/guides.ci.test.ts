@@ -72,14 +72,14 @@ function makeDesk(guide: string): string {
     cpSync(join(REPO_ROOT, from), join(desk, to), { recursive: true });
   const students = ['jdoe', 'asmith', ...Array.from('abcdefg', (letter) => `student${letter}`)];
   // Canvas names the uploads, and so shows that they were on time.
-  for (const [i, id] of students.entries()) {
-    const upload = `submissions/lab3a/${id}_${100 + i}_${i + 1}_`;
-    const work = `${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}`;
-    for (const file of readdirSync(join(REPO_ROOT, work))) copy(`${work}/${file}`, upload + file);
-    appendFileSync(join(desk, `${upload}raft.ts`), `export const owner = '${id}';\n`);
-  }
+  for (const [week, assignment] of ['lab3a', 'lab3b'].entries())
+    for (const [i, id] of students.entries()) {
+      const upload = `submissions/${assignment}/${id}_${100 + i}_${100 * week + i + 1}_`;
+      const work = `${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}`;
+      for (const file of readdirSync(join(REPO_ROOT, work))) copy(`${work}/${file}`, upload + file);
+      appendFileSync(join(desk, `${upload}raft.ts`), `export const owner = '${id}';\n`);
+    }
   copy(RAFTS, RAFTS);
-  cpSync(join(desk, 'submissions/lab3a'), join(desk, 'submissions/lab3b'), { recursive: true });
   copy('tools/go/example', 'go');
   const settings = /```yaml\n([^]*?)```/.exec(guide)?.[1] ?? '';
   const [times = '', overrides = ''] = guide.match(/(?<=```csv\n)[^`]*/g) ?? [];
