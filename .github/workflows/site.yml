@@ -23,7 +23,7 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npx lockstep site --out dist/site
+      - run: npx lockstep site --out dist/site --with-solutions
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist/site

@@ -31,7 +31,7 @@ const MEASURE = `(async () => {
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-frames-'));
 const { LOCKSTEP_SITE: built } = process.env;
-if (built === undefined) await lockstep(folder, 'site', '--out', 'site');
+if (built === undefined) await lockstep(folder, 'site', '--out', 'site', '--with-solutions');
 const site = await host(built ?? join(folder, 'site'));
 const browser = await startBrowser();
 const rows: Record<string, object> = {};

@@ -22,7 +22,7 @@ async function timed(action: () => Promise<unknown>): Promise<string> {
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-speed-'));
-await lockstep(folder, 'site', '--out', 'site', '--labs', 'raft');
+await lockstep(folder, 'site', '--out', 'site', '--with-solutions', '--labs', 'raft');
 const site = await host(join(folder, 'site'));
 const test = (...more: string[]) =>
   lockstep(folder, 'test', 'raft', '--impl', join(REPO_ROOT, EXAMPLE), ...more);

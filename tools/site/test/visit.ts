@@ -39,7 +39,7 @@ export async function hostSite(): Promise<Hosted> {
 
 async function build(flags: readonly string[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-site-'));
-  const { status, out } = await lockstep(folder, 'site', '--out', 'site', ...flags);
+  const { status, out } = await lockstep(folder, 'site', '--out', 'site', '--with-solutions', ...flags);
   expect(status, out).toBe(0);
   return join(folder, 'site');
 }

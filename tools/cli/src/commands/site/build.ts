@@ -20,24 +20,24 @@ import { LANGUAGES } from '../../language/language.ts';
 import { wordsOf } from '../../language/page-language.ts';
 import { lessonWords, speech } from '../../language/translate.ts';
 import { textsIn } from './content.ts';
-import { helpFor } from './help.ts';
+import { helpFor, helpWithoutSolutions } from './help.ts';
 import { ShownRuns } from './shown-runs.ts';
 import { testTypes } from './test-types.ts';
 
 /**
- * Builds the site's files, keyed by path. The site includes only the references that this edition has. So a site
- * built in a course's repository has no solutions to the students' labs.
+ * Builds the site's files, keyed by path.
  *
  * @param ids the labs to include, along with their lower layers. If empty, all labs are included.
+ * @param hasSolutions includes the references, bugs and worked steps that this edition has.
  */
-export async function buildSite(ids: readonly string[]): Promise<Map<string, string>> {
+export async function buildSite(ids: readonly string[], hasSolutions: boolean): Promise<Map<string, string>> {
   const all = await engine.discoverLabs();
   const named = ids.map((id) => findLab(all, id));
   const needed = named.flatMap((lab) => [lab.id, ...lab.layers, ...ownLayersOf(lab)]);
   const labs = all.filter(({ id }) => ids.length === 0 || needed.includes(id));
   const shelf = new ReferenceShelf(engine, all);
-  const shown = new ShownRuns(labs);
-  const help = new Map(labs.flatMap(helpFor));
+  const shown = new ShownRuns(hasSolutions ? labs : []);
+  const help = new Map(labs.flatMap(hasSolutions ? helpFor : helpWithoutSolutions));
   const data = new Map<string, unknown>([...help, ['test-types.json', testTypes(labs)]]);
   const playgrounds = playgroundsOf(labs);
   for (const { lab, guide, recordings } of playgrounds) {
@@ -51,10 +51,10 @@ export async function buildSite(ids: readonly string[]): Promise<Map<string, str
     Object.values(recordings).flatMap((take) => take.phrases),
   );
   for (const language of LANGUAGES)
-    for (const [name, content] of textsIn(language, labs, shown, help, phrases))
+    for (const [name, content] of textsIn(language, labs, shown, help, phrases, hasSolutions))
       data.set(`${language}/${name}`, content);
   for (const [name, content] of await lessonFiles(all, labs)) data.set(name, content);
-  for (const { id } of labs.filter(hasReference))
+  for (const { id } of hasSolutions ? labs.filter(hasReference) : [])
     data.set(referenceAsset(id), await publishedCode(await shelf.bundle(id)));
   for (const [lab, bug] of shown.bugs())
     data.set(referenceAsset(lab.id, bug), await faultyCode(all, lab, bug));

@@ -13,7 +13,10 @@ export function addSite(program: Command, io: Io, settle: (status: number) => vo
     .description('Open the course in a browser: handouts, editor, tests and timelines in one tab.')
     .option('--out <folder>', 'write the site as static files to this folder, instead of serving it')
     .option('--labs <ids>', 'include only these labs, separated by commas (default: all)')
-    .option('--with-solutions', "write a site that has our solutions, even in a term's or a course's folder")
+    .option(
+      '--with-solutions',
+      'with --out, include our solutions, and the demos and short course that need them',
+    )
     .addOption(
       new Option('--port <number>', 'the local port to serve the site on')
         .argParser(parsePort)

@@ -38,6 +38,7 @@ import type { ShownRuns } from './shown-runs.ts';
  *
  * @param help the site's lists of mistakes and its solutions, by asset name.
  * @param phrases the texts of the playgrounds' recordings.
+ * @param hasSolutions includes the worked steps that this edition has, and the short course, which starts from them.
  */
 export function textsIn(
   language: Language,
@@ -45,10 +46,11 @@ export function textsIn(
   shown: ShownRuns,
   help: ReadonlyMap<string, unknown> = new Map(),
   phrases: readonly PhraseOfText[] = [],
+  hasSolutions = true,
 ): Map<string, object> {
   const io = speech(language);
   const say = (text: string): string => said(io, text);
-  const documents = ['course', SHORT_COURSE, 'go'].flatMap((name) => {
+  const documents = ['course', ...(hasSolutions ? [SHORT_COURSE] : []), 'go'].flatMap((name) => {
     const path = findDocument(name, language);
     return path === undefined ? [] : [{ name, path }];
   });
@@ -64,7 +66,8 @@ export function textsIn(
   const contentOf = (lab: LabInfo): LabContent => {
     const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
-    const handout = { title: say(lab.title), path, original, parts, starter, worked: workedOf(lab) };
+    const worked = hasSolutions ? workedOf(lab) : [];
+    const handout = { title: say(lab.title), path, original, parts, starter, worked };
     const titles = readMistakes(lab.folder).map(({ title }) => [title, say(title)]);
     const mistakeTitles = language === 'en' ? {} : Object.fromEntries(titles);
     return {
@@ -73,11 +76,11 @@ export function textsIn(
       starter,
       mistakeTitles,
       course: lab.course,
-      solved: storedSteps(lab.folder),
+      solved: hasSolutions ? storedSteps(lab.folder) : [],
     };
   };
   const contents = new Map(labs.map((lab) => [lab.id, contentOf(lab)]));
-  const stops = stopsOf(language, labs, contents, settingOf);
+  const stops = hasSolutions ? stopsOf(language, labs, contents, settingOf) : [];
   const catalogue: Catalogue = {
     labs: labs.map((lab) => ({
       id: lab.id,

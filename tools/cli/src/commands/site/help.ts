@@ -22,6 +22,12 @@ export function helpFor(lab: LabInfo): [string, object][] {
   return assets;
 }
 
+/** Like {@link helpFor}, with only the titles of the steps' mistakes. Their explanations give the steps away. */
+export function helpWithoutSolutions(lab: LabInfo): [string, object][] {
+  const titles = readMistakes(lab.folder).map((mistake) => ({ ...mistake, why: '' }));
+  return titles.length === 0 ? [] : [[helpAsset('mistakes', lab.id), titles]];
+}
+
 function mistakesIn(folder: string): Mistake[] {
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.json')) : [];
   return names.sort().flatMap((name) => {

@@ -15,6 +15,9 @@ import { shortPath } from '../../terminal/shell.ts';
 import { buildSite } from './build.ts';
 import { refuseInTerm } from './term-folder.ts';
 
+const WITHOUT_SOLUTIONS =
+  'It has none of our solutions, and no demos or short course, which need them. To include them, add --with-solutions.';
+
 /** The options of `lockstep site`. */
 export interface SiteOptions {
   readonly out?: string;
@@ -26,18 +29,19 @@ export interface SiteOptions {
 /** Builds the site, and writes it to a folder or serves it. */
 export async function site(io: Io, { out, labs = '', withSolutions, port }: SiteOptions): Promise<number> {
   // A students' edition has only the solutions that the teacher has released.
-  const hasSolutions = !isStudentEdition();
-  if (out !== undefined && hasSolutions && withSolutions !== true) refuseInTerm(out);
+  const isCourse = isStudentEdition();
+  const hasSolutions = out === undefined || isCourse || withSolutions === true;
+  if (out !== undefined && !hasSolutions) refuseInTerm(out);
   if (out !== undefined) checkFolder(resolve(out));
   io.err(`lockstep: ${said(io, 'building the site')}`);
   await nameEditedStarters(io, wordsOf(labs));
-  const files = await buildSite(wordsOf(labs));
+  const files = await buildSite(wordsOf(labs), hasSolutions);
   if (out !== undefined) {
     write(resolve(out), files);
     io.out(
       said(io, `Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`),
     );
-    if (hasSolutions) io.out(said(io, 'It contains our solutions.'));
+    if (!isCourse) io.out(said(io, hasSolutions ? 'It contains our solutions.' : WITHOUT_SOLUTIONS));
     return EXIT.ok;
   }
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {

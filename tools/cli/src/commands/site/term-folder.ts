@@ -7,7 +7,7 @@ import { readText } from '../../system/read-files.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { shortPath } from '../../terminal/shell.ts';
 
-/** Refuses to write a site with our solutions from or into a teacher's folder, because it would be for students. */
+/** Refuses to write the stock site from or into a teacher's folder, because students need their course's. */
 export function refuseInTerm(out: string): void {
   const folders = [...projectFolders('.'), ...projectFolders(out)].filter((folder) =>
     statSync(folder, { throwIfNoEntry: false })?.isDirectory(),
@@ -24,8 +24,8 @@ export function refuseInTerm(out: string): void {
       ? 'create a course with "lockstep course", and run "npm install" and "npx lockstep site --out public" there'
       : `run "npm install" and "npx lockstep site --out public" in the course's folder, ${shortPath(course)}`;
   throw new UsageError(
-    `This site would contain our solutions. To build your students' site, ${step}. If you do want the ` +
-      'solutions, add --with-solutions.',
+    `This site wouldn't have your course's labs, points and dates. To build your students' site, ${step}. For ` +
+      'the stock site with our solutions, add --with-solutions.',
   );
 }
 
