@@ -186,10 +186,6 @@ describe('the warning about references', async () => {
     expect(warnings([kv, raft], [], { ...empty, labs: [kv], references: [raft] })).toContain('Git history');
   });
 
-  test('appears when a reference shares code with an open lab', () => {
-    expect(warnings([findLab(labs, 'shardkv'), raft], [kv])).toContain('our solution to shardkv');
-  });
-
   test("doesn't appear for a reference that the teacher releases after its deadline", () => {
     expect(warnings([kv], [raft], { ...empty, labs: [raft, kv] })).toBe('');
   });

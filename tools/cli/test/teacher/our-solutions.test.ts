@@ -42,7 +42,18 @@ describe('a course that builds on a lab that it lacks', () => {
   });
 });
 
-describe('a site with our solutions', () => {
+test('a reference that shares code with an open lab needs its own option', async () => {
+  const cwd = cli.makeFolder();
+  const line = 'course course --labs raft,shardkv --reference kv'.split(' ');
+  expect(await cli.lockstep(line, { cwd })).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('part of our solution to shardkv'),
+  });
+  expect(existsSync(join(cwd, 'course'))).toBe(false);
+  expect((await cli.lockstep([...line, '--with-shared-code'], { cwd })).status).toBe(0);
+});
+
+describe('the stock site', () => {
   test("isn't written in or below a term's folder, and the message names the course", async () => {
     const cwd = cli.makeFolder({ 'term.yml': SETTINGS, 'downloads/notes.txt': '' });
     const siteIn = (folder: string) => cli.lockstep(['site', '--out', 'public'], { cwd: join(cwd, folder) });

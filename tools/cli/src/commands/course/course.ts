@@ -47,7 +47,14 @@ import { finishWrites, writeTogether } from './journal.ts';
 import { planUpdate, type Texts } from './merge.ts';
 import { publishedIn, readPrevious, type Previous } from './previous.ts';
 import { recordCourse } from './record.ts';
-import { reportCatalogues, reportCourse, reportTerms, reportUpdate, warnOfReferences } from './report.ts';
+import {
+  reportCatalogues,
+  reportCourse,
+  reportTerms,
+  reportUpdate,
+  sharesCode,
+  warnOfReferences,
+} from './report.ts';
 import { startersOf } from './starters.ts';
 import { courseFileOf, refuseMissingTests, refusePrivateFiles, stockCatalogues, termsOf } from './terms.ts';
 import { courseTexts, manifestText } from './texts.ts';
@@ -60,6 +67,7 @@ export interface CourseOptions {
   readonly labs?: string;
   readonly reference?: string;
   readonly solutions?: string;
+  readonly withSharedCode?: true;
   readonly update?: true;
 }
 
@@ -92,6 +100,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const below = [...needed].filter((lab) => !own.includes(lab));
   const edition = { own, below, released: releasedDiffs(labs, solutions) };
   refuseUnaskedReferences(edition, given, previous);
+  if (options.withSharedCode !== true) refuseSharedCode(edition, previous);
   warnOfReferences(io, edition, previous);
   const handouts = handoutsOf(labs, edition, terms);
   const update = planUpdate(target, previous.texts, courseTexts(labs, terms, handouts, previous.texts));
@@ -196,6 +205,19 @@ function refuseUnaskedReferences({ below }: Edition, given: readonly LabInfo[], 
       'an assignment, which may have "released: false". To give them our solution as readable JavaScript ' +
       `instead, add --reference ${ids}.`,
   );
+}
+
+/** A reference may contain part of the solution to another lab, which the teacher hasn't asked to give away. */
+function refuseSharedCode({ own, below }: Edition, previous: Previous): void {
+  const added = below.filter((lab) => !previous.references.includes(lab));
+  for (const lab of added) {
+    const ids = own.flatMap((other) => (sharesCode(lab, other) ? other.id : [])).join(', ');
+    if (ids !== '')
+      throw new UsageError(
+        `The reference of ${lab.id} contains part of our solution to ${ids}, which students also write. To give ` +
+          'it to them anyway, add --with-shared-code.',
+      );
+  }
 }
 
 function newManifest(

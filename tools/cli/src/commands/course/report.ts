@@ -13,13 +13,9 @@ import type { Edition } from './edition.ts';
 import { CONFLICT, type Update } from './merge.ts';
 import { stockCatalogue, type Previous } from './previous.ts';
 
-/** Warns about our code that gives away a lab: code that this command ships, and code that students already have. */
-export function warnOfReferences(io: Io, { own, below }: Edition, previous: Previous): void {
+/** Warns if students already have code of ours that gives away a new lab. */
+export function warnOfReferences(io: Io, { own }: Edition, previous: Previous): void {
   const warn = (text: string): void => io.err(io.errColors.yellow(said(io, text)));
-  for (const lab of below.filter((one) => !previous.references.includes(one))) {
-    for (const other of own.filter((one) => sharesCode(lab, one)))
-      warn(`Warning: the reference of ${lab.id} contains part of our solution to ${other.id}.`);
-  }
   const added = own.filter((one) => !previous.labs.includes(one));
   for (const lab of added.filter((one) => previous.references.some((shipped) => sharesCode(shipped, one))))
     warn(
@@ -28,7 +24,8 @@ export function warnOfReferences(io: Io, { own, below }: Edition, previous: Prev
     );
 }
 
-function sharesCode(one: LabInfo, other: LabInfo): boolean {
+/** True if two labs' references are built from a common library. */
+export function sharesCode(one: LabInfo, other: LabInfo): boolean {
   const foldersOf = ({ reference, libraries }: LabInfo): string[] =>
     [reference, ...Object.values(libraries)].map((path) => dirname(path));
   return foldersOf(one).some((folder) => foldersOf(other).includes(folder));
