@@ -64,13 +64,6 @@ describe('the grader', () => {
     expect((await exported()).err).toMatch(/graded:\n +class.cy\n/);
   });
 
-  test("warns if a regrade gets another week's code", async () => {
-    await grade('lab3a');
-    expect((await grade('lab3a')).err).not.toContain('has changed');
-    writeFiles(cwd, { 'class/ann/raft.ts': `${idleRaft()}\nexport const week = 2;` });
-    expect((await grade('lab3a')).err).toContain('1 submission has changed since you last graded lab3a');
-  });
-
   test('says which results to export, and whose hours an appeal has changed', async () => {
     await grade('lab3a');
     await grade('lab3b');

@@ -61,7 +61,7 @@ test('a class without assignments is warned too if its tests are unknown', async
 test('a grading on newer tests changes nothing for students, and names the way back', async () => {
   const first = await publish(from('1.6.0'));
   rmSync(join(cwd, 'grading.lock.json'));
-  expect((await grade('lab3a')).err).toContain('There is no record of the tests');
+  expect((await grade('lab3a')).err).toContain('There is no record of a course');
   expect(await publish(TERM, first)).toEqual(first);
   expect((await grade('lab3a')).err).toContain('To grade it on theirs, add "testsFrom: 1.6.0"');
 });

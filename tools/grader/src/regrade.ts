@@ -230,6 +230,16 @@ function isOtherPart(before: Results | undefined, now: ResultsHeader): boolean {
   return !testIdsOf(now).some((id) => old.has(id) && !isSearch(id));
 }
 
+/** True unless this grading would update a class's results for the same assignment. */
+export function isOtherWork(
+  before: Results,
+  now: ResultsHeader,
+  submissions: readonly Submission[],
+): boolean {
+  if (labIdsOf(before) !== labIdsOf(now) || isOtherPart(before, now) || !isClass(before)) return true;
+  return !submissions.some((one) => hasRow(before, one));
+}
+
 function hasOtherSecret({ results }: ResultsFolder, { secretCheck }: Grading): boolean {
   return secretCheck !== undefined && (results?.secretCheck ?? secretCheck) !== secretCheck;
 }

@@ -24,8 +24,10 @@ import { suggest } from '../terminal/nearest.ts';
 import { doubtsOnFolders } from './assignments.ts';
 import { doubtsOnPublished, notesOnNoRecord, type Told } from './differences.ts';
 import { refuseDoubts } from './doubts.ts';
+import { readLock } from './lock-file.ts';
 import type { GradeOptions } from './prepare.ts';
 import { hadRecord } from './published.ts';
+import { doubtsOnRegrade } from './regrade-changes.ts';
 
 /** A grading that is planned, and what it was planned from. */
 export interface Planned extends Pick<Told, 'read' | 'published'> {
@@ -76,10 +78,26 @@ export async function checkClass(planned: Planned): Promise<string[]> {
     ...(options.lab === undefined && read.config.labs !== undefined ? await doubtOnAbsentLabs(list) : []),
     ...(isSeen ? [] : await doubtsOnHiddenChecks(labs, grading)),
   ]);
+  // The other doubts come first, because settling them may bring back an override or an extension.
+  if (options.confirmChanges !== true) {
+    const areTermsConfirmed = isCourseNewer(planned);
+    refuseDoubts(
+      await doubtsOnRegrade({ folder, submissions: list.submissions, grading, areTermsConfirmed }),
+    );
+  }
   return [
     ...(told === undefined ? unnamed : notesOnNoRecord(chosen, told)),
     ...(isClass && matched.doubt !== undefined ? [matched.doubt] : []),
   ];
+}
+
+/** True if the course was created or updated after the folder was graded. That confirms its terms. */
+function isCourseNewer({ options: { config }, published, folder }: Planned): boolean {
+  if (config === undefined || published === undefined) return false;
+  const { hasCourse, revision = 0 } = folder.times?.settings ?? {};
+  const lock = readLock(config);
+  // Without a lock file, the terms come from the course itself.
+  return hasCourse !== true || lock === undefined || (lock.revision ?? 0) > revision;
 }
 
 function toldOf({

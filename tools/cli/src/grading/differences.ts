@@ -70,17 +70,13 @@ export function doubtsOnPublished(labs: readonly GradedLab[], told: Told): strin
 }
 
 /** A class without a course is graded by its settings alone. This says whose tests it gets. */
-export function notesOnNoRecord(labs: readonly GradedLab[], { published, read, file }: Told): string[] {
+export function notesOnNoRecord(labs: readonly GradedLab[], { published, read }: Told): string[] {
   if (published !== undefined) return [];
   return labs
     .filter((graded) => !isSettled(graded))
     .map(({ lab, terms }) => {
       const [name, { version }] = [read.assignment?.name ?? lab, terms.catalogue];
-      return (
-        `There is no record of the tests that students have for ${name}, so it's graded on those of ${version}. ` +
-        `Put the current ${lockFileOf(file)} beside the settings, or run "lockstep course" with --update and ` +
-        `--config to write it. Without a course, add "testsFrom: ${version}" to ${name}.`
-      );
+      return `There is no record of a course, so ${name} is graded on the tests of Lockstep ${version}.`;
     });
 }
 

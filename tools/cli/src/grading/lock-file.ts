@@ -19,6 +19,8 @@ const lockSchema = z.object({
   course: z.string().optional(),
   /** The fingerprint of the term's generated secret, so that a second grader doesn't generate another. */
   secretCheck: z.string().optional(),
+  /** How many updates have changed the terms. Results record it, so that an old copy of this file confirms nothing. */
+  revision: z.int().optional(),
   published: z.array(publicationSchema),
 });
 

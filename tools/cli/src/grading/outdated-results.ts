@@ -14,9 +14,16 @@ import {
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import { compareTerms, describeGrading, listDigests, overriddenWithoutRow } from '@lockstep/grader/terms';
+import {
+  compareTerms,
+  describeGrading,
+  listDigests,
+  lostExceptions,
+  overriddenWithoutRow,
+  readRecords,
+} from '@lockstep/grader/terms';
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { loadSuites } from '../code/load.ts';
 import { findLab, usableLabs } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
@@ -26,8 +33,10 @@ import { doubtsOnPublished, linesOf } from './differences.ts';
 import { refuseDoubts } from './doubts.ts';
 import { findPublished } from './lock-file.ts';
 import { findSettings } from './migrations/find-settings.ts';
+import { upgradeDigests } from './migrations/namesake-digests.ts';
 import { noteOnUnrecordedLists } from './migrations/unrecorded-lists.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
+import { settingsNaming } from './settings-naming.ts';
 import { hadRecord } from './published.ts';
 
 type Header = Omit<Results, 'submissions'>;
@@ -80,7 +89,8 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
     const notes = noteOnUnrecordedLists(where, results, now);
     if (changes.length > 0 || isEarlier) return { doubts: changes, notes };
     const ofCourse = await doubtsOnCourse(graded, read, file);
-    return { doubts: [...ofCourse, ...doubtsOnUnnamedLists(read, 'export'), ...now.doubts], notes };
+    const ofLists = doubtsOnUnnamedLists(read, 'export');
+    return { doubts: [...ofCourse, ...ofLists, ...doubtOnTrial(folder, read), ...now.doubts], notes };
   } catch (error) {
     if (!(error instanceof BadGrading || error instanceof UsageError)) throw error;
     return { doubts: [`Can't check whether ${where} is up to date: ${error.message}`] };
@@ -96,7 +106,9 @@ export function listSettingsOf(folder: ResultsFolder): Pick<ExportInput, 'column
 }
 
 function settingsOf({ path, times }: ResultsFolder): string | undefined {
-  return times?.settings === undefined ? findSettings(path) : shortPath(resolve(path, times.settings.file));
+  if (times?.settings === undefined) return findSettings(path);
+  const file = resolve(path, times.settings.file);
+  return shortPath(existsSync(file) ? file : (settingsNaming(path, dirname(file)) ?? file));
 }
 
 /** A renamed assignment keeps its folder, and a trial in another folder keeps its name. */
@@ -132,7 +144,8 @@ function doubtsOnChanges({ folder, results }: Graded, now: Grading): string[] {
   const differences = results.labs.flatMap(({ id }) =>
     compareTerms(gradedBy(results, id), gradedBy(planned, id)),
   );
-  const lines = [...linesOf(differences), ...linesOnLists(results, now)];
+  const lost = lostExceptions(results.submissions, now, Date.parse(folder.times?.startedAt ?? ''));
+  const lines = [...linesOf(differences), ...linesOnLists(results, now), ...lost.map((line) => `  ${line}`)];
   if (lines.length === 0) return [];
   return [
     `The settings or lists have changed since ${where} was graded (then → now):`,
@@ -162,7 +175,8 @@ function seedsIn(tests: Header['labs'][number]['tests']): Record<string, number>
   return Object.fromEntries(tests.flatMap(({ id, seeds }) => (seeds === undefined ? [] : [[id, seeds]])));
 }
 
-function linesOnLists({ submissions }: Results, now: Grading): string[] {
+function linesOnLists(results: Results, now: Grading): string[] {
+  const submissions = upgradeDigests(results, now);
   const changedIn = (list: 'overrides' | 'roster'): string[] =>
     submissions.filter((row) => row.lists && row.lists[list] !== listDigests(row, now)[list]).map(fullName);
   const [overrides, roster] = [changedIn('overrides'), changedIn('roster')];
@@ -172,6 +186,22 @@ function linesOnLists({ submissions }: Results, now: Grading): string[] {
     ...(overrides.length > 0 ? [`  the overrides of ${overrides.join(', ')}`] : []),
     ...(unknown.length > 0 ? [`  overrides of students without a result: ${unknown.join(', ')}`] : []),
     ...(roster.length > 0 ? [`  the submission times, extensions or groups of ${roster.join(', ')}`] : []),
+  ];
+}
+
+/** Corrections are kept in the assignment's own folder, so a grading into another one used the original work. */
+function doubtOnTrial(folder: ResultsFolder, { assignment }: ReadConfig): string[] {
+  if (assignment === undefined) return [];
+  const correctedIn = ({ replacements }: ResultsFolder): string[] =>
+    readRecords(replacements).map(({ name }) => name);
+  const applied = correctedIn(folder);
+  const lacking = correctedIn(new ResultsFolder(assignment.results)).filter(
+    (name) => !applied.includes(name),
+  );
+  if (lacking.length === 0) return [];
+  return [
+    `${shortPath(folder.path)} lacks the corrections of ${lacking.join(', ')}. ` +
+      `Export from ${shortPath(assignment.results)}, which has them.`,
   ];
 }
 

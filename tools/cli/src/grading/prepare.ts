@@ -34,7 +34,7 @@ import { baselineOf } from './baseline.ts';
 import { chooseSecret, type ClassSecret } from './class-secret.ts';
 import { checkClass } from './check-class.ts';
 import { refuseDoubts } from './doubts.ts';
-import { findPublished } from './lock-file.ts';
+import { findPublished, readLock } from './lock-file.ts';
 import { belowFor, labsAsGraded } from './own-layers.ts';
 import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
 
@@ -50,6 +50,7 @@ export interface GradeOptions {
   readonly queuePasswordFile?: string;
   readonly out: string;
   readonly fresh?: true;
+  readonly confirmChanges?: true;
   readonly storedOnly?: true;
   readonly below?: 'reference' | 'own';
   readonly json?: true;
@@ -145,6 +146,7 @@ function placesOf(
 ): Grading['settings'] {
   const { config, below } = options;
   if (config === undefined) return undefined;
+  const revision = readLock(config)?.revision;
   const files = Object.entries(suites).map(
     ([lab, paths]) => [lab, paths.map((path) => portablePath(out, path))] as const,
   );
@@ -153,6 +155,7 @@ function placesOf(
     suites: Object.fromEntries(files),
     ...(below && { below }),
     ...(hasCourse && { hasCourse }),
+    ...(revision !== undefined && { revision }),
   };
 }
 

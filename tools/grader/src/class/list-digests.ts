@@ -11,25 +11,41 @@ import { keysOfRow } from './row-names.ts';
 type Lists = Pick<Grading, 'roster' | 'overrides' | 'termDays' | 'accept'>;
 type Digests = NonNullable<SubmissionResult['lists']>;
 
-/** Digests the lines that affect a row's points. It leaves out a gradebook's scores, which change every week. */
-export function listDigests(
-  row: SubmissionResult,
-  { roster, overrides, termDays, accept = [] }: Lists,
-): Digests {
-  const ofRow = keysOfRow(row);
+/** What the lists say about a row's students. */
+interface Lines extends Required<Pick<Lists, 'overrides' | 'accept'>> {
+  readonly entries: Lists['roster'];
+  /** Their extra late days for the term. */
+  readonly extra: readonly { readonly days: number }[];
+}
+
+/** Finds the lines about a row's students, by the keys that they share with no namesake. */
+export function linesAbout(row: SubmissionResult, lists: Lists, ofRow = ownKeys(row, lists)): Lines {
+  const { roster, overrides, termDays, accept = [] } = lists;
   const entries = roster.filter(({ keys }) => ofRow.some((key) => keys.has(key)));
   const names = new Set([...ofRow, ...entries.flatMap(({ keys }) => [...keys])]);
   const isOwn = (student: string): boolean => names.has(plainKey(student));
+  return {
+    entries,
+    extra: (termDays?.extra ?? []).filter(({ id }) => isOwn(id)).map(({ days }) => ({ days })),
+    overrides: overrides.filter(({ student }) => isOwn(student)),
+    accept: accept.filter(({ student }) => student === undefined || isOwn(student)),
+  };
+}
+
+function ownKeys(row: SubmissionResult, { roster }: Lists): string[] {
+  return keysOfRow(row).filter((key) => roster.filter(({ keys }) => keys.has(key)).length <= 1);
+}
+
+/** Digests the lines that affect a row's points. It leaves out a gradebook's scores, which change every week. */
+export function listDigests(row: SubmissionResult, lists: Lists, keys?: string[]): Digests {
+  const { entries, extra, overrides, accept } = linesAbout(row, lists, keys);
   const lines = entries.map(({ handedIn, extraDays, extendedTo, group }) => ({
     handedIn,
     extraDays,
     extendedTo,
     group,
   }));
-  const extra = (termDays?.extra ?? []).filter(({ id }) => isOwn(id)).map(({ days }) => ({ days }));
-  const own = overrides.filter(({ student }) => isOwn(student));
-  const accepted = accept.filter(({ student }) => student === undefined || isOwn(student));
-  return { overrides: digestOf([...own, ...accepted]), roster: digestOf([...lines, ...extra]) };
+  return { overrides: digestOf([...overrides, ...accept]), roster: digestOf([...lines, ...extra]) };
 }
 
 /** Lists the overrides' students who have no row. */

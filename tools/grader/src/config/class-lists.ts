@@ -55,6 +55,7 @@ export function readClassLists(
   const notes: string[] = [];
   const doubts: string[] = [];
   const used: UsedList[] = [];
+  const typed: RosterEntry[] = [];
   for (const [i, { file, table }] of lists.entries()) {
     const list = parseRoster(file, table, columns, i === 0);
     notes.push(...list.notes);
@@ -82,6 +83,8 @@ export function readClassLists(
     const isClass = i < names.length;
     const lines = isClass && onlyIn === 'class list' ? withEarlierIds(list.roster, roster) : list.roster;
     notes.push(...compare(file, roster, lines));
+    doubts.push(...doubtsOnReplaced(typed, lines, roster));
+    if (used.at(-1)?.kind === 'exceptions') typed.push(...lines);
     const unknown = lines.filter((line) => sameStudent(roster, line) === undefined);
     if (isClass) notes.push(...noteOnAdded(file, unknown));
     else for (const line of unknown) doubts.push(...doubtOnMember(line, roster));
@@ -147,6 +150,24 @@ function doubtOnMember({ id, name = id, group, place }: RosterEntry, roster: Ros
     `${place}: "${id}" isn't in the class list. If it's mistyped, correct it. If the student has left the class, ` +
       `remove the line.${meant === undefined ? '' : ` Did you mean ${meant.name} (${meant.id})?`}`,
   ];
+}
+
+/** A typed line may correct a platform's extension. But if it's replaced itself, it looks meant and has no effect. */
+function doubtsOnReplaced(typed: Roster, list: Roster, roster: Roster): string[] {
+  return typed.flatMap((earlier) => {
+    const own = sameStudent(roster, earlier);
+    const differs = (line: RosterEntry, key: 'extraDays' | 'extendedTo'): boolean =>
+      earlier[key] !== undefined && (line[key] ?? earlier[key]) !== earlier[key];
+    const later = list.find(
+      (line) =>
+        (differs(line, 'extraDays') || differs(line, 'extendedTo')) && sameStudent(roster, line) === own,
+    );
+    if (own === undefined || later === undefined) return [];
+    return (
+      `${later.place}: ${own.id} has two extensions (${extensionOf(earlier)}, then ${extensionOf(later)}). ` +
+      `Keep only one. The other is in ${earlier.place}.`
+    );
+  });
 }
 
 /** Reports the lines of a further list that replace an earlier list's extension. */

@@ -412,6 +412,7 @@ export const timesSchema = z.strictObject({
       suites: z.record(z.string(), z.array(z.string())).describe('The files of `--suite`, by lab.'),
       below: z.enum(['reference', 'own']).exactOptional(),
       hasCourse: z.literal(true).exactOptional().describe("The terms were checked against a course's."),
+      revision: z.int().exactOptional().describe("The lock file's count of updates that changed the terms."),
     })
     .exactOptional()
     .describe('Where an export finds the settings. Paths are relative to this file.'),

@@ -12,14 +12,16 @@ export interface PointsChange {
   readonly before?: number;
   /** Absent if the row is gone. */
   readonly after?: number;
+  /** Set if the grade was held, or is held now. */
+  readonly wasHeld?: true;
+  readonly isHeld?: true;
   /** Short descriptions of the causes, tests first. */
   readonly causes: readonly string[];
 }
 
 /** Lists the students whose points differ between two gradings, with the causes. */
 export function comparePoints(before: Results, after: Results): PointsChange[] {
-  const rows = [...before.submissions, ...after.submissions];
-  const divided = new Set(rows.flatMap(({ name, members }) => (members === undefined ? [] : name)));
+  const divided = new Set([...dividedRows(before, after), ...dividedRows(after, before)]);
   const membersOf = (row: SubmissionResult): SubmissionResult[] =>
     (row.members ?? row.students?.map((student) => ({ ...row, students: [student] })) ?? [row]).map(
       (member) => ({
@@ -34,23 +36,43 @@ export function comparePoints(before: Results, after: Results): PointsChange[] {
   return compareRows(apart(before), apart(after));
 }
 
+/** Names the rows to compare student by student: their members' points differ, or the other grading splits them. */
+function dividedRows(results: Results, other: Results): string[] {
+  const isSplit = (row: SubmissionResult): boolean =>
+    (row.students?.length ?? 0) > 1 && other.submissions.filter((one) => isSameRow(one, row)).length > 1;
+  return results.submissions
+    .filter((row) => row.members !== undefined || isSplit(row))
+    .flatMap((row) =>
+      [row, ...other.submissions.filter((one) => isSameRow(one, row))].map(({ name }) => name),
+    );
+}
+
 function compareRows(before: Results, after: Results): PointsChange[] {
   const left = new Set(before.submissions);
   const changes: PointsChange[] = [];
   for (const row of after.submissions) {
     const same = before.submissions.find(({ name }) => name === row.name);
     const old = same ?? [...left].find((one) => isSameRow(one, row));
+    const now = {
+      name: row.name,
+      after: row.points,
+      ...(row.status !== 'graded' && { isHeld: true as const }),
+    };
     if (old === undefined) {
-      changes.push({ name: row.name, after: row.points, causes: ['new in the class'] });
+      changes.push({ ...now, causes: ['new in the class'] });
       continue;
     }
     left.delete(old);
     if (isSame(old.points, row.points) && old.status === row.status) continue;
-    changes.push({ name: row.name, before: old.points, after: row.points, causes: causesOf(old, row) });
+    changes.push({ ...now, ...formerly(old), causes: causesOf(old, row) });
   }
-  for (const { name, points } of left)
-    changes.push({ name, before: points, causes: ['no longer in the class'] });
+  for (const old of left)
+    changes.push({ name: old.name, ...formerly(old), causes: ['no longer in the class'] });
   return changes.sort(byName);
+}
+
+function formerly({ points, status }: SubmissionResult): Pick<PointsChange, 'before' | 'wasHeld'> {
+  return { before: points, ...(status !== 'graded' && { wasHeld: true }) };
 }
 
 /** A cause that many students share, such as a new test. */
@@ -148,8 +170,9 @@ function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: 
 function labCauses(before: LabResult, after: LabResult): string[] {
   if (before.status !== after.status) {
     if (before.needsReview && after.needsReview) return [];
-    const reason = after.reason ?? before.reason ?? '';
-    return [`${after.lab} is now ${after.status} (before: ${before.status}): ${reason.split('\n')[0] ?? ''}`];
+    const change = `${after.lab} is now ${after.status} (before: ${before.status})`;
+    // The former reason would read as if it still held.
+    return [after.reason === undefined ? change : `${change}: ${after.reason.split('\n')[0] ?? ''}`];
   }
   const ids = [...new Set([...after.tests, ...before.tests].map(({ id }) => id))];
   const causes = ids.flatMap((id) => {

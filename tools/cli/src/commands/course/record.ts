@@ -43,7 +43,8 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
         'the lock file changes too.',
     );
   try {
-    writeLock(config, { ...lock, course: portablePath(dirname(file), target), published: after });
+    const revised = changes.length > 0 && { revision: (lock?.revision ?? 0) + 1 };
+    writeLock(config, { ...lock, ...revised, course: portablePath(dirname(file), target), published: after });
     io.out(said(io, `${file} records the students' terms for the grader. Keep it beside the settings.`));
   } catch (error) {
     warn(

@@ -43,17 +43,14 @@ export function showChanges(io: Io, before: Results, after: Results): void {
     difference === 0 ? '' : `${difference > 0 ? '+' : ''}${formatPoints(difference)}`,
     visibleText(said(io, cause)),
   ]);
-  const heldBefore = before.submissions.filter(({ status }) => status !== 'graded').map(fullName);
-  const unscored = [...ungraded, ...heldBefore];
-  const describe = ({ name, before: then, after: now }: PointsChange): string =>
-    [
-      heldBefore.includes(name) ? said(io, 'held') : pointsOrDash(then),
-      ungraded.includes(name) ? said(io, 'held') : pointsOrDash(now),
-    ].join(' → ');
+  const describe = ({ before: then, after: now, wasHeld, isHeld }: PointsChange): string =>
+    [wasHeld ? said(io, 'held') : pointsOrDash(then), isHeld ? said(io, 'held') : pointsOrDash(now)].join(
+      ' → ',
+    );
   // The lists of gains and losses leave these students out, so each needs a row.
   const unlisted = changes.filter(
-    ({ name, before: then, after: now }) =>
-      ((unscored.includes(name) && then !== now) || then === undefined || now === undefined) &&
+    ({ name, before: then, after: now, wasHeld, isHeld }) =>
+      (((wasHeld ?? isHeld) === true && then !== now) || then === undefined || now === undefined) &&
       !single.some((one) => one.name === name),
   );
   const rows = [...single, ...unlisted.map((one) => ({ ...one, causes: [] }))].flatMap((change) =>
@@ -76,9 +73,13 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   );
   showDifferences(
     io,
-    changes.filter(({ name }) => !unscored.includes(name)),
+    changes.filter(({ wasHeld, isHeld }) => (wasHeld ?? isHeld) !== true),
   );
-  io.out(said(io, `${count(changes.length, 'result')} of ${after.submissions.length} changed`));
+  // Results that are gone, and the members of a group, each have a line but no row.
+  const rowless = changes.filter(({ name }) => !after.submissions.some((row) => fullName(row) === name));
+  io.out(
+    said(io, `${count(changes.length, 'result')} of ${after.submissions.length + rowless.length} changed`),
+  );
 }
 
 function fromTo({ before, after }: PointsChange): string {

@@ -65,7 +65,6 @@ export async function grade(
   // Read this first, because this grading may overwrite the same file.
   const compared = options.compare === undefined ? undefined : earlierResults(options.compare);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
-  const stored = folder.results;
   const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options));
   const { list, grading } = prepared;
   if (options.sources !== undefined) {
@@ -100,11 +99,7 @@ export async function grade(
   showComparisons(isForPrograms ? toErrors(io) : io, graded, isInterrupted ? undefined : compared);
   if ((compared ?? expected) !== undefined && kept > 0 && !isInterrupted)
     io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
-  const isCorrection = kept > 0 && (list.submissions.length === 1 || list.submissions.length < kept);
-  const warnings = [
-    ...(stored?.assignment === undefined || isCorrection ? [] : notesOnChangedCode(stored, graded.results)),
-    ...(grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : []),
-  ];
+  const warnings = grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : [];
   for (const note of warnings) io.err(io.errColors.yellow(visibleText(said(io, note))));
   return settle(io, graded, expected, isInterrupted);
 }
@@ -118,19 +113,6 @@ function showComparisons(io: Io, { results, former }: FolderGrade, compared: Res
   if (compared === undefined || isDeepStrictEqual(compared, former?.results)) return;
   if (former !== undefined) io.out(`\n${said(io, 'Compared with the results of --compare:')}`);
   showChanges(io, compared, results);
-}
-
-/** A later week's submissions also pass an earlier week's tests, so nothing else would reveal the wrong folder. */
-function notesOnChangedCode(before: Results, now: Results): string[] {
-  const hashesIn = ({ submissions }: Results): Map<string, string | undefined> =>
-    new Map(submissions.map(({ name, students, labs }) => [students?.[0]?.id ?? name, labs[0]?.hash]));
-  const earlier = hashesIn(before);
-  const changed = [...hashesIn(now)].filter(([id, hash]) => (earlier.get(id) ?? hash) !== hash);
-  if (changed.length === 0) return [];
-  return [
-    `The code of ${count(changed.length, 'submission')} has changed since you last graded ${before.assignment}. ` +
-      "If this is another week's work, grade the right folder again.",
-  ];
 }
 
 function previewOf(
