@@ -68,7 +68,7 @@ describe('the grader', () => {
     await grade('lab3a');
     await grade('lab3b');
     expect((await run('results export csv --from results')).err).toMatch(/--from: .*lab3a, .*lab3b/);
-    writeFiles(cwd, { 'appeals.csv': 'student,test,points,reason\nann,total,10,ill\n' });
+    writeFiles(cwd, { 'appeals.csv': 'student,test,points,reason\nbob,total,7,appeal\nann,total,10,ill\n' });
     expect((await grade('lab3a')).err).toMatch(/late hours in .*lab3b are out of date for Ann \(ann\)/);
   });
 

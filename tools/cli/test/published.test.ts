@@ -40,7 +40,7 @@ test('an assignment keeps its tests until the teacher asks for others', async ()
   expect((await grade('lab3a')).err).toContain('testsFrom: 1.6.0 → 1.7.0');
   await publish(from('1.7.0'), first);
   writeFiles(cwd, { 'grading.yaml': from('1.7.0') });
-  await grade('lab3a');
+  await grade('lab3a --confirm-changes');
   expect(versionOf('lab3a')).toBe('1.7.0');
 });
 
@@ -69,7 +69,7 @@ test('a grading on newer tests changes nothing for students, and names the way b
 test("without a record, next week follows the term's results, and so does a later course", async () => {
   writeFiles(cwd, { 'grading.yaml': from('1.6.0') });
   await grade('lab3a');
-  expect((await grade('lab3b')).err).toContain("so it's graded on those of 1.6.0");
+  expect((await grade('lab3b')).err).toContain('is graded on the tests of Lockstep 1.6.0');
   expect(versionsIn(await publish(TERM))).toEqual(['1.6.0', '1.6.0']);
 });
 

@@ -85,7 +85,9 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
     const hasOwnDates = read.assignment ?? results.labs.every(({ id }) => read.config.labs?.[id]?.late);
     if (isEarlier && hasOwnDates === false) return {};
     const now = await planAgain(graded, read);
-    const changes = doubtsOnChanges(graded, now);
+    // Without assignments, teachers also replace the one roster's times from week to week.
+    const hasOwnRoster = !isEarlier || read.assignment !== undefined;
+    const changes = doubtsOnChanges(hasOwnRoster ? graded : withRosterOf(now, graded), now);
     const notes = noteOnUnrecordedLists(where, results, now);
     if (changes.length > 0 || isEarlier) return { doubts: changes, notes };
     const ofCourse = await doubtsOnCourse(graded, read, file);
@@ -136,6 +138,14 @@ async function planAgain({ folder, results }: Graded, read: ReadConfig): Promise
     before: results,
     withSuites: loadSuites,
   });
+}
+
+/** Treats the results as if they had been graded with today's times, extensions and groups. */
+function withRosterOf(now: Grading, { folder, results }: Graded): Graded {
+  const submissions = results.submissions.map((row) =>
+    row.lists ? { ...row, lists: { ...row.lists, roster: listDigests(row, now).roster } } : row,
+  );
+  return { folder, results: { ...results, submissions } };
 }
 
 function doubtsOnChanges({ folder, results }: Graded, now: Grading): string[] {
