@@ -86,6 +86,7 @@ function makeDesk(guide: string): string {
   const term = {
     'roster.csv': [
       'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3A (1),Lab 3B (2)',
+      'Points Possible,,,,,25,20',
       ...students.map((id, i) => `${id},${100 + i},${id},${id},A,,`),
     ].join('\n'),
     'grading.yaml': settings.replace(/parts: \[\w\]/g, FEW_TESTS).replace('released: false', ''),

@@ -72,7 +72,8 @@ describe('a submission that Moodle got after the graded one', () => {
     toy.write(
       name,
       [
-        'Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)',
+        'Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,' +
+          'Last modified (submission),Last modified (grade)',
         `Participant 101,Ana Lima,Submitted,,15,Yes,"${ofAna}",-`,
         `Participant 102,Bo Berg,Submitted,,15,Yes,"${GRADED}",-`,
       ].join('\n'),

@@ -104,7 +104,8 @@ export class Grading {
     this.#writeLists(lab);
     const options = { from: desk.in('results', lab), to: desk.in(file) };
     const { status, text } = await desk.run((io) => exportCommand(io, 'csv', options), stop);
-    if (status !== EXIT.ok) expect(desk.read(file)).toBe(before);
+    if (status === undefined) expect([before, undefined]).toContain(desk.read(file));
+    else if (status !== EXIT.ok) expect(desk.read(file)).toBeUndefined();
     if (results === undefined || status === undefined || !this.#canGrade(lab)) return;
     const { days = 0, extra = [] } = results.termLateDays ?? {};
     const right = STUDENTS.map((name) =>

@@ -40,8 +40,10 @@ export class ExportFile {
   }
 
   write(content: string | Uint8Array): void {
+    // If we're killed in between, the file is either export, and must still count as ours.
+    const earlier = this.#isOurs() ? [digestOf(readFileSync(this.path))] : [];
+    keepNote(this.#note(), [...earlier, digestOf(content)]);
     writeOutput(this.path, content, { isPrivate: true });
-    if (this.#isFile()) keepNote(this.#note(), digestOf(content));
   }
 
   /** Removes the file if it's an earlier export that nobody has edited. Returns whether it did. */
@@ -58,17 +60,15 @@ export class ExportFile {
   }
 
   #isOurs(): boolean {
-    if (!this.#isFile()) return false;
+    if (!existsSync(this.path) || !statSync(this.path).isFile()) return false;
     // A file that we can't read is no export of ours, and `readNote` then returns nothing.
-    return readNote(this.#note(), (known) => known === digestOf(readFileSync(this.path))) === true;
-  }
-
-  #isFile(): boolean {
-    return existsSync(this.path) && statSync(this.path).isFile();
+    const isKnown = (digests: unknown): boolean =>
+      Array.isArray(digests) && digests.includes(digestOf(readFileSync(this.path)));
+    return readNote(this.#note(), isKnown) === true;
   }
 
   #note(): string {
-    return join('exported', digestOf(realpathSync(this.path)));
+    return join('exported', digestOf(resolve(this.path)));
   }
 }
 
