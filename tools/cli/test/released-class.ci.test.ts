@@ -83,7 +83,8 @@ describe('a term that 1.9.0 graded', () => {
     acceptMissingTimes(cwd, 'lab3a');
     const { status, out, err } = await regrade(cwd);
     expect(status, err).toBe(0);
-    expect(out + err).not.toMatch(/→|former results|--update/);
+    expect(out).toMatch(/jdoe +held → 1 .*\nokhan +held → 25 /);
+    expect(out + err).not.toContain('--update');
     expect(grades(cwd, OUT)).toEqual(grades(join(FIXTURES, SAMPLE), OUT));
     expect(executed(cwd, OUT)).toEqual(Array(8).fill('fail'));
     expect(readFileSync(join(cwd, OUT, 'report.html'), 'utf8')).toContain(`Lockstep ${manifest.version}.`);
@@ -91,8 +92,8 @@ describe('a term that 1.9.0 graded', () => {
     appendFileSync(join(cwd, 'overrides.csv'), 'okhan,total,20,Copied a function\n');
     const overridden = await regrade(cwd);
     expect(overridden.out).toMatch(/okhan +25 → 20 +by hand: Copied a function[^]*1 result of 2 changed/);
-    expect(overridden.out).toContain(`The former results are in ${join(OUT, 'earlier/1')}.`);
-    expect(grades(cwd, `${OUT}/earlier/1`)).toEqual(grades(join(FIXTURES, SAMPLE), OUT));
+    expect(overridden.out).toContain(`The former results are in ${join(OUT, 'earlier/2')}.`);
+    expect(grades(cwd, `${OUT}/earlier/2`)).toEqual(grades(join(FIXTURES, SAMPLE), OUT));
     expect(executed(cwd, OUT)).toHaveLength(8);
   });
 });
@@ -231,22 +232,24 @@ describe('a term whose terms 758fe48d4 recorded', () => {
     return cwd;
   }
 
-  test('is exported and regraded without a warning, and keeps its points and passes', async () => {
+  test('is exported unless its times are unknown, and a regrade keeps its points and passes', async () => {
     const [cwd, released] = [await unpack(), await unpack()];
     for (const name of GRADED) {
       const out = `results/${name}`;
       const exportCsv = () => lockstep(['results', 'export', 'csv', '--from', out], { cwd });
       const before = await exportCsv();
-      expect([before.status, before.err]).toEqual([0, '']);
+      const hasTimes = name !== 'election';
+      const held = expect.stringMatching(/^Held, and left out: ann, bob\..* Grade again\.\n$/);
+      expect([before.status, before.err]).toEqual([0, hasTimes ? '' : held]);
 
-      if (name === 'election') acceptMissingTimes(cwd, name);
+      if (!hasTimes) acceptMissingTimes(cwd, name);
       const args = ['grade', 'class', '--config', 'grading.yaml', '--assignment', name];
       const { status, err } = await lockstep(args, { cwd });
       expect(status, err).toBe(0);
       expect(err).not.toMatch(/→|--update|lock/);
       expect(grades(cwd, out)).toEqual(grades(released, out));
       expect(executed(cwd, out)).not.toContain('pass');
-      expect(await exportCsv()).toEqual(before);
+      expect(await exportCsv()).toMatchObject(hasTimes ? before : { status: 0, err: '' });
     }
   });
 
