@@ -4,7 +4,9 @@ import { isSameRow } from './formats/merge-rows.ts';
 import { acceptedReasons } from './points/accept.ts';
 import type { SubmissionResult } from './formats/results.ts';
 import { anyPolicy } from './points/check-lists.ts';
-import { settle, type HandedIn } from './points/settle.ts';
+import { handedInMs, settle, type HandedIn } from './points/settle.ts';
+import { doubtOnDueDate } from './points/time-doubts.ts';
+import type { Hold } from './formats/holds.ts';
 import { lastCommitMs } from './class/last-commit.ts';
 import { othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
 import type { Submission } from './class/submissions.ts';
@@ -18,12 +20,17 @@ export class ClassSettler {
   readonly #grading: Grading;
   readonly #earlier: readonly SubmissionResult[];
   readonly #acceptedFor: ReturnType<typeof acceptedReasons>;
+  readonly #doubtOnDueDate: Hold | undefined;
 
   /** @throws `BadGrading` if `accept` names a student who isn't in the class. */
   constructor(everybody: MatchedClass, grading: Grading, { earlier = [], hasUnknownOthers }: GradeOptions) {
     this.#everybody = everybody;
     this.#grading = grading;
     this.#earlier = earlier;
+    const times = [...everybody.identities].flatMap(
+      ([one, identity]) => handedInMs(identity, one, grading) ?? [],
+    );
+    this.#doubtOnDueDate = doubtOnDueDate(times, anyPolicy(grading));
     const present = [...everybody.identities].map(([{ name }, identity]) => ({ name, identity }));
     this.#acceptedFor = acceptedReasons(
       grading.accept ?? [],
@@ -49,7 +56,9 @@ export class ClassSettler {
   }
 
   absent(student: Absent): SubmissionResult {
-    return this.#settle(nothing(student, this.#grading, this.#everybody.doubt), student.identity, {});
+    const evidence = student.evidence ?? this.#doubtOnDueDate;
+    const absent = { ...student, ...(evidence && { evidence }) };
+    return this.#settle(nothing(absent, this.#grading, this.#everybody.doubt), student.identity, {});
   }
 
   #settle(result: SubmissionResult, identity: Identity, handin: HandedIn): SubmissionResult {

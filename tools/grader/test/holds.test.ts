@@ -326,6 +326,16 @@ test('old code from Moodle is held if the list has the time of a newer upload', 
   expect(ofBo(await grade())).toBe(15);
 });
 
+test('the same code in a later upload is settled with its new time', async () => {
+  const upload = (day: number): string => `class/5001-88 - Bo Berg - Oct ${day}, 2026 1000 AM`;
+  underPenalty();
+  toy.write(`${upload(1)}/toy.ts`, 'same');
+  expect(ofBo(await grade())).toBe(15);
+  remove(upload(1));
+  toy.write(`${upload(3)}/toy.ts`, 'same');
+  expect(ofBo(await grade())).toBe(12);
+});
+
 test('a row that an earlier version left for review is held', async () => {
   toy.write('class/bo.rar', 'text');
   const { results } = await grade();
@@ -386,11 +396,12 @@ test('the report opens with the held grades, and has no such list if all are set
 
 test('a due date with the wrong year holds the whole class in one group, until it is corrected', async () => {
   toy.handIn('class/bo');
+  roster('id', 'ann', 'bo', 'absent');
   underPenalty('bo,2026-10-02 10:00');
   set({ late: { ...LATE, due: '2025-10-01 23:59:00' } });
   const groups = groupHeld((await grade()).results.submissions);
   expect(groups).toMatchObject([
-    { reason: 'odd-date', advice: expect.stringContaining('`due`'), grades: [{}, {}] },
+    { reason: 'odd-date', advice: expect.stringContaining('`due`'), grades: [{}, {}, {}] },
   ]);
   expect(groups[0]?.accept).toBeUndefined();
   set({ late: LATE });

@@ -2,10 +2,11 @@
 import type { Submission } from '../formats/submission.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
+import { workOf } from './situation.ts';
 
 /**
  * Holds a grade if the student is known to have newer work than the class's folder has. The hold stays until other
- * code arrives, or the time is corrected.
+ * work arrives, or the time is corrected.
  */
 export function doubtsOnDownload(
   row: SubmissionResult,
@@ -24,7 +25,7 @@ export function doubtsOnDownload(
 
   // The teacher types the time of work that is only marked as late, or that comes from no platform, and may correct it.
   const isTimeTyped = platform === undefined || isMarkedLate === true;
-  if (isTimeTyped || codeOf(row) === '' || codeOf(row) !== codeOf(earlier)) return [];
+  if (isTimeTyped || codeOf(row) === '' || workOf(row) !== workOf(earlier)) return [];
   const [nowMs, beforeMs] = [Date.parse(row.handedInAt ?? ''), Date.parse(earlier.handedInAt ?? '')];
   const hasMoved = nowMs > beforeMs || (nowMs === beforeMs && wasHeld);
   const text = "The listed time is later than at the last grading, but the code hasn't changed.";
