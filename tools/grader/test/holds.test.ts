@@ -315,25 +315,26 @@ test('work that an earlier grading had is held while the folder lacks it', async
   expect(ofBo(await grade())).toBe(15);
 });
 
-test('old code from Moodle is held if the list has the time of a newer upload', async () => {
-  toy.handIn('class/Bo Berg_12_assignsubmission_file');
-  underPenalty(`bo,${PUNCTUAL}`);
+test('old code is held if the platform lists a later time, but not if the teacher types one', async () => {
+  const reported = (time: string): void =>
+    roster('id,datetime,submission_tag', 'ann,,', `bo,${time},submit/a`);
+  toy.handIn('class/bo');
+  underPenalty();
+  reported(PUNCTUAL);
   expect(ofBo(await grade())).toBe(15);
-  underPenalty('bo,2026-10-03 10:00');
+  reported('2026-10-03 10:00');
   const outdated = ['outdated-download'];
   expect([ofBo(await grade()), ofBo(await grade())]).toEqual([outdated, outdated]);
-  underPenalty(`bo,${PUNCTUAL}`);
+  reported(PUNCTUAL);
   expect(ofBo(await grade())).toBe(15);
+  underPenalty('bo,2026-10-03 10:00');
+  expect(ofBo(await grade())).toBe(12);
 });
 
-test('the same code in a later upload is settled with its new time', async () => {
-  const upload = (day: number): string => `class/5001-88 - Bo Berg - Oct ${day}, 2026 1000 AM`;
-  underPenalty();
-  toy.write(`${upload(1)}/toy.ts`, 'same');
-  expect(ofBo(await grade())).toBe(15);
-  remove(upload(1));
-  toy.write(`${upload(3)}/toy.ts`, 'same');
-  expect(ofBo(await grade())).toBe(12);
+test("work that Canvas marks as late is held if the due date has next year's number", async () => {
+  onCanvas('_LATE');
+  set({ late: { ...LATE, due: '2027-10-01 23:59:00' } });
+  expect(ofBo(await grade())).toEqual(['odd-date']);
 });
 
 test('a row that an earlier version left for review is held', async () => {

@@ -40,7 +40,9 @@ export const HOLD_REASONS = {
   },
   'outdated-download': {
     title: "The class's folder lacks the newest work",
-    advice: "Download the submissions again, and check that the class list is this assignment's.",
+    advice:
+      "Download the submissions again, and check that the class list is this assignment's. " +
+      'If both are current, accept the points.',
   },
   unreadable: {
     title: "The work can't be read",

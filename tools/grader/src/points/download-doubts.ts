@@ -1,7 +1,7 @@
 /* Compares a student's row with the last grading, to notice a download that lacks their newest work. */
-import type { Submission } from '../formats/submission.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
 import { workOf } from './situation.ts';
 
 /**
@@ -11,7 +11,7 @@ import { workOf } from './situation.ts';
 export function doubtsOnDownload(
   row: SubmissionResult,
   earlier: SubmissionResult | undefined,
-  { platform, isMarkedLate }: Pick<Submission, 'platform' | 'isMarkedLate'>,
+  entries: readonly RosterEntry[],
 ): Hold[] {
   if (earlier === undefined) return [];
   const wasHeld = earlier.holds?.some(({ reason }) => reason === 'outdated-download') === true;
@@ -23,13 +23,16 @@ export function doubtsOnDownload(
     return codeOf(earlier) !== '' || wasHeld ? [hold('outdated-download', text, advice)] : [];
   }
 
-  // The teacher types the time of work that is only marked as late, or that comes from no platform, and may correct it.
-  const isTimeTyped = platform === undefined || isMarkedLate === true;
-  if (isTimeTyped || codeOf(row) === '' || workOf(row) !== workOf(earlier)) return [];
+  if (!entries.some(hasReportedTime) || codeOf(row) === '' || workOf(row) !== workOf(earlier)) return [];
   const [nowMs, beforeMs] = [Date.parse(row.handedInAt ?? ''), Date.parse(earlier.handedInAt ?? '')];
   const hasMoved = nowMs > beforeMs || (nowMs === beforeMs && wasHeld);
   const text = "The listed time is later than at the last grading, but the code hasn't changed.";
   return hasMoved ? [hold('outdated-download', text)] : [];
+}
+
+/** A platform's time moves because of a new upload. A typed time moves because the teacher corrects it. */
+function hasReportedTime({ listedId, submissionTag, replacedTimes }: RosterEntry): boolean {
+  return (listedId ?? submissionTag) !== undefined && replacedTimes === undefined;
 }
 
 function codeOf({ labs }: SubmissionResult): string {

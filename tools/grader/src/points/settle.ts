@@ -217,7 +217,7 @@ class Settlement {
       ),
       ...doubtOnOthers(this.#handin.others),
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
-      ...doubtsOnDownload(row, this.#earlier, this.#handin),
+      ...doubtsOnDownload(row, this.#earlier, this.#identity.entries),
       ...this.#doubtsOnTime(row),
       ...this.#doubtOnTermDays(),
       ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),

@@ -61,6 +61,15 @@ function costAt({ own }: Timing, atMs: number): number {
 
 /** The work is here, so it was handed in by now. Canvas marks late work, so its unmarked work was on time. */
 function unknownTime(timing: Timing, nowMs: number): Hold[] {
+  const isFarAhead = timing.policies.every(({ dueMs }) => dueMs - nowMs > TOO_FAR_MS);
+  if (timing.isMarkedLate === true && isFarAhead && timing.own.length > 0)
+    return [
+      hold(
+        'odd-date',
+        'The platform marked this as late, but the due date is many months away.',
+        CORRECT_YEAR,
+      ),
+    ];
   if (costAt(timing, nowMs) === 0) return [];
   if (timing.isMarkedLate === true)
     return [hold('marked-late', 'The platform marked this as late but gave no time.')];
