@@ -1,8 +1,10 @@
-import { squeeze, UNREADABLE_WORK, withoutZeros, wordsOf } from '@lockstep/runs';
+import { squeeze, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, withList, type Roster, type RosterEntry } from '../config/roster.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
+import { matchClones } from './clones.ts';
+import { Groups } from './groups.ts';
 import { compareIds, doubtOnLine, type ComparedId } from './other-list.ts';
 import { adviceOnOwner, adviceOnPart } from './owner-advice.ts';
 import { evidenceInGradebook, evidenceInList, mentions, remarksOnIgnored } from './evidence.ts';
@@ -436,49 +438,6 @@ function identityOf(
   };
 }
 
-/** Finds the members of the group that a submission is named after. */
-class Groups {
-  readonly #roster: Roster;
-  readonly #members = new Map<string, RosterEntry[]>();
-  readonly #titles: ReadonlySet<string>;
-
-  constructor(submissions: readonly Submission[], roster: Roster) {
-    this.#roster = roster;
-    this.#titles = new Set(submissions.map(titleOf));
-    for (const entry of roster) {
-      const title = squeeze(entry.group ?? '');
-      if (title !== '') this.#members.set(title, [...(this.#members.get(title) ?? []), entry]);
-    }
-  }
-
-  /** Moodle names a group's submission after the group. Canvas does too, and adds the number of one member. */
-  membersOf(submission: Submission): readonly RosterEntry[] {
-    const { platform, students } = submission;
-    if (platform === 'Gradescope' || students.length > 1) return [];
-    const title = titleOf(submission);
-    const members = this.#members.get(title) ?? this.#withoutZeros(title);
-    if (platform !== 'Canvas' || members.length === 0) return members;
-    const sender = findInRoster(this.#roster, [students[0]?.id ?? '']);
-    if (sender?.name === undefined || members.includes(sender)) return members;
-    // A student who has no group submits under their own name, which could also be the name of a group.
-    return wordsOf(sender.name).every((word) => title.includes(word)) ? [] : members;
-  }
-
-  /** A spreadsheet turns group 0429 into 429. Groups that already have an exact match are skipped. */
-  #withoutZeros(title: string): readonly RosterEntry[] {
-    const [only, ...others] = [...this.#members].filter(
-      ([name]) => !this.#titles.has(name) && withoutZeros(name) === withoutZeros(title),
-    );
-    return only !== undefined && others.length === 0 ? only[1] : [];
-  }
-}
-
-/** Brightspace puts the name of the member who handed in after the group's name. */
-function titleOf({ name, platform, students: [person] }: Submission): string {
-  const title = person?.name ?? name;
-  return squeeze(platform === 'Brightspace' ? title.replace(/ - .*/, '') : title);
-}
-
 /** Moodle gives groups ids too, so the name has to match as well as the id. */
 function isContradicted({ platform }: Submission, person: Person, entry: RosterEntry): boolean {
   if (platform !== 'Moodle' || person.name === undefined || entry.name === undefined) return false;
@@ -495,59 +454,6 @@ export function meantPerhaps(typed: string, identities: Iterable<Pick<Identity, 
     .map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   if (alike.length === 0) return '';
   return ` Did you mean ${alike.slice(0, 3).join(' or ')}?`;
-}
-
-/**
- * Matches repository clones, which are named `assignment-account`. Accounts can contain hyphens, so we choose the
- * assignment prefix that fits the most clones.
- */
-function matchClones(
-  submissions: readonly Submission[],
-  roster: Roster,
-): ReadonlyMap<Submission, readonly RosterEntry[]> {
-  const folders = submissions.filter(
-    ({ platform, students, handin }) =>
-      // If the whole folder name already matches a student, don't also treat its suffix as an account name.
-      platform === undefined && students.length === 0 && findInRoster(roster, [handin.name]) === undefined,
-  );
-  /** Returns the student and their teammates. */
-  const withMates = (entry: RosterEntry): RosterEntry[] => [
-    entry,
-    ...roster.filter(
-      (one) =>
-        one !== entry && entry.submissionTag !== undefined && one.submissionTag === entry.submissionTag,
-    ),
-  ];
-  const byRepository = new Map<Submission, readonly RosterEntry[]>();
-  const rest: Submission[] = [];
-  for (const submission of folders) {
-    const name = submission.handin.name.toLowerCase();
-    const members = roster.filter(({ repository }) => repository?.toLowerCase() === name);
-    if (members.length > 0) byRepository.set(submission, members);
-    else rest.push(submission);
-  }
-  const accounts = roster.filter((entry) => entry.github !== undefined);
-  const fits = rest.flatMap((submission) =>
-    accounts.flatMap((entry) => {
-      const prefix = prefixBefore(submission.handin.name.toLowerCase(), entry.github ?? '');
-      return prefix === undefined ? [] : [{ submission, entry, prefix }];
-    }),
-  );
-  const counts = new Map<string, number>();
-  for (const { prefix } of fits) counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
-  // On a tie, the shorter prefix wins, which leaves the longer account name.
-  const [best] = [...counts].sort(([a, n], [b, m]) => m - n || a.length - b.length)[0] ?? [];
-  const own = fits
-    .filter(({ prefix }) => prefix === best)
-    .map((fit) => [fit.submission, withMates(fit.entry)] as const);
-  return new Map([...byRepository, ...own]);
-}
-
-/** Returns the part of a clone's name before the account. GitHub appends a number if the name was taken. */
-function prefixBefore(name: string, account: string): string | undefined {
-  for (const own of [name, name.replace(/-\d+$/, '')])
-    if (account !== '' && own.endsWith(`-${account}`)) return own.slice(0, -account.length);
-  return undefined;
 }
 
 function namesOf({ id, name, email }: Person): string[] {

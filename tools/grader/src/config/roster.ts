@@ -274,7 +274,7 @@ function listedIdIn(place: string, row: TableRow, at: Places): Pick<RosterEntry,
 
 /** Reads Blackboard's columns, such as `Lab 2 [Total Pts: 100 Score] |4711`. */
 function ungradedIn(row: TableRow): Pick<RosterEntry, 'ungraded'> {
-  const ungraded = Object.entries(row).flatMap(([header, text = '']) =>
+  const ungraded = Object.entries(row).flatMap(([header, text]) =>
     /^needs (grading|marking)/i.test(text) ? (/^(.*?) *\[[^[]*\] *\|\d+$/.exec(header)?.[1] ?? []) : [],
   );
   return ungraded.length === 0 ? {} : { ungraded };
