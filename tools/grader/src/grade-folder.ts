@@ -5,7 +5,7 @@ import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
 import { BadGrading } from './formats/bad-grading.ts';
 import { describeGrading } from './describe-grading.ts';
-import { recordUploads, uploadsIn } from './export/graded-uploads.ts';
+import { uploadsIn, withUploads } from './export/graded-uploads.ts';
 import { gradeClass, type Graded, type GradeOptions, type GradeProgress } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { closeResults } from './output/private-folder.ts';
@@ -118,8 +118,7 @@ async function update(
     onMade: () => progress?.made?.(),
   });
   await checkHiddenTests(stored, labs, grading, signal);
-  const gradedLabs = grading.plans.map(({ lab }) => lab);
-  const uploads = await uploadsIn(engine, options.paths ?? [], gradedLabs);
+  const uploads = await uploadsIn(engine, options.paths ?? [], labsOf(grading));
   const replacement = await regrade.replacement(engine);
   const handedIn = replacement?.graded ?? regrade.submissions;
   const graded = await gradeClass(stored, labs, handedIn, grading, {
@@ -160,8 +159,7 @@ async function update(
     ? await compare({ results: merged, roster: grading.roster, code: folder.code, baselines, handedIn })
     : { results: merged, similarity: undefined };
   lock.assertHeld();
-  const ownTimes = regrade.kept.length === 0 ? undefined : short.times.submissions;
-  const times = { ...short.times, ...recordUploads(uploads, folder, ownTimes) };
+  const times = withUploads(short.times, uploads, folder, regrade.kept.length > 0);
   const changed = rowsWithOtherPoints(folder.results, results);
   const former =
     changed.length > 0 && folder.results ? { results: folder.results, path: folder.nextAside() } : undefined;
@@ -172,6 +170,10 @@ async function update(
   await folder.write({ results, times, similarity }, regrade.kept.length === 0 ? undefined : updated);
   folder.code.keepOnly(rows.map(({ name }) => name));
   return { results, updated, former, faults, similarity };
+}
+
+function labsOf({ plans }: Grading): LabInfo[] {
+  return plans.map(({ lab }) => lab);
 }
 
 /** Names the earlier rows in which someone's points have changed. A new student's points are no change. */

@@ -51,7 +51,7 @@ describe.each(SAMPLES)('%s', (path) => {
 
   test("is shown and exported with each student's points, unless a note doubts them", () => {
     const stored = JSON.parse(textOf(path)) as Results;
-    const submissions = stored.submissions.map(({ notes: _, ...row }) => row);
+    const submissions = stored.submissions.map((row) => ({ ...row, notes: [] }));
     const results = path === DOUBTFUL ? parseResults({ ...stored, submissions }) : open(path);
     const rows = parse<Record<string, string>>(exported('csv', results), { columns: true, bom: true });
     expect(rows.map((row) => row['points'] && Number(row['points']))).toEqual(

@@ -45,28 +45,29 @@ export async function uploadsIn(
 }
 
 /**
- * Returns the record of a grading's uploads.
+ * Adds the uploads to a grading's record.
  *
- * @param graded present if the other students keep their rows. Their uploads then count as they were before.
+ * @param isPartial true if other students keep their rows. Their uploads then count as they were before.
  */
-export function recordUploads(
+export function withUploads(
+  times: Times,
   uploads: readonly Upload[],
-  { path, times }: ResultsFolder,
-  graded: Times['submissions'] | undefined,
-): Pick<Times, 'uploads'> {
-  const earlier = graded && times?.uploads;
+  { path, times: before }: ResultsFolder,
+  isPartial: boolean,
+): Times {
+  const earlier = isPartial ? before?.uploads : undefined;
   const nameOf = (folder: string): string => relative(path, folder).split(sep).join('/');
   const isCounted = ({ name, place, folder }: Upload): boolean =>
     folder === undefined ||
     earlier?.folders.includes(nameOf(folder)) !== true ||
-    graded?.some((one) => one.name === name || one.place === place) === true;
+    times.submissions.some((one) => one.name === name || one.place === place);
   const own = uploads.flatMap(({ folder }) => (folder === undefined ? [] : nameOf(folder)));
   const folders = [...new Set([...(earlier?.folders ?? []), ...own])];
   const digests = new Set([
     ...(earlier?.digests ?? []),
     ...uploads.filter(isCounted).map((one) => one.digest),
   ]);
-  return folders.length === 0 ? {} : { uploads: { folders, digests: [...digests].sort() } };
+  return folders.length === 0 ? times : { ...times, uploads: { folders, digests: [...digests].sort() } };
 }
 
 /** Lists the paths of the submissions that were added or replaced since a folder's grading. */
