@@ -1,6 +1,5 @@
 import { listDigests } from './class/list-digests.ts';
 import { readExportNames } from './formats/export-names.ts';
-import { isSameRow } from './formats/merge-rows.ts';
 import { acceptedReasons } from './points/accept.ts';
 import type { SubmissionResult } from './formats/results.ts';
 import { anyPolicy } from './points/check-lists.ts';
@@ -70,11 +69,13 @@ export class ClassSettler {
     return withDigests(withOwnLines(row, identity), this.#grading);
   }
 
+  /** Work that matched nobody had a row of its own, but overrides and acceptances were in its student's row. */
   #earlierRow(name: string, { students }: Identity): SubmissionResult | undefined {
-    return (
-      this.#earlier.find((row) => row.name === name) ??
-      this.#earlier.find((row) => isSameRow(row, { name, students: [...students] }))
-    );
+    const isTheirs = (row: SubmissionResult): boolean =>
+      students.some(({ id }) => row.students?.some((one) => one.id === id));
+    const named = this.#earlier.find((row) => row.name === name);
+    if (named !== undefined && isTheirs(named)) return named;
+    return this.#earlier.find(isTheirs) ?? named;
   }
 }
 

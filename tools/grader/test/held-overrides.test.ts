@@ -63,6 +63,19 @@ describe('an override', () => {
     expect(ofBo(await grade())).toEqual(['outdated-override']);
   });
 
+  test("is held when a namesake's work turns out to earn more", async () => {
+    const upload = (name: string): string => `class/5002-88 - ${name} - Oct 1, 2026 1000 AM`;
+    remove('class/bo');
+    toy.handIn('class/di');
+    roster('id,name,login', 'ann,Ann Ames,', 'di,Di Dunn,', 'bo,Bo Berg,bberg1', 'bb,Bo Berg,bberg2');
+    toy.handIn(upload('Bo Berg'));
+    overrides('bo,total,12,appeal');
+    expect(ofBo(await grade())).toEqual(['unclear-owner']);
+    remove(upload('Bo Berg'));
+    toy.handIn(upload('Bo Berg bberg1'));
+    expect(ofBo(await grade())).toEqual(['outdated-override']);
+  });
+
   test('is held when other work arrives, until its points change', async () => {
     onCanvas('');
     remove('class/bo');

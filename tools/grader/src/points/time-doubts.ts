@@ -30,6 +30,7 @@ const YEAR_MS = 365.25 * DAY_MS;
 /** Gradescope's due dates have no seconds, and ours often end in 59. */
 const TOLERANCE_MS = 60_000;
 
+const FAR_APART = 'Work was handed in many months after the due date.';
 const CORRECT_YEAR =
   'Correct the year of `due` in grading.yaml, or that of the time. If both are right, override the total.';
 
@@ -37,7 +38,7 @@ const CORRECT_YEAR =
 export function doubtOnDueDate(timesMs: readonly number[], policy: LatePolicy | undefined): Hold | undefined {
   const far = timesMs.filter((timeMs) => timeMs - (policy?.dueMs ?? Infinity) > TOO_FAR_MS);
   if (far.length * 2 <= timesMs.length) return undefined;
-  return hold('odd-date', 'There is no submission, but the due date may be wrong.', CORRECT_YEAR);
+  return hold('odd-date', FAR_APART, CORRECT_YEAR);
 }
 
 /** Lists the doubts about a submission's lateness. */
@@ -153,7 +154,7 @@ function oddDates(timing: Timing, timeMs: number, nowMs: number): Hold[] {
   if (timeMs > nowMs && -aheadMs > TOO_FAR_MS && costAt(timing, timeMs) > 0)
     return [hold('odd-date', "The submission time hasn't come yet. Check its year.")];
   if (timeMs - timing.lastDueMs > TOO_FAR_MS && costAt(timing, timeMs) > 0)
-    return [hold('odd-date', 'The submission time is many months after the due date.', CORRECT_YEAR)];
+    return [hold('odd-date', FAR_APART, CORRECT_YEAR)];
   if (aheadMs < TOO_FAR_MS || costAt(timing, timeMs + Math.round(aheadMs / YEAR_MS) * YEAR_MS + DAY_MS) === 0)
     return [];
   return [
