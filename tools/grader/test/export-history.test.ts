@@ -185,3 +185,13 @@ test('each sentence about a held grade is translated by itself', () => {
   const { notes } = exportResults('csv', { results: { ...graded, submissions }, speech, env: {} });
   expect(notes).toEqual(['<Held, and left out: 1.> <Why.> <How.>']);
 });
+
+test("a member's own row has their other ids, and none of a teammate's", async () => {
+  const team = new ToyClass('red');
+  team.write('roster.csv', 'id,login,group\ncy,clogin,red\ndi,dlogin,red\n');
+  team.write('overrides.csv', 'student,test,points,reason,scope\ndi,total,3,copied,student\n');
+  const { results } = await team.grade({
+    config: { roster: { file: 'roster.csv' }, overrides: 'overrides.csv' },
+  });
+  expect(results.submissions[0]?.members?.map(({ aliases }) => aliases)).toEqual([['clogin'], ['dlogin']]);
+});
