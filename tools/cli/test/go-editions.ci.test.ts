@@ -29,8 +29,8 @@ test("a student can't skip part D by handing in code that looks like an earlier 
   expect(await points('')).toEqual([6, 'review']);
   expect(readFileSync(join(cwd, 'out/report.html'), 'utf8')).toMatch(/>Go 2023-2024<.*>Go 2020</s);
   expect(await points('', '--student', 'bo')).toEqual([6, 'review']);
-  expect(await points('goEdition: 2024')).toEqual([6, 4]);
-  expect(await points('goEdition: any')).toEqual([6, 6]);
+  expect(await points('goEdition: 2024', '--confirm-changes')).toEqual([6, 4]);
+  expect(await points('goEdition: any', '--confirm-changes')).toEqual([6, 6]);
   writeFiles(cwd, { 'grading.yaml': `${CONFIG}goEdition: 2019` });
   expect(await lockstep(GRADE, { cwd })).toMatchObject({
     status: 2,

@@ -148,9 +148,9 @@ describe('an export', () => {
   test('names changed terms until the whole class is graded again', async () => {
     await grade('lab3a');
     write('grading.yaml', TERM.replace('hours: 10', 'hours: 2'));
-    await grade('lab3a', 'class --student ann');
+    await grade('lab3a', 'class --student ann --confirm-changes');
     expect(await notExported('lab3a')).toContain('  termLateHours: 10 → 2');
-    await grade('lab3a');
+    await grade('lab3a', 'class --confirm-changes');
     expect(await exported('lab3a')).toBe('');
   });
 

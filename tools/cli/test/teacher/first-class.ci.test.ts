@@ -44,7 +44,7 @@ test('the guide leads through two weeks without a warning, and stops a grader wi
   for (const [i, command] of commands.entries()) {
     if (command.endsWith('--dry-run')) {
       cli.writeFiles(cwd, { 'lab3a-times.csv': times, 'lab3a-overrides.csv': noOverrides });
-      for (const week of ['lab3a', 'lab3b']) handIn(join(cwd, 'submissions', week));
+      for (const [n, week] of ['lab3a', 'lab3b'].entries()) handIn(join(cwd, 'submissions', week), n + 1);
     }
     // The guide repeats a command after the complaint.
     if (commands.indexOf(command) < i) write('lab3a-overrides.csv', overrides);
@@ -66,12 +66,12 @@ test('the guide leads through two weeks without a warning, and stops a grader wi
 });
 
 /** A class in Go may hand in TypeScript, which needs no compiler here. */
-function handIn(folder: string): void {
+function handIn(folder: string, week: number): void {
   const uploads = { doejane_101: 'throws-on-start', smithal_102: 'async-loops' };
   for (const [student, example] of Object.entries(uploads)) {
     const work = join(cli.ROOT, 'examples/submissions/raft', example);
     // Canvas names the files, and so shows that they were on time.
     for (const [i, file] of readdirSync(work).entries())
-      cpSync(join(work, file), join(folder, `${student}_${i + 1}_${file}`));
+      cpSync(join(work, file), join(folder, `${student}_${week}0${i + 1}_${file}`));
   }
 }
