@@ -71,10 +71,6 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
       '--sources <folder>',
       'also copy all sources, and our solutions, to this folder, for JPlag or Dolos',
     )
-    .option(
-      '--confirm-changes',
-      'regrade a class with harsher terms, fewer overrides or extensions, or other work',
-    )
     .option('--fresh', 'run everything again, even if the --out folder has stored runs');
   addResultOptions(addExamplesOption(command)).action(async (given: string[], flags: GradeFlags) => {
     const { paths, options } = orExamples(given, flags);
@@ -135,6 +131,10 @@ function addResultOptions(command: Command): Command {
       )
         .choices(['reference', 'own'])
         .default('reference'),
+    )
+    .option(
+      '--confirm-changes',
+      'regrade a class with harsher terms, fewer overrides or extensions, or other work',
     )
     .option(
       '--compare <results.json>',
