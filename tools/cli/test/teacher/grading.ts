@@ -16,8 +16,6 @@ export class Grading {
   readonly #desk: Desk;
   /** The facts that each unlisted folder was last graded with. */
   readonly #tried = new Map<Lab, Map<Student, Facts>>();
-  /** The settings that each whole class was last graded with. */
-  readonly #gradedWith = new Map<Lab, string>();
   #wasStopped = false;
 
   constructor(desk: Desk) {
@@ -35,12 +33,7 @@ export class Grading {
     const rulesOf = ({ due, points, penalty, ceiling, remedy }: Facts): string =>
       [due, points, penalty, ceiling, remedy].join();
     const isMixed = student && rulesOf(then?.get(student) as Facts) !== rulesOf(model.factsOf(lab, student));
-    if (
-      !this.#canGrade(lab) ||
-      this.#hasDoubt(lab, seen) ||
-      isMixed === true ||
-      this.#shiftsOverride(lab, then)
-    ) {
+    if (!this.#canGrade(lab) || this.#hasDoubt(lab) || isMixed === true || this.#shiftsOverride(lab, then)) {
       expect([seen.status ?? EXIT.usage, after], seen.text).toEqual([EXIT.usage, before]);
       return;
     }
@@ -63,20 +56,20 @@ export class Grading {
       expect(this.#gradeIn(out, name), `${name} in ${lab}`).toEqual(model.gradeOf(lab, name, own));
     }
     model.graded.set(lab, facts);
-    this.#gradedWith.set(lab, student === undefined ? model.settings : '');
+    for (const { name, status, holds } of rows.filter((row) => student === undefined || row.name === student))
+      if (!this.#mayBeHeld(lab, name as Student)) expect(status, JSON.stringify(holds)).toBe('graded');
     if (seen.status !== undefined) this.#expectOutdatedNamed(seen);
   }
 
   /** Grades an assignment into a folder that the settings don't list. */
   async tryOut(lab: Lab): Promise<void> {
     const { model } = this.#desk;
-    const seen = await this.#run(lab, { out: `try-${lab}` });
-    const { status, text } = seen;
+    const { status, text } = await this.#run(lab, { out: `try-${lab}` });
     const isRecognized = model.hasAssignments || model.graded.has(lab);
     if (
       !isRecognized ||
       !this.#canGrade(lab) ||
-      this.#hasDoubt(lab, seen) ||
+      this.#hasDoubt(lab) ||
       this.#shiftsOverride(lab, this.#tried.get(lab))
     )
       return expect(status, text).toBe(EXIT.usage);
@@ -89,9 +82,8 @@ export class Grading {
 
   async dryRun(lab: Lab): Promise<void> {
     const before = LABS.map((one) => this.#desk.read('results', one, 'results.json'));
-    const seen = await this.#run(lab, { out: '.lockstep/grade', dryRun: true });
-    const { status, text } = seen;
-    if (this.#canGrade(lab) && !this.#hasDoubt(lab, seen))
+    const { status, text } = await this.#run(lab, { out: '.lockstep/grade', dryRun: true });
+    if (this.#canGrade(lab) && !this.#hasDoubt(lab))
       expect([status, STUDENTS.filter((name) => text.includes(name))], text).toEqual([EXIT.ok, STUDENTS]);
     expect(LABS.map((one) => this.#desk.read('results', one, 'results.json'))).toEqual(before);
   }
@@ -114,15 +106,8 @@ export class Grading {
     const isRight = STUDENTS.every((name, i) =>
       isDeepStrictEqual(this.#gradeIn(`results/${lab}`, name), right[i]),
     );
-    const isFresh = (one: Lab): boolean =>
-      STUDENTS.every((name) =>
-        isDeepStrictEqual(desk.model.graded.get(one)?.get(name), desk.model.factsOf(one, name)),
-      );
-    const isSettled = LABS.slice(0, LABS.indexOf(lab) + 1).every(isFresh);
-    // An interrupted grading may leave results that a later one must finish.
-    const isClean = isRight && isSettled && !this.#wasStopped && !this.#hasDoubt(lab, { status, text });
-    if (isClean && lab === 'one' && this.#gradedWith.get(lab) === desk.model.settings)
-      expect(status, text).toBe(EXIT.ok);
+    const isSettled = LABS.slice(0, LABS.indexOf(lab) + 1).every((one) => this.#isFresh(one));
+    if (isRight && isSettled && !this.#hasDoubt(lab)) expect(status, text).toBe(EXIT.ok);
     if (!isRight) expect(status, text).toBe(EXIT.usage);
     if (status !== EXIT.ok) return;
     for (const [i, name] of STUDENTS.entries())
@@ -190,8 +175,11 @@ export class Grading {
     const desk = this.#desk;
     this.#wasStopped ||= stop !== undefined;
     this.#writeLists(lab);
+    const graded = options.out.startsWith('try') ? this.#tried : desk.model.graded;
     const all = {
       ...options,
+      // This teacher means every change.
+      ...(graded.has(lab) && !this.#isFresh(lab, graded) && { confirmChanges: true as const }),
       ...(desk.model.hasAssignments ? { assignment: lab } : { lab: [lab] }),
       jobs: 1,
       config: desk.in('grading.yaml'),
@@ -210,10 +198,25 @@ export class Grading {
   }
 
   /** The teacher here doesn't keep the course up to date, so it may have other terms than the settings. */
-  #hasDoubt(lab: Lab, { text }: Seen): boolean {
-    const isCourseOutdated =
-      this.#desk.read('grading.lock.json') !== undefined && /update the course/i.test(text);
-    return isCourseOutdated || this.#desk.model.hasDoubtfulTotal(lab);
+  #hasDoubt(lab: Lab): boolean {
+    const { model } = this.#desk;
+    const hasRecord = this.#desk.read('grading.lock.json') !== undefined;
+    const isCourseOutdated = hasRecord && !isDeepStrictEqual(model.released.get(lab), model.toldOf(lab));
+    return isCourseOutdated || model.hasDoubtfulTotal(lab);
+  }
+
+  /** Only an override or an interruption holds a grade here. It also holds late work in the labs after it. */
+  #mayBeHeld(lab: Lab, name: Student): boolean {
+    return LABS.slice(0, LABS.indexOf(lab) + 1).some((one) => {
+      const { override, hasRun } = this.#desk.model.graded.get(one)?.get(name) ?? {};
+      return override !== undefined || hasRun === false;
+    });
+  }
+
+  /** True if nothing has changed since the lab was graded. */
+  #isFresh(lab: Lab, graded = this.#desk.model.graded): boolean {
+    const { model } = this.#desk;
+    return STUDENTS.every((name) => isDeepStrictEqual(graded.get(lab)?.get(name), model.factsOf(lab, name)));
   }
 
   #hasFinished({ status, text }: Seen, out: string): boolean {

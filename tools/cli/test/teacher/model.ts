@@ -12,6 +12,11 @@ export interface LabSettings {
   readonly remedy?: 'drop' | 'award' | undefined;
 }
 
+/** What a course tells students about a lab. */
+export interface Told extends LabSettings {
+  readonly days: number;
+}
+
 /** Everything that a student's grade in one assignment depends on, besides the term's late days. */
 export interface Facts extends LabSettings {
   readonly handedIn: number;
@@ -46,9 +51,15 @@ export class Model {
   readonly overrides = new Map<string, Facts['override']>();
   /** The facts that each listed folder was last graded with. */
   readonly graded = new Map<Lab, Map<Student, Facts>>();
+  /** The released labs, with the settings that the course was last given. */
+  readonly released = new Map<Lab, Told | undefined>();
 
   settingsOf(lab: Lab): LabSettings {
     return this.labs.get(lab) as LabSettings;
+  }
+
+  toldOf(lab: Lab): Told {
+    return { remedy: undefined, ...this.settingsOf(lab), days: this.days };
   }
 
   factsOf(lab: Lab, student: Student): Facts {

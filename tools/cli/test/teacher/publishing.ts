@@ -9,7 +9,7 @@ import { COURSE_STARTER } from '../../src/labs/starter.ts';
 import { EXIT } from '../../src/terminal/exit.ts';
 import type { Desk } from './desk.ts';
 import type { Stop } from './interruption.ts';
-import { dateOf, type LabSettings } from './model.ts';
+import { dateOf, type Model } from './model.ts';
 import { LABS, type Lab } from './world.ts';
 
 /** The start of each line of a handout that states points or a date. */
@@ -33,8 +33,7 @@ function starterOf(lab: Lab): string {
 
 export class Publishing {
   readonly #desk: Desk;
-  /** The released labs, with the settings that they were last given. */
-  readonly #released = new Map<Lab, LabSettings | undefined>();
+  readonly #released: Model['released'];
   readonly #deleted = new Set<string>();
   /** The labs whose handouts have had a conflict, where the teacher's lines may have stayed. */
   readonly #conflicted = new Set<Lab>();
@@ -42,6 +41,7 @@ export class Publishing {
 
   constructor(desk: Desk) {
     this.#desk = desk;
+    this.#released = desk.model.released;
   }
 
   /** Creates the course with its first lab, or updates it. */
@@ -71,7 +71,7 @@ export class Publishing {
       for (const path of [handoutOf(lab), starterOf(lab)]) this.#deleted.delete(path);
     }
     if (withSettings)
-      for (const one of this.#released.keys()) this.#released.set(one, desk.model.settingsOf(one));
+      for (const one of this.#released.keys()) this.#released.set(one, desk.model.toldOf(one));
     for (const path of this.#deleted)
       if (
         this.#read(path) !== undefined &&
