@@ -28,7 +28,8 @@ export interface Work {
 export interface Team {
   readonly number: number;
   readonly members: readonly Student[];
-  readonly work: Readonly<Record<Assignment, Work | undefined>>;
+  /** Oldest first. The last one counts. */
+  readonly uploads: Readonly<Record<Assignment, Work[]>>;
   readonly extraDays: Readonly<Record<Assignment, number>>;
 }
 
@@ -74,8 +75,15 @@ export class Term {
 
   /** The work that a team had handed in by the end of a day. */
   workOf(team: Team, assignment: Assignment, day = this.today): Work | undefined {
-    const work = team.work[assignment];
-    return work !== undefined && work.day <= day ? work : undefined;
+    return team.uploads[assignment].findLast((work) => work.day <= day);
+  }
+
+  /** Lets a day pass, on which a team replaces its work if that can still earn points. */
+  resubmit(team: Team, assignment: Assignment): void {
+    const work = this.workOf(team, assignment);
+    this.today += 1;
+    if (work !== undefined && this.today - team.extraDays[assignment] <= LAST_DAY)
+      team.uploads[assignment].push({ passes: [true, !work.passes[1]], day: this.today });
   }
 
   /** The points without an override. There are none while the student can still hand in on time. */

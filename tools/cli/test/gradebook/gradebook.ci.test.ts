@@ -8,6 +8,7 @@ import { makeRow } from '../../../grader/test/helpers.ts';
 import { term as world } from '../teacher/quick-courses.ts';
 import { ASSIGNMENTS, Term, TESTS, type Assignment, type Student, type Team } from './deserved.ts';
 import { PLATFORMS, type PlatformName } from './platforms.ts';
+import { SLIPS, type Slip } from './slips.ts';
 import { Teacher } from './teacher.ts';
 
 const { engine, testsOf } = await import('@lockstep/runs');
@@ -26,7 +27,7 @@ beforeAll(() => {
   vi.spyOn(engine, 'runIdentity').mockResolvedValue('scripted');
   // A submission's text says which of its assignment's two tests it passes.
   vi.spyOn(engine, 'runJob').mockImplementation(async ({ runs, implementation }, onRow) => {
-    const passes = implementation.name.split(' ').slice(2);
+    const [, ...passes] = /upload\d+ = \[(\w+), (\w+)/.exec(implementation.name) ?? [];
     const placeOf = (id: string) =>
       Object.values(TESTS)
         .flat()
@@ -76,14 +77,14 @@ function teamsOf(drawn: readonly DrawnTeam[], platform: PlatformName): Team[] {
     first: 'Ana',
     last: `Li${letters(named)}`,
   });
-  const workOf = ({ passes, day }: DrawnTeam['lab1']) => (day === 'never' ? undefined : { passes, day });
+  const uploadsOf = ({ passes, day }: DrawnTeam['lab1']) => (day === 'never' ? [] : [{ passes, day }]);
   return drawn.map(({ isPair, isNamesake, lab1, lab2 }, number) => ({
     number,
     members: [
       studentOf(2 * number, isNamesake ? Math.max(0, 2 * number - 2) : undefined),
       ...(isPair && PLATFORMS[platform].hasGroups ? [studentOf(2 * number + 1)] : []),
     ],
-    work: { lab1: workOf(lab1), lab2: workOf(lab2) },
+    uploads: { lab1: uploadsOf(lab1), lab2: uploadsOf(lab2) },
     extraDays: { lab1: lab1.extraDays, lab2: lab2.extraDays },
   }));
 }
@@ -101,8 +102,12 @@ const actionArbitrary = fc.record({
     'award',
     'edit by hand',
     'ease the penalty',
-    'take stale settings',
+    'resubmit',
+    'slip',
+    'slip',
+    'slip',
   ),
+  slip: fc.constantFrom(...(Object.keys(SLIPS) as Slip[])),
   assignment: mostly<Assignment>('lab1', 20, 'lab2'),
   student: fc.nat(9),
   isThorough: mostly(true, 30, false),
@@ -110,29 +115,34 @@ const actionArbitrary = fc.record({
 
 type Action = typeof actionArbitrary extends fc.Arbitrary<infer T> ? T : never;
 
-/** An export follows each action. A teacher who isn't thorough doesn't grade before it, or doesn't import it. */
-async function act(teacher: Teacher, { kind, assignment, student: nth, isThorough }: Action): Promise<void> {
+/**
+ * An export follows each action. A teacher who isn't thorough doesn't grade before it, or doesn't import it. After a
+ * complaint or a slip, the teacher exports both before and after grading.
+ */
+async function act(teacher: Teacher, action: Action): Promise<void> {
+  const { kind, slip, assignment, student: nth, isThorough } = action;
   if (kind === 'uphold, then award') {
-    for (const step of ['uphold', 'award'] as const)
-      await act(teacher, { kind: step, assignment, student: nth, isThorough });
+    for (const step of ['uphold', 'award'] as const) await act(teacher, { ...action, kind: step });
     return;
   }
   const { term } = teacher;
   const student = term.students[nth % term.students.length] as Student;
   if (kind === 'wait') term.today += 1 + (nth % 3);
   if (kind === 'edit by hand') teacher.editByHand(student, assignment, nth + 0.37);
-  if (kind === 'take stale settings') teacher.hasStaleSettings = true;
+  if (kind === 'resubmit') teacher.resubmit(student, assignment);
+  if (kind === 'slip') await teacher.slip(slip, assignment, student);
   if (kind === 'award') term.decisions[assignment].isAwarded = true;
   if (kind === 'ease the penalty') term.decisions[assignment].penalty = 5;
-  if (kind === 'award' || kind === 'ease the penalty') await teacher.publish();
+  if (teacher.hasCourse && (kind === 'award' || kind === 'ease the penalty')) await teacher.publish();
   if (kind === 'settle') teacher.settle(assignment, (await teacher.grade(assignment)) ?? new Map());
-  const complains = kind === 'uphold' && teacher.knowsWorkOf(student, assignment);
+  const complains = kind === 'uphold' && term.workOf(term.teamOf(student), assignment) !== undefined;
   if (complains) {
-    teacher.hasStaleSettings = false;
+    teacher.desks[assignment].correctSlip();
     teacher.uphold(student, assignment, 2, isThorough ? 'student' : '');
-    await teacher.export(assignment, true);
   }
-  if (complains || kind === 'grade' || (isThorough && kind !== 'export')) await teacher.grade(assignment);
+  const isChecked = complains || kind === 'slip';
+  if (isChecked) await teacher.export(assignment, true);
+  if (isChecked || kind === 'grade' || (isThorough && kind !== 'export')) await teacher.grade(assignment);
   await teacher.export(assignment, kind !== 'export' || isThorough);
 }
 
@@ -141,7 +151,7 @@ async function finish(teacher: Teacher, assignment: Assignment): Promise<Student
   let held = await teacher.grade(assignment);
   if (held === undefined) return [];
   const first = [...held.keys()];
-  for (let round = 0; round < 3 && held !== undefined && held.size > 0; round++) {
+  for (let round = 0; round < 4 && held !== undefined && held.size > 0; round++) {
     teacher.settle(assignment, held);
     held = await teacher.grade(assignment);
   }
@@ -152,6 +162,7 @@ async function finish(teacher: Teacher, assignment: Assignment): Promise<Student
   const isWrong = (one: Student) =>
     !(Math.abs((cells.get(one) ?? NaN) - (teacher.rightCell(one, assignment) ?? NaN)) < 0.01);
   const output = await teacher.export(assignment, true);
+  if (teacher.noticesSlip(assignment, output)) return finish(teacher, assignment);
   // After a single change that was never imported, the export can't rule out that somebody undid it.
   const unclear = /wasn't imported.*/.exec(output)?.[0] ?? '';
   const asked = students.filter(
@@ -171,20 +182,20 @@ test.for(NAMES)(
       fc.array(teamWith(25), { minLength: 3, maxLength: 5 }),
       fc.constantFrom(20, 100),
       fc.constantFrom(-1, 0, 1, 4),
+      fc.boolean(),
       fc.array(actionArbitrary, { minLength: 2, maxLength: 6 }),
-      async (teams, maximum, today, actions) => {
+      async (teams, maximum, today, hasCourse, actions) => {
         const teacher = new Teacher(new Term(teamsOf(teams, platform), today), platform, maximum);
-        await teacher.publish();
+        if (hasCourse) await teacher.publish();
         await teacher.grade('lab1');
         await teacher.export('lab1', true);
         for (const action of actions) await act(teacher, action);
         teacher.term.today = Math.max(teacher.term.today, LAST_DAY_OF_TERM);
-        teacher.hasStaleSettings = false;
         for (const assignment of ASSIGNMENTS) await finish(teacher, assignment);
         teacher.clear();
       },
     );
-    const numRuns = Number(process.env['LOCKSTEP_SEEDS'] ?? 5);
+    const numRuns = Number(process.env['LOCKSTEP_SEEDS'] ?? 4);
     await fc.assert(property, {
       seed: SEED + NAMES.indexOf(platform),
       numRuns,

@@ -1,16 +1,7 @@
 /* The files that a teacher downloads from each platform. */
-import {
-  DAY_MS,
-  DUE_MS,
-  timeOn,
-  type Assignment,
-  type Student,
-  type Team,
-  type Term,
-  type Work,
-} from './deserved.ts';
+import { DAY_MS, DUE_MS, timeOn, type Assignment, type Student, type Term, type Work } from './deserved.ts';
 
-type Files = Record<string, string>;
+export type Files = Record<string, string>;
 type Rows = readonly (readonly (string | number)[])[];
 
 /** The state of one assignment on the platform. */
@@ -19,12 +10,18 @@ export interface Column {
   readonly assignment: Assignment;
   readonly maximum: number;
   readonly cells: ReadonlyMap<Student, number>;
+  /** The gradebook has a quiz with a similar title, and not yet this assignment. */
+  readonly isQuiz?: boolean;
 }
 
 export interface Platform {
   readonly hasGroups: boolean;
   /** The format of `results export`. */
   readonly format: string;
+  /** True if the gradebook shows when each student last handed in. */
+  readonly showsTimes?: true;
+  /** What the teacher calls a student in their own lists. */
+  readonly idOf: (student: Student) => string;
   /** The submissions, by their paths in the download. */
   submissions(column: Column): Files;
   gradebook(column: Column): string;
@@ -40,16 +37,21 @@ export const csv = (rows: Rows) =>
     .map((row) => `${row.map((cell) => (/[",]/.test(`${cell}`) ? `"${cell}"` : cell)).join(',')}\n`)
     .join('');
 
-const codeOf = ({ number }: Team, { passes }: Work) => `// ${number} ${passes.join(' ')}\n`;
+const loginOf = ({ login }: Student) => login;
 const emailOf = ({ login }: Student) => `${login}@uni.edu`;
 const nameOf = ({ first, last }: Student) => `${first} ${last}`;
-const titleOf = ({ assignment }: Column) => assignment.replace('lab', 'Lab ');
+const titleOf = ({ assignment, isQuiz }: Column) =>
+  assignment.replace('lab', 'Lab ') + (isQuiz ? ' quiz' : '');
+const columnId = ({ assignment, isQuiz }: Column) => `${isQuiz ? 7 : 8}1${assignment.at(-1)}`;
 const cellOf = ({ cells }: Column, student: Student) => cells.get(student)?.toFixed(2) ?? '';
 export const isoOf = (ms: number) => new Date(ms).toISOString().replace('.000', '');
 
-function inWords(ms: number, options: Intl.DateTimeFormatOptions): string {
-  return new Date(ms).toLocaleString('en-GB', { timeZone: 'UTC', ...options }).replace(' at ', ', ');
-}
+const MOODLE_TIME = new Intl.DateTimeFormat('en-GB', {
+  timeZone: 'UTC',
+  dateStyle: 'full',
+  timeStyle: 'short',
+});
+const inWords = (ms: number) => MOODLE_TIME.format(ms).replace(' at ', ', ');
 
 function handedIn({ term, assignment }: Column) {
   return term.teams.flatMap((team) => {
@@ -57,20 +59,15 @@ function handedIn({ term, assignment }: Column) {
     if (work === undefined) return [];
     const lateMs = Math.max(0, timeOn(work.day) - DUE_MS - team.extraDays[assignment] * DAY_MS);
     const [sender] = team.members as [Student];
-    return [{ team, sender, lateMs, atMs: timeOn(work.day), code: codeOf(team, work) }];
+    const upload = `${assignment.at(-1)}${1000 + team.number}${work.day + 1}`;
+    const code = `export const upload${upload} = [${work.passes.join(', ')}];\n`;
+    return [{ team, sender, lateMs, atMs: timeOn(work.day), upload, code }];
   });
 }
 
 function canvasGradebook(column: Column): string {
   return csv([
-    [
-      'Student',
-      'ID',
-      'SIS User ID',
-      'SIS Login ID',
-      'Section',
-      `${titleOf(column)} (81${column.assignment.at(-1)})`,
-    ],
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', `${titleOf(column)} (${columnId(column)})`],
     ['    Points Possible', '', '', '', '', column.maximum],
     ...column.term.students.map((one) => [
       `${one.last}, ${one.first}`,
@@ -84,14 +81,15 @@ function canvasGradebook(column: Column): string {
 }
 
 const canvas: Platform = {
+  idOf: loginOf,
   hasGroups: true,
   format: 'canvas',
   submissions: (column) =>
     Object.fromEntries(
-      handedIn(column).map(({ team, sender, lateMs, code }) => {
+      handedIn(column).map(({ team, sender, lateMs, upload, code }) => {
         const name = team.members.length > 1 ? `team${team.number}` : `${sender.last}${sender.first}`;
         const mark = lateMs > 0 ? '_LATE' : '';
-        return [`${name.toLowerCase()}${mark}_7${sender.id}_${90_000 + team.number}_raft.ts`, code];
+        return [`${name.toLowerCase()}${mark}_7${sender.id}_${upload}_raft.ts`, code];
       }),
     ),
   gradebook: canvasGradebook,
@@ -110,9 +108,9 @@ const canvas: Platform = {
   showsExtension: () => false,
 };
 
-const MOODLE_TIME = { dateStyle: 'full', timeStyle: 'short' } as const;
-
 const moodle: Platform = {
+  idOf: emailOf,
+  showsTimes: true,
   hasGroups: true,
   format: 'moodle',
   submissions: (column) =>
@@ -129,10 +127,9 @@ const moodle: Platform = {
     const rows = term.students.map((one) => {
       const team = term.teamOf(one);
       const [work, days] = [term.workOf(team, assignment), team.extraDays[assignment]];
-      const extension =
-        days === 0 ? '' : ` - Extension granted until: ${inWords(DUE_MS + days * DAY_MS, MOODLE_TIME)}`;
+      const extension = days === 0 ? '' : ` - Extension granted until: ${inWords(DUE_MS + days * DAY_MS)}`;
       const status = (work === undefined ? 'No submission' : 'Submitted for grading') + extension;
-      const time = work === undefined ? '-' : inWords(timeOn(work.day), MOODLE_TIME);
+      const time = work === undefined ? '-' : inWords(timeOn(work.day));
       const person = [`Participant ${participant(column, one)}`, nameOf(one), emailOf(one), status];
       const group = hasPairs(column) ? [`Team ${team.number}`] : [];
       return [...person, ...group, cellOf(column, one), column.maximum.toFixed(2), 'Yes', time, '-', ''];
@@ -156,6 +153,7 @@ const hasPairs = ({ term }: Column) => term.teams.some(({ members }) => members.
 const participant = ({ assignment }: Column, { id }: Student) => `${assignment.at(-1)}${id}`;
 
 const blackboard: Platform = {
+  idOf: loginOf,
   hasGroups: false,
   format: 'blackboard',
   submissions: (column) =>
@@ -175,24 +173,28 @@ const blackboard: Platform = {
         'First Name',
         'Username',
         'Student ID',
-        `${titleOf(column)} [Total Pts: ${column.maximum} Score] |4${column.assignment.at(-1)}`,
+        `${titleOf(column)} [Total Pts: ${column.maximum} Score] |${columnId(column)}`,
       ],
       ...column.term.students.map((one) => [one.last, one.first, one.login, one.id, cellOf(column, one)]),
     ]),
   showsExtension: () => false,
 };
 
-/** Brightspace's file names have an id that no list has. */
-export const brightspaceId = ({ id }: Student) => `9${id}-55`;
+/** Brightspace's file names have an id that no list has, followed by the assignment's. */
+export const brightspaceId = ({ id }: Student) => `9${id}-`;
 
 const brightspace: Platform = {
+  idOf: loginOf,
   hasGroups: false,
   format: 'brightspace',
   submissions: (column) =>
     Object.fromEntries(
       handedIn(column).map(({ sender, atMs, code }) => {
         const day = new Date(atMs).getUTCDate();
-        return [`${brightspaceId(sender)} - ${nameOf(sender)} - Oct ${day}, 2026 700 AM/raft.ts`, code];
+        return [
+          `${brightspaceId(sender)}${columnId(column)} - ${nameOf(sender)} - Oct ${day}, 2026 700 AM/raft.ts`,
+          code,
+        ];
       }),
     ),
   gradebook: (column) =>
@@ -219,19 +221,20 @@ const brightspace: Platform = {
 
 /** Gradescope collects the work, and the points go to Canvas. */
 const gradescope: Platform = {
+  idOf: ({ id }) => id,
   hasGroups: true,
   format: 'canvas',
   submissions(column) {
     const all = handedIn(column);
-    const entries = all.map(({ team, atMs }) => {
+    const entries = all.map(({ team, atMs, upload }) => {
       const people = team.members.map(
         (one) => `  - :name: ${nameOf(one)}\n    :sid: '${one.id}'\n    :email: ${emailOf(one)}\n`,
       );
       const time = isoOf(atMs).replace('T', ' ').replace('Z', '.000000000 Z');
-      return `submission_${3000 + team.number}:\n  :submitters:\n${people.join('')}  :created_at: ${time}\n`;
+      return `submission_${upload}:\n  :submitters:\n${people.join('')}  :created_at: ${time}\n`;
     });
     return {
-      ...Object.fromEntries(all.map(({ team, code }) => [`submission_${3000 + team.number}/raft.ts`, code])),
+      ...Object.fromEntries(all.map(({ upload, code }) => [`submission_${upload}/raft.ts`, code])),
       'submission_metadata.yml': `---\n${entries.join('')}`,
     };
   },
@@ -241,12 +244,21 @@ const gradescope: Platform = {
     const rows = column.term.students.map((one) => {
       const own = all.find(({ team }) => team.members.includes(one));
       const person = [one.first, one.last, one.id, emailOf(one)];
-      if (own === undefined) return [...person, 'Missing', '', ''];
+      if (own === undefined) return [...person, 'Missing', '', '', ''];
       const time = isoOf(own.atMs).replace('T', ' ').replace('Z', ' +0000');
-      return [...person, 'Ungraded', time, `${own.lateMs / 3_600_000}:00:00`.padStart(8, '0')];
+      return [...person, 'Ungraded', own.upload, time, `${own.lateMs / 3_600_000}:00:00`.padStart(8, '0')];
     });
     return csv([
-      ['First Name', 'Last Name', 'SID', 'Email', 'Status', 'Submission Time', 'Lateness (H:M:S)'],
+      [
+        'First Name',
+        'Last Name',
+        'SID',
+        'Email',
+        'Status',
+        'Submission ID',
+        'Submission Time',
+        'Lateness (H:M:S)',
+      ],
       ...rows,
     ]);
   },
@@ -255,6 +267,7 @@ const gradescope: Platform = {
 
 /** Classroom 50 collects the work, and the points go to Canvas. Some students backdate their last commit. */
 const classroom50: Platform = {
+  idOf: loginOf,
   hasGroups: false,
   format: 'canvas',
   submissions: (column) =>

@@ -1,4 +1,7 @@
-/* A teacher who reads no notes. The commands and their files are real, and only the runs are scripted. */
+/*
+ * A teacher who reads only the advice of a hold or a stop, and follows it. The commands and their files are real, and
+ * only the runs are scripted.
+ */
 import type { SubmissionResult } from '@lockstep/grader';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,43 +13,21 @@ import {
   DUE_MS,
   LAST_DAY,
   MAXIMUM,
-  TESTS,
-  timeOn,
   type Assignment,
   type Student,
   type Term,
 } from './deserved.ts';
-import {
-  brightspaceId,
-  csv,
-  isoOf,
-  PLATFORMS,
-  type Column,
-  type Platform,
-  type PlatformName,
-} from './platforms.ts';
+import { Desk, type Hold } from './desk.ts';
+import { brightspaceId, PLATFORMS, type Column, type Platform, type PlatformName } from './platforms.ts';
+import { SLIPS, type Slip } from './slips.ts';
 
-type Hold = NonNullable<SubmissionResult['holds']>[number];
-
-/** The teacher's files and the gradebook's column for one assignment. */
-class Desk {
-  readonly cells = new Map<Student, number>();
-  readonly editedByHand = new Set<Student>();
-  /** Times and extensions that the teacher has looked up because a grade was held. */
-  readonly lookedUp = new Set<Student>();
-  readonly overrides = new Map<Student, { points: number; scope: string }>();
-  readonly accepted = new Set<Student>();
-  /** The day of the last download of submissions. */
-  downloadedOn = 0;
-}
+const otherThan = (assignment: Assignment): Assignment => (assignment === 'lab1' ? 'lab2' : 'lab1');
 
 export class Teacher {
   readonly term: Term;
-  readonly desks = { lab1: new Desk(), lab2: new Desk() };
+  readonly desks: Readonly<Record<Assignment, Desk>>;
   /** How many settings, lists and files the teacher has edited to settle grades. */
   steps = 0;
-  /** The teacher works with a colleague's old settings, whose due date is wrong. */
-  hasStaleSettings = false;
   readonly #name: PlatformName;
   readonly #platform: Platform;
   readonly #maximum: number;
@@ -54,39 +35,90 @@ export class Teacher {
   /** Students whose id the teacher has added to their submission's name. */
   readonly #identified = new Set<Student>();
   #commands = 0;
-  #hasCourse = false;
+  /** Whether the teacher has created a course. Without one, nothing records what students were told. */
+  hasCourse = false;
 
   constructor(term: Term, platform: PlatformName, maximum: number) {
     this.term = term;
     this.#name = platform;
     this.#platform = PLATFORMS[platform];
     this.#maximum = maximum;
+    this.desks = {
+      lab1: new Desk(term, 'lab1', this.#platform),
+      lab2: new Desk(term, 'lab2', this.#platform),
+    };
+    for (const assignment of ASSIGNMENTS) this.#download(assignment);
   }
 
   /** Tells the students the current terms. */
   async publish(): Promise<void> {
-    this.hasStaleSettings = false;
-    if (!this.#hasCourse) for (const assignment of ASSIGNMENTS) this.#download(assignment);
+    for (const desk of Object.values(this.desks)) desk.correctSlip();
     const { status, err } = await this.#run(
-      `course labs --config grading.yaml${this.#hasCourse ? ' --update' : ''}`,
+      `course labs --config grading.yaml${this.hasCourse ? ' --update' : ''}`,
     );
     expect(status, err).toBe(0);
-    this.#hasCourse = true;
+    this.hasCourse = true;
   }
 
   /** Downloads the submissions and grades them. Returns the held grades, or nothing if the grader stopped. */
   async grade(assignment: Assignment): Promise<Map<Student, Hold[]> | undefined> {
+    const desk = this.desks[assignment];
     this.#download(assignment);
-    const { status, err } = await this.#run(
-      `grade in/${assignment} --config grading.yaml --jobs 1 --assignment ${assignment}`,
-    );
-    const isEmpty = this.term.teams.every((team) => this.term.workOf(team, assignment) === undefined);
-    if (status === 2 && (this.hasStaleSettings || isEmpty)) return undefined;
+    const line = `grade in/${assignment} --config grading.yaml --jobs 1 --assignment ${assignment}`;
+    let { status, err } = await this.#run(line);
+    if (status === 2 && this.noticesSlip(assignment, err)) return this.grade(assignment);
+    if (status === 2 && Object.keys(desk.submissions).every((path) => !path.endsWith('.ts')))
+      return undefined;
+    if (status === 2 && desk.hasChanged && err.includes('--confirm-changes'))
+      ({ status, err } = await this.#run(`${line} --confirm-changes`));
     expect(status, err).not.toBe(2);
+    desk.hasChanged = false;
     const held = this.#heldIn(assignment);
-    for (const [student, holds] of held)
-      expect(this.#isDoubtful(student, assignment), JSON.stringify([student, holds])).toBe(true);
+    for (const [student, holds] of desk.slip === undefined ? held : []) {
+      // The right list looks like a resubmission if the last grading had the wrong one.
+      const isAftermath = desk.hasSlipped && holds.every(({ reason }) => reason === 'outdated-download');
+      expect(isAftermath || this.#isDoubtful(student, assignment), JSON.stringify([student, holds])).toBe(
+        true,
+      );
+    }
     return held;
+  }
+
+  /** Makes a mistake, if some file could show it. */
+  async slip(slip: Slip, assignment: Assignment, student: Student): Promise<void> {
+    const { follows, platforms = [this.#name] } = SLIPS[slip];
+    const [desk, other] = [this.desks[assignment], otherThan(assignment)];
+    if (!platforms.includes(this.#name)) return;
+    // One or two students may well hand in the same code again.
+    const senders = this.term.teams.filter((team) => this.term.workOf(team, other) !== undefined);
+    if (follows === 'other' && senders.length < 3) return;
+    if (follows !== undefined) {
+      const compared = follows === 'this' ? assignment : other;
+      this.desks[compared].correctSlip();
+      if ((await this.grade(compared)) === undefined) return;
+    }
+    desk.correctSlip();
+    desk.slip = slip;
+    desk.hasSlipped = true;
+    if (slip === "last week's submissions") desk.submissions = this.desks[other].submissions;
+    if (slip === 'a new list with the old submissions') this.resubmit(student, assignment);
+    if (slip.startsWith('a time')) {
+      desk.mistyped = student;
+      desk.lookUpTime(student);
+    }
+  }
+
+  /** Corrects the slip if the advice names its remedy. */
+  noticesSlip(assignment: Assignment, advice: string): boolean {
+    const desk = this.desks[assignment];
+    const isNamed = desk.slip !== undefined && SLIPS[desk.slip].advice.test(advice.replace(/\s+/g, ' '));
+    if (isNamed) desk.correctSlip();
+    return isNamed;
+  }
+
+  resubmit(student: Student, assignment: Assignment): void {
+    this.term.resubmit(this.term.teamOf(student), assignment);
+    this.desks[assignment].hasChanged = true;
   }
 
   /** Takes the step that each held grade names. */
@@ -96,27 +128,30 @@ export class Teacher {
     const reasons = new Set([...held.values()].flat().map(({ reason }) => reason));
     reasons.delete('not-due');
     this.steps += reasons.size;
+    if (
+      this.noticesSlip(
+        assignment,
+        [...held.values()].flatMap((holds) => holds.map(({ advice }) => advice)).join(),
+      )
+    )
+      return;
     for (const [student, holds] of held)
-      for (const { reason, advice } of holds) {
+      for (const hold of holds) {
+        const { reason, advice } = hold;
         const override = desk.overrides.get(student);
-        if (/column "(handed in|extension)"/.test(advice)) desk.lookedUp.add(student);
+        if (advice.includes('column "handed in"')) desk.lookUpTime(student);
+        else if (advice.includes('column "extension"')) desk.typedExtensions.add(student);
+        else if (advice.includes('If both are current, accept')) desk.accept(student, hold);
         else if (reason === 'override-scope')
           for (const one of desk.overrides.values()) one.scope = 'student';
         else if (/unclear-owner|class-list/.test(reason)) this.#identified.add(student);
         else if (reason === 'outdated-override') {
           const earned = term.earned(student, assignment, desk.downloadedOn) ?? 0;
           if (earned >= (override?.points ?? 0)) desk.overrides.delete(student);
-          else desk.accepted.add(student);
+          else desk.accept(student, hold);
+          desk.hasChanged = true;
         } else expect(reason, advice).toBe('not-due');
       }
-  }
-
-  /** True if the student has handed in, and the grader can tell which work is theirs. */
-  knowsWorkOf(student: Student, assignment: Assignment): boolean {
-    const { term } = this;
-    const isUnmatched =
-      this.#name === 'brightspace' && term.hasNamesake(student) && !this.#identified.has(student);
-    return !isUnmatched && term.workOf(term.teamOf(student), assignment) !== undefined;
   }
 
   /** Promises a student more than they have earned. */
@@ -127,6 +162,7 @@ export class Teacher {
     term.decisions[assignment].upheld.set(student, points);
     desk.overrides.set(student, { points, scope });
     desk.accepted.delete(student);
+    desk.hasChanged = true;
   }
 
   editByHand(student: Student, assignment: Assignment, points: number): void {
@@ -142,14 +178,17 @@ export class Teacher {
   ): Promise<string> {
     const desk = this.desks[assignment];
     const book = `downloads/Grades-${assignment}.csv`;
-    cli.writeFiles(this.#folder, { [book]: this.#platform.gradebook(this.#column(assignment)) });
+    const isQuiz = desk.slip === 'a quiz in place of the column';
+    const column = { ...this.#column(assignment), ...(isQuiz && { isQuiz, maximum: 5, cells: new Map() }) };
+    cli.writeFiles(this.#folder, { [book]: this.#platform.gradebook(column) });
     utimesSync(join(this.#folder, book), this.#commands, this.#commands);
-    const flags = overwritten.map((one) => ` --overwrite ${this.#idOf(one)}`).join('');
+    const flags = overwritten.map((one) => ` --overwrite ${this.#platform.idOf(one)}`).join('');
     const line = `results export ${this.#platform.format} --from results/${assignment} --roster ${book}`;
     const { status, err } = await this.#run(`${line} --to downloads/import.csv${flags}`);
     if (status !== 0) return err;
     for (const [student, points] of this.#exported()) {
       const context = `${student.login} in ${assignment}\n${err}`;
+      expect(isQuiz, context).toBe(false);
       expect(points, context).toBeCloseTo(this.rightCell(student, assignment) ?? NaN);
       if (isImported) desk.cells.set(student, points);
     }
@@ -160,7 +199,9 @@ export class Teacher {
   rightCell(student: Student, assignment: Assignment): number | undefined {
     const desk = this.desks[assignment];
     if (desk.editedByHand.has(student)) return desk.cells.get(student);
-    const points = this.term.deserved(student, assignment, desk.downloadedOn);
+    // A gradebook with times shows the export what was handed in since the download.
+    const day = this.#platform.showsTimes ? this.term.today : desk.downloadedOn;
+    const points = this.term.deserved(student, assignment, day);
     return points === undefined ? undefined : (points * this.#maximum) / MAXIMUM;
   }
 
@@ -221,86 +262,39 @@ export class Teacher {
     return { term: this.term, assignment, maximum: this.#maximum, cells: this.desks[assignment].cells };
   }
 
-  #idOf(student: Student): string {
-    if (this.#name === 'moodle') return `${student.login}@uni.edu`;
-    return this.#name === 'gradescope' ? student.id : student.login;
-  }
-
   #download(assignment: Assignment): void {
     const [platform, column] = [this.#platform, this.#column(assignment)];
-    const folder = join(this.#folder, 'in', assignment);
+    const [desk, folder] = [this.desks[assignment], join(this.#folder, 'in', assignment)];
+    if (desk.slip?.endsWith('submissions') !== true) desk.submissions = platform.submissions(column);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    cli.writeFiles(folder, platform.submissions(column));
+    cli.writeFiles(folder, desk.submissions);
     for (const student of this.#identified)
       for (const name of readdirSync(folder).filter((one) => one.startsWith(brightspaceId(student))))
         renameSync(
           join(folder, name),
           join(folder, name.replace(student.last, `${student.last} (${student.login})`)),
         );
+    const listed = desk.slip === "another assignment's list" ? this.#column(otherThan(assignment)) : column;
     cli.writeFiles(this.#folder, {
-      [`${assignment}-list.csv`]: (platform.list ?? platform.gradebook)(column),
+      [`${assignment}-list.csv`]: (platform.list ?? platform.gradebook)(listed),
       ...(platform.groups && { 'groups.csv': platform.groups(column) }),
     });
-    this.desks[assignment].downloadedOn = this.term.today;
-  }
-
-  #timesOf(assignment: Assignment): string {
-    const { lookedUp, downloadedOn } = this.desks[assignment];
-    const rows = this.term.students.flatMap((student) => {
-      const team = this.term.teamOf(student);
-      const [work, days] = [this.term.workOf(team, assignment, downloadedOn), team.extraDays[assignment]];
-      const time = lookedUp.has(student) && work !== undefined ? isoOf(timeOn(work.day)) : '';
-      const isListed = days > 0 && (lookedUp.has(student) || !this.#platform.showsExtension(work));
-      return time !== '' || isListed ? [[this.#idOf(student), time, isListed ? days : '']] : [];
-    });
-    return csv([['id', 'handed in', 'extension'], ...rows]);
-  }
-
-  #settingsOf(assignment: Assignment): object {
-    const { penalty, isAwarded } = this.term.decisions[assignment];
-    const accepted = [...this.desks[assignment].accepted].map((one) => this.#idOf(one));
-    return {
-      lab: 'raft',
-      tests: TESTS[assignment],
-      points: Object.fromEntries(TESTS[assignment].map((test) => [test, MAXIMUM / 2])),
-      due: isoOf(DUE_MS - (this.hasStaleSettings ? 3 * DAY_MS : 0)),
-      late: { penaltyPerDay: penalty },
-      roster: {
-        file: [`${assignment}-list.csv`, `${assignment}-times.csv`],
-        ...(this.#platform.groups && { groups: 'groups.csv' }),
-      },
-      overrides: `${assignment}-overrides.csv`,
-      ...(isAwarded && { award: [TESTS[assignment][1]] }),
-      ...(accepted.length > 0 && { accept: { 'outdated-override': accepted } }),
-    };
+    desk.downloadedOn = this.term.today;
+    desk.listExtensions();
   }
 
   /** Saves the teacher's files, and runs a command an hour after today's late day has ended. */
   #run(line: string) {
-    const assignments = Object.fromEntries(ASSIGNMENTS.map((one) => [one, this.#settingsOf(one)]));
+    const assignments = Object.fromEntries(ASSIGNMENTS.map((one) => [one, this.desks[one].settings]));
     const settings = {
       version: 'lockstep-grading/1',
       seeds: 1,
       late: { zone: 'UTC', lastDay: LAST_DAY },
       assignments,
     };
-    const files: Record<string, string> = { 'grading.yaml': JSON.stringify(settings) };
-    for (const assignment of ASSIGNMENTS) {
-      const lines = [...this.desks[assignment].overrides].map(([one, { points, scope }]) => [
-        this.#idOf(one),
-        'total',
-        points,
-        'upheld',
-        scope,
-      ]);
-      files[`${assignment}-overrides.csv`] = csv([
-        ['student', 'test', 'points', 'reason', 'scope'],
-        ...lines,
-      ]);
-      files[`${assignment}-times.csv`] = this.#timesOf(assignment);
-    }
-    cli.writeFiles(this.#folder, files);
+    const { lab1, lab2 } = this.desks;
+    cli.writeFiles(this.#folder, { 'grading.yaml': JSON.stringify(settings), ...lab1.lists, ...lab2.lists });
     this.#commands += 1;
     vi.setSystemTime(DUE_MS + this.term.today * DAY_MS + 3_600_000 + this.#commands * 60_000);
     return cli.lockstep(line.split(' '), { cwd: this.#folder });
