@@ -97,6 +97,21 @@ describe("Gradescope's scores", () => {
   });
 });
 
+test("another assignment's list of repositories stops a class of clones", async () => {
+  const list = (prefix: string): void => {
+    const lines = [0, 1, 2].map((i) => `s${i},git${i},${prefix}-git${i},2020-10-01 10:00`);
+    toy.write(
+      'list.csv',
+      ['id,github_username,student_repository_name,submission_timestamp', ...lines].join('\n'),
+    );
+  };
+  for (const i of [0, 1, 2]) toy.handIn(`class/lab2-git${i}`);
+  list('lab1');
+  expect(await doubtsOnList()).toEqual([expect.stringContaining('lab1-git0, not lab2-git0')]);
+  list('lab2');
+  expect(await grades()).toEqual([15, 15, 15]);
+});
+
 describe("Blackboard's gradebook", () => {
   const config = { roster: { file: 'roster.csv' } };
   beforeEach(() => {
@@ -178,6 +193,12 @@ describe("last week's download", () => {
     ]);
     worksheet(21);
     expect(await doubts(2, 'roster: { file: list.csv }')).toEqual([]);
+  });
+
+  test("is recognized by the platform's id of a single upload", async () => {
+    await gradeFirstWeek(canvas);
+    download('week2', canvas, 1, [1]);
+    expect(await doubts(2)).toEqual([expect.stringContaining('already graded for week1')]);
   });
 
   test.each([

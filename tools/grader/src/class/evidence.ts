@@ -1,7 +1,7 @@
 import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../config/roster.ts';
-import { hold, type Hold } from '../formats/holds.ts';
+import { hold, HOLD_REASONS, type Hold } from '../formats/holds.ts';
 import type { Submission } from '../formats/submission.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
 import { formatUtc, parseExtension } from '../time/moments.ts';
@@ -29,6 +29,8 @@ export function remarksOnIgnored(files: readonly string[]): Remarks {
   };
 }
 
+const CHECK_LIST = `Check that the class list is this assignment's. ${HOLD_REASONS['maybe-handed-in'].advice}`;
+
 /** Returns what the class list says about a submission of this student, if anything. */
 export function evidenceInList({
   handedIn = '',
@@ -43,12 +45,17 @@ export function evidenceInList({
     return hold(
       'maybe-handed-in',
       `The class list says that work was handed in (${mark}), but it isn't here. Download it.`,
+      CHECK_LIST,
     );
   if (/^(ex$|excused|exempt|entschuldigt)/i.test(status ?? handedIn))
     return hold('excused', `The class list marks the student as "${status ?? handedIn}".`);
   const name = entry.repository ?? entry.submissionTag;
   if (name !== undefined)
-    return hold('maybe-handed-in', `The class list names ${show(name)}, but it isn't here. Download it.`);
+    return hold(
+      'maybe-handed-in',
+      `The class list names ${show(name)}, but it isn't here. Download it.`,
+      CHECK_LIST,
+    );
   if (hasTypedScore !== true) return undefined;
   return hold(
     'maybe-handed-in',

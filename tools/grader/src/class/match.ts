@@ -5,7 +5,7 @@ import { hold, type Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
 import { matchClones } from './clones.ts';
 import { Groups } from './groups.ts';
-import { compareIds, doubtOnLine, type ComparedId } from './other-list.ts';
+import { compareIds, compareRepository, doubtOnLine, type ComparedId } from './other-list.ts';
 import { adviceOnOwner, adviceOnPart } from './owner-advice.ts';
 import { evidenceInGradebook, evidenceInList, mentions, remarksOnIgnored } from './evidence.ts';
 import { hasName, mayBeSame, personFinder, type PersonFinder } from '../config/find-people.ts';
@@ -374,8 +374,10 @@ function identify(
   const group = clone.length > 0 ? clone : groups.membersOf(submission);
   if (group.length > 0) {
     const sender = submission.platform === 'Canvas' ? findInRoster(roster, [people[0]?.id ?? '']) : undefined;
-    if (sender === undefined || group.includes(sender))
-      return identityOf(submission, people, group.map(personOf), group, []);
+    if (sender === undefined || group.includes(sender)) {
+      const identity = identityOf(submission, people, group.map(personOf), group, []);
+      return withComparedId(identity, compareRepository(submission, clone));
+    }
     const who = sender.name ?? sender.id;
     const doubt = hold(
       'unclear-owner',
@@ -403,10 +405,14 @@ function identify(
     submission.students.length > 0 || entries.length > 0
       ? found.map(([person, entry]) => (entry === undefined ? person : personOf(entry)))
       : [];
+  const identity = identityOf(submission, people, students, entries, holds);
   // A group on Moodle has a number of its own, so the ids can be compared only here.
-  const comparedId = compareIds(submission, entries);
-  const identity = identityOf(submission, people, students, entries, [...holds, ...doubtOnLine(comparedId)]);
-  return { ...identity, ...(comparedId && { comparedId }) };
+  return withComparedId(identity, compareIds(submission, entries));
+}
+
+function withComparedId(identity: Identity, comparedId: ComparedId | undefined): Identity {
+  if (comparedId === undefined) return identity;
+  return { ...identity, comparedId, holds: [...(identity.holds ?? []), ...doubtOnLine(comparedId)] };
 }
 
 /** Brightspace's ids aren't in any list, but they do show that two submissions come from different students. */

@@ -1,6 +1,6 @@
 /*
  * A line of a platform's list describes a submission only if no id contradicts that. Moodle numbers the participants
- * anew for each assignment, and Gradescope numbers each upload.
+ * anew for each assignment, Gradescope numbers each upload, and each assignment has its own repositories.
  */
 import type { ExportName } from '../formats/export-names.ts';
 import { hold, type Hold } from '../formats/holds.ts';
@@ -10,7 +10,7 @@ import type { Submission } from '../formats/submission.ts';
 const ADVICE = 'Download the submissions and the class list again, both from this assignment.';
 
 /** A list's id for a submission, and the id that the download has. */
-export interface ComparedId extends ListedId {
+export interface ComparedId extends Pick<ListedId, 'id' | 'place'> {
   readonly downloaded: string;
 }
 
@@ -30,6 +30,22 @@ export function compareIds(
     listedId?.platform === platformId.platform ? { ...listedId, downloaded: platformId.id } : [],
   );
   return all.find(differs) ?? all[0];
+}
+
+/** Compares a clone's name with the repository that its students' time is listed for. */
+export function compareRepository(
+  { handin }: Submission,
+  entries: readonly RosterEntry[],
+): ComparedId | undefined {
+  const name = handin.name.toLowerCase();
+  const all = entries.flatMap(({ repository, handedIn, place = '' }) => {
+    if (repository === undefined || handedIn === undefined) return [];
+    const id = repository.toLowerCase();
+    // A clone's name may have the classroom's in front, or lack it.
+    const isSame = id.endsWith(name) || name.endsWith(id);
+    return { id, place, downloaded: isSame ? id : name };
+  });
+  return all.find((one) => !differs(one)) ?? all[0];
 }
 
 /** Holds a submission whose line in the class list describes another one. */

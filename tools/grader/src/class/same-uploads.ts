@@ -117,11 +117,9 @@ async function codeOf(
 function isMostlyIn(stored: Stored, uploads: readonly Upload[]): boolean {
   const same = uploads.filter((upload) => isIn(stored, upload));
   // Students who have the same code, such as the starter, are a single piece of evidence.
-  const evidence = new Set(
-    same.map((upload) => (upload.hasUniqueName ? upload.submission.name : [...upload.code.values()].join())),
-  );
-  const least = same.every((upload) => upload.hasUniqueName) ? 2 : LEAST_UNCHANGED;
-  return same.length * 2 > uploads.length && evidence.size >= least;
+  const codes = new Set(same.map(({ code }) => [...code.values()].join()));
+  const isClear = same.some((upload) => upload.hasUniqueName) || codes.size >= LEAST_UNCHANGED;
+  return same.length * 2 > uploads.length && isClear;
 }
 
 function isIn({ results, times }: Stored, upload: Upload): boolean {
