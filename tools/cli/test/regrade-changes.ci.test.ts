@@ -132,6 +132,16 @@ describe('an export', () => {
     expect(await stops(EXPORT)).toContain('groups of Alex Smith (ann)\n');
   });
 
+  test('takes the one digest that 1.9.0 stored for two namesakes', async () => {
+    write('roster.csv', 'id,name\nann,Alex Smith\nbob,Alex Smith\n');
+    await succeeds(GRADE);
+    edit('results/lab3a/results.json', /(?<="roster": ")\w+/g, '5f9e1a0c5de2269a');
+    edit('results/lab3a/results.json', /(?<="lockstepVersion": ")[^"]+/, '1.9.0');
+    await succeeds(EXPORT);
+    edit('a.csv', '17:30', '18:30');
+    await stops(EXPORT);
+  });
+
   test('checks the results against settings that were renamed', async () => {
     await succeeds(GRADE);
     renameSync(at('grading.yaml'), at('term.yaml'));
