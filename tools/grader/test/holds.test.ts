@@ -315,9 +315,12 @@ test('work that an earlier grading had is held while the folder lacks it', async
   expect(ofBo(await grade())).toBe(15);
 });
 
+/** Writes Classroom 50's scores, with this time for Bo. */
+function reported(time: string): void {
+  roster('id,datetime,submission_tag', 'ann,,', `bo,${time},submit/a`);
+}
+
 test('old code is held if the platform lists a later time, but not if the teacher types one', async () => {
-  const reported = (time: string): void =>
-    roster('id,datetime,submission_tag', 'ann,,', `bo,${time},submit/a`);
   toy.handIn('class/bo');
   underPenalty();
   reported(PUNCTUAL);
@@ -329,6 +332,27 @@ test('old code is held if the platform lists a later time, but not if the teache
   expect(ofBo(await grade())).toBe(15);
   underPenalty('bo,2026-10-03 10:00');
   expect(ofBo(await grade())).toBe(12);
+});
+
+test("a typed time is held once the platform's own time has moved", async () => {
+  toy.handIn('class/bo');
+  underPenalty(`bo,${PUNCTUAL}`);
+  reported('2026-10-02 10:00');
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([15, 15]);
+  reported('2026-10-03 10:00');
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([['marked-late'], ['marked-late']]);
+  underPenalty('bo,2026-10-03 10:00');
+  expect(ofBo(await grade())).toBe(12);
+});
+
+test("an override of the total doesn't answer an upload that the platform lists later", async () => {
+  toy.handIn('class/bo');
+  underPenalty();
+  reported('2026-10-03 10:00');
+  overrides('bo,total,13,complaint');
+  expect(ofBo(await grade())).toBe(13);
+  reported('2026-10-03 11:00');
+  expect(ofBo(await grade())).toEqual(['outdated-download']);
 });
 
 test("work that Canvas marks as late is held if the due date has next year's number", async () => {

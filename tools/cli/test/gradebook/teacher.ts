@@ -215,7 +215,8 @@ export class Teacher {
     const team = term.teamOf(student);
     const work = term.workOf(team, assignment);
     const isLate = (work?.day ?? 0) > 0;
-    const hasUnclearTime = isLate && /canvas|gradescope|classroom50/.test(this.#name);
+    const hasTypedTime = team.members.some((one) => this.desks[assignment].typedDays.has(one));
+    const hasUnclearTime = hasTypedTime || (isLate && /canvas|gradescope|classroom50/.test(this.#name));
     const hasOverride = team.members.some((one) => this.desks[assignment].overrides.has(one));
     const senders = term.students.filter((one) => term.workOf(term.teamOf(one), assignment) !== undefined);
     // Brightspace's files have only names. If half of them fit no single student, the list may be another class's.

@@ -86,8 +86,8 @@ function percentGiven(scored: Scored): number {
   return percentOf(scored.points, scored);
 }
 
-/** A fingerprint of the terms that decide the target's points. None does for a student without work. */
-function termsOf({ labs }: SubmissionResult, target: string, { plans, late }: Grading): string {
+/** A fingerprint of the terms and the time that decide the target's points. None does for a student without work. */
+function termsOf({ labs, handedInAt }: SubmissionResult, target: string, { plans, late }: Grading): string {
   const withWork = plans.filter(({ lab: { id } }) =>
     labs.some(({ lab, hash, status }) => lab === id && (hash !== undefined || status === 'refused')),
   );
@@ -95,7 +95,7 @@ function termsOf({ labs }: SubmissionResult, target: string, { plans, late }: Gr
     testsOf(plan.lab).map(({ id, points }) => [id, points]),
     plan.awarded ?? [],
     // An overridden lab still pays the late penalty.
-    target === 'total' ? (plan.late ?? late) : undefined,
+    target === 'total' ? [plan.late ?? late, handedInAt] : undefined,
   ]);
   return digest(terms).slice(0, 12);
 }

@@ -77,13 +77,19 @@ function unknownTime(timing: Timing, nowMs: number): Hold[] {
   return timing.platform === 'Canvas' ? [] : [hold('no-time', 'No list says when this was handed in.')];
 }
 
-/** Canvas's times are typed by hand, so the list may still have the time of an upload that this one has replaced. */
+/** A time that was typed by hand stays in its list, and may be that of an upload that this one has replaced. */
 function outdatedTime(timing: Timing, timeMs: number, nowMs: number): Hold[] {
-  const { earlier, exportName, isMarkedLate } = timing;
-  if (isMarkedLate !== true || earlier?.exportName === undefined) return [];
+  const { earlier, exportName, isMarkedLate, handedInAt, entries } = timing;
+  const replacedTimes = entries.flatMap((entry) => entry.replacedTimes ?? []);
+  const isListed = entries.some(({ handedIn }) => handedIn !== undefined);
+  const replacesPlatformTime = replacedTimes.length > 0 || (isListed && handedInAt !== undefined);
+  if ((isMarkedLate !== true && !replacesPlatformTime) || earlier === undefined) return [];
   const hasSameTime = Date.parse(earlier.handedInAt ?? '') === timeMs;
   const wasHeld = earlier.holds?.some(({ reason }) => reason === 'marked-late') === true;
-  const isNewUpload = wasHeld || earlier.exportName !== exportName;
+  // On Moodle and in Git, a new upload keeps its name, and only the platform's time moves.
+  const hasMoved = replacedTimes.some((time) => earlier.replacedTimes?.includes(time) === false);
+  const isRenamed = earlier.exportName !== undefined && earlier.exportName !== exportName;
+  const isNewUpload = wasHeld || hasMoved || isRenamed;
   if (!hasSameTime || !isNewUpload || costAt(timing, nowMs) <= costAt(timing, timeMs)) return [];
   return [hold('marked-late', 'This is a new upload, but its listed time is that of the earlier one.')];
 }
