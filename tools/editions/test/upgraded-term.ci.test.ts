@@ -25,8 +25,8 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
   };
   const pointsOf = (name: string) =>
     readResults(join(cwd, 'results', name, 'results.json'))?.submissions.map((row) => row.points);
-  const grade = (folder: string, name: string) =>
-    teacher(`grade ${folder} --config grading.yaml --assignment ${name} --jobs 1`);
+  const grade = (folder: string, name: string, more = '') =>
+    teacher(`grade ${folder} --config grading.yaml --assignment ${name} --jobs 1${more}`);
   const graded = pointsOf('election');
 
   // The whole upgrade is this command. A changed term is printed as "then → now".
@@ -64,7 +64,10 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
     expect(report.points.earned, output).toBeCloseTo(expected);
     cpSync(join(cwd, 'class/bob'), join(cwd, name, 'bob'), { recursive: true });
     expect((await student(`submit ${name} --out ../${name}/ann.zip`)).status).toBe(0);
-    expect(await grade(name, name)).not.toContain('--update');
+    // The first week's regrade withdraws the appeal.
+    expect(await grade(name, name, name === 'election' ? ' --confirm-changes' : '')).not.toContain(
+      '--update',
+    );
     expect(pointsOf(name)).toEqual([expected, 0]);
   }
 }
