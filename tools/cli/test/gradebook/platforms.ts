@@ -280,7 +280,7 @@ const classroom50: Platform = {
     const rows = column.term.students.map((one) => {
       const own = all.find(({ sender }) => sender === one);
       if (own === undefined) return [one.login, '', '', '', '', ''];
-      const committedMs = own.team.number % 2 === 0 ? timeOn(-2) : own.atMs;
+      const committedMs = own.team.number % 2 === 0 ? own.atMs - 10 * DAY_MS : own.atMs;
       const tag = `submit/${isoOf(own.atMs).replaceAll(':', '-')}-a1b${1000 + own.team.number}`;
       return [one.login, 1, 1, isoOf(committedMs), tag, one.login];
     });
