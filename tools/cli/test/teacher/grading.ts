@@ -16,6 +16,8 @@ export class Grading {
   readonly #desk: Desk;
   /** The facts that each unlisted folder was last graded with. */
   readonly #tried = new Map<Lab, Map<Student, Facts>>();
+  /** The labs whose last grading was killed, so that another must finish it. */
+  readonly #unfinished = new Set<Lab>();
   #wasStopped = false;
 
   constructor(desk: Desk) {
@@ -30,6 +32,8 @@ export class Grading {
     const student = then === undefined ? undefined : only;
     const seen = await this.#run(lab, { out, ...(student && { student: [student] }) }, stop);
     const after = this.#desk.read(out, 'results.json');
+    if (seen.status === undefined) this.#unfinished.add(lab);
+    if (seen.status === EXIT.ok) this.#unfinished.delete(lab);
     const rulesOf = ({ due, points, penalty, ceiling, remedy }: Facts): string =>
       [due, points, penalty, ceiling, remedy].join();
     const isMixed = student && rulesOf(then?.get(student) as Facts) !== rulesOf(model.factsOf(lab, student));
@@ -69,7 +73,7 @@ export class Grading {
     if (
       !isRecognized ||
       !this.#canGrade(lab) ||
-      this.#hasDoubt(lab) ||
+      this.#hasDoubt(lab, this.#tried.has(lab)) ||
       this.#shiftsOverride(lab, this.#tried.get(lab))
     )
       return expect(status, text).toBe(EXIT.usage);
@@ -83,7 +87,7 @@ export class Grading {
   async dryRun(lab: Lab): Promise<void> {
     const before = LABS.map((one) => this.#desk.read('results', one, 'results.json'));
     const { status, text } = await this.#run(lab, { out: '.lockstep/grade', dryRun: true });
-    if (this.#canGrade(lab) && !this.#hasDoubt(lab))
+    if (this.#canGrade(lab) && !this.#hasDoubt(lab, false))
       expect([status, STUDENTS.filter((name) => text.includes(name))], text).toEqual([EXIT.ok, STUDENTS]);
     expect(LABS.map((one) => this.#desk.read('results', one, 'results.json'))).toEqual(before);
   }
@@ -107,7 +111,8 @@ export class Grading {
       isDeepStrictEqual(this.#gradeIn(`results/${lab}`, name), right[i]),
     );
     const isSettled = LABS.slice(0, LABS.indexOf(lab) + 1).every((one) => this.#isFresh(one));
-    if (isRight && isSettled && !this.#hasDoubt(lab)) expect(status, text).toBe(EXIT.ok);
+    if (isRight && isSettled && !this.#unfinished.has(lab) && !this.#hasDoubt(lab))
+      expect(status, text).toBe(EXIT.ok);
     if (!isRight) expect(status, text).toBe(EXIT.usage);
     if (status !== EXIT.ok) return;
     for (const [i, name] of STUDENTS.entries())
@@ -198,11 +203,15 @@ export class Grading {
   }
 
   /** The teacher here doesn't keep the course up to date, so it may have other terms than the settings. */
-  #hasDoubt(lab: Lab): boolean {
+  #hasDoubt(lab: Lab, wasGraded = this.#desk.model.graded.has(lab)): boolean {
     const { model } = this.#desk;
     const hasRecord = this.#desk.read('grading.lock.json') !== undefined;
-    const isCourseOutdated = hasRecord && !isDeepStrictEqual(model.released.get(lab), model.toldOf(lab));
-    return isCourseOutdated || model.hasDoubtfulTotal(lab);
+    // A lab that the course lacks keeps the tests of its folder's last grading.
+    const isTold = model.released.has(lab)
+      ? isDeepStrictEqual(model.released.get(lab), model.toldOf(lab))
+      : wasGraded;
+    const isCourseOutdated = hasRecord && !isTold;
+    return isCourseOutdated || model.hasDoubtfulTotal(lab) || model.followsOutdatedLateness(lab);
   }
 
   /** Only an override or an interruption holds a grade here. It also holds late work in the labs after it. */

@@ -136,6 +136,16 @@ export class Model {
     return !this.hasAssignments && STUDENTS.some((name) => this.factsOf(lab, name).override?.of === 'total');
   }
 
+  /** An earlier assignment's late days are unknown if its date or penalty has changed since its grading. */
+  followsOutdatedLateness(lab: Lab): boolean {
+    const isOutdated = (earlier: Lab): boolean => {
+      const now = this.settingsOf(earlier);
+      const graded = [...(this.graded.get(earlier)?.values() ?? [])];
+      return graded.some(({ due, penalty }) => due !== now.due || penalty !== now.penalty);
+    };
+    return this.hasAssignments && LABS.slice(0, LABS.indexOf(lab)).some(isOutdated);
+  }
+
   rosterOf(lab: Lab): string {
     const lines = STUDENTS.map((student) => {
       const { handedIn, extension } = this.factsOf(lab, student);
