@@ -10,3 +10,13 @@ export const API_FOLDER = '.lockstep-api';
 export function isOwnTestFile(path: string): boolean {
   return /\.lockstep\.ts$/i.test(path);
 }
+
+/**
+ * Returns other code together with the student's own tests, and the helpers in their folder.
+ *
+ * @param code wins where both have a file. Our own code never has one in that folder.
+ */
+export function withOwnTests(code: Files, current: Files): Files {
+  const tests = Object.entries(current).filter(([path]) => isOwnTestFile(path) || path.startsWith('tests/'));
+  return { ...Object.fromEntries(tests), ...code };
+}

@@ -126,6 +126,11 @@ export function stopId(lab: string): string {
   return `short-${lab}`;
 }
 
+/** The name of a question's saved work. */
+export function questionId(lab: string, step: string): string {
+  return `question-${lab}-${step}`;
+}
+
 /** A step of a handout, with the points of its tests. */
 export interface StepSummary {
   /** The step's number in the handout, such as `7`. The first steps are `0.1` and `0.2`. */
@@ -241,8 +246,10 @@ export interface LabContent {
   /** The ids of the steps whose worked solution the site has. */
   readonly solved?: readonly string[];
   readonly course?: CourseTerms | undefined;
-  /** Set if this is only the lab's stop. `starter` is then our code before that step. */
+  /** Set if this is only one step: the lab's stop, or a question. `starter` is then our code before that step. */
   readonly stop?: Stop;
+  /** True if that step is on the path of questions, and not in the short course. */
+  readonly isQuestion?: true;
   /** The steps that a stop's `starter` solves, and that its own step builds on. */
   readonly given?: readonly EarlierStep[];
 }

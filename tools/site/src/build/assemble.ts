@@ -75,12 +75,14 @@ ${GENERATOR}
  * Returns a service worker that caches the whole site for offline use. When online, the page itself comes from the
  * network, so updates appear immediately. A new version isn't activated until all tabs with the old one are closed,
  * because the server may no longer have the old files. Until then, the old worker also serves the new version's
- * cache. Other pages below the site's path may belong to another course, so the worker leaves them alone.
+ * cache. A worker deletes the other caches only if no newer one is on its way. Other pages below the site's path may
+ * belong to another course, so the worker leaves them alone.
  */
 function serviceWorker(version: string, paths: readonly string[]): string {
   return `const PREFIX = 'lockstep ' + registration.scope + ' ';
 const CACHE = PREFIX + '${version}';
 const FILES = ${JSON.stringify(paths)};
+const isOther = (name) => name.startsWith(PREFIX) && name !== CACHE;
 const cached = async (request) => {
   for (const cacheName of (await caches.keys()).filter((name) => name.startsWith(PREFIX)).reverse()) {
     const response = await caches.match(request, { cacheName, ignoreVary: true });
@@ -96,7 +98,7 @@ oninstall = (event) =>
 onactivate = (event) =>
   event.waitUntil(
     caches.keys().then((names) => {
-      const old = names.filter((name) => name.startsWith(PREFIX) && name !== CACHE);
+      const old = (registration.installing ?? registration.waiting) ? [] : names.filter(isOther);
       return Promise.all([clients.claim(), ...old.map((name) => caches.delete(name))]);
     }),
   );

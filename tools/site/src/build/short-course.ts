@@ -3,7 +3,7 @@ import type { Files } from '@lockstep/handouts/files';
 import { LIMITS_ANCHOR, type LabContent, type Stop } from '../formats.ts';
 import { siteText, withRunnableCommands } from '@lockstep/handouts/site-text';
 import { sectionsOf, WHEN_DONE } from '@lockstep/handouts/steps';
-import { stepsNeededBy } from '../page/lab/outline.ts';
+import { oneStepOf } from '../page/lab/one-step.ts';
 import { renderText, type Setting } from './markdown.ts';
 
 /** A stop as the document describes it. */
@@ -23,7 +23,7 @@ export function readStops(document: string): WrittenStop[] {
   });
 }
 
-/** Cuts a lab down to one step without points, which begins with the code in `starter`. */
+/** Returns the content of a stop, which begins with the code in `starter`. */
 export function stopContent(
   { text, path, name, ...stop }: WrittenStop,
   whole: LabContent,
@@ -37,17 +37,8 @@ export function stopContent(
   const [preface = '', whenDone] = withRunnableCommands(text, (one) => setting.actionOf(one) !== undefined)
     .split(WHEN_DONE)
     .map((one) => renderText(one, '', { ...setting, starter }, actions).html);
-  const step = { ...page.step, points: 0, preface, whenDone, opensAt: [{ path, name, nth: 0 }] };
-  const tests = whole.parts.flatMap((part) => part.tests).filter(({ id }) => step.tests.includes(id));
-  return {
-    ...whole,
-    stop,
-    starter,
-    given: stepsNeededBy(whole, stop.step),
-    pages: [
-      { ...page, actions, step },
-      ...whole.pages.filter(({ anchors }) => anchors.includes(LIMITS_ANCHOR)),
-    ],
-    parts: [{ id: step.part, title: stop.title, tests: tests.map((test) => ({ ...test, points: 0 })) }],
-  };
+  const step = { ...page.step, preface, whenDone, opensAt: [{ path, name, nth: 0 }] };
+  const alone = oneStepOf(whole, { ...page, actions, step }, stop.title, starter);
+  const limits = whole.pages.filter(({ anchors }) => anchors.includes(LIMITS_ANCHOR));
+  return { ...alone, stop, pages: [...alone.pages, ...limits] };
 }

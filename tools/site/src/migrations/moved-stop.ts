@@ -4,8 +4,8 @@ import { hasPassed } from '../page/stops.tsx';
 import { VERSIONS } from '../page/work.ts';
 
 /** If the saved work is from the time when a stop had another step, moves it to the history. The tick stays. */
-export function restartIfMoved({ stop, starter, pages }: LabContent): void {
-  if (stop === undefined) return;
+export function restartIfMoved({ stop, isQuestion, starter, pages }: LabContent): void {
+  if (stop === undefined || isQuestion) return;
   const id = stopId(stop.lab);
   if (lastPlaceIn(id)?.step === stop.step) return;
   const [saved] = VERSIONS.list(id);

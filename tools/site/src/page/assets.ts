@@ -18,6 +18,11 @@ export function urlOf(name: string): string {
   return new URL(PATHS[name] ?? '', location.href).href;
 }
 
+/** The addresses of all files. */
+export function assetUrls(): string[] {
+  return Object.keys(PATHS).map(urlOf);
+}
+
 /** Loads a file once. If that fails, the next call tries again. */
 export function loadText(name: string): Promise<string> {
   const download = async (): Promise<string> => {
@@ -37,7 +42,9 @@ export async function loadJson<T>(name: string): Promise<T> {
 }
 
 /** Imports a module that the home page doesn't load up front. */
-export function loadModule<T>(name: string): Promise<T> {
+export async function loadModule<T>(name: string): Promise<T> {
+  // A failed import doesn't say why, and browsers don't repeat it. So fetch the script first.
+  await loadText(name);
   return import(urlOf(name)) as Promise<T>;
 }
 

@@ -8,19 +8,19 @@ import { SiteContext, useLoaded, useSite } from './context.ts';
 import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
 import { Mounted } from './mounted.tsx';
+import { OfflineStatus } from './offline.tsx';
+import { Picker } from './picker.tsx';
 import { PlaygroundPage } from './playground/page.tsx';
 import { Questions, QuestionsLink, useLabsWithQuestions } from './questions.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
+import { keepScrollPositions } from './scroll.ts';
 import { SharedPage } from './shared.tsx';
 import { Stops } from './stops.tsx';
 import { say, setWords } from '@lockstep/viewer/page/words';
-import { Picker } from './work-menu.tsx';
 import { VERSIONS } from './work.ts';
 
 const LANGUAGES: Readonly<Record<string, string>> = { en: 'English', 'zh-CN': '简体中文' };
-/** The service worker downloads the whole site. It starts after this delay, so that the current page loads first. */
-const OFFLINE_AFTER_MS = 2_000;
 
 /** Returns the language in the URL, or else the reader's last choice, or else the browser's language. */
 function firstLanguage(): string {
@@ -49,7 +49,7 @@ function App(): VNode {
   }, [language]);
   if (site === undefined) return <Waiting error={error} />;
   const switchTo = (tag: string): void => {
-    history.replaceState(null, '', `?lang=${tag}${location.hash}`);
+    history.replaceState(history.state, '', `?lang=${tag}${location.hash}`);
     VERSIONS.setNote('language', tag);
     setLanguage(tag);
   };
@@ -59,6 +59,7 @@ function App(): VNode {
         <span class="skip-slot" />
         <Links hash={hash} />
         <span class="last" />
+        <OfflineStatus />
         <Picker
           label={say('Open a run')}
           accept=".json,.txt,.url"
@@ -115,17 +116,21 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
   const site = useSite();
   const { labs, stops = [] } = site;
   const [, page, ...path] = hash.split('/').map((piece) => new URLSearchParams(`x=${piece}`).get('x') ?? '');
-  const [name, anchor] = path;
+  const [name] = path;
+  const named = labs.find(({ id }) => id === name);
   const isStop = page === SHORT_COURSE && stops.some((stop) => stop.lab === name);
-  const lab = page === 'lab' || isStop ? labs.find(({ id }) => id === name) : undefined;
+  const asked = page === QUESTIONS ? named?.questions : undefined;
+  const question = asked?.find(({ step, canStart }) => canStart && step === path[1])?.step;
+  const anchor = path[question === undefined ? 1 : 2];
+  const lab = page === 'lab' || isStop || question !== undefined ? named : undefined;
   useEffect(() => void (document.title = lab === undefined ? 'Lockstep' : `${lab.title} · Lockstep`), [lab]);
   if (lab !== undefined)
     return (
       <Mounted<typeof import('./lab/main.tsx')>
-        key={`${page}/${lab.id}`}
+        key={`${page}/${lab.id}/${question}`}
         name="lab-page.js"
         place={anchor}
-        show={(module, root) => module.showLab(root, site, { lab, anchor, isStop })}
+        show={(module, root) => module.showLab(root, site, { lab, anchor, isStop, question })}
         close={(module, root) => module.closeLab(root)}
       />
     );
@@ -174,8 +179,4 @@ function DocumentPage({
 const root = document.getElementById('site') ?? document.body;
 root.replaceChildren();
 render(<App />, root);
-// Service workers need HTTPS. Without it, the site works only online.
-setTimeout(
-  () => void navigator.serviceWorker?.register('service-worker.js').catch(() => undefined),
-  OFFLINE_AFTER_MS,
-);
+keepScrollPositions(root);

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { loadModule, loadText } from './assets.ts';
+import { loadModule } from './assets.ts';
 import { useLoaded } from './context.ts';
 import { Waiting } from './run-pane.tsx';
 
@@ -16,8 +16,7 @@ interface Props<Module> {
 /** A page whose code is a separate module, so that the first page stays small. */
 export function Mounted<Module>({ name, place, show, close }: Props<Module>): VNode {
   const root = useRef<HTMLDivElement>(null);
-  // A failed import doesn't say why, and browsers don't repeat it. So fetch the script first.
-  const { value: module, error } = useLoaded(() => loadText(name).then(() => loadModule<Module>(name)), []);
+  const { value: module, error } = useLoaded(() => loadModule<Module>(name), []);
   useLayoutEffect(() => {
     if (root.current !== null && module !== undefined) show(module, root.current);
   }, [module, place]);

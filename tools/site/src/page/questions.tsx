@@ -2,14 +2,20 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { QUESTIONS } from '@lockstep/handouts/course';
-import type { LabSummary, Question } from '../formats.ts';
+import { questionId, type LabSummary, type Question } from '../formats.ts';
 import { useSite } from './context.ts';
-import { achievedIn, lastPlaceIn, progressOf } from './progress.ts';
+import { achievedIn } from './progress.ts';
 import { hasPassed } from './stops.tsx';
+import { VERSIONS } from './work.ts';
 
 /** The labs whose handouts ask questions. */
 export function useLabsWithQuestions(): LabSummary[] {
   return useSite().labs.filter(({ questions = [] }) => questions.length > 0);
+}
+
+/** The address of a question. Without our solution to the earlier steps, it can be answered only in the lab. */
+export function hrefOfQuestion(lab: string, { step, canStart }: Question): string {
+  return canStart ? `#/${QUESTIONS}/${lab}/${step}/step-${step}` : `#/lab/${lab}/step-${step}`;
 }
 
 /** A section that leads to the list, unless no handout asks a question. */
@@ -41,8 +47,8 @@ export function Questions(): VNode {
       {hasOurCode && (
         <p>
           {say(
-            'You can skip the steps in between, and start from our solution to them. That reveals the answers to ' +
-              "a lab's earlier questions, so take them in order.",
+            'Each question starts from our solution to the steps before it, and leaves your lab as it is. That ' +
+              "reveals the answers to a lab's earlier questions, so take them in order.",
           )}
         </p>
       )}
@@ -63,12 +69,14 @@ export function Questions(): VNode {
 function Entry({ lab, question }: { readonly lab: LabSummary; readonly question: Question }): VNode {
   const { step, title, html, canStart } = question;
   const stop = useSite().stops?.find((one) => one.lab === lab.id && one.step === step);
-  const isDone = achievedIn(lab).steps.includes(step) || (stop !== undefined && hasPassed(stop));
-  // Our code would replace the answer that the learner is working on.
-  const isUnderway = !isDone && progressOf(lab).isStarted && lastPlaceIn(lab.id)?.page === `step-${step}`;
-  const isStart = canStart && !isUnderway;
+  const workspace = questionId(lab.id, step);
+  const isDone =
+    [lab, { ...lab, id: workspace }].some((one) => achievedIn(one).steps.includes(step)) ||
+    (stop !== undefined && hasPassed(stop));
+  const start =
+    VERSIONS.list(workspace).length > 0 ? say('Continue your answer') : say('Start from our code');
   return (
-    <a class="tile" href={`#/lab/${lab.id}/${isStart ? 'start' : 'step'}-${step}`}>
+    <a class="tile" href={hrefOfQuestion(lab.id, question)}>
       <h3>
         {step}. {title}
         {isDone && (
@@ -79,7 +87,7 @@ function Entry({ lab, question }: { readonly lab: LabSummary; readonly question:
       </h3>
       {/* The site's own build made this HTML from the handout. */}
       <div dangerouslySetInnerHTML={{ __html: html }} />
-      <span class="start">{isStart ? say('Start from our code') : say('Open the step')}&nbsp;→</span>
+      <span class="start">{canStart ? start : say('Open the step in your lab')}&nbsp;→</span>
     </a>
   );
 }

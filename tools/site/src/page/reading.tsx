@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Action, Document, ShownRun } from '../formats.ts';
 import { useSite } from './context.ts';
 import { RunPane } from './run-pane.tsx';
+import { hasScrollPosition } from './scroll.ts';
 import { say } from '@lockstep/viewer/page/words';
 
 interface Props {
@@ -18,7 +19,7 @@ export function Reading({ text, anchor, onButton }: Props): VNode {
   const { show } = useSite();
   const article = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (anchor !== undefined)
+    if (anchor !== undefined && !hasScrollPosition())
       article.current?.querySelector(`#${CSS.escape(`h-${anchor}`)}`)?.scrollIntoView();
   }, [text, anchor]);
   const onClick = ({ target }: MouseEvent): void => {

@@ -6,6 +6,7 @@ import type { LabSummary } from '../formats.ts';
 import { download, loadFormats } from './assets.ts';
 import { BackupReminder, postponeBackup } from './backup.tsx';
 import { History } from './history.tsx';
+import { Picker } from './picker.tsx';
 import { say } from '@lockstep/viewer/page/words';
 import { VERSIONS, type Work } from './work.ts';
 
@@ -17,29 +18,6 @@ interface Props {
   readonly children: ComponentChildren;
   /** More items for the menu. */
   readonly more: ComponentChildren;
-}
-
-/** A button that lets the user pick files, or a folder. */
-export function Picker(props: {
-  readonly label: string;
-  readonly accept?: string;
-  readonly onPick: (files: File[]) => void;
-}): VNode {
-  const input = useRef<HTMLInputElement>(null);
-  const onChange = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }): void => {
-    const files = [...(currentTarget.files ?? [])];
-    currentTarget.value = '';
-    if (files.length > 0) props.onPick(files);
-  };
-  const kind = props.accept === undefined ? { webkitdirectory: true } : { accept: props.accept };
-  return (
-    <>
-      <button type="button" onClick={() => input.current?.click()}>
-        {props.label}
-      </button>
-      <input type="file" hidden multiple ref={input} onChange={onChange} {...kind} />
-    </>
-  );
 }
 
 /** Offers the work as the archive that `lockstep submit` makes. */

@@ -4,6 +4,7 @@ import { ARGUMENT_ANCHOR, QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/cou
 import type { PageStep, Part } from '../../formats.ts';
 import { useSite } from '../context.ts';
 import { sumOfPoints } from '../progress.ts';
+import { hrefOfQuestion } from '../questions.tsx';
 import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';
 import { downloadWork } from '../work-menu.tsx';
 import { useBench } from './bench.ts';
@@ -105,6 +106,26 @@ function FinishedStop(): VNode {
   );
 }
 
+function FinishedQuestion(): VNode {
+  const { lab, content } = useBench();
+  const [page] = stepPages(content);
+  const { questions = [] } = lab;
+  const next = questions[questions.findIndex(({ step }) => step === page?.step.id) + 1];
+  return (
+    <div class="finished">
+      <Medal />
+      <h1>{say('Step passed')}</h1>
+      <Design page={page} />
+      <p class="onward">
+        <Onward
+          href={next ? hrefOfQuestion(lab.id, next) : `#/${QUESTIONS}`}
+          label={next ? say('Next question: {1}', next.title) : say('See all questions')}
+        />
+      </p>
+    </div>
+  );
+}
+
 function Onward({ href, label }: { readonly href: string; readonly label: string }): VNode {
   return (
     <a class="button filled" href={href}>
@@ -118,7 +139,7 @@ function Onward({ href, label }: { readonly href: string; readonly label: string
 export function Finished({ part, isFinished }: { readonly part: Part; readonly isFinished: boolean }): VNode {
   const { lab, content, work, trials, justDone, href } = useBench();
   if (!isFinished) return <h1>{say("{1} isn't finished yet", content.stop?.title ?? sayPart(part))}</h1>;
-  if (content.stop) return <FinishedStop />;
+  if (content.stop) return content.isQuestion ? <FinishedQuestion /> : <FinishedStop />;
   const { achieved } = trials;
   const steps = stepPages(content).map(({ step }) => step);
   const next = pageToContinue(content, achieved.steps);

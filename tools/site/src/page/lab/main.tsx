@@ -5,8 +5,11 @@ import { stopId, type LabContent, type LabSummary } from '../../formats.ts';
 import { loadJson } from '../assets.ts';
 import { SiteContext, useLoaded, useSite, type Site } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
+import { questionContent } from './one-step.ts';
+import { stepPages } from './outline.ts';
 import { LAB_STYLE } from './style.ts';
 import { Workbench } from './workbench.tsx';
+import { loadWorkedSteps } from './worked.tsx';
 
 document.head.append(Object.assign(document.createElement('style'), { textContent: LAB_STYLE }));
 
@@ -14,6 +17,8 @@ interface Address {
   readonly lab: LabSummary;
   readonly anchor: string | undefined;
   readonly isStop: boolean;
+  /** The step, if the address is a question's. */
+  readonly question: string | undefined;
 }
 
 /** Shows a lab in `root`, or moves to another of its pages. */
@@ -32,14 +37,23 @@ export function closeLab(root: Element): void {
   render(null, root);
 }
 
-function Lab({ lab, anchor, isStop }: Address): VNode {
+function Lab({ lab, anchor, isStop, question }: Address): VNode {
   const { language } = useSite();
   const load = (id: string): Promise<LabContent> => loadJson(`${language}/${id}.json`);
   const layers = lab.layers.map((id) => lab.standIns?.[id] ?? id);
-  const { value, error } = useLoaded(
-    () => Promise.all([load(isStop ? stopId(lab.id) : lab.id), ...layers.map(load)]),
-    [],
-  );
+  const loadOwn = async (): Promise<LabContent> => {
+    if (question === undefined) return load(isStop ? stopId(lab.id) : lab.id);
+    const [whole, steps] = await Promise.all([load(lab.id), loadWorkedSteps(lab.id)]);
+    // A course may have released only the steps before the question.
+    const before = stepPages(whole).find((_, i, pages) => pages[i + 1]?.step.id === question)?.step.id;
+    return questionContent(
+      lab.id,
+      whole,
+      question,
+      steps.find(({ id }) => id === before)?.after ?? whole.starter,
+    );
+  };
+  const { value, error } = useLoaded(() => Promise.all([loadOwn(), ...layers.map(load)]), []);
   if (value === undefined) return <Waiting error={error} />;
   const [content, ...below] = value;
   return <Workbench lab={lab} anchor={anchor} content={content} below={below} />;

@@ -8,7 +8,7 @@ import { stateOfStep } from './contents.tsx';
 import { Confetti } from './finished.tsx';
 import { Stuck } from './help.tsx';
 import { Icon, Mark, sayPart, sayPoints, shortcut } from './marks.tsx';
-import { STEP, stepPages, stepsNeededBy, testsOfStep, type StepPage } from './outline.ts';
+import { STEP, stepPages, testsOfStep, type StepPage } from './outline.ts';
 import { PlaygroundLinks } from './playground-links.tsx';
 import { stateOfTest } from './results.tsx';
 import { COUNTING_SEEDS } from './scores.ts';
@@ -26,7 +26,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
   return (
     <>
       <p class="eyebrow">
-        {stop?.title ?? (part && sayPart(part))}{' '}
+        {content.isQuestion ? say('Questions') : (stop?.title ?? (part && sayPart(part)))}{' '}
         {!stop && <span>{say('{1} of {2}', siblings.indexOf(page) + 1, siblings.length)}</span>}
       </p>
       <h1>
@@ -40,7 +40,6 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
           <Text text={{ html: step.whenDone, actions: page.actions }} />
         </div>
       )}
-      {!stop && <NextQuestion page={page} />}
       {!stop && <PlaygroundLinks step={step.id} />}
       <section class="goals">
         <h2>{step.tests.length > 0 ? say('Tests to pass') : say('Tests that must still pass')}</h2>
@@ -89,27 +88,6 @@ function StepText({ page }: { readonly page: StepPage }): VNode {
   );
 }
 
-/** After a question has passed, leads to the next one. A learner who takes every step goes on with "Next" instead. */
-function NextQuestion({ page: { step } }: { readonly page: StepPage }): VNode | null {
-  const bench = useBench();
-  const { lab, content, trials, href } = bench;
-  const { questions = [] } = lab;
-  const at = questions.findIndex((question) => question.step === step.id);
-  const hasSkipped = stepsNeededBy(content, step.id).some(({ id }) => !trials.achieved.steps.includes(id));
-  if (at < 0 || !hasSkipped || stateOfStep(bench, step) !== 'pass') return null;
-  const next = questions[at + 1];
-  return (
-    <p class="next-question">
-      <a
-        class="button"
-        href={next ? href(`${next.canStart ? 'start' : 'step'}-${next.step}`) : `#/${QUESTIONS}`}
-      >
-        {next ? say('Next question: {1}', next.title) : say('See all questions')}
-      </a>
-    </p>
-  );
-}
-
 interface FooterProps {
   readonly page: StepPage;
   readonly back: VNode;
@@ -127,6 +105,9 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
   const tests = testsOfStep(content, step);
   const isCurrent = tests.every(({ id }) => trials.passesNow(id));
   const failed = tests.filter(({ id }) => stateOfTest(trials, id) === 'fail').length;
+  const [path, pathTitle] = content.isQuestion
+    ? [QUESTIONS, say('Questions')]
+    : [SHORT_COURSE, say('Short course')];
   const test = (): void =>
     bench.run({ scope: STEP, seed: undefined, seeds: Math.max(COUNTING_SEEDS, trials.choice.seeds) });
   return (
@@ -162,8 +143,8 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
       {next !== undefined && (
         <a
           class={`button next ${isDone ? 'filled' : ''}`}
-          href={content.stop ? `#/${SHORT_COURSE}` : href(next.id)}
-          title={content.stop ? say('Short course') : next.title}
+          href={content.stop ? `#/${path}` : href(next.id)}
+          title={content.stop ? pathTitle : next.title}
         >
           {say('Next')}
           <Icon name="next" />

@@ -1,9 +1,8 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { SHORT_COURSE } from '@lockstep/handouts/course';
 import type { Files } from '@lockstep/handouts/files';
-import { OWN_TESTS, stopId, type LabContent, type LabSummary } from '../../formats.ts';
+import { OWN_TESTS, type LabContent, type LabSummary } from '../../formats.ts';
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
 import { restartIfMoved } from '../../migrations/moved-stop.ts';
@@ -14,6 +13,7 @@ import { CodePane } from './code-pane.tsx';
 import { Contents, Header } from './contents.tsx';
 import { Controls } from './controls.tsx';
 import { useMemory } from './memory.ts';
+import { routeOf, workspaceOf } from './one-step.ts';
 import {
   destinationOf,
   endingAfter,
@@ -48,9 +48,9 @@ function isStart({ page }: Destination): boolean {
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
   useState(() => restartIfMoved(content));
-  const work = useWork(content.stop ? stopId(lab.id) : lab.id, content.starter);
+  const work = useWork(workspaceOf(lab.id, content), content.starter);
   const trials = useTrials(lab, content, below, work);
-  const href = (page: string): string => `#/${content.stop ? SHORT_COURSE : 'lab'}/${lab.id}/${page}`;
+  const href = (page: string): string => `${routeOf(lab.id, content)}/${page}`;
   const destination = destinationOf(content, anchor) ??
     destinationOf(content, lastPlaceIn(work.lab)?.page) ?? { page: content.pages[0]?.id ?? 'api' };
   const current = currentStep(work.lab, content, destination.page, trials);

@@ -2,7 +2,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Files } from '@lockstep/handouts/files';
+import { withOwnTests, type Files } from '@lockstep/handouts/files';
 import { helpAsset } from '../../formats.ts';
 import { isSame } from '../../versions.ts';
 import { workedSteps, type WorkedSolution, type WorkedStep } from '@lockstep/handouts/worked-solution';
@@ -14,19 +14,21 @@ import { VERSIONS } from '../work.ts';
 import { useBench } from './bench.ts';
 import { isSolved, stepBefore, type StepPage } from './outline.ts';
 
+/** Loads the code before and after each step that the site has our solution to. */
+export async function loadWorkedSteps(lab: string): Promise<WorkedStep[]> {
+  return workedSteps(await loadJson<WorkedSolution>(helpAsset('steps', lab)));
+}
+
 /** The page with a step's solution. With `isStart`, it offers the code that the step begins with. */
 export function Worked({ page, isStart }: { readonly page: StepPage; readonly isStart: boolean }): VNode {
   const { lab, content, work, trials, href } = useBench();
   const source = isStart ? stepBefore(content, page) : page;
   const isThere = isSolved(content, source);
-  const { value: steps = [], error } = useLoaded(
-    async () => (isThere ? workedSteps(await loadJson<WorkedSolution>(helpAsset('steps', lab.id))) : []),
-    [],
-  );
+  const { value: steps = [], error } = useLoaded(async () => (isThere ? loadWorkedSteps(lab.id) : []), []);
   const worked = steps.find(({ id }) => id === source?.step.id);
   const adopt = (files: Files): void => {
     if (!steps.some(({ after }) => isSame(after, work.files()))) VERSIONS.keep(work.lab);
-    work.save(files, true);
+    work.save(withOwnTests(files, work.files()), true);
     trials.forgetFailures();
     location.hash = href(page.id);
   };
@@ -86,8 +88,8 @@ function Start({ worked, onAdopt, isMain = true }: Props & { readonly isMain?: b
     <div class="warning">
       <p>
         {say(
-          'You can put our solution up to step {1} into the editor. Your own code stays in History, where you can ' +
-            "restore it at any time. Check your course's rules before you hand in our code.",
+          'You can put our solution up to step {1} into the editor. Your own tests stay there. Your code stays in ' +
+            "History, where you can restore it at any time. Check your course's rules before you hand in our code.",
           worked.id,
         )}
       </p>
