@@ -20,3 +20,23 @@ export function withOwnTests(code: Files, current: Files): Files {
   const tests = Object.entries(current).filter(([path]) => isOwnTestFile(path) || path.startsWith('tests/'));
   return { ...Object.fromEntries(tests), ...code };
 }
+
+/** True if two sets of files have the same names and contents. */
+export function isSame(a: Files, b: Files): boolean {
+  return (
+    Object.keys(a).length === Object.keys(b).length && Object.keys(a).every((path) => a[path] === b[path])
+  );
+}
+
+const fingerprints = new WeakMap<Files, string>();
+
+/** Tells versions of the code apart, so that a result doesn't have to keep a copy. */
+export function fingerprint(files: Files): string {
+  const known = fingerprints.get(files);
+  if (known !== undefined) return known;
+  const text = JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1)));
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  fingerprints.set(files, `${text.length}-${hash >>> 0}`);
+  return fingerprint(files);
+}

@@ -1,14 +1,14 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { VERSIONS } from './work.ts';
+import { WORKSPACES } from './work.ts';
 
 /** After a download or a "Later", the reminder returns with the first change that is this much newer. */
 const QUIET_MS = 60 * 60_000;
 
 /** Records that the student has a copy of their work, or doesn't want one now. */
 export function postponeBackup(lab: string): void {
-  VERSIONS.setNote(`backup/${lab}`, Date.now());
+  WORKSPACES.setNote(`backup/${lab}`, Date.now());
 }
 
 /** Reminds the student to download their work, unless the browser has promised to keep it. */
@@ -21,16 +21,16 @@ export function BackupReminder({
 }): VNode | null {
   const [isPersistent, setPersistent] = useState<boolean>();
   const [, setPostponed] = useState({});
-  const [latest] = VERSIONS.list(lab);
+  const latest = WORKSPACES.head(lab);
   // The site asks for persistent storage when a part passes. There is no `storage` without HTTPS.
   useEffect(
     () =>
       void Promise.resolve(navigator.storage?.persisted?.() ?? false).then(setPersistent, () =>
         setPersistent(false),
       ),
-    [latest?.id],
+    [WORKSPACES.runs(lab)],
   );
-  const isDue = latest !== undefined && latest.at > Number(VERSIONS.note(`backup/${lab}`) ?? 0) + QUIET_MS;
+  const isDue = latest !== undefined && latest.at > Number(WORKSPACES.note(`backup/${lab}`) ?? 0) + QUIET_MS;
   if (isPersistent !== false || !isDue) return null;
   const postpone = (): void => (postponeBackup(lab), setPostponed({}));
   return (

@@ -1,11 +1,10 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Files } from '@lockstep/handouts/files';
-import { isSame } from '../versions.ts';
+import { isSame, type Files } from '@lockstep/handouts/files';
 import { Changes } from './changes.tsx';
-import { useSite } from './context.ts';
-import { VERSIONS, type Work } from './work.ts';
+import { useLoaded, useSite } from './context.ts';
+import { WORKSPACES, type Work } from './work.ts';
 
 interface Props {
   readonly work: Work;
@@ -18,17 +17,21 @@ export function History({ work, starter, onClose }: Props): VNode {
   const { language } = useSite();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
-  const [versions] = useState(() => [
-    ...VERSIONS.list(work.lab).map(({ at, files, passed, isKept = false }) => ({
-      files,
+  const { value: versions = [] } = useLoaded(async () => {
+    const saved = (await WORKSPACES.history(work.lab)).map(async ({ at, code, passed, keptFor }) => ({
+      files: (await WORKSPACES.filesOf(work.lab, code)) ?? {},
       name: new Date(at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' }),
       passed,
-      isKept,
-    })),
-    { files: starter, name: say('The starter'), passed: [], isKept: false },
-  ]);
+      isKept: keptFor === 'ours',
+    }));
+    return [
+      ...(await Promise.all(saved)),
+      { files: starter, name: say('The starter'), passed: [], isKept: false },
+    ];
+  }, []);
   const isCurrent = ({ files }: { readonly files: Files }): boolean => isSame(files, work.files());
-  const [shown, setShown] = useState(() => versions.find((version) => !isCurrent(version)) ?? versions[0]);
+  const [chosen, setShown] = useState<(typeof versions)[number]>();
+  const shown = chosen ?? versions.find((version) => !isCurrent(version)) ?? versions[0];
   return (
     <dialog ref={dialog} class="history" aria-labelledby="history" onClose={onClose}>
       <form method="dialog" class="bar">
@@ -57,7 +60,7 @@ export function History({ work, starter, onClose }: Props): VNode {
             {isCurrent(version) ? (
               <small class="soft">{say('current')}</small>
             ) : (
-              <button type="button" onClick={() => (work.save(version.files, true), onClose())}>
+              <button type="button" onClick={() => (work.save(version.files, 'restore'), onClose())}>
                 {say('Restore')}
               </button>
             )}

@@ -18,13 +18,13 @@ import { keepScrollPositions } from './scroll.ts';
 import { SharedPage } from './shared.tsx';
 import { Stops } from './stops.tsx';
 import { say, setWords } from '@lockstep/viewer/page/words';
-import { VERSIONS } from './work.ts';
+import { WORKSPACES } from './work.ts';
 
 const LANGUAGES: Readonly<Record<string, string>> = { en: 'English', 'zh-CN': '简体中文' };
 
 /** Returns the language in the URL, or else the reader's last choice, or else the browser's language. */
 function firstLanguage(): string {
-  const chosen = VERSIONS.note('language');
+  const chosen = WORKSPACES.note('language');
   const asked =
     new URLSearchParams(location.search).get('lang') ??
     (typeof chosen === 'string' ? chosen : navigator.language);
@@ -50,7 +50,7 @@ function App(): VNode {
   if (site === undefined) return <Waiting error={error} />;
   const switchTo = (tag: string): void => {
     history.replaceState(history.state, '', `?lang=${tag}${location.hash}`);
-    VERSIONS.setNote('language', tag);
+    WORKSPACES.setNote('language', tag);
     setLanguage(tag);
   };
   return (
@@ -177,6 +177,7 @@ function DocumentPage({
 }
 
 const root = document.getElementById('site') ?? document.body;
+await WORKSPACES.ready;
 root.replaceChildren();
 render(<App />, root);
 keepScrollPositions(root);

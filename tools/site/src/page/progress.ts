@@ -1,8 +1,7 @@
 import type { LabSummary } from '../formats.ts';
 import { findStep } from '@lockstep/handouts/steps';
 import { withSplitSteps } from '../migrations/ticks-of-split-steps.ts';
-import { ticksOfPassedParts } from '../migrations/work-without-ticks.ts';
-import { VERSIONS } from './work.ts';
+import { WORKSPACES } from './work.ts';
 
 /** What a student has achieved in a lab. A later failure takes nothing away, except a deduction while it lasts. */
 export interface Achieved {
@@ -48,7 +47,7 @@ export function progressOf(lab: LabSummary): Progress {
   const { id, steps } = lab;
   const achieved = achievedIn(lab);
   const place = lastPlaceIn(id);
-  const [latest] = VERSIONS.list(id);
+  const latest = WORKSPACES.head(id);
   const left = steps.filter((step) => !achieved.steps.includes(step.id));
   return {
     isStarted: latest !== undefined || achieved.tests.length > 0,
@@ -65,27 +64,26 @@ export function progressOf(lab: LabSummary): Progress {
 
 /** Returns what a student has achieved. */
 export function achievedIn({ id, steps }: LabSummary): Achieved {
-  const saved = VERSIONS.note(`achieved/${id}`) as Partial<Achieved> | null | undefined;
+  const saved = WORKSPACES.note(`achieved/${id}`) as Partial<Achieved> | null | undefined;
   if ([saved?.tests, saved?.steps, saved?.parts].every(Array.isArray))
     return withSplitSteps(saved as Achieved, steps);
-  const { parts, done } = ticksOfPassedParts(VERSIONS.list(id), steps);
-  return { tests: [], steps: done.map((step) => step.id), parts, points: sumOfPoints(done) };
+  return { tests: [], steps: [], parts: [], points: 0 };
 }
 
 /** Saves what a student has achieved. */
 export function saveAchieved(lab: string, achieved: Achieved): void {
-  VERSIONS.setNote(`achieved/${lab}`, achieved);
+  WORKSPACES.setNote(`achieved/${lab}`, achieved);
 }
 
 /** Returns the page of a lab that the student last had open. */
 export function lastPlaceIn(lab: string): LastPlace | undefined {
-  const saved = VERSIONS.note(`place/${lab}`) as Partial<LastPlace> | null | undefined;
+  const saved = WORKSPACES.note(`place/${lab}`) as Partial<LastPlace> | null | undefined;
   return typeof saved?.page === 'string' ? (saved as LastPlace) : undefined;
 }
 
 /** Saves the page that the student has open. */
 export function saveLastPlace(lab: string, page: string, step: string | undefined): void {
-  VERSIONS.setNote(`place/${lab}`, { page, step, at: Date.now() } satisfies LastPlace);
+  WORKSPACES.setNote(`place/${lab}`, { page, step, at: Date.now() } satisfies LastPlace);
 }
 
 /** Adds up points, without the rounding errors of fractions such as 0.1. */

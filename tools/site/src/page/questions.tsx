@@ -6,7 +6,7 @@ import { questionId, type LabSummary, type Question } from '../formats.ts';
 import { useSite } from './context.ts';
 import { achievedIn } from './progress.ts';
 import { hasPassed } from './stops.tsx';
-import { VERSIONS } from './work.ts';
+import { WORKSPACES } from './work.ts';
 
 /** The labs whose handouts ask questions. */
 export function useLabsWithQuestions(): LabSummary[] {
@@ -74,7 +74,7 @@ function Entry({ lab, question }: { readonly lab: LabSummary; readonly question:
     [lab, { ...lab, id: workspace }].some((one) => achievedIn(one).steps.includes(step)) ||
     (stop !== undefined && hasPassed(stop));
   const start =
-    VERSIONS.list(workspace).length > 0 ? say('Continue your answer') : say('Start from our code');
+    WORKSPACES.head(workspace) !== undefined ? say('Continue your answer') : say('Start from our code');
   return (
     <a class="tile" href={hrefOfQuestion(lab.id, question)}>
       <h3>

@@ -4,12 +4,12 @@ import { SHORT_COURSE } from '@lockstep/handouts/course';
 import { stopId, type Stop } from '../formats.ts';
 import { useSite } from './context.ts';
 import type { Achieved } from './progress.ts';
-import { VERSIONS } from './work.ts';
+import { WORKSPACES } from './work.ts';
 
 /** True if a stop's tests have ever passed together, even if it had another step then. */
 export function hasPassed({ lab }: Stop): boolean {
-  const achieved = VERSIONS.note(`achieved/${stopId(lab)}`) as Partial<Achieved> | undefined;
-  return Boolean(achieved?.parts?.length) || VERSIONS.note(`passed-before/${stopId(lab)}`) === true;
+  const achieved = WORKSPACES.note(`achieved/${stopId(lab)}`) as Partial<Achieved> | undefined;
+  return Boolean(achieved?.parts?.length) || WORKSPACES.note(`passed-before/${stopId(lab)}`) === true;
 }
 
 /** The address of a stop's step. */

@@ -8,7 +8,7 @@ import { BackupReminder, postponeBackup } from './backup.tsx';
 import { History } from './history.tsx';
 import { Picker } from './picker.tsx';
 import { say } from '@lockstep/viewer/page/words';
-import { VERSIONS, type Work } from './work.ts';
+import { WORKSPACES, type Work } from './work.ts';
 
 interface Props {
   readonly lab: LabSummary;
@@ -26,7 +26,7 @@ export async function downloadWork(lab: LabSummary, work: Work): Promise<void> {
   const layers = lab.isGradedOnOwn === true ? lab.layers.map((id) => lab.standIns?.[id] ?? id) : [];
   const labs = [
     [lab.id, work.files()],
-    ...layers.map((id) => [id, VERSIONS.list(id)[0]?.files ?? {}] as const),
+    ...layers.map((id) => [id, WORKSPACES.head(id)?.files ?? {}] as const),
   ] as const;
   const files = withLayers(labs.map(([id, own]) => [`work/${id}`, new Map(Object.entries(own))]));
   download(`${work.lab}-submission.zip`, archiveOf(files));
@@ -44,7 +44,7 @@ async function openWork(work: Work, entry: string, chosen: readonly File[]): Pro
   const areSingle = picked.every(({ path }) => /^[^/]+\.(ts|mts|json)$/i.test(path));
   if (!areSingle && !Object.hasOwn(files, entry))
     throw new Error(say('There is no {1} in what you opened. Your code is unchanged.', entry));
-  work.save(areSingle ? { ...work.files(), ...files } : files, true);
+  work.save(areSingle ? { ...work.files(), ...files } : files, 'opened');
 }
 
 /** The menu for downloading and opening a student's work. It also shows whether the work is saved. */
@@ -59,12 +59,12 @@ export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
     );
   const save = (): void => attempt(downloadWork(lab, work));
   const open = (files: File[]): void => attempt(openWork(work, lab.entry, files));
-  const safety = VERSIONS.safety(work.lab);
+  const isSaved = WORKSPACES.isSaved();
   return (
     <>
       <div class="work-menu">
         {children}
-        {safety === 'stored' && <span class="saved">{say('Saved in this browser')}</span>}
+        {isSaved && <span class="saved">{say('Saved in this browser')}</span>}
         <button type="button" onClick={() => setHistory(true)}>
           {say('History')}
         </button>
@@ -80,8 +80,8 @@ export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
           <Picker label={say('Open folder')} onPick={open} />
         </div>
       </div>
-      {safety === 'stored' && <BackupReminder lab={work.lab} onDownload={save} />}
-      {safety !== 'stored' && (
+      {isSaved && <BackupReminder lab={work.lab} onDownload={save} />}
+      {!isSaved && (
         <p class="notice" role="alert">
           {say("This browser's storage is full or blocked. Download your work before you close this tab.")}
         </p>

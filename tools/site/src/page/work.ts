@@ -1,76 +1,77 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Files } from '@lockstep/handouts/files';
-import { isSame, prefixAt, Versions, type Safety, type Store } from '../versions.ts';
+import type { Cause } from '../workspaces/changes.ts';
+import type { WebStorage } from '../workspaces/journal.ts';
+import { databaseAt, Workspaces } from '../workspaces/workspaces.ts';
 
-/** How often a tab looks for changes that another tab has saved. */
-const FOLLOW_MS = 250;
+/** How often a tab tries again while saving fails. */
+const RETRY_MS = 2_000;
 
-function stores(): (readonly [Safety, Store])[] {
+/** Returns the browser's Web Storage, the lasting one first. */
+export function webStorages(): WebStorage[] {
   try {
-    return [
-      ['stored', localStorage],
-      ['tab', sessionStorage],
-    ];
+    return [localStorage, sessionStorage];
   } catch {
     // The user has blocked this site's storage.
     return [];
   }
 }
 
-/** The page's modules each have a copy of this file, but work that fits into no storage must exist only once. */
-const shared = globalThis as { lockstepVersions?: Versions };
+function openWorkspaces(): Workspaces {
+  const name = databaseAt(location.href);
+  const workspaces = new Workspaces({
+    name,
+    storages: webStorages(),
+    channel: new BroadcastChannel(name),
+    writer: crypto.getRandomValues(new Uint32Array(2)).join('-'),
+    now: Date.now,
+  });
+  setInterval(() => void (workspaces.isSaved() || workspaces.sync()), RETRY_MS);
+  addEventListener('pageshow', ({ persisted }) => void (persisted && workspaces.refresh()));
+  addEventListener('beforeunload', (event) => {
+    if (workspaces.hasWorkAtRisk()) event.preventDefault();
+  });
+  return workspaces;
+}
 
-/** All saved work. */
-export const VERSIONS: Versions = (shared.lockstepVersions ??= new Versions(
-  stores(),
-  Date.now,
-  () => crypto.getRandomValues(new Uint32Array(2)).join('-'),
-  prefixAt(location.href),
-));
+/** The page's modules each have a copy of this file, but a tab has only one mirror and one journal. */
+const shared = globalThis as { lockstepWorkspaces?: Workspaces };
 
-addEventListener('beforeunload', (event) => {
-  if (VERSIONS.safety() !== 'stored') event.preventDefault();
-});
+/** All saved work. The page waits for `ready` before it first renders. */
+export const WORKSPACES: Workspaces = (shared.lockstepWorkspaces ??= openWorkspaces());
 
-/** A student's files for one lab. */
+/** Renders a component again whenever one of the values that `read` takes from {@link WORKSPACES} changes. */
+export function useStored<T extends readonly unknown[]>(read: () => T): T {
+  const [, render] = useState({});
+  const values = read();
+  useLayoutEffect(() => {
+    const check = (): void => {
+      const now = read();
+      if (now.length !== values.length || now.some((value, i) => value !== values[i])) render({});
+    };
+    check();
+    return WORKSPACES.subscribe(check);
+  });
+  return values;
+}
+
+/** A student's files in one workspace. */
 export interface Work {
-  /** The name under which the work and its progress are saved. A lab's stop has its own. */
+  /** The workspace's id. A lab's stop and its questions have their own. */
   readonly lab: string;
   /** Returns the current files, including changes that haven't been rendered yet. */
   files(): Files;
-  /** Saves a change. With `isNew`, the previous files stay in the history. */
-  save(files: Files, isNew?: boolean): void;
-  markPassed(files: Files, parts: readonly string[]): void;
+  /** Saves a change. Unless the cause is typing, History keeps the previous files for good. */
+  save(files: Files, cause?: Cause): void;
 }
 
-/** Returns the student's work on a lab, and picks up changes from other tabs. */
-export function useWork(lab: string, starter: Files): Work {
-  const [, setChanges] = useState(0);
-  const [work] = useState((): Work & { refresh(): void } => {
-    let files = VERSIONS.list(lab)[0]?.files ?? starter;
-    const refresh = (): void => {
-      files = VERSIONS.list(lab)[0]?.files ?? files;
-      setChanges((count) => count + 1);
-    };
-    return {
-      lab,
-      refresh,
-      files: () => files,
-      save: (changed, isNew) => (VERSIONS.save(lab, changed, isNew), refresh()),
-      markPassed: (tested, parts) => {
-        VERSIONS.markPassed(lab, tested, parts);
-        // Otherwise a browser that runs short of space may delete the site's data.
-        void navigator.storage?.persist?.();
-        refresh();
-      },
-    };
-  });
-  useEffect(() => {
-    // The `storage` event isn't enough: Firefox can send it before the new value is readable, or not at all.
-    const watch = setInterval(() => {
-      if (!isSame(VERSIONS.list(lab)[0]?.files ?? work.files(), work.files())) work.refresh();
-    }, FOLLOW_MS);
-    return () => clearInterval(watch);
-  }, []);
+/** Returns the work in a workspace. It renders again when any tab changes the code or adds runs, or saving fails. */
+export function useWork(workspace: string, starter: Files): Work {
+  const [work] = useState((): Work => ({
+    lab: workspace,
+    files: () => WORKSPACES.head(workspace)?.files ?? starter,
+    save: (files, cause = 'typing') => WORKSPACES.save(workspace, files, cause),
+  }));
+  useStored(() => [work.files(), WORKSPACES.runs(workspace), WORKSPACES.isSaved()]);
   return work;
 }

@@ -140,7 +140,7 @@ function FileActions({ path }: { readonly path: string }): VNode {
         {say('New file')}
       </button>
       {lacksFiles && (
-        <button type="button" onClick={() => work.save({ ...content.starter, ...work.files() }, true)}>
+        <button type="button" onClick={() => work.save({ ...content.starter, ...work.files() }, 'restore')}>
           {say('Add missing starter files')}
         </button>
       )}
@@ -149,7 +149,7 @@ function FileActions({ path }: { readonly path: string }): VNode {
           <button type="button" onClick={() => void rename(bench, path)}>
             {say('Rename')} {path}
           </button>
-          <button type="button" onClick={() => work.save(without(work.files(), path), true)}>
+          <button type="button" onClick={() => work.save(without(work.files(), path), 'restore')}>
             {say('Delete')} {path}
           </button>
         </>
@@ -169,7 +169,7 @@ async function rename({ work, open }: Bench, old?: string): Promise<void> {
     const name = prompt(question, old)?.trim();
     if (name === undefined || name === old) return;
     if (!SOURCE_PATH.test(name) || Object.hasOwn(work.files(), name)) continue;
-    work.save({ ...without(work.files(), old), [name]: work.files()[old ?? ''] ?? '' }, true);
+    work.save({ ...without(work.files(), old), [name]: work.files()[old ?? ''] ?? '' });
     return open({ path: name });
   }
 }

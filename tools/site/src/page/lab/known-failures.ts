@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { fingerprint } from '@lockstep/handouts/files';
 import { messageOf } from '../../channel.ts';
 import type { AskedRun, Outcome, TestSummary } from '../../formats.ts';
 import { useSite } from '../context.ts';
@@ -7,8 +8,8 @@ import type { Subject } from '../runner.ts';
 import { firstFailure, seedAt, testsIn } from '../testing.ts';
 import { useBench } from './bench.ts';
 import { afterOutcome, seedsToSettle, type KnownFailure } from './failure-status.ts';
-import { useMemory } from './memory.ts';
-import { COUNTING_SEEDS, fingerprint } from './scores.ts';
+import { useSharedMemory } from './memory.ts';
+import { COUNTING_SEEDS } from './scores.ts';
 
 /** How long the button tries new seeds. */
 export const LOOK_MINUTES = 5;
@@ -34,7 +35,10 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
   const { run } = trials;
   // A run from before the layers were switched belongs to the other list.
   const [earlier] = useState(run);
-  const known = useMemory<OtherSeeds['known']>(`known/${work.lab}${trials.choice.isOnOwn ? '/own' : ''}`, {});
+  const known = useSharedMemory<OtherSeeds['known']>(
+    `known/${work.lab}${trials.choice.isOnOwn ? '/own' : ''}`,
+    {},
+  );
   const [passed, setPassed] = useState<OtherSeeds['passed']>();
   const [beganAt, setBeganAt] = useState(0);
   const { start, stop, ...state } = useBackgroundRuns();

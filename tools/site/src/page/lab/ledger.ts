@@ -1,12 +1,11 @@
 /* Keeps a lab's results, and gives the points and ticks for them. */
 import { useRef, useState } from 'preact/hooks';
 import type { LabContent, LabSummary, PageStep } from '../../formats.ts';
-import { withReports } from '../../migrations/failure-without-report.ts';
 import { useSite } from '../context.ts';
 import { achievedIn, saveAchieved, type Achieved } from '../progress.ts';
 import type { Subject } from '../runner.ts';
 import { useTesting, type Testing, type TestRun } from '../testing.ts';
-import type { Work } from '../work.ts';
+import { WORKSPACES, type Work } from '../work.ts';
 import { findSetback, isChecked, uncheckedTests, type Setback } from './earlier-steps.ts';
 import { useMemory, type Memory } from './memory.ts';
 import { stepPages } from './outline.ts';
@@ -47,7 +46,7 @@ const NOTHING = { parts: [], steps: [] };
 /** Returns the ledger of the student's work on a lab. */
 export function useLedger(saved: LabSummary, content: LabContent, work: Work): Ledger {
   const checking = useTesting(useSite().labs);
-  const results = useMemory<Results>(`results/${work.lab}`, {}, withReports);
+  const results = useMemory<Results>(`results/${work.lab}`, {});
   const held = useMemory<Held>(`held/${work.lab}`, { steps: [] });
   const { current: subjects } = useRef(new Map<string, Subject>());
   const earn = (confirmed: Pick<Achieved, 'parts' | 'steps'>): Achieved => {
@@ -82,8 +81,8 @@ export function useLedger(saved: LabSummary, content: LabContent, work: Work): L
     keep(run, [...run.outcomes.keys()]);
     const tested = testedOf(run.subject);
     const passedWith = (count: number): string[] => partsPassedOn(tested, content, results.get(), count);
-    if (passedWith(1).length > 0) work.markPassed(run.subject.files ?? {}, passedWith(1));
     const steps = step !== undefined && isClean(run) ? [step.id] : [];
+    WORKSPACES.addRuns(work.lab, run.subject.files ?? {}, [], steps);
     const before = achievedIn(saved);
     const due = withResults(before, content, results.get(), { parts: [], steps }).steps.filter(
       (id) => !before.steps.includes(id),

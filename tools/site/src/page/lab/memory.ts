@@ -1,11 +1,11 @@
 /* State of a lab's page that outlasts Back, a reload and a change of language. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { VERSIONS } from '../work.ts';
+import { useStored, WORKSPACES } from '../work.ts';
 
 /** Scrolling and dragging change a value many times a second, so writes wait this long. */
 const WRITE_AFTER_MS = 300;
 
-/** An object that is saved in the browser. */
+/** An object that is saved in the browser. Only changed fields are written, so tabs don't undo each other's. */
 export interface Memory<T> {
   /** Returns the current value, including changes that haven't been rendered yet. */
   get(): T;
@@ -16,26 +16,24 @@ export interface Memory<T> {
 }
 
 /**
- * Returns the object that was saved under a name. Fields that it lacks come from `initial`.
- *
- * @param migrate brings a saved object into today's format.
+ * Returns the object that was saved under a name. Fields that it lacks come from `initial`. It doesn't follow other
+ * tabs, because each tab has its own open file and its own scroll position.
  */
-export function useMemory<T extends object>(
-  name: string,
-  initial: T,
-  migrate = (saved: T): T => saved,
-): Memory<T> {
+export function useMemory<T extends object>(name: string, initial: T): Memory<T> {
   const [, render] = useState({});
   const [memory] = useState((): Memory<T> & { readonly flush: () => void } => {
-    let value: T = migrate({ ...initial, ...(VERSIONS.note(name) as Partial<T> | undefined) });
+    let value: T = { ...initial, ...WORKSPACES.fields(name) };
+    let unwritten: Partial<T> = {};
     let timer: ReturnType<typeof setTimeout> | undefined;
     const flush = (): void => {
-      if (timer !== undefined) VERSIONS.setNote(name, value);
       clearTimeout(timer);
       timer = undefined;
+      WORKSPACES.setFields(name, unwritten);
+      unwritten = {};
     };
     const note = (change: Partial<T>): void => {
       value = { ...value, ...change };
+      unwritten = { ...unwritten, ...change };
       timer ??= setTimeout(flush, WRITE_AFTER_MS);
     };
     return { get: () => value, set: (change) => (note(change), render({})), note, flush };
@@ -45,4 +43,11 @@ export function useMemory<T extends object>(
     return () => (removeEventListener('pagehide', memory.flush), memory.flush());
   }, []);
   return memory;
+}
+
+/** Like {@link useMemory}, for what all tabs must agree on. It's written at once, and it follows the other tabs. */
+export function useSharedMemory<T extends object>(name: string, initial: T): Memory<T> {
+  useStored(() => [JSON.stringify(WORKSPACES.fields(name))]);
+  const set = (change: Partial<T>): void => WORKSPACES.setFields(name, change);
+  return { get: () => ({ ...initial, ...WORKSPACES.fields(name) }), set, note: set };
 }

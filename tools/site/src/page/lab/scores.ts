@@ -8,7 +8,7 @@ import {
 } from '@lockstep/runs/points/deductions';
 import type { BoundResult } from '@lockstep/simulator/suite';
 import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
-import type { Files } from '@lockstep/handouts/files';
+import { fingerprint } from '@lockstep/handouts/files';
 import type { LabContent, Outcome, TestSummary } from '../../formats.ts';
 import type { Achieved } from '../progress.ts';
 import type { Subject } from '../runner.ts';
@@ -44,19 +44,6 @@ export interface Result {
 
 /** Results by test id. */
 export type Results = Readonly<Record<string, Result | undefined>>;
-
-const fingerprints = new WeakMap<Files, string>();
-
-/** Tells versions of the code apart, so that a result doesn't have to keep a copy. */
-export function fingerprint(files: Files): string {
-  const known = fingerprints.get(files);
-  if (known !== undefined) return known;
-  const text = JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1)));
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  fingerprints.set(files, `${text.length}-${hash >>> 0}`);
-  return fingerprint(files);
-}
 
 /** The version of the code that a result is about. */
 export type Tested = Pick<Result, 'code' | 'layers'>;

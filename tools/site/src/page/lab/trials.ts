@@ -14,7 +14,7 @@ import { achievedIn, type Achieved } from '../progress.ts';
 import type { Wanted } from '../run-pane.tsx';
 import type { Subject } from '../runner.ts';
 import { useTesting, type TestRun } from '../testing.ts';
-import { VERSIONS, type Work } from '../work.ts';
+import { WORKSPACES, type Work } from '../work.ts';
 import { refreshSetback, type Setback } from './earlier-steps.ts';
 import { isHeld, useLedger, type Held } from './ledger.ts';
 import { useMemory } from './memory.ts';
@@ -22,7 +22,6 @@ import { isOwnScope, partsIn, STEP, stepOfTest, type Scope } from './outline.ts'
 import { useOwnTests, type OwnTests } from './own-tests.ts';
 import {
   COUNTING_SEEDS,
-  fingerprint,
   isAbout,
   isClean,
   resultsOf,
@@ -186,7 +185,8 @@ function partToConfirm(
 
 /** Returns the code of a result from an earlier visit, if the history still has it. */
 function savedCode({ id }: LabSummary, result: Result | undefined): Files | undefined {
-  return VERSIONS.list(id).find(({ files }) => fingerprint(files) === result?.code)?.files;
+  const head = WORKSPACES.head(id);
+  return head?.code === result?.code ? head?.files : undefined;
 }
 
 /** Adds the student's code for the lower layers, unless the reference is there, allowed and chosen. */
@@ -198,7 +198,7 @@ function subjectWith(
 ): Subject {
   const own = lab.layers
     .map(
-      (id, i) => [id, VERSIONS.list(lab.standIns?.[id] ?? id)[0]?.files ?? below[i]?.starter ?? {}] as const,
+      (id, i) => [id, WORKSPACES.head(lab.standIns?.[id] ?? id)?.files ?? below[i]?.starter ?? {}] as const,
     )
     .filter(([id]) => isOnOwn || lab.isGradedOnOwn === true || !hasAsset(referenceAsset(id)));
   return { lab: lab.id, files, layers: own.length === 0 ? undefined : Object.fromEntries(own) };

@@ -7,7 +7,7 @@ import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
 import { restartIfMoved } from '../../migrations/moved-stop.ts';
 import { failureToShow } from '../testing.ts';
-import { useWork, VERSIONS } from '../work.ts';
+import { useWork, WORKSPACES } from '../work.ts';
 import { BenchContext, useBench, type Bench } from './bench.ts';
 import { CodePane } from './code-pane.tsx';
 import { Contents, Header } from './contents.tsx';
@@ -159,9 +159,9 @@ function Layout(props: {
   useSkipLink(toEditor);
   // The playground leaves this note when it adds a test.
   useEffect(() => {
-    const path = VERSIONS.note(`new-test/${work.lab}`);
+    const path = WORKSPACES.note(`new-test/${work.lab}`);
     if (typeof path !== 'string' || path === '') return;
-    VERSIONS.setNote(`new-test/${work.lab}`, '');
+    WORKSPACES.setNote(`new-test/${work.lab}`, '');
     open({ path });
     run({ scope: OWN_TESTS, seed: undefined });
   }, []);

@@ -2,15 +2,13 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { withOwnTests, type Files } from '@lockstep/handouts/files';
+import { isSame, withOwnTests, type Files } from '@lockstep/handouts/files';
 import { helpAsset } from '../../formats.ts';
-import { isSame } from '../../versions.ts';
 import { workedSteps, type WorkedSolution, type WorkedStep } from '@lockstep/handouts/worked-solution';
 import { loadJson } from '../assets.ts';
 import { Changes } from '../changes.tsx';
 import { useLoaded } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
-import { VERSIONS } from '../work.ts';
 import { useBench } from './bench.ts';
 import { isSolved, stepBefore, type StepPage } from './outline.ts';
 
@@ -27,8 +25,7 @@ export function Worked({ page, isStart }: { readonly page: StepPage; readonly is
   const { value: steps = [], error } = useLoaded(async () => (isThere ? loadWorkedSteps(lab.id) : []), []);
   const worked = steps.find(({ id }) => id === source?.step.id);
   const adopt = (files: Files): void => {
-    if (!steps.some(({ after }) => isSame(after, work.files()))) VERSIONS.keep(work.lab);
-    work.save(withOwnTests(files, work.files()), true);
+    work.save(withOwnTests(files, work.files()), 'ours');
     trials.forgetFailures();
     location.hash = href(page.id);
   };

@@ -9,7 +9,7 @@ import { hasAsset, loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { hasLesson } from '../lesson/link.ts';
 import { Waiting } from '../run-pane.tsx';
-import { VERSIONS } from '../work.ts';
+import { WORKSPACES } from '../work.ts';
 import type { Setup } from './game.ts';
 import { Live, Recorded } from './players.tsx';
 import { isSolved, saveSolved } from './solved.ts';
@@ -127,7 +127,7 @@ function Player({
   const summary = useSite().labs.find(({ id }) => id === lab);
   const { value: layers, error } = useLoaded(async () => summary && ownLayers(summary), []);
   if (source === 'recording' && challenge) return <Tour lab={lab} guide={guide} challenge={challenge} />;
-  const files = source === 'own' ? VERSIONS.list(lab)[0]?.files : undefined;
+  const files = source === 'own' ? WORKSPACES.head(lab)?.files : undefined;
   const toLab = (
     <a class="primary" href={`#/lab/${lab}`}>
       {say('Go to the lab')}
@@ -172,7 +172,7 @@ async function ownLayers({ layers, standIns }: LabSummary): Promise<Record<strin
   const own: Record<string, Files> = {};
   for (const id of layers.filter((one) => !hasAsset(referenceAsset(one)))) {
     const lab = standIns?.[id] ?? id;
-    own[id] = VERSIONS.list(lab)[0]?.files ?? (await loadJson<LabContent>(`en/${lab}.json`)).starter;
+    own[id] = WORKSPACES.head(lab)?.files ?? (await loadJson<LabContent>(`en/${lab}.json`)).starter;
   }
   return own;
 }

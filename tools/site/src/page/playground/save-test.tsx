@@ -9,7 +9,7 @@ import type { Challenge, Guide } from '../../playground/guide.ts';
 import type { Script, Take } from '../../playground/take.ts';
 import { download, loadJson } from '../assets.ts';
 import { useSite } from '../context.ts';
-import { VERSIONS } from '../work.ts';
+import { WORKSPACES } from '../work.ts';
 import type { Playback } from './playback.ts';
 
 interface Props {
@@ -45,7 +45,7 @@ function SaveTest({
 }: Omit<Props, 'playback'> & { readonly onClose: () => void }): VNode {
   const { language } = useSite();
   const dialog = useRef<HTMLDialogElement>(null);
-  const saved = VERSIONS.list(lab)[0]?.files;
+  const saved = WORKSPACES.head(lab)?.files;
   const untitled = say('My run');
   const [typed, setTyped] = useState(() => unusedTitle(challenge ? say(challenge.title) : untitled, saved));
   const [error, setError] = useState<string>();
@@ -55,8 +55,8 @@ function SaveTest({
   const text = asTest(lab, title, script, guide, take);
   const add = async (): Promise<void> => {
     const files = saved ?? (await loadJson<LabContent>(`${language}/${lab}.json`)).starter;
-    VERSIONS.save(lab, { ...files, [path]: text }, true);
-    VERSIONS.setNote(`new-test/${lab}`, path);
+    WORKSPACES.save(lab, { ...files, [path]: text }, 'saved-test');
+    WORKSPACES.setNote(`new-test/${lab}`, path);
     location.hash = `#/lab/${lab}`;
   };
   return (

@@ -1,5 +1,4 @@
-import { noteWithoutLab } from '../../migrations/challenge-without-lab.ts';
-import { VERSIONS } from '../work.ts';
+import { WORKSPACES } from '../work.ts';
 
 function noteOf(lab: string, challenge: string): string {
   return `challenge/${lab}/${challenge}`;
@@ -7,10 +6,10 @@ function noteOf(lab: string, challenge: string): string {
 
 /** Reports whether the student has ever solved a challenge. */
 export function isSolved(lab: string, challenge: string): boolean {
-  return (VERSIONS.note(noteOf(lab, challenge)) ?? noteWithoutLab(VERSIONS, lab, challenge)) === true;
+  return WORKSPACES.note(noteOf(lab, challenge)) === true;
 }
 
 /** Saves that the student has solved a challenge. */
 export function saveSolved(lab: string, challenge: string): void {
-  VERSIONS.setNote(noteOf(lab, challenge), true);
+  WORKSPACES.setNote(noteOf(lab, challenge), true);
 }

@@ -1,0 +1,104 @@
+/* History's rules: what it keeps for good, when typing starts a new version, and how it thins the drafts. */
+import type { Files } from '@lockstep/handouts/files';
+import { idOf, type Cause, type Change, type Edit, type Freeze, type Reason, type Stamp } from './changes.ts';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+
+/** Typing updates the same version for this long. */
+const DRAFT_MS = 2 * MINUTE_MS;
+/** Typing over "select all" deletes more characters than this. */
+const LARGE_DELETION = 500;
+
+/** A version as History lists it. */
+export interface HistoryEntry {
+  readonly id: string;
+  /** The time of its last change, in ms since 1970. */
+  readonly at: number;
+  /** The fingerprint of its files. */
+  readonly code: string;
+  readonly cause: Cause;
+  /** Why it's kept for good. A version that passed a step needs no other reason. */
+  readonly keptFor?: Reason | undefined;
+  /** The ids of the steps that this code passed. */
+  readonly passed: readonly string[];
+  readonly lines: number;
+}
+
+/** A saved state of a workspace. Its files are stored apart. */
+export interface Version extends HistoryEntry {
+  readonly workspace: string;
+  readonly writer: string;
+  /** The time of its first change. */
+  readonly since: number;
+  readonly isTested: boolean;
+}
+
+/** Returns the version that a change starts. */
+export function versionOf(change: (Edit | Freeze) & Stamp): Version {
+  const { workspace, writer, at, code, files } = change;
+  const lines = Object.values(files).join('').split('\n').length - 1;
+  const version = { id: idOf(change), workspace, writer, at, since: at, code, lines };
+  return change.kind === 'edit'
+    ? { ...version, cause: change.cause, keptFor: change.keptFor, passed: [], isTested: false }
+    : { ...version, cause: 'typing', passed: change.passed, isTested: true };
+}
+
+/** True if History may thin a version out. */
+export function isDraft({ keptFor, passed }: HistoryEntry): boolean {
+  return keptFor === undefined && passed.length === 0;
+}
+
+/** Returns why to keep the files that an edit replaces, if there is a reason. */
+export function reasonToKeep(before: Files, after: Files, cause: Cause): Reason | undefined {
+  if (cause !== 'typing') return cause;
+  const size = (files: Files): number => Object.values(files).reduce((sum, text) => sum + text.length, 0);
+  return size(before) - size(after) > LARGE_DELETION ? 'deletion' : undefined;
+}
+
+/** True if an edit only goes on typing in this version, and so takes its place. */
+export function continues(edit: Edit & Stamp, version: Version): boolean {
+  const isOwnDraft = version.writer === edit.writer && version.cause === 'typing' && isDraft(version);
+  return isOwnDraft && !version.isTested && edit.at - version.since < DRAFT_MS;
+}
+
+/** Lists the drafts to delete. All of the last hour stay, then the last of each hour for a day, then of each day. */
+export function thinnedOut(drafts: readonly Version[], now: number): Version[] {
+  const periods = new Set<string>();
+  return newestFirst(drafts).filter(({ at }) => {
+    if (now - at < HOUR_MS) return false;
+    const length = now - at < DAY_MS ? HOUR_MS : DAY_MS;
+    const period = `${length}/${Math.floor(at / length)}`;
+    const hasLater = periods.has(period);
+    periods.add(period);
+    return hasLater;
+  });
+}
+
+/** Lists a workspace's stored versions and those that still wait to be stored, newest first. */
+export function historyOf(stored: readonly Version[], waiting: readonly Change[]): HistoryEntry[] {
+  const versions = new Map(stored.map((version) => [version.id, version]));
+  for (const change of waiting) {
+    if (change.kind !== 'edit' && change.kind !== 'freeze') continue;
+    const code = change.kind === 'edit' ? change.base : change.code;
+    const earlier = newestFirst([...versions.values()]).find((version) => version.code === code);
+    if (change.kind === 'edit' || earlier === undefined) versions.set(idOf(change), versionOf(change));
+    if (earlier === undefined) continue;
+    if (change.kind === 'freeze')
+      versions.set(earlier.id, { ...earlier, passed: [...earlier.passed, ...change.passed] });
+    else versions.set(earlier.id, { ...earlier, keptFor: earlier.keptFor ?? change.keepsBase });
+  }
+  // A restored version has passed whatever its code has.
+  const passedBy = new Map<string, string[]>();
+  for (const { code, passed } of versions.values())
+    passedBy.set(code, [...new Set([...(passedBy.get(code) ?? []), ...passed])]);
+  return newestFirst([...versions.values()]).map(({ id, at, code, cause, keptFor, lines }) => {
+    const passed = (passedBy.get(code) ?? []).toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    return { id, at, code, cause, keptFor, passed, lines };
+  });
+}
+
+function newestFirst(versions: readonly Version[]): Version[] {
+  return versions.toSorted((a, b) => b.at - a.at || (a.id < b.id ? 1 : -1));
+}
