@@ -2,7 +2,10 @@ import { RpcError } from '@lockstep/api';
 import type { CallOptions, Client, Host, NodeId, ShardConfiguration } from '@lockstep/api';
 import type { ControllerRpc } from './messages.ts';
 
-/** How long to wait for one controller server. The timeout is short, because any other server will do. */
+/**
+ * How long to wait for one controller server. The timeout is short, because any other server will do. It covers the
+ * slowest round trip to the controller, 80 ms, since these calls don't go through its log.
+ */
 const TIMEOUT_MS = 100;
 
 /**

@@ -26,8 +26,11 @@ import { outcomeOf, partsOf } from './parts.ts';
  */
 const ATTEMPT_MS = 300;
 
-/** How long a group may take to vote. */
-const VOTE_TIMEOUT_MS = 200;
+/**
+ * How long a group may take to vote. A vote goes through that group's log, so it takes two round trips, or 330 ms on
+ * the slowest links. With a shorter timeout, every attempt would abort there.
+ */
+const VOTE_TIMEOUT_MS = 400;
 
 /** A prepared shard asks for the decision after this long, and then again at the same interval. */
 const INQUIRY_MS = 250;
