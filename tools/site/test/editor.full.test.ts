@@ -7,7 +7,7 @@ import { testIn, testWithFirefox } from './visit.ts';
 
 const test = testIn('chromium');
 const testInBoth = testWithFirefox();
-const saved = (tab: Tab) => tab.read<Files>(`lockstepVersions.list('raft')[0].files`);
+const saved = (tab: Tab) => tab.read<Files>(`lockstepWorkspaces.head('raft').files`);
 
 testInBoth("the editor completes, explains and checks with the contract's types", async ({ open }) => {
   const tab = await open('#/lab/raft');
@@ -39,7 +39,7 @@ test('names lead to their definitions, are imported on completion, and calls sho
   expect(await tab.text('.cm-completionInfo', 'RpcError')).not.toContain('`');
   await tab.page.click('.cm-tooltip-autocomplete [aria-selected]');
   await tab.until(
-    `/import {[^}]*RpcError[^}]*} from '@lockstep.api'/.test(lockstepVersions.list('raft')[0].files['raft.ts'])`,
+    `/import {[^}]*RpcError[^}]*} from '@lockstep.api'/.test(lockstepWorkspaces.head('raft').files['raft.ts'])`,
   );
   await tab.page.keyboard.down('Control');
   await (await tab.page.waitForSelector('xpath///*[@class="cm-line"]//span[. = "RaftInspection"]'))?.click();

@@ -13,7 +13,7 @@ test('Back, a reload, another language and another file keep the step, the scrol
   await tab.run('raft/E/vote-reply');
   await tab.page.click('.text summary');
   await tab.page.evaluate(`${of('.sheet')}.scrollTop = 300; ${of('.cm-scroller')}.scrollTop = 1500`);
-  await tab.until(`lockstepVersions.note('scroll/raft')?.['step-13']?.share > 0`);
+  await tab.until(`lockstepWorkspaces.fields('scroll/raft')['step-13']?.share > 0`);
   // The editor only estimates the height of the lines above, so its offset in pixels may change.
   const topLine = `[...document.querySelectorAll('.cm-lineNumbers > *')].find((number) =>
     number.getBoundingClientRect().bottom > ${of('.cm-scroller')}.getBoundingClientRect().top + 5)?.textContent`;

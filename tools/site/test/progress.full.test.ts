@@ -69,7 +69,7 @@ test('a sample can also be copied and pasted over the lines that "Show where" se
   await tab.page.waitForSelector('.cm-content:focus');
   await tab.page.keyboard.sendCharacter(await tab.read<string>('navigator.clipboard.readText()'));
   await tab.text('.sample', 'In your code');
-  expect(await tab.read<string>(`lockstepVersions.list('dynamo')[0].files['dynamo.ts']`)).not.toContain(
+  expect(await tab.read<string>(`lockstepWorkspaces.head('dynamo').files['dynamo.ts']`)).not.toContain(
     'put()',
   );
   expect(await testStep(tab)).toContain('1 passed, 0 failed');

@@ -64,7 +64,7 @@ test('the mistakes, the API, linked files and, after a warning, the solution all
   await tab.click('rules.ts');
   await tab.page.waitForSelector('.cm-content[aria-label$="rules.ts"]:focus');
   await tab.page.keyboard.type('x');
-  expect(await tab.read(`lockstepVersions.list('raft')`)).toEqual([]);
+  expect(await tab.read(`lockstepWorkspaces.history('raft')`)).toEqual([]);
   await tab.page.goto(`${site.url}#/lab/mapreduce/the-contract`);
   await tab.click('sequential.ts');
   await tab.text('.file-tabs', 'sequential.ts (read-only)');

@@ -32,10 +32,8 @@ test('the first evening leads to a stop, which gets its tick and leaves the lab 
   await tab.click('Short course');
   await tab.page.reload();
   expect((await tab.text('.stops')).match(/✓/g)).toHaveLength(1);
-  expect(await tab.read(`lockstepVersions.list('primary-backup')`)).toEqual([]);
-  expect(
-    await tab.read(`Object.keys(localStorage).filter((key) => key.endsWith('/primary-backup'))`),
-  ).toEqual([]);
+  expect(await tab.read(`lockstepWorkspaces.history('primary-backup')`)).toEqual([]);
+  expect(await tab.read(`lockstepWorkspaces.runs('primary-backup')`)).toEqual([]);
 });
 
 test("the evening's challenge needs no Raft, and offers no crash that would fail correct code", async ({

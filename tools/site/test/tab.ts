@@ -98,10 +98,17 @@ export class Tab {
   /** Opens files from the disk in a lab's page. */
   async upload(...paths: string[]): Promise<void> {
     await this.text('.cm-content');
-    const saves = `Object.keys(localStorage).filter((key) => !key.includes('/note/')).sort().join()`;
-    const before = await this.page.evaluate(saves);
+    await this.page.evaluate(`{
+      const { saveAll } = Object.getPrototypeOf(lockstepWorkspaces);
+      window.isOpened = false;
+      lockstepWorkspaces.saveAll = (all, cause) => {
+        saveAll.call(lockstepWorkspaces, all, cause);
+        window.isOpened ||= cause === 'opened';
+      };
+    }`);
     await (await this.page.waitForSelector('input[accept*=zip]'))?.uploadFile(...paths);
-    await this.page.waitForFunction(`${saves} !== ${JSON.stringify(before)}`, { polling: 50 });
+    await this.until('isOpened');
+    await this.page.evaluate('lockstepWorkspaces.sync()');
   }
 
   /** Runs a part, or `*` for all. Returns the results as text. */

@@ -3,10 +3,10 @@ import type { Files } from '@lockstep/handouts/files';
 import type { StoredRun } from '@lockstep/handouts/progress';
 
 /** What put a version's files into the editor. */
-export type Cause = 'typing' | 'ours' | 'restore' | 'opened' | 'saved-test' | 'migrated';
+export type Cause = 'typing' | 'ours' | 'restore' | 'opened' | 'saved-test' | 'deletion' | 'migrated';
 
-/** Why History keeps a version for good: the cause that replaced it, another tab's edit, or a large deletion. */
-export type Reason = Exclude<Cause, 'typing'> | 'other-tab' | 'deletion';
+/** Why History keeps a version for good: the cause that replaced it, or a tab that hadn't seen it. */
+export type Reason = Exclude<Cause, 'typing'> | 'other-tab';
 
 /** Identifies a change. The database applies a writer's changes in order, and each of them only once. */
 export interface Stamp {

@@ -1,4 +1,4 @@
-/* A closing tab doesn't wait for IndexedDB. So changes also go to Web Storage, which is synchronous, until they're in. */
+/* A closing tab doesn't wait for IndexedDB. So waiting changes also go to Web Storage, which is synchronous. */
 import type { Change } from './changes.ts';
 
 /** The methods of a browser's `Storage` that we use. */

@@ -149,7 +149,7 @@ function FileActions({ path }: { readonly path: string }): VNode {
           <button type="button" onClick={() => void rename(bench, path)}>
             {say('Rename')} {path}
           </button>
-          <button type="button" onClick={() => work.save(without(work.files(), path), 'restore')}>
+          <button type="button" onClick={() => work.save(without(work.files(), path), 'deletion')}>
             {say('Delete')} {path}
           </button>
         </>
