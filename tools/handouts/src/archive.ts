@@ -5,11 +5,9 @@ import {
   SETTINGS,
   SourceCollector,
 } from '@lockstep/runner/browser';
-import { strToU8, unzipSync, zipSync } from 'fflate';
+import { unzipSync } from 'fflate';
+import { zipOf } from './download.ts';
 import { isOwnTestFile, type Files } from './files.ts';
-
-/** A fixed time, so that the same files always give the same archive. */
-const TIME = new Date(2020, 0, 1);
 
 /**
  * Returns the files of a work folder that belong in a submission. The compiler settings are included only if they
@@ -24,8 +22,7 @@ export function submittedFiles(files: ReadonlyMap<string, string>): [path: strin
 
 /** The zip archive to submit. */
 export function archiveOf(files: ReadonlyMap<string, string>): Uint8Array {
-  const contents = submittedFiles(files).map(([path, text]) => [path, strToU8(text)] as const);
-  return zipSync(Object.fromEntries(contents), { mtime: TIME });
+  return zipOf(submittedFiles(files));
 }
 
 /**
@@ -50,13 +47,65 @@ export interface Picked {
   read(): Promise<Uint8Array>;
 }
 
+/** A lab to look for. */
+export interface WantedLab {
+  readonly id: string;
+  readonly entry: string;
+}
+
+/** What the user has opened. */
+export interface OpenedWork {
+  readonly files: Files;
+  /** The lower layers that lie next to the lab's folder, by lab. */
+  readonly layers: Readonly<Record<string, Files>>;
+}
+
 /**
  * Reads the files, folder or zip archive that the user picked. It applies the same limits and encodings as the
- * grader. If the lab's entry file is in a subfolder, as in a repository, only that subfolder is used.
+ * grader. If the lab's entry file is in a subfolder, as in a repository, only that subfolder and those of `layers` are
+ * used.
  *
  * @throws an error with a message for the user.
  */
-export async function readWork(picked: readonly Picked[], entry: string): Promise<Files> {
+export async function readWork(
+  picked: readonly Picked[],
+  lab: WantedLab,
+  layers: readonly WantedLab[] = [],
+): Promise<OpenedWork> {
+  const { files, unread } = await collect(picked);
+  const filesIn = (folder: string): Files => {
+    for (const [path, reason] of unread)
+      if (path.startsWith(folder) && !path.endsWith('.json')) throw new Error(`${path} ${reason}.`);
+    const inside = [...files].filter(([path]) => path.startsWith(folder));
+    return Object.fromEntries(
+      submittedFiles(new Map(inside.map(([path, text]) => [path.slice(folder.length), text]))),
+    );
+  };
+  const paths = [...files.keys(), ...unread.keys()];
+  const folder = folderOf(lab, paths);
+  const beside = ({ id }: WantedLab): string => folder.replace(/[^/]+\/$/, `${id}/`);
+  const found = folder === '' ? [] : layers.filter((layer) => paths.includes(beside(layer) + layer.entry));
+  return {
+    files: filesIn(folder),
+    layers: Object.fromEntries(found.map((layer) => [layer.id, filesIn(beside(layer))])),
+  };
+}
+
+/** Finds the outermost folder with the lab's entry file. Among several, the one that is named after the lab wins. */
+function folderOf({ id, entry }: WantedLab, paths: readonly string[]): string {
+  const all = paths
+    .filter((path) => `/${path}`.endsWith(`/${entry}`))
+    .map((path) => path.slice(0, -entry.length));
+  const depth = Math.min(...all.map((folder) => folder.split('/').length));
+  const outer = all.filter((folder) => folder.split('/').length === depth);
+  const named = outer.filter((folder) => folder.split('/').at(-2) === id);
+  const [folder = '', ...others] = named.length > 0 ? named : outer;
+  if (others.length === 0) return folder;
+  const entries = outer.map((one) => one + entry).join(', ');
+  throw new Error(`There are several files called ${entry}: ${entries}. Open one folder.`);
+}
+
+async function collect(picked: readonly Picked[]): Promise<ReturnType<SourceCollector['finish']>> {
   const [only] = picked;
   const isArchive = picked.length === 1 && only !== undefined && /\.zip$/i.test(only.path);
   const collector = new SourceCollector(isArchive ? 'archive' : 'folder');
@@ -68,17 +117,7 @@ export async function readWork(picked: readonly Picked[], entry: string): Promis
   if (isArchive) for (const [path, bytes] of await unzip(only, wants)) collector.take(path, bytes);
   else
     for (const file of picked) if (wants(file.path, file.size)) collector.take(file.path, await file.read());
-  const { files, unread } = collector.finish('', '');
-  const entries = [...files.keys()].filter((path) => path.endsWith(`/${entry}`));
-  if (!files.has(entry) && entries.length > 1)
-    throw new Error(`There are several files called ${entry}: ${entries.join(', ')}. Open one folder.`);
-  const folder = files.has(entry) ? '' : (entries[0]?.slice(0, -entry.length) ?? '');
-  for (const [path, reason] of unread)
-    if (path.startsWith(folder) && !path.endsWith('.json')) throw new Error(`${path} ${reason}.`);
-  const inside = [...files].filter(([path]) => path.startsWith(folder));
-  return Object.fromEntries(
-    submittedFiles(new Map(inside.map(([path, text]) => [path.slice(folder.length), text]))),
-  );
+  return collector.finish('', '');
 }
 
 async function unzip(

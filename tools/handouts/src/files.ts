@@ -3,6 +3,9 @@
 /** Source files by path. */
 export type Files = Readonly<Record<string, string>>;
 
+/** A source file's path. The command line writes such files to disk, so it must not escape its folder on any system. */
+export const SOURCE_PATH = /^(?:[^./\\:\0][^/\\:\0]*\/)*[^./\\:\0][^/\\:\0]*\.(?:ts|mts|json)$/i;
+
 /** The folder with the contracts, next to a student's files. It has the same name in a work folder. */
 export const API_FOLDER = '.lockstep-api';
 

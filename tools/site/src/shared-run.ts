@@ -1,3 +1,4 @@
+import { SOURCE_PATH } from '@lockstep/handouts/files';
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as z from 'zod';
 
@@ -11,9 +12,6 @@ const MAX_LINK = 1 << 20;
 const MAX_BYTES = 1 << 24;
 
 const name = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/);
-
-/** The command line writes these files to disk, so a path must not escape its folder on any system. */
-export const SOURCE_PATH = /^(?:[^./\\:\0][^/\\:\0]*\/)*[^./\\:\0][^/\\:\0]*\.(?:ts|mts|json)$/i;
 
 const files = z.record(z.string().regex(SOURCE_PATH), z.string());
 

@@ -1,7 +1,9 @@
 import fc from 'fast-check';
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { archiveOf, readWork, withLayers } from '@lockstep/handouts/archive';
+import { archiveOf, readWork, withLayers, type Picked } from '@lockstep/handouts/archive';
+import { downloadOf, problemOfNewFile } from '@lockstep/handouts/download';
+import { withOwnTests, type Files } from '@lockstep/handouts/files';
 import { linkTo, parseLink, parseSharedRun, type SharedRun } from '../src/shared-run.ts';
 
 const picked = (path: string, bytes: Uint8Array) => ({
@@ -15,18 +17,95 @@ const zipOf = (files: Record<string, string>) =>
     zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)]))),
   );
 
-describe('work that is opened', () => {
-  test('is the same as what was downloaded', async () => {
-    const files = { 'log/entries.ts': '// 日志', 'raft.ts': 'export {};\n' };
-    const archive = archiveOf(new Map(Object.entries(files)));
-    expect(await readWork([picked('raft-submission.zip', archive)], 'raft.ts')).toEqual(files);
+const [KV, RAFT] = [
+  { id: 'kv', entry: 'kv.ts' },
+  { id: 'raft', entry: 'raft.ts' },
+];
+const filesIn = async (file: Picked, lab: typeof KV) => (await readWork([file], lab)).files;
+
+describe('a download', () => {
+  const folders = [
+    'tests',
+    'log',
+    'Log',
+    'kv',
+    'raft',
+    'work',
+    'node_modules',
+    '__MACOSX',
+    '.git',
+    'a.ts',
+    '日志',
+  ];
+  const names = [
+    'kv.ts',
+    'raft.ts',
+    'a.ts',
+    'A.TS',
+    'b.mts',
+    'a.lockstep.ts',
+    'tsconfig.json',
+    'e\u0301.json',
+    'x.md',
+  ];
+  const anyPath = fc
+    .tuple(fc.array(fc.constantFrom(...folders), { maxLength: 2 }), fc.constantFrom(...names))
+    .map((pieces) => pieces.flat().join('/'));
+  /** The files of a student who has tried each of these names in "New file". */
+  const workWith = (entry: string, paths: readonly string[]): Files =>
+    paths.reduce<Files>(
+      (files, path) =>
+        problemOfNewFile(path, Object.keys(files)) ? files : { ...files, [path]: `// ${path}` },
+      { [entry]: '' },
+    );
+
+  test('opens with every file that the editor has accepted, in the lab and in its lower layer', () =>
+    fc.assert(
+      fc.asyncProperty(fc.array(anyPath), fc.array(anyPath), fc.boolean(), async (upper, lower, hasLayer) => {
+        const files = workWith('kv.ts', upper);
+        const layers = hasLayer ? { raft: workWith('raft.ts', lower) } : {};
+        const archive = picked('kv.zip', downloadOf([['kv', files], ...Object.entries<Files>(layers)]));
+        expect(await readWork([archive], KV, [RAFT])).toEqual({ files, layers });
+      }),
+      { seed: 1, numRuns: 200 },
+    ));
+
+  test('is the archive that the command line submits', () => {
+    const labs = [KV, RAFT].map(({ id, entry }) => [id, { [entry]: id, 'a.ts': '' }] as const);
+    const submitted = withLayers(labs.map(([id, files]) => [`work/${id}`, new Map(Object.entries(files))]));
+    expect(downloadOf(labs)).toEqual(archiveOf(submitted));
   });
 
-  test('is only the lab, if the download has its lower layer too', async () => {
+  test('has a settings file that an earlier site accepted', () => {
+    const archive = downloadOf([['kv', { 'kv.ts': '', 'tsconfig.json': '{}' }]]);
+    expect(Object.keys(unzipSync(archive))).toEqual(['kv.ts', 'tsconfig.json']);
+  });
+});
+
+test.each([
+  ['log/entries.ts', undefined],
+  ['tests/mine.lockstep.ts', undefined],
+  ['notes.md', 'not-source'],
+  ['tsconfig.json', 'skipped'],
+  ['node_modules/a.ts', 'skipped'],
+  ['Raft.ts', 'taken'],
+  ['raft.ts/a.ts', 'taken'],
+])('the problem of a new file called %s is %s', (path, problem) => {
+  expect(problemOfNewFile(path, ['raft.ts'])).toBe(problem);
+});
+
+test("other code replaces a student's sources, and leaves their tests and the tests' helpers", () => {
+  const tests = { 'a.lockstep.ts': 'a', 'tests/b.lockstep.ts': 'b', 'tests/helper.ts': 'helper' };
+  const mine = { 'kv.ts': 'mine', 'log.ts': 'mine', ...tests };
+  expect(withOwnTests({ 'kv.ts': 'ours' }, mine)).toEqual({ 'kv.ts': 'ours', ...tests });
+});
+
+describe('work that is opened', () => {
+  test('is only the lab, unless its lower layer is wanted too', async () => {
     const labs = ['kv', 'raft'].map((id) => [`work/${id}`, new Map([[`${id}.ts`, id]])] as const);
     const archive = picked('kv-submission.zip', archiveOf(withLayers(labs)));
-    expect(await readWork([archive], 'kv.ts')).toEqual({ 'kv.ts': 'kv' });
-    expect(await readWork([archive], 'raft.ts')).toEqual({ 'raft.ts': 'raft' });
+    expect(await filesIn(archive, KV)).toEqual({ 'kv.ts': 'kv' });
+    expect(await filesIn(archive, RAFT)).toEqual({ 'raft.ts': 'raft' });
   });
 
   test("is the lab's folder of a repository, without settings and tools", async () => {
@@ -37,21 +116,19 @@ describe('work that is opened', () => {
       'labs/work/kv/kv.ts': 'other lab',
       '__MACOSX/labs/work/raft/raft.ts': 'junk',
     });
-    expect(await readWork([repository], 'raft.ts')).toEqual({ 'raft.ts': 'mine' });
+    expect(await filesIn(repository, RAFT)).toEqual({ 'raft.ts': 'mine' });
   });
 
   test('may be in UTF-16', async () => {
     const file = picked('raft/raft.ts', Buffer.from('\ufeff// größer', 'utf16le'));
-    expect(await readWork([file], 'raft.ts')).toEqual({ 'raft.ts': '// größer' });
+    expect(await filesIn(file, RAFT)).toEqual({ 'raft.ts': '// größer' });
   });
 
   test.each([
     [picked('raft.zip', strToU8('Rar!')), 'raft.zip is damaged, or is not a zip archive.'],
     [zipOf({ 'a/raft.ts': '', 'b/raft.ts': '' }), 'several files called raft.ts: a/raft.ts, b/raft.ts'],
     [zipOf({ 'raft.ts': ' '.repeat(2 << 20) }), 'raft.ts is larger than 1 MiB'],
-  ])('is refused with the cause: %#', (file, cause) =>
-    expect(readWork([file], 'raft.ts')).rejects.toThrow(cause),
-  );
+  ])('is refused with the cause: %#', (file, cause) => expect(filesIn(file, RAFT)).rejects.toThrow(cause));
 });
 
 describe('a shared run', () => {

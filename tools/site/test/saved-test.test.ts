@@ -1,7 +1,6 @@
 import { isOwnTest, OWN_PART } from '@lockstep/simulator/suite';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { archiveOf, readWork } from '@lockstep/handouts/archive';
 import { compile, compileTests } from '../src/compiler/compile.ts';
 import { isOwnTestFile } from '@lockstep/handouts/files';
 import { OWN_TESTS } from '../src/formats.ts';
@@ -171,13 +170,6 @@ const WORK = {
   'kv.ts': 'export default 1;\n',
   'tests/a.lockstep.ts': "import { test } from '@lockstep/lab-kv/test';\ntest('a', async () => {});\n",
 };
-
-test('a download keeps the tests, and opens with them again', async () => {
-  const bytes = archiveOf(new Map(Object.entries(WORK)));
-  expect(await readWork([{ path: 'kv.zip', size: bytes.length, read: async () => bytes }], 'kv.ts')).toEqual(
-    WORK,
-  );
-});
 
 test("tests may import the lab's test module, but the code may import neither", () => {
   expect(Object.keys(compileTests('', WORK, 'kv').modules)).toContain('tests/a.lockstep.ts');

@@ -25,6 +25,8 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
   border-left: 4px solid var(--bad);
   font-size: 14px; }
 .hint { border-left-color: var(--link); }
+.top .unsaved { flex: 1 0 100%; margin: 0; box-sizing: border-box; background: var(--bad-tint); }
+.offline { font-size: 12.5px; } .offline:empty { display: none; }
 
 .home { overflow: auto; padding: 1.5rem max(1rem, 50% - 31rem) 3rem; }
 .home h1 { font-size: 1.8rem; line-height: 1.2; } .home h2 { font-size: 1.2rem; margin-top: 1.8rem; }

@@ -2,7 +2,14 @@
 import { indentWithTab } from '@codemirror/commands';
 import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
 import { syntaxHighlighting } from '@codemirror/language';
-import { Annotation, EditorState, Prec, type ChangeSpec, type Extension } from '@codemirror/state';
+import {
+  Annotation,
+  EditorState,
+  Prec,
+  Transaction,
+  type ChangeSpec,
+  type Extension,
+} from '@codemirror/state';
 import { Decoration, EditorView, keymap, type DecorationSet } from '@codemirror/view';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
@@ -44,7 +51,12 @@ export class Editor {
     this.#view.scrollDOM.addEventListener('scroll', () => this.#reportMove());
   }
 
-  show(path: string, text: string, isReadOnly: boolean): void {
+  /**
+   * Shows a file with this text.
+   *
+   * @param before the text before this tab's own change, which Undo leads back to. Undo skips all other changes.
+   */
+  show(path: string, text: string, isReadOnly: boolean, before = text): void {
     const isOther = path !== this.#path;
     if (isOther) {
       if (this.#path !== undefined) this.#states.set(this.#path, this.#view.state);
@@ -52,9 +64,21 @@ export class Editor {
       const extensions = this.#extensions(path, isReadOnly);
       this.#view.setState(this.#states.get(path) ?? EditorState.create({ doc: text, extensions }));
     }
-    const changes = difference(this.#view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
-    if (changes !== undefined) this.#view.dispatch({ changes, annotations: FROM_PAGE.of(true) });
+    if (this.#changesTo(text) !== undefined) {
+      this.#change(before, false);
+      this.#change(text, true);
+    }
     if (isOther) this.#restore(path);
+  }
+
+  #changesTo(text: string): ChangeSpec | undefined {
+    return difference(this.#view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
+  }
+
+  #change(text: string, isUndoable: boolean): void {
+    const changes = this.#changesTo(text);
+    const annotations = [FROM_PAGE.of(true), Transaction.addToHistory.of(isUndoable)];
+    if (changes !== undefined) this.#view.dispatch({ changes, annotations });
   }
 
   /** Scrolls to a line, but remembers where the student was. */

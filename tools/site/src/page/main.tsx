@@ -14,6 +14,7 @@ import { PlaygroundPage } from './playground/page.tsx';
 import { Questions, QuestionsLink, useLabsWithQuestions } from './questions.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
+import { SaveWarning } from './save-warning.tsx';
 import { keepScrollPositions } from './scroll.ts';
 import { SharedPage } from './shared.tsx';
 import { Stops } from './stops.tsx';
@@ -73,6 +74,7 @@ function App(): VNode {
               </button>
             ),
         )}
+        <SaveWarning />
       </nav>
       <Route key={site.language} hash={hash} file={file} />
       {shown !== undefined && <RunDialog shown={shown} onClose={() => setShown(undefined)} />}

@@ -1,13 +1,14 @@
+import { say } from '@lockstep/viewer/page/words';
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { messageOf } from '../channel.ts';
 import type { Files } from '@lockstep/handouts/files';
+import { messageOf } from '../channel.ts';
 import type { LabSummary } from '../formats.ts';
-import { download, loadFormats } from './assets.ts';
-import { BackupReminder, postponeBackup } from './backup.tsx';
+import { BackupReminder } from './backup.tsx';
+import { useSite } from './context.ts';
 import { History } from './history.tsx';
 import { Picker } from './picker.tsx';
-import { say } from '@lockstep/viewer/page/words';
+import { downloadWork, layersHandedIn, openWork } from './transfer.ts';
 import { WORKSPACES, type Work } from './work.ts';
 
 interface Props {
@@ -20,45 +21,38 @@ interface Props {
   readonly more: ComponentChildren;
 }
 
-/** Offers the work as the archive that `lockstep submit` makes. */
-export async function downloadWork(lab: LabSummary, work: Work): Promise<void> {
-  const { archiveOf, withLayers } = await loadFormats();
-  const layers = lab.isGradedOnOwn === true ? lab.layers.map((id) => lab.standIns?.[id] ?? id) : [];
-  const labs = [
-    [lab.id, work.files()],
-    ...layers.map((id) => [id, WORKSPACES.head(id)?.files ?? {}] as const),
-  ] as const;
-  const files = withLayers(labs.map(([id, own]) => [`work/${id}`, new Map(Object.entries(own))]));
-  download(`${work.lab}-submission.zip`, archiveOf(files));
-  postponeBackup(work.lab);
-}
-
-/** Replaces the work with a folder or an archive, or adds single source files to it. */
-async function openWork(work: Work, entry: string, chosen: readonly File[]): Promise<void> {
-  const picked = chosen.map((file) => ({
-    path: file.webkitRelativePath || file.name,
-    size: file.size,
-    read: async () => new Uint8Array(await file.arrayBuffer()),
-  }));
-  const files = await (await loadFormats()).readWork(picked, entry);
-  const areSingle = picked.every(({ path }) => /^[^/]+\.(ts|mts|json)$/i.test(path));
-  if (!areSingle && !Object.hasOwn(files, entry))
-    throw new Error(say('There is no {1} in what you opened. Your code is unchanged.', entry));
-  work.save(areSingle ? { ...work.files(), ...files } : files, 'opened');
+/** What the last download or opening has to report. */
+interface Outcome {
+  readonly text: string;
+  readonly isBad: boolean;
 }
 
 /** The menu for downloading and opening a student's work. It also shows whether the work is saved. */
 export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
-  const [{ error }, setOutcome] = useState<{ readonly error?: string }>({});
+  const below = useSite().labs.filter(({ id }) => layersHandedIn(lab, work).includes(id));
+  const [outcome, setOutcome] = useState<Outcome>();
   const [hasHistory, setHistory] = useState(false);
   const menu = useRef<HTMLDivElement>(null);
-  const attempt = (action: Promise<void>): void =>
-    void action.then(
-      () => setOutcome({}),
-      (thrown: unknown) => setOutcome({ error: messageOf(thrown) }),
+  const titles = (labs: readonly LabSummary[]): string => labs.map(({ title }) => title).join(', ');
+  const save = (): void => {
+    downloadWork(lab, work);
+    const missing = titles(below.filter(({ id }) => WORKSPACES.head(id) === undefined));
+    const text = say(
+      'This lab is graded on your own code for {1}. This browser has none, so the download lacks it.',
+      missing,
     );
-  const save = (): void => attempt(downloadWork(lab, work));
-  const open = (files: File[]): void => attempt(openWork(work, lab.entry, files));
+    setOutcome(missing === '' ? undefined : { text, isBad: true });
+  };
+  const open = async (files: File[]): Promise<void> => {
+    try {
+      const also = titles(await openWork(lab, below, work, files));
+      const text = say("Also opened your code for {1}. That lab's History has the code from before.", also);
+      setOutcome(also === '' ? undefined : { text, isBad: false });
+    } catch (thrown) {
+      setOutcome({ text: messageOf(thrown), isBad: true });
+    }
+  };
+  const onPick = (files: File[]): void => void open(files);
   const isSaved = WORKSPACES.isSaved();
   return (
     <>
@@ -76,19 +70,17 @@ export function WorkMenu({ lab, work, starter, children, more }: Props): VNode {
         </button>
         <div id="file-menu" popover="auto" ref={menu} onClick={() => menu.current?.hidePopover()}>
           {more}
-          <Picker label={say('Open files or zip')} accept=".zip,.ts,.mts,.json" onPick={open} />
-          <Picker label={say('Open folder')} onPick={open} />
+          <Picker label={say('Open files or zip')} accept=".zip,.ts,.mts,.json" onPick={onPick} />
+          <Picker label={say('Open folder')} onPick={onPick} />
         </div>
       </div>
       {isSaved && <BackupReminder lab={work.lab} onDownload={save} />}
-      {!isSaved && (
-        <p class="notice" role="alert">
-          {say("This browser's storage is full or blocked. Download your work before you close this tab.")}
-        </p>
-      )}
-      {error !== undefined && (
-        <p class="notice" role="alert">
-          {error}
+      {outcome !== undefined && (
+        <p class={outcome.isBad ? 'notice' : 'hint'} role="alert">
+          {outcome.text}{' '}
+          <button type="button" class="link" onClick={() => setOutcome(undefined)}>
+            {say('Close')}
+          </button>
         </p>
       )}
       {hasHistory && <History work={work} starter={starter} onClose={() => setHistory(false)} />}

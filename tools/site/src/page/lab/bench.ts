@@ -2,16 +2,16 @@ import { createContext, type Context } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Files } from '@lockstep/handouts/files';
 import type { AskedRun, LabContent, LabSummary } from '../../formats.ts';
-import type { Work } from '../work.ts';
 import type { StepPage } from './outline.ts';
 import type { Opened } from './places.ts';
 import type { Choice, Trials } from './trials.ts';
+import type { UndoableWork } from './undoable.ts';
 
 /** The state and the actions that all parts of a lab's page share. */
 export interface Bench {
   readonly lab: LabSummary;
   readonly content: LabContent;
-  readonly work: Work;
+  readonly work: UndoableWork;
   readonly trials: Trials;
   /** The step that the student is working on, even while they read another page. */
   readonly current: StepPage | undefined;

@@ -1,15 +1,16 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
+import { isOwnTestFile } from '@lockstep/handouts/files';
 import { SOLUTION_FOLDER, type Types } from '../../formats.ts';
-import { loadFormats, loadJson, loadModule } from '../assets.ts';
+import { loadJson, loadModule } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import type { Editor, Viewpoint } from '../editor.ts';
 import { Waiting } from '../run-pane.tsx';
 import { loadCompiler } from '../runner.ts';
 import { WorkMenu } from '../work-menu.tsx';
-import { useBench, type Bench } from './bench.ts';
+import { useBench } from './bench.ts';
+import { FileActions } from './file-actions.tsx';
 import { useMemory } from './memory.ts';
 import type { Opened } from './places.ts';
 import type { RunLines } from './run-lines.ts';
@@ -49,7 +50,10 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
   const isReadOnly = others !== undefined && !Object.hasOwn(work.files(), opened.path);
   const path = isReadOnly || Object.hasOwn(work.files(), opened.path) ? opened.path : lab.entry;
   const text = (): string => (isReadOnly ? others : work.files())[path] ?? '';
-  useLayoutEffect(() => editor?.show(path, text(), isReadOnly), [editor, path, text()]);
+  useLayoutEffect(
+    () => editor?.show(path, text(), isReadOnly, work.textBefore(path)),
+    [editor, path, text()],
+  );
   const marks = lines.marksIn(path);
   useLayoutEffect(() => editor?.markRun(marks), [editor, path, text(), JSON.stringify(marks)]);
   useOpenedLine(editor, opened, lines.isOpen);
@@ -127,53 +131,4 @@ function FileTabs({ path, isReadOnly }: { readonly path: string; readonly isRead
 
 function reveal(tab: HTMLElement | null): void {
   tab?.scrollIntoView({ block: 'nearest' });
-}
-
-function FileActions({ path }: { readonly path: string }): VNode {
-  const bench = useBench();
-  const { lab, work, content } = bench;
-  // The work may have begun with an older starter.
-  const lacksFiles = Object.keys(content.starter).some((name) => !Object.hasOwn(work.files(), name));
-  return (
-    <>
-      <button type="button" onClick={() => void rename(bench)}>
-        {say('New file')}
-      </button>
-      {lacksFiles && (
-        <button type="button" onClick={() => work.save({ ...content.starter, ...work.files() }, 'restore')}>
-          {say('Add missing starter files')}
-        </button>
-      )}
-      {path !== lab.entry && (
-        <>
-          <button type="button" onClick={() => void rename(bench, path)}>
-            {say('Rename')} {path}
-          </button>
-          <button type="button" onClick={() => work.save(without(work.files(), path), 'deletion')}>
-            {say('Delete')} {path}
-          </button>
-        </>
-      )}
-    </>
-  );
-}
-
-/** Renames a file. Without an old name, it creates one. */
-async function rename({ work, open }: Bench, old?: string): Promise<void> {
-  const { SOURCE_PATH } = await loadFormats();
-  for (
-    let question = say('File name:');
-    ;
-    question = say('Use a new name that ends in .ts, such as log.ts:')
-  ) {
-    const name = prompt(question, old)?.trim();
-    if (name === undefined || name === old) return;
-    if (!SOURCE_PATH.test(name) || Object.hasOwn(work.files(), name)) continue;
-    work.save({ ...without(work.files(), old), [name]: work.files()[old ?? ''] ?? '' });
-    return open({ path: name });
-  }
-}
-
-function without(files: Files, path: string | undefined): Files {
-  return Object.fromEntries(Object.entries(files).filter(([name]) => name !== path));
 }

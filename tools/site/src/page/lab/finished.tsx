@@ -6,7 +6,7 @@ import { useSite } from '../context.ts';
 import { sumOfPoints } from '../progress.ts';
 import { hrefOfQuestion } from '../questions.tsx';
 import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';
-import { downloadWork } from '../work-menu.tsx';
+import { downloadWork } from '../transfer.ts';
 import { useBench } from './bench.ts';
 import { Icon, Mark, sayPart } from './marks.tsx';
 import { destinationOf, pageToContinue, stepPages, type StepPage } from './outline.ts';
@@ -180,7 +180,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
             {say('Play with your code')}
           </a>
         )}
-        <button type="button" class="button" onClick={() => void downloadWork(lab, work)}>
+        <button type="button" class="button" onClick={() => downloadWork(lab, work)}>
           {say('Download your work')}
         </button>
       </p>

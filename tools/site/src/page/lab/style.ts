@@ -221,10 +221,11 @@ const CODE = `
 .results .failure .to-timeline { border-color: var(--link); color: var(--link); font-weight: 600; }
 .small-print { margin-top: .6rem; color: var(--soft); font-size: 12px; }
 
-.history[open] { display: grid; grid-template: auto minmax(0, 1fr) / 20rem minmax(0, 1fr); width: 70rem; height: 42rem;
+.history[open] { display: grid; grid-template: auto minmax(0, 1fr) / 23rem minmax(0, 1fr); width: 70rem; height: 42rem;
   padding: 0; border: 1px solid var(--line); border-radius: .7rem; background: var(--page); color: inherit; }
 .history::backdrop { background: #0008; }
 .history form { grid-column: 1 / -1; padding: .6rem 1rem; border-bottom: 1px solid var(--line); }
+.history form label { white-space: nowrap; } .history form input { vertical-align: -.1em; }
 .history ul { margin: 0; padding: .5rem; overflow: auto; list-style: none; border-right: 1px solid var(--line); }
 .history li { display: flex; align-items: center; padding-right: .6rem; border-radius: .45rem; font-size: 14px; }
 .history .shown { background: var(--link-tint); } .history .version small { display: block; }

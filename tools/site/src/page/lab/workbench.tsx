@@ -31,6 +31,7 @@ import { useRunLines } from './run-lines.ts';
 import { useSkipLink } from './skip-link.tsx';
 import { Splitter } from './splitter.tsx';
 import { useTrials, type Choice, type Trials } from './trials.ts';
+import { useUndoable } from './undoable.ts';
 
 interface Props {
   readonly lab: LabSummary;
@@ -48,7 +49,7 @@ function isStart({ page }: Destination): boolean {
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
   useState(() => restartIfMoved(content));
-  const work = useWork(workspaceOf(lab.id, content), content.starter);
+  const work = useUndoable(useWork(workspaceOf(lab.id, content), content.starter));
   const trials = useTrials(lab, content, below, work);
   const href = (page: string): string => `${routeOf(lab.id, content)}/${page}`;
   const destination = destinationOf(content, anchor) ??
