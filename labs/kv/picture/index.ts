@@ -31,7 +31,7 @@ export function picture(scene: Scene): Painter<Seen> {
       const isBlamed = operations.some(({ input }) => input.key === blamed);
       const key = (isBlamed ? (blamed as string) : operations.at(-1)?.input.key) ?? 'x';
       const states = [...store.servers].filter(([node]) => servers.includes(node));
-      const last = Math.max(SLOTS, ...states.flatMap(([, one]) => [one.applied, ...one.proposed.keys()]));
+      const last = Math.max(SLOTS, ...states.flatMap(([, one]) => [one.stored, ...one.proposed.keys()]));
       // A store in Go keeps its log to itself. Empty logs and values would mislead.
       const hasLog = scene.isPlayed || states.some(([, one]) => one.proposed.size > 0) || store.log.size > 0;
       return [
@@ -94,14 +94,23 @@ function serverPieces(
 
 function chipOf([write, ...more]: readonly (Operation | undefined)[]): string {
   if (write === undefined || write.input.op === 'get') return '·';
-  return more.length > 0 ? `${more.length + 1}×` : labelOf(write.input);
+  if (more.length > 0) return `${more.length + 1}×`;
+  // On a phone, a slot has no room for the word "append" and a value.
+  return write.input.op === 'append' ? `+ ${brief(write.input.value)}` : labelOf(write.input);
 }
 
-function slotOf({ log }: Store, { applied, proposed }: Server, index: number): Chip {
-  if (index > applied)
+function slotOf(store: Store, { applied, stored, proposed }: Server, index: number): Chip {
+  if (index > stored)
     return proposed.has(index)
       ? { text: chipOf([proposed.get(index)]), look: 'dashed', title: say('pending', { index }) }
       : { text: String(index), look: 'empty' };
+  const chip = appliedSlotOf(store, index);
+  return index > applied
+    ? { text: chip.text, look: 'dashed', title: say('before the crash', { index }) }
+    : chip;
+}
+
+function appliedSlotOf({ log }: Store, index: number): Chip {
   const { writes = [], isRepeated = false, kind = '·' } = log.get(index) ?? {};
   if (writes[0] === undefined) return { text: kind, tone: 'good', title: say('other', { index }) };
   const title = say(isRepeated ? 'repeated' : 'applied', { index, operation: nameOf(writes[0].input) });

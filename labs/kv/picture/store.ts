@@ -46,6 +46,8 @@ export interface Server {
   term: number;
   isLeader: boolean;
   applied: number;
+  /** The highest index that it has ever applied. A crash leaves these entries on its disk. */
+  stored: number;
   /** The entries that it has proposed in this term, with the write that it had just received. */
   readonly proposed: Map<number, Operation | undefined>;
   received?: Operation | undefined;
@@ -83,7 +85,7 @@ export class Store {
 
   constructor(scene: Scene) {
     this.#scene = scene;
-    const start = { term: 0, isLeader: false, applied: 0 };
+    const start = { term: 0, isLeader: false, applied: 0, stored: 0 };
     this.servers = new Map(scene.servers.map((node) => [node, { ...start, proposed: new Map() }]));
   }
 
@@ -97,6 +99,7 @@ export class Store {
     const server = this.servers.get(fact.node);
     if (fact.kind === 'seen') this.#observe(fact, server);
     else if (fact.kind === 'crash') this.#crash(fact.node, server);
+    else if (fact.kind === 'boot' && server !== undefined) this.#boot(server);
     else if (fact.kind === 'sent' && server === undefined) this.#send(fact);
     else if (fact.kind === 'returned' && server === undefined) {
       const operation = this.#operationIn(fact.call);
@@ -152,6 +155,7 @@ export class Store {
     else if (seen.kind === 'status' && server !== undefined) {
       if (seen.isLeader && !server.isLeader)
         this.#scene.tell(say('elected', { node, term: seen.term }), 'good');
+      if (!seen.isLeader && server.isLeader) this.#scene.tell(say('steps down', { node }));
       if (seen.term !== server.term) server.proposed.clear();
       server.term = seen.term;
       server.isLeader = seen.isLeader;
@@ -160,9 +164,11 @@ export class Store {
 
   #crash(node: NodeId, server: Server | undefined): void {
     for (const [id, { client }] of this.open) if (client === node) this.open.delete(id);
-    if (server === undefined) return;
-    server.proposed.clear();
-    server.isLeader = false;
+    if (server !== undefined) server.isLeader = false;
+  }
+
+  /** A replica starts with an empty store, and applies its log again. */
+  #boot(server: Server): void {
     if (this.#scene.settings['isAlone'] !== true) server.applied = 0;
   }
 
@@ -176,6 +182,7 @@ export class Store {
 
   #apply(server: Server, index: number, command: unknown): void {
     server.applied = index;
+    server.stored = Math.max(server.stored, index);
     if (this.log.has(index) || command === undefined) return;
     const writes = this.#writesIn(command);
     const isRepeated = writes.some(({ isLogged }) => isLogged);

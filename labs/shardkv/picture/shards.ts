@@ -204,6 +204,7 @@ export class Shards {
     const configurations = configurationsIn(command);
     for (const configuration of configurations) this.#adopt(id, configuration);
     const isTransaction = this.#lock(id, command, atMs);
+    this.#reportWrite(id, command);
     if (configurations.length === 0 && !isTransaction && !this.#requests.has(`${id} ${index}`))
       for (const shard of this.all) this.#follow(shard, id, command);
     const resting = this.all.filter(({ move }) => move === undefined);
@@ -213,6 +214,14 @@ export class Shards {
     if (leaving[0] !== undefined)
       this.#scene.tell(say('departs', { from: leaving[0].group, shards }), 'warn');
     return true;
+  }
+
+  /** A player who wants to lose a write's reply needs an event to stop at. */
+  #reportWrite(id: number, command: unknown): void {
+    if (!this.#scene.isPlayed) return;
+    for (const { input } of this.open.values())
+      if (input.op === 'append' && hasString(command, input.value))
+        this.#scene.tell(say('committed', { id, operation: nameOf(input) }));
   }
 
   #adopt(id: number, configuration: ShardConfiguration): void {

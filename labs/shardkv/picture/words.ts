@@ -27,6 +27,7 @@ export const SHARDKV_PICTURE = sentences('shardkv-picture', {
   reads: '{node} reads x.',
   transact: 'Set x and s',
   transacts: '{node} sets x and s to "{value}" in one transaction.',
+  committed: '{operation} is committed in group {id}.',
   created: 'The controller creates configuration {number}.',
   adopts: 'Group {id} applies configuration {number}.',
   departs: 'Group {from} starts to hand over these shards: {shards, }.',

@@ -247,6 +247,35 @@ test('the narration reports only the losses that happened', async () => {
   ).toEqual([]);
 });
 
+test.each([
+  ['raft', 'stale-leader'],
+  ['kv', 'stale-read'],
+])('in %s, an event says that a leader without a majority steps down', async (lab, id) => {
+  const { news } = await new Player(lab, id).play(clicksOf(lab, id).slice(0, 2), 2_000);
+  expect(news.map(({ text }) => text)).toContain('n1 steps down.');
+});
+
+test('a kv server keeps its log in a crash, and applies it again after its restart', async () => {
+  const take = await new Player('kv').play(
+    [
+      [250, 'c1: Append'],
+      [800, 'Crash n2'],
+      [900, 'Restart n2'],
+    ],
+    1_500,
+  );
+  const rowAt = (atMs: number) => {
+    const row = piecesAt(take, atMs).find((piece) => piece.kind === 'row' && piece.title === 'n2');
+    return row?.kind === 'row' && [row.note, row.chips.find(({ text }) => text === '+ a')?.look];
+  };
+  expect([790, 850, 902, 1_500].map(rowAt)).toEqual([
+    ['x should be "a"', 'solid'],
+    ['x should be "a"', 'solid'],
+    ['x should be ""', 'dashed'],
+    ['x should be "a"', 'solid'],
+  ]);
+});
+
 test('a lab without a guide gets a plain one, and a faulty guide is named with its field', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-guide-'));
   expect(playgroundOf({ id: 'new', folder }).guide).toMatchObject({

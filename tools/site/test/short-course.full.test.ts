@@ -46,7 +46,7 @@ test("the evening's challenge needs no Raft, and offers no crash that would fail
   await tab.text('.finished');
   await tab.click('Make a retry execute twice');
   await tab.click('Your store');
-  await press(tab, 'c1: Append');
+  await press(tab, 'c1: Append', 'Play');
   expect(await tab.text('.playground', 'returns on c1')).not.toMatch(/Crash|part B/);
   expect(await tab.page.$('[aria-label^=Crash]')).toBeNull();
   await tab.page.locator('.challenges [href*=stale-read]').click();

@@ -17,6 +17,7 @@ export interface Opening {
   readonly moves?: readonly Move[];
   /** The player joins at this time. */
   readonly startMs?: number;
+  /** True if a move doesn't start time. Set it if a hint's moves must follow each other faster than a person clicks. */
   readonly isPaused?: boolean;
 }
 

@@ -14,6 +14,11 @@ export function linesOf({ moves, news, endMs }: Take): News[] {
     .sort((a, b) => a.atMs - b.atMs);
 }
 
+/** Returns the time at which "Next event" stops. */
+export function nextEventMs(lines: readonly News[], nowMs: number, endMs: number): number {
+  return lines.find(({ atMs }) => atMs > nowMs)?.atMs ?? Math.min(nowMs + 100, endMs);
+}
+
 function describeMove({ call: [method, ...args], says }: Move): string | undefined {
   const nodes = args as string[];
   const { from = '', to = '' } = (args[0] ?? {}) as { from?: string; to?: string };
