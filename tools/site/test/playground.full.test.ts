@@ -125,6 +125,80 @@ testInBoth(
   },
 );
 
+test('a double click makes one move, and Undo after a rewind goes back', async ({ open }) => {
+  const tab = await open('#/playground/kv/lost-reply');
+  await tab.page.waitForSelector(READY);
+  // On a slow machine, both clicks come before the picture changes.
+  await tab.read(`(async (button) => {
+    button.click();
+    while (document.querySelector('${READY}')) await new Promise((done) => setTimeout(done));
+    button.click();
+  })(document.querySelector('[aria-label=c1] button:nth-child(2)'))`);
+  await seek(tab, 1_000);
+  expect((await tab.text('.events', 'returns on c1')).match(/appends|again/g)).toEqual(['appends']);
+  await tab.page.select('[aria-label=System]', 'raft');
+  await tab.text('.events', 'asks for votes');
+  await seek(tab, 300);
+  // On a fast one, the run includes the first click before the second comes.
+  for (const detail of [1, 2]) {
+    await tab.read(`document.querySelector('[aria-label=n1] button:nth-child(3)')
+      .dispatchEvent(new MouseEvent('click', { detail: ${detail} }))`);
+    await tab.text('.events', 'writes');
+    await tab.page.waitForSelector(READY);
+  }
+  await seek(tab, 800);
+  expect((await tab.text('.events', 'is committed')).match(/writes/g)).toEqual(['writes']);
+  await press(tab, 'n2: Crash');
+  await seek(tab, 500);
+  await tab.click('Undo');
+  await tab.page.waitForSelector(READY);
+  expect(await now(tab)).toBe(300);
+});
+
+test('a change of language keeps the moves and the time', async ({ open }) => {
+  const tab = await open('#/playground/lost-write');
+  await press(tab, 'n3: Crash', 'n1: Write');
+  await seek(tab, 3_400);
+  await tab.click('简体中文');
+  await tab.text('.events', 'n3 崩溃');
+  expect(await tab.text('.events')).not.toContain('writes');
+  expect(await now(tab)).toBe(3_400);
+  await tab.click('English');
+  await tab.text('.events', 'A client writes "a" to n1.');
+  await tab.click('Undo');
+  await tab.page.waitForSelector(READY);
+  expect(await tab.text('.events', 'n3 crashes')).not.toContain('writes');
+});
+
+test('nothing covers a challenge, and a slot shows its whole value, on any screen', async ({ open }) => {
+  const tab = await open('#/playground');
+  const failing = (selector: string, isFine: string): Promise<string[]> =>
+    tab.read(`[...document.querySelectorAll('${selector}')].filter((it) => {
+      it.scrollIntoView({ block: 'nearest' });
+      const { x, bottom, width } = it.getBoundingClientRect();
+      return !(${isFine});
+    }).map((it) => it.textContent)`);
+  for (const lab of ['raft', 'kv']) {
+    await tab.page.select('[aria-label=System]', lab);
+    await tab.page.waitForSelector(`.challenges [href*="/${lab}/"]`);
+    await press(tab, lab === 'raft' ? 'n1: Write' : 'c1: Append');
+    await seek(tab, 1_000);
+    await tab.text('.slots .look-solid', 'a');
+    for (const [width, height] of [
+      [1280, 800],
+      [1920, 1080],
+      [1366, 600],
+      [390, 844],
+    ] as const) {
+      await tab.page.setViewport({ width, height });
+      const isOnTop = 'it.contains(document.elementFromPoint(x + width / 2, bottom - 2))';
+      expect(await failing('.challenges a', isOnTop), `${width} px`).toEqual([]);
+      expect(await failing('.slots span', 'it.scrollWidth <= it.clientWidth'), `${width} px`).toEqual([]);
+      expect(await tab.read(`document.querySelector('.to-forward').innerText`)).toBe('Next event');
+    }
+  }
+});
+
 test('the scissors appear under the mouse, with the focus, and after a first tap', async ({ open }) => {
   const tab = await open('#/playground/new-leader');
   const shown = (): Promise<string[]> =>

@@ -7,6 +7,7 @@ export const PLAYGROUND_STYLE = `
   width: 2.1rem; height: 2.1rem; padding: 0; border-radius: 50%; }
 .round svg { width: 1rem; fill: currentColor; stroke: currentColor; stroke-width: 1.5; stroke-linejoin: round; }
 .to-play, .to-pause { background: var(--link); border-color: var(--link); color: var(--page); }
+.to-forward { display: flex; gap: .2rem; width: auto; padding: 0 .7rem 0 .45rem; border-radius: 1.05rem; }
 .transport select { height: 2.1rem; border-radius: .5rem; }
 .scrubber { position: relative; flex: 1; height: 2rem; }
 .scrubber * { position: absolute; border-radius: 2px; }
@@ -48,6 +49,7 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .switch [aria-current=true] { background: var(--link); color: var(--page); }
 .board { grid-area: board; display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr) 24.5rem; gap: 1rem;
   min-height: 26rem; padding: .8rem 1.2rem 1rem; }
+.board[aria-busy=true] .logs button { cursor: progress; }
 .stage, .logs, .events, .ruling, .vacant { border: 1px solid var(--line); border-radius: .8rem; }
 .vacant { grid-column: 1 / -1; display: grid; place-content: center; justify-items: center; padding: 2rem; }
 .stage { display: flex; flex-direction: column; overflow: hidden; }
@@ -87,7 +89,7 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .stage .save-test button { padding: .35rem .8rem; }
 
 @media (min-width: 1101px) {
-  .playground { grid-template-rows: min-content 16.5rem minmax(12rem, 1fr); } .challenges { contain: size; }
+  .playground { grid-template-rows: min-content auto minmax(12rem, 1fr); } .challenges { min-height: 21rem; }
 }
 @media (max-width: 1100px) {
   .playground { display: block; } .challenges, .glossary { border: 0; } .challenges h2 { display: none; }

@@ -47,8 +47,13 @@ export function Board(props: Props): VNode {
   );
   const controls = useMemo(() => steady && controlsFor(steady, hasCrashes), [steady]);
   const table = useMemo(
-    () => <Table still={still} buttonsOf={steady && ((...row) => buttonsOf(steady, hasCrashes, ...row))} />,
-    [still, steady],
+    () => (
+      <Table
+        still={still}
+        buttonsOf={steady && ((...row) => buttonsOf({ act: steady, hasCrashes, isBusy }, ...row))}
+      />
+    ),
+    [still, steady, isBusy],
   );
   const count = lines.findLastIndex(({ atMs }) => atMs <= nowMs) + 1;
   const events = useMemo(() => <Events lines={lines.slice(0, count)} playback={playback} />, [lines, count]);
@@ -97,12 +102,13 @@ function controlsFor(act: Act, hasCrashes = true): Partial<Controls> {
 }
 
 function buttonsOf(
-  act: Act,
-  hasCrashes: boolean,
+  { act, hasCrashes, isBusy }: { readonly act: Act; readonly hasCrashes: boolean; readonly isBusy: boolean },
   { offers = [] }: Row<string>,
   node: string | undefined,
   isDown: boolean,
 ): VNode {
+  // A double click is one move. And until the run includes the last move, a button still offers that move's value.
+  const isRepeat = ({ detail }: MouseEvent): boolean => detail === 2 || isBusy;
   return (
     <>
       {hasCrashes && node !== undefined && (
@@ -112,7 +118,11 @@ function buttonsOf(
       )}
       {offers.map(({ label, isOff = false, ...action }) => (
         // A disabled button would lose the keyboard's focus.
-        <button type="button" aria-disabled={isOff || isDown} onClick={() => isOff || isDown || act(action)}>
+        <button
+          type="button"
+          aria-disabled={isOff || isDown}
+          onClick={(click) => isOff || isDown || isRepeat(click) || act(action)}
+        >
           {say(label)}
         </button>
       ))}

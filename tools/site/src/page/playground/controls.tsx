@@ -2,6 +2,7 @@ import type { News } from '@lockstep/simulator/picture';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { nextEventMs } from '../../playground/lines.ts';
 import type { Playback } from './playback.ts';
 
 const SLOWDOWNS = [100, 30, 10, 3, 1];
@@ -27,14 +28,17 @@ export function sayTime(ms: number): string {
 function IconButton(props: {
   readonly icon: keyof typeof ICONS;
   readonly label: string;
+  /** Shows the label beside the icon, for a button that the hints name. */
+  readonly isNamed?: boolean;
   readonly onClick: () => void;
 }): VNode {
-  const { icon, label, onClick } = props;
+  const { icon, label, isNamed = false, onClick } = props;
   return (
     <button type="button" class={`round to-${icon}`} aria-label={label} title={label} onClick={onClick}>
       <svg viewBox="0 0 16 16" aria-hidden="true">
         <path d={ICONS[icon]} />
       </svg>
+      {isNamed && label}
     </button>
   );
 }
@@ -109,7 +113,7 @@ export function TimeControls({ playback, endMs, lines }: Props): VNode {
   useSpaceBar(() => setPlaying(!isPlaying));
   const stopAt = (atMs: number): void => (setPlaying(false), seek(atMs));
   const previous = lines.findLast(({ atMs }) => atMs < nowMs)?.atMs ?? 0;
-  const next = lines.find(({ atMs }) => atMs > nowMs)?.atMs ?? Math.min(nowMs + 100, endMs);
+  const next = nextEventMs(lines, nowMs, endMs);
   // Marks for what the servers will do would give away the outcome.
   const marked = lines.filter(({ atMs, tone }) => atMs <= nowMs || tone === 'active');
   // Rendering the list in every frame would reset it while it's open.
@@ -133,7 +137,7 @@ export function TimeControls({ playback, endMs, lines }: Props): VNode {
       <Scrubber playback={playback} endMs={endMs} lines={marked} />
       <span class="time">{sayTime(nowMs)}</span>
       <IconButton icon="back" label={say('Previous event')} onClick={() => stopAt(previous)} />
-      <IconButton icon="forward" label={say('Next event')} onClick={() => stopAt(next)} />
+      <IconButton icon="forward" label={say('Next event')} isNamed onClick={() => stopAt(next)} />
       {speeds}
     </div>
   );

@@ -2,6 +2,7 @@ import { addWords, say } from '@lockstep/viewer/page/words';
 import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../../channel.ts';
 import type { Move, Opening } from '../../playground/guide.ts';
+import { MOVE_MS, withMove, withoutLastMove } from '../../playground/moves.ts';
 import type { Script, Take } from '../../playground/take.ts';
 import { loadTranslator, useSite } from '../context.ts';
 import { Runner, stackOf, type Subject } from '../runner.ts';
@@ -11,12 +12,12 @@ import { isMotionReduced, usePlayback, type Playback } from './playback.ts';
 export const LONGEST_RUN_MS = 60_000;
 /** The run is simulated ahead of the picture, and grows by this much at a time. */
 const GROWTH_MS = 3_000;
-/** The time that a move takes. It's enough to boot, so the picture shows the effect even while it's paused. */
-const MOVE_MS = 3;
 
 /** How a game begins. */
 export interface Setup extends Omit<Script, 'untilMs'>, Pick<Opening, 'startMs' | 'isPaused'> {
   readonly subject: Subject;
+  /** Tells this game from those of other labs, challenges and code. */
+  readonly id: string;
 }
 
 /** A run that the player can change. */
@@ -31,23 +32,44 @@ export interface Game {
   readonly isWaiting: boolean;
   /** Makes a move now. After a rewind, this discards the later moves. */
   readonly act: (action: Omit<Move, 'atMs'>) => void;
-  /** Takes back the last move, if the player has made one. */
+  readonly hasMoves: boolean;
+  /** Goes back to before the last move that the picture shows, and discards the moves from there on. */
   readonly undo: (() => void) | undefined;
   readonly reset: () => void;
 }
 
+/** Where a game stands. */
+interface Position {
+  /** The script has these very objects, which tells them from the player's moves. */
+  readonly opening: Omit<Script, 'untilMs'>;
+  readonly script: Script;
+  readonly nowMs: number;
+  readonly isUntouched: boolean;
+}
+
+/** The game that was shown last. A change of language rebuilds the whole page, and the game goes on from here. */
+let latest: (Position & { readonly id: string; readonly language: string }) | undefined;
+
 /** Runs a system in the sandbox. A run depends only on its script, so a rerun with one more move has the same past. */
-export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: Setup): Game {
-  const [script, setScript] = useState<Script>({ ...opening, untilMs: GROWTH_MS });
+export function useGame({ id, subject, isPaused = false, startMs = 0, ...given }: Setup): Game {
+  const { language } = useSite();
+  const [first] = useState((): Position =>
+    latest?.id === id && latest.language !== language
+      ? latest
+      : { opening: given, script: { ...given, untilMs: GROWTH_MS }, nowMs: startMs, isUntouched: true },
+  );
+  const { opening } = first;
+  const [script, setScript] = useState(first.script);
   const { take, moves, error } = useTake(subject, script);
   const isBusy = moves !== script.moves;
   const endMs = take?.endMs ?? 0;
-  const playback = usePlayback(isBusy ? 0 : endMs, { isPlaying: false, nowMs: startMs });
+  const playback = usePlayback(isBusy ? 0 : endMs, { isPlaying: false, nowMs: first.nowMs });
   // A player who has used the controls of time keeps them.
-  const [isUntouched, setUntouched] = useState(true);
+  const [isUntouched, setUntouched] = useState(first.isUntouched);
   const isWaiting = isUntouched && !isPaused && !isMotionReduced();
   const setPlaying = (isPlaying: boolean): void => (setUntouched(false), playback.setPlaying(isPlaying));
   const nowMs = isBusy ? playback.nowMs : Math.min(playback.nowMs, endMs);
+  latest = { id, language, opening, script, nowMs, isUntouched };
   const isNearEnd = nowMs > script.untilMs - GROWTH_MS / 6 && script.untilMs < LONGEST_RUN_MS;
   useEffect(() => {
     if (isNearEnd) setScript((now) => ({ ...now, untilMs: script.untilMs + GROWTH_MS }));
@@ -56,7 +78,8 @@ export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: 
     setScript({ ...script, moves: changed, untilMs });
     playback.seek(atMs);
   };
-  const last = script.moves.findLast((move) => !opening.moves.includes(move));
+  // A late verdict can end the run before the move that brought it about.
+  const undone = withoutLastMove(script.moves, opening.moves, nowMs < endMs ? nowMs : Infinity);
   return {
     take,
     script,
@@ -66,23 +89,10 @@ export function useGame({ subject, isPaused = false, startMs = 0, ...opening }: 
     isWaiting,
     act: (action) => {
       if (isWaiting) setPlaying(true);
-      const atMs = Math.floor(nowMs) + 1;
-      // A rewind to the very start must not discard the opening.
-      const kept = script.moves.filter((move) => move.atMs < atMs || opening.moves.includes(move));
-      change(
-        [...kept, { ...action, atMs }].sort((a, b) => a.atMs - b.atMs),
-        atMs - 1 + MOVE_MS,
-      );
+      change(withMove(script.moves, opening.moves, action, nowMs), Math.floor(nowMs) + MOVE_MS);
     },
-    undo:
-      last &&
-      (() => (
-        change(
-          script.moves.filter((move) => move !== last),
-          last.atMs - 1,
-        ),
-        setPlaying(false)
-      )),
+    hasMoves: script.moves.length > opening.moves.length,
+    undo: undone && (() => (change(undone.moves, Math.min(nowMs, undone.atMs)), setPlaying(false))),
     reset: () => {
       change([...opening.moves], startMs, GROWTH_MS);
       playback.setPlaying(false);

@@ -100,7 +100,10 @@ function Brief({ sources, ...place }: Place & { readonly sources: readonly Sourc
           </a>
         ))}
       </nav>
-      <p>{say(challenge?.goal ?? guide.about)}</p>
+      <p>
+        {say(challenge?.goal ?? guide.about)}{' '}
+        {scriptOf(guide, challenge, 0).isPaused === true && say('Time waits until you press play.')}
+      </p>
       {challenge && (
         <details>
           <summary>{say('Hint')}</summary>
@@ -177,16 +180,14 @@ async function ownLayers({ layers, standIns }: LabSummary): Promise<Record<strin
   return own;
 }
 
-function setupOf(
-  { lab, guide, challenge }: Place,
-  layers: Record<string, Files>,
-  files: Files | undefined,
-): Setup {
+function setupOf(place: Place, layers: Record<string, Files>, files: Files | undefined): Setup {
+  const { lab, guide, challenge } = place;
   // We can patch only our own code.
   const bug =
     files === undefined && hasAsset(referenceAsset(lab, challenge?.bug ?? '')) ? challenge?.bug : undefined;
   return {
     ...scriptOf(guide, challenge, 0),
+    id: hrefOf(place),
     subject: { lab, files, bug, layers },
     losesDisks: challenge?.losesDisks === true && bug === undefined,
   };

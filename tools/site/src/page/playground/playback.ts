@@ -1,4 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { SLOWDOWN } from '../../playground/moves.ts';
 
 /** A tab in the background gets no frames. Time shouldn't leap when it comes back. */
 const LONGEST_FRAME_MS = 250;
@@ -28,7 +29,7 @@ export function usePlayback(
 ): Playback {
   const [nowMs, seek] = useState(first.nowMs ?? 0);
   const [isPlaying, setPlaying] = useState((first.isPlaying ?? true) && !isMotionReduced());
-  const [slowdown, setSlowdown] = useState(first.slowdown ?? 10);
+  const [slowdown, setSlowdown] = useState(first.slowdown ?? SLOWDOWN);
   const isMoving = isPlaying && nowMs < limitMs;
   useLayoutEffect(() => {
     if (!isMoving) return undefined;

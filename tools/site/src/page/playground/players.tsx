@@ -23,7 +23,7 @@ interface LiveProps {
 
 /** A system that runs in the sandbox. */
 export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): VNode {
-  const { take, script, error, isBusy, isWaiting, playback, act, undo, reset } = useGame(setup);
+  const { take, script, error, isBusy, isWaiting, playback, act, hasMoves, undo, reset } = useGame(setup);
   const solvedMs = challenge && take && solvedAt(challenge, take);
   const solved = playback.nowMs >= (solvedMs ?? Infinity) ? challenge : undefined;
   useEffect(() => (solved && !isBusy ? onSolved(solved) : undefined), [solved, isBusy]);
@@ -55,7 +55,7 @@ export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): 
         {say('Start again')}
       </button>
       {guide.hasTests === true && (
-        <button type="button" disabled={undo === undefined} onClick={saving.open}>
+        <button type="button" disabled={!hasMoves} onClick={saving.open}>
           {say('Save as a test')}
         </button>
       )}
