@@ -22,7 +22,7 @@ import {
   type Ticks,
 } from './stored-runs.ts';
 
-export { COUNTING_SEEDS, counts, runsThatMatter } from './stored-runs.ts';
+export { COUNTING_SEEDS, counts, keyOf, runsThatMatter } from './stored-runs.ts';
 export type { StoredRun, Tested, Ticks } from './stored-runs.ts';
 
 /** A step, as far as progress depends on it. */
@@ -104,7 +104,7 @@ export interface Progress<Run extends StoredRun = StoredRun> extends Score {
   /** The steps and parts to show with a tick: they have passed, and aren't known to fail since. */
   readonly done: Omit<Ticks, 'tests'>;
   readonly deductions: readonly Deduction[];
-  /** The step to continue with: the first one that isn't done. */
+  /** The step to continue with: the first that fails or follows all done ones, and at last those left out. */
   readonly next: string | undefined;
 }
 
@@ -132,8 +132,7 @@ export function progressOf<Run extends StoredRun>(
   const passed = everPassed(plan, [...evidence.values()], runs);
   const steps = new Map(plan.steps.map((step) => [step.id, stepProgress(plan, step, tests, passed, now)]));
   const done = doneOf(plan, steps, tests, passed);
-  const next = plan.steps.find(({ id }) => !done.steps.includes(id))?.id;
-  return { ...scoresOf(plan, tests, passed), tests, steps, passed, done, next };
+  return { ...scoresOf(plan, tests, passed), tests, steps, passed, done, next: nextOf(steps, done) };
 }
 
 /** Lists the earlier steps that a step builds on, each with the tests that the course grades. */
@@ -257,6 +256,13 @@ function doneOf(plan: Plan, states: Progress['steps'], tests: Tests, passed: Tic
       !own.some((test) => tests.get(test.id)?.verdict.status === 'fail'),
   );
   return { steps: idsOf(plan.steps.filter(isDone)), parts: idsOf(parts) };
+}
+
+function nextOf(states: Progress['steps'], done: Progress['done']): string | undefined {
+  const ids = [...states.keys()];
+  const reached = ids.findLastIndex((id) => done.steps.includes(id));
+  const left = ids.filter((id) => !done.steps.includes(id));
+  return left.find((id) => ids.indexOf(id) > reached || states.get(id)?.state !== 'open') ?? left[0];
 }
 
 function scoresOf(

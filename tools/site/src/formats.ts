@@ -1,5 +1,6 @@
 import type { AssignmentSummary } from '@lockstep/handouts/course';
 import type { Files } from '@lockstep/handouts/files';
+import type { Plan, PlannedStep } from '@lockstep/handouts/progress';
 import type { CourseTerms } from '@lockstep/runner';
 import type { CountedCode } from '@lockstep/runner/instrument';
 import type { FailureReport } from '@lockstep/simulator/failure';
@@ -42,6 +43,8 @@ export interface Stack {
   readonly implementation: Code;
   /** The implementations of the lower layers, keyed by lab. */
   readonly layers: Readonly<Record<string, Code>>;
+  /** Why the student's other layers don't compile, keyed by lab. That stops only the tests that use them. */
+  readonly brokenLayers?: Readonly<Record<string, string>>;
   /** The references for the layers that the student wrote, if the site includes them. */
   readonly references: Readonly<Record<string, Code>>;
   /** The student's own tests, or the reason why they don't compile. That mustn't stop the lab's tests. */
@@ -82,8 +85,8 @@ export interface Outcome {
   readonly take?: Take;
 }
 
-/** A lab's entry in the list on the home page. */
-export interface LabSummary {
+/** A lab's entry in the list on the home page, with all that its progress depends on. */
+export interface LabSummary extends Plan {
   readonly id: string;
   readonly title: string;
   readonly entry: string;
@@ -132,10 +135,10 @@ export function questionId(lab: string, step: string): string {
 }
 
 /** A step of a handout, with the points of its tests. */
-export interface StepSummary {
+export interface StepSummary extends PlannedStep {
   /** The step's number in the handout, such as `7`. The first steps are `0.1` and `0.2`. */
   readonly id: string;
-  readonly part: string;
+  /** Not rounded. */
   readonly points: number;
 }
 
@@ -204,8 +207,6 @@ export interface Part {
 
 /** What a page adds if it's a step. */
 export interface PageStep extends StepSummary {
-  /** Empty if the step only prepares the next one. */
-  readonly tests: readonly string[];
   /** The HTML that introduces the step's part. */
   readonly preface: string;
   /** The HTML of the step's question, without links or buttons. The step's own text has it too. */
@@ -215,8 +216,6 @@ export interface PageStep extends StepSummary {
   /** HTML that appears once the step has passed. */
   readonly whenDone?: string | undefined;
   readonly hasHints: boolean;
-  /** True if a later step passes only while this step's tests still do. */
-  readonly isRequired?: boolean;
   /** The functions at which the editor may open, best first. `nth` counts among a file's functions of that name. */
   readonly opensAt?:
     | readonly { readonly path: string; readonly name: string; readonly nth: number }[]

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { LabContent, Outcome, Part } from '../src/formats.ts';
-import { isAbout, isClean, partsPassedOn, resultsOf, testedOf, withResults } from '../src/page/lab/scores.ts';
+import type { Outcome, Part } from '../src/formats.ts';
+import { isClean, resultsOf } from '../src/page/lab/scores.ts';
 import type { TestRun } from '../src/page/testing.ts';
 
 const PART: Part = {
@@ -9,6 +9,7 @@ const PART: Part = {
   tests: [{ id: 'a', title: '', about: '', points: 1, avoidable: [] }],
 };
 const PASS: Outcome = { verdict: { status: 'pass' }, traceHash: '', unreached: [] };
+const ORIGIN = { code: '1', at: 0 };
 const passes = (count: number): Outcome[] => Array.from({ length: count }, () => PASS);
 
 function runOf(outcomes: readonly Outcome[], parts = [PART]): TestRun {
@@ -37,7 +38,7 @@ test('further seeds replace void runs, up to four times as many', () => {
     [...voids(1), ...passes(5)],
     [...passes(4), ...voids(16)],
   ];
-  expect(runs.map((outcomes) => resultsOf(runOf(outcomes))['a'])).toMatchObject([
+  expect(runs.map((outcomes) => resultsOf(runOf(outcomes), ORIGIN)[0])).toMatchObject([
     { status: 'unfinished' },
     { status: 'pass', passes: 5, unreached: undefined },
     { status: 'void', seed: '5' },
@@ -50,44 +51,18 @@ test('a pass names an avoidable situation only if no run reached it', () => {
     ...passes(4).map((one) => ({ ...one, unreached: ['x'] })),
     { ...PASS, unreached: last },
   ]);
-  expect(runs.map((outcomes) => resultsOf(runOf(outcomes, [part]))['a'])).toMatchObject(
+  expect(runs.map((outcomes) => resultsOf(runOf(outcomes, [part]), ORIGIN)[0])).toMatchObject(
     [undefined, 'x', undefined].map((unreached) => ({ status: 'pass', unreached })),
   );
 });
 
-test('a result is stale once the code or its own lower layer has changed', () => {
-  const run = runOf(passes(5));
-  const changes = [
-    {},
-    { files: { 'kv.ts': '2' } },
-    { layers: { raft: { 'raft.ts': '2' } } },
-    { layers: undefined },
-  ];
-  const isCurrent = changes.map((one) => isAbout(resultsOf(run)['a'], testedOf({ ...run.subject, ...one })));
-  expect(isCurrent).toEqual([true, false, false, false]);
-});
-
-test('a violation in a test without points costs a point, until the test passes', () => {
-  const parts = [
-    {
-      ...PART,
-      tests: PART.tests.flatMap((one) => [
-        { ...one, points: 0 },
-        { ...one, id: 'b', points: 5 },
-      ]),
-    },
-  ];
+test('a failure says which seed violated safety, and whether its code is written', () => {
   const verdict = { status: 'fail', kind: 'safety', property: 'durability', message: '', atMs: 0 } as const;
-  const unsafe = resultsOf(runOf([PASS, { ...PASS, verdict }], parts));
-  const content = { parts, pages: [], starter: {}, linked: {} };
-  const before = { tests: ['b'], steps: [], parts: [], points: 5 };
-  const after = withResults(before, content, unsafe, before);
-  expect([after.points, unsafe['a']?.violation?.seed]).toEqual([4, '2']);
-  expect(withResults(after, content, resultsOf(runOf(passes(5), parts)), before).points).toBe(5);
-});
-
-test('a part without tests never passes', () => {
-  const run = runOf(passes(5));
-  const content = { parts: [PART, { id: 'B', title: '', tests: [] }] } as unknown as LabContent;
-  expect(partsPassedOn(testedOf(run.subject), content, resultsOf(run), 5)).toEqual(['A']);
+  const runs = [verdict, { ...verdict, notImplemented: true } as const].map((one) =>
+    runOf([PASS, { ...PASS, verdict: one }]),
+  );
+  expect(runs.flatMap((run) => resultsOf(run, ORIGIN))).toMatchObject([
+    { test: 'a', code: '1', status: 'fail', seed: '2', violation: { seed: '2' }, isUnbegun: false },
+    { isUnbegun: true },
+  ]);
 });

@@ -105,7 +105,7 @@ function stepPage(
   const step = {
     id,
     part,
-    points: Math.round(points * 100) / 100,
+    points,
     tests,
     preface,
     // The list of questions puts each one inside a link, which can't hold another control.

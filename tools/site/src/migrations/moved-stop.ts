@@ -1,7 +1,6 @@
 import { withOwnTests } from '@lockstep/handouts/files';
 import { stopId, type LabContent } from '../formats.ts';
 import { lastPlaceIn } from '../page/progress.ts';
-import { hasPassed } from '../page/stops.tsx';
 import { WORKSPACES } from '../page/work.ts';
 
 /** If the saved work is from the time when a stop had another step, moves it to the history. The tick stays. */
@@ -12,6 +11,5 @@ export function restartIfMoved({ stop, isQuestion, starter, pages }: LabContent)
   const saved = WORKSPACES.head(id);
   const path = pages[0]?.step?.opensAt?.[0]?.path ?? '';
   if (saved === undefined || Object.hasOwn(saved.files, path)) return;
-  WORKSPACES.setNote(`passed-before/${id}`, hasPassed(stop));
   WORKSPACES.save(id, withOwnTests(starter, saved.files), 'ours');
 }

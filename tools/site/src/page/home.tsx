@@ -1,6 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { SHORT_COURSE } from '@lockstep/handouts/course';
+import type { LabSummary } from '../formats.ts';
 import { playgroundAsset, type Guide } from '../playground/guide.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { useLoaded, useSite } from './context.ts';
@@ -10,13 +11,14 @@ import { LabCard, ProgressBar } from './home/lab-card.tsx';
 import { Method } from './home/method.tsx';
 import { hasOwnLesson } from './lesson/link.ts';
 import { ChallengeName } from './playground/page.tsx';
-import { hasFirstEvening, progressOf } from './progress.ts';
+import { hasFirstEvening, headwayIn, useProgressOf } from './progress.ts';
 import { QuestionsLink } from './questions.tsx';
 import { RunDialog } from './reading.tsx';
 
 /** The front page. With `failure`, the demo of that name is open on top of it. */
 export function Home({ failure }: { readonly failure: string | undefined }): VNode {
-  const { demos } = useSite();
+  const { labs, demos } = useSite();
+  useProgressOf(labs.map(({ id }) => id));
   const { value: raft } = useLoaded(() => loadJson<Guide>(playgroundAsset('raft')), []);
   const open = failure === undefined ? undefined : demos.find(({ name }) => name === failure);
   return (
@@ -54,11 +56,10 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
 function Pitch(): VNode {
   const { labs } = useSite();
   const first = labs.find(({ id }) => id === 'raft') ?? labs[0];
-  const started = labs
-    .map((lab) => ({ ...progressOf(lab), title: lab.title }))
-    .filter(({ isStarted }) => isStarted);
+  const all = labsInOrder(labs).map(headwayIn);
+  const started = all.filter(({ isStarted }) => isStarted);
   const [latest] = started.filter(({ step }) => step !== undefined).sort((a, b) => b.at - a.at);
-  const next = started.length === 0 ? first : labs.find((lab) => !progressOf(lab).isStarted);
+  const next = started.length === 0 ? first : all.find(({ isStarted }) => !isStarted)?.lab;
   const isFirstEvening = started.length === 0 && hasFirstEvening(labs);
   return (
     <div class="pitch">
@@ -74,9 +75,9 @@ function Pitch(): VNode {
       {latest ? (
         <div class="resume">
           <a class="primary" href={latest.href}>
-            {say('Continue {1} at step {2}', latest.title, latest.step ?? '')}&nbsp;→
+            {say('Continue {1} at step {2}', latest.lab.title, latest.step ?? '')}&nbsp;→
           </a>
-          <ProgressBar progress={latest} />
+          <ProgressBar headway={latest} />
         </div>
       ) : (
         <p class="calls">
@@ -140,9 +141,16 @@ function ShortCourse(): VNode | null {
   );
 }
 
+/** Sorts the labs by their first due date. Without assignments, they stay in our order. */
+function labsInOrder(labs: readonly LabSummary[]): LabSummary[] {
+  const dueOf = ({ assignments = [] }: LabSummary): string =>
+    assignments.map(({ due }) => due).sort()[0] ?? '';
+  const assigned = labs.filter((lab) => dueOf(lab) !== '').sort((a, b) => dueOf(a).localeCompare(dueOf(b)));
+  return [...assigned, ...labs.filter((lab) => !assigned.includes(lab))];
+}
+
 function Labs(): VNode {
-  const { labs } = useSite();
-  const main = labs.filter(({ isOptional }) => isOptional !== true);
+  const labs = labsInOrder(useSite().labs);
   return (
     <section>
       <h2>{say('What you build')}</h2>
@@ -154,12 +162,13 @@ function Labs(): VNode {
                   'which need no paper and no Raft. Then we suggest this order.',
               )
             : say('We suggest this order.')}{' '}
-          {labs.some(({ id }) => id === 'raft') && say('If you have time for only one lab, do Raft.')}
+          {labs.some(({ id, assignments }) => id === 'raft' && assignments === undefined) &&
+            say('If you have time for only one lab, do Raft.')}
         </p>
       )}
       <div class="tiles">
         {labs.map((lab) => (
-          <LabCard lab={lab} number={main.includes(lab) ? main.indexOf(lab) + 1 : undefined} />
+          <LabCard lab={lab} />
         ))}
       </div>
     </section>

@@ -1,18 +1,15 @@
-import type { LabSummary } from '../formats.ts';
+/* Applies `@lockstep/handouts/progress` to the saved workspaces, also for pages that haven't loaded a lab's content. */
+import {
+  progressOf,
+  stepsNeededBy,
+  type Plan,
+  type Progress,
+  type Tested,
+} from '@lockstep/handouts/progress';
 import { findStep } from '@lockstep/handouts/steps';
-import { withSplitSteps } from '../migrations/ticks-of-split-steps.ts';
-import { WORKSPACES } from './work.ts';
-
-/** What a student has achieved in a lab. A later failure takes nothing away, except a deduction while it lasts. */
-export interface Achieved {
-  /** The ids of the tests that have passed. */
-  readonly tests: readonly string[];
-  /** The ids of the steps whose tests have all passed. */
-  readonly steps: readonly string[];
-  /** The ids of the parts whose tests have all passed on the same code. */
-  readonly parts: readonly string[];
-  readonly points: number;
-}
+import { referenceAsset, type LabSummary } from '../formats.ts';
+import { hasAsset } from './assets.ts';
+import { useStored, WORKSPACES } from './work.ts';
 
 /** The page of a lab that a student last had open. */
 export interface LastPlace {
@@ -25,54 +22,69 @@ export interface LastPlace {
 }
 
 /** A lab's progress, as the front page shows it. */
-export interface Progress {
+export interface Headway {
+  readonly lab: LabSummary;
+  readonly progress: Progress;
   /** True if the student has changed the code or passed a test. */
   readonly isStarted: boolean;
-  readonly stepsDone: number;
-  readonly stepCount: number;
-  readonly points: number;
-  readonly maxPoints: number;
-  /** The ids of the finished parts. Part 0 is the first steps. */
-  readonly parts: readonly string[];
   /** The id of the step to continue with. It's missing once all steps are done. */
   readonly step: string | undefined;
-  /** The address of the place to continue at. */
+  /** The address of that step, or of the page that the student was reading for it. */
   readonly href: string;
-  /** The time of the last visit or edit in ms since 1970, or 0. */
+  /** The time of the last edit or run in ms since 1970, or 0. */
   readonly at: number;
 }
 
-/** Returns the progress of a lab. */
-export function progressOf(lab: LabSummary): Progress {
-  const { id, steps } = lab;
-  const achieved = achievedIn(lab);
-  const place = lastPlaceIn(id);
-  const latest = WORKSPACES.head(id);
-  const left = steps.filter((step) => !achieved.steps.includes(step.id));
+/** Returns how far the student is in a lab. */
+export function headwayIn(lab: LabSummary): Headway {
+  const progress = progressIn(lab, lab.id, lab);
+  const head = WORKSPACES.head(lab.id);
+  const opened = findStep(lab.steps, lastPlaceIn(lab.id)?.step)?.id;
+  // Until a step has passed, no run says where the student has begun.
+  const step = progress.passed.steps.length === 0 ? (opened ?? progress.next) : progress.next;
   return {
-    isStarted: latest !== undefined || achieved.tests.length > 0,
-    stepsDone: steps.length - left.length,
-    stepCount: steps.length,
-    points: achieved.points,
-    maxPoints: sumOfPoints(steps),
-    parts: achieved.parts,
-    step: left.length === 0 ? undefined : (findStep(steps, place?.step) ?? left[0])?.id,
-    href: `#/lab/${id}`,
-    at: Math.max(place?.at ?? 0, latest?.at ?? 0),
+    lab,
+    progress,
+    isStarted: head !== undefined || progress.passed.tests.length > 0,
+    step,
+    href: step === undefined || step === opened ? `#/lab/${lab.id}` : `#/lab/${lab.id}/step-${step}`,
+    at: Math.max(head?.at ?? 0, WORKSPACES.runs(lab.id).at(-1)?.at ?? 0),
   };
 }
 
-/** Returns what a student has achieved. */
-export function achievedIn({ id, steps }: LabSummary): Achieved {
-  const saved = WORKSPACES.note(`achieved/${id}`) as Partial<Achieved> | null | undefined;
-  if ([saved?.tests, saved?.steps, saved?.parts].every(Array.isArray))
-    return withSplitSteps(saved as Achieved, steps);
-  return { tests: [], steps: [], parts: [], points: 0 };
+/** True if a step has its tick. Any workspace but the lab's has only that step, on top of our code. */
+export function isStepDone(lab: LabSummary, id: string, workspace = lab.id): boolean {
+  const alone = {
+    steps: lab.steps.filter((step) => step.id === id),
+    parts: [],
+    given: stepsNeededBy(lab, id),
+  };
+  return progressIn(lab, workspace, workspace === lab.id ? lab : alone).done.steps.includes(id);
 }
 
-/** Saves what a student has achieved. */
-export function saveAchieved(lab: string, achieved: Achieved): void {
-  WORKSPACES.setNote(`achieved/${lab}`, achieved);
+function progressIn(lab: LabSummary, workspace: string, plan: Plan): Progress {
+  const isOnOwn = WORKSPACES.fields(`choice/${workspace}`)['isOnOwn'] === true;
+  // Without a head, all runs are about the starter, so it doesn't matter which code counts as the current one.
+  const code = WORKSPACES.head(workspace)?.code ?? '';
+  return progressOf(plan, WORKSPACES.runs(workspace), { code, layers: layersNow(lab, isOnOwn) });
+}
+
+/** Renders a component again when any tab changes the code or the runs of these workspaces. */
+export function useProgressOf(workspaces: readonly string[]): void {
+  useStored(() => workspaces.flatMap((id) => [WORKSPACES.head(id)?.code, WORKSPACES.runs(id)]));
+}
+
+/** Lists the lower layers that run the student's own code: all, unless the reference is there, allowed and chosen. */
+export function ownLayers(lab: LabSummary, isOnOwn: boolean): { id: string; workspace: string }[] {
+  return lab.layers
+    .filter((id) => isOnOwn || lab.isGradedOnOwn === true || !hasAsset(referenceAsset(id)))
+    .map((id) => ({ id, workspace: lab.standIns?.[id] ?? id }));
+}
+
+/** Returns the fingerprint of the student's own lower layers, as they are now. */
+export function layersNow(lab: LabSummary, isOnOwn: boolean): Tested['layers'] {
+  const codes = ownLayers(lab, isOnOwn).map(({ workspace }) => WORKSPACES.head(workspace)?.code ?? 'starter');
+  return codes.length === 0 ? undefined : codes.join();
 }
 
 /** Returns the page of a lab that the student last had open. */
@@ -86,9 +98,9 @@ export function saveLastPlace(lab: string, page: string, step: string | undefine
   WORKSPACES.setNote(`place/${lab}`, { page, step, at: Date.now() } satisfies LastPlace);
 }
 
-/** Adds up points, without the rounding errors of fractions such as 0.1. */
-export function sumOfPoints(items: readonly { readonly points: number }[]): number {
-  return Math.round(items.reduce((sum, { points }) => sum + points, 0) * 100) / 100;
+/** Rounds points for showing them. Never add up the results. */
+export function shownPoints(points: number): number {
+  return Math.round(points * 100) / 100;
 }
 
 /** Newcomers start with the first steps of `kv`, unless a teacher has left that lab out or has set assignments. */

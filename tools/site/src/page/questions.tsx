@@ -2,9 +2,9 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { QUESTIONS } from '@lockstep/handouts/course';
-import { questionId, type LabSummary, type Question } from '../formats.ts';
+import { questionId, stopId, type LabSummary, type Question } from '../formats.ts';
 import { useSite } from './context.ts';
-import { achievedIn } from './progress.ts';
+import { isStepDone, useProgressOf } from './progress.ts';
 import { hasPassed } from './stops.tsx';
 import { WORKSPACES } from './work.ts';
 
@@ -70,9 +70,11 @@ function Entry({ lab, question }: { readonly lab: LabSummary; readonly question:
   const { step, title, html, canStart } = question;
   const stop = useSite().stops?.find((one) => one.lab === lab.id && one.step === step);
   const workspace = questionId(lab.id, step);
+  useProgressOf([lab.id, workspace, stopId(lab.id)]);
   const isDone =
-    [lab, { ...lab, id: workspace }].some((one) => achievedIn(one).steps.includes(step)) ||
-    (stop !== undefined && hasPassed(stop));
+    isStepDone(lab, step) ||
+    isStepDone(lab, step, workspace) ||
+    (stop !== undefined && hasPassed(stop, [lab]));
   const start =
     WORKSPACES.head(workspace) !== undefined ? say('Continue your answer') : say('Start from our code');
   return (

@@ -61,9 +61,14 @@ export async function stackOf(subject: Subject, labs: readonly LabSummary[], nam
       : (await loadCompiler()).compile(name, files, labOf(labOf(subject.lab).standIns?.[id] ?? id).entry);
   const layers: Record<string, Code> = {};
   const references: Record<string, Code> = {};
+  const brokenLayers: Record<string, string> = {};
   for (const id of labOf(subject.lab).layers) {
     const own = subject.layers?.[id];
-    layers[id] = await codeOf(id, own);
+    // Some tests need no lower layer, such as those of a single server.
+    const code = await (own === undefined ? codeOf(id, own) : codeOf(id, own).catch(messageOf));
+    if (typeof code !== 'string') layers[id] = code;
+    else
+      brokenLayers[id] = say('Your {1} does not compile. {2}', labOf(subject.lab).standIns?.[id] ?? id, code);
     if (own !== undefined && hasAsset(referenceAsset(id))) references[id] = await codeOf(id, undefined);
   }
   const { files = {} } = subject;
@@ -71,7 +76,13 @@ export async function stackOf(subject: Subject, labs: readonly LabSummary[], nam
     ? { tests: await (await loadCompiler()).compileTests(name, files, subject.lab).catch(messageOf) }
     : {};
   if (subject.bug === undefined)
-    return { implementation: await codeOf(subject.lab, subject.files), layers, references, ...tests };
+    return {
+      implementation: await codeOf(subject.lab, subject.files),
+      layers,
+      brokenLayers,
+      references,
+      ...tests,
+    };
   const faulty = await loadJson<Omit<Stack, 'references'>>(referenceAsset(subject.lab, subject.bug));
   return { implementation: faulty.implementation, layers: { ...layers, ...faulty.layers }, references };
 }

@@ -1,15 +1,15 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { SHORT_COURSE } from '@lockstep/handouts/course';
-import { stopId, type Stop } from '../formats.ts';
+import { stopId, type LabSummary, type Stop } from '../formats.ts';
 import { useSite } from './context.ts';
-import type { Achieved } from './progress.ts';
+import { isStepDone, useProgressOf } from './progress.ts';
 import { WORKSPACES } from './work.ts';
 
-/** True if a stop's tests have ever passed together, even if it had another step then. */
-export function hasPassed({ lab }: Stop): boolean {
-  const achieved = WORKSPACES.note(`achieved/${stopId(lab)}`) as Partial<Achieved> | undefined;
-  return Boolean(achieved?.parts?.length) || WORKSPACES.note(`passed-before/${stopId(lab)}`) === true;
+/** True if a stop has its tick. One of which only the tick is known may have had another step then. */
+export function hasPassed({ lab, step }: Stop, labs: readonly LabSummary[]): boolean {
+  const isTicked = WORKSPACES.runs(stopId(lab)).some(({ ticks }) => (ticks?.parts.length ?? 0) > 0);
+  return isTicked || labs.some((one) => one.id === lab && isStepDone(one, step, stopId(lab)));
 }
 
 /** The address of a stop's step. */
@@ -19,11 +19,13 @@ export function hrefOfStop({ lab, step }: Stop): string {
 
 /** The path of the short course. */
 export function Stops(): VNode {
+  const { labs, stops = [] } = useSite();
+  useProgressOf(stops.map(({ lab }) => stopId(lab)));
   return (
     <div class="tiles stops">
-      {useSite().stops?.map((stop, i) => (
+      {stops.map((stop, i) => (
         <a class="tile" href={hrefOfStop(stop)}>
-          {hasPassed(stop) ? (
+          {hasPassed(stop, labs) ? (
             <span class="badge ticked" role="img" aria-label={say('Finished')}>
               ✓
             </span>

@@ -47,10 +47,14 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
     let tests: Stack['tests'];
     let ownTests: OwnTests | undefined;
     let script: AskedRun['script'];
-    const outcomeOf = (row: RunResult): Outcome =>
-      script === undefined
+    /** Why a layer that the run has asked for doesn't compile. The run then says nothing about this lab's code. */
+    let unusable: string | undefined;
+    const outcomeOf = (row: RunResult): Outcome => {
+      if (unusable !== undefined) throw new Error(unusable);
+      return script === undefined
         ? describe(lab, row, loaded?.implementation.name ?? '')
         : { verdict: row.verdict, traceHash: row.traceHash, unreached: [], take: takeOf(row, script) };
+    };
     const watchdog = new Watchdog(
       (row) => answerNow({ ...outcomeOf(row), isFatal: true }),
       beats.postMessage.bind(beats, undefined, {}),
@@ -64,7 +68,7 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
     };
     const answerNow = serve<LabWorker>(calls, {
       load: (stack) => {
-        loaded = loadStack(stack, watchdog);
+        loaded = loadStack(stack, watchdog, (reason) => (unusable = reason));
         ({ tests } = stack);
       },
       ownTests: () =>
@@ -79,6 +83,7 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
         if (loaded === undefined) throw new Error('no code is loaded');
         const { test, seed, overrides, plan } = asked;
         ({ script } = asked);
+        unusable = undefined;
         const { testFrames } = (test.split('/')[1] === OWN_PART && loadTests()) || {};
         const implementation =
           traced === undefined ? loaded.implementation : implementationOf(traced, 'traced', watchdog);
@@ -106,11 +111,20 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
 function loadStack(
   stack: Stack,
   watchdog: Watchdog,
+  onUnusable: (reason: string) => void,
 ): { implementation: ReturnType<typeof implementationOf>; layers: Layers; references: Layers } {
   const all = (codes: Readonly<Record<string, Code>>): Layers =>
     Object.fromEntries(Object.entries(codes).map(([id, code]) => [id, implementationOf(code, id, watchdog)]));
   const implementation = implementationOf(stack.implementation, 'submission', watchdog);
-  return { implementation, layers: all(stack.layers), references: all(stack.references) };
+  const broken = Object.entries(stack.brokenLayers ?? {}).map(([name, reason]) => {
+    const instantiate = (): never => {
+      onUnusable(reason);
+      throw new Error(reason);
+    };
+    return [name, { name, instantiate, describeStack: String }] as const;
+  });
+  const layers = { ...all(stack.layers), ...Object.fromEntries(broken) };
+  return { implementation, layers, references: all(stack.references) };
 }
 
 function describe(lab: Lab, row: RunResult, name: string): Outcome {

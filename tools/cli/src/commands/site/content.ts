@@ -10,7 +10,7 @@ import {
   type LabContent,
   type Part,
   type Question,
-  type StepSummary,
+  type LabSummary,
   type Types,
 } from '@lockstep/site/formats';
 import { dependencyFolder, type LabInfo } from '@lockstep/test-harness/runner';
@@ -90,7 +90,7 @@ export function textsIn(
       standIns: lab.standIns,
       ...(scoringOf(lab).layers === 'own' && { isGradedOnOwn: true }),
       assignments: lab.course?.assignments?.map(summarize),
-      steps: stepSummaries(contents.get(lab.id)),
+      ...planOf(contents.get(lab.id)),
       questions: questionsOf(contents.get(lab.id)),
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),
@@ -147,9 +147,19 @@ function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string):
   }));
 }
 
-function stepSummaries(content: LabContent | undefined): StepSummary[] {
-  const steps = content?.pages.flatMap(({ step }) => step ?? []) ?? [];
-  return steps.map(({ id, part, points }) => ({ id, part, points }));
+/** Leaves out the texts, because every page loads the catalogue. */
+function planOf(content: LabContent | undefined): Pick<LabSummary, 'steps' | 'parts' | 'course'> {
+  const { pages = [], parts = [], course } = content ?? {};
+  return {
+    steps: pages
+      .flatMap(({ step }) => step ?? [])
+      .map(({ id, part, points, tests, isRequired }) => ({ id, part, points, tests, isRequired })),
+    parts: parts.map((part) => ({
+      id: part.id,
+      tests: part.tests.map(({ id, points }) => ({ id, points })),
+    })),
+    course,
+  };
 }
 
 function questionsOf(content: LabContent | undefined): Question[] {

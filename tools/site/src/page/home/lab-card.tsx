@@ -2,7 +2,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { LabSummary } from '../../formats.ts';
 import { useSite } from '../context.ts';
-import { progressOf, type Progress } from '../progress.ts';
+import { headwayIn, shownPoints, type Headway } from '../progress.ts';
 
 /** A sketch of a system. Each path is a list of `x,y` points, with a machine on each and links in between. */
 type Sketch = readonly string[];
@@ -68,49 +68,49 @@ function Emblem({ sketch }: { readonly sketch: Sketch }): VNode {
   );
 }
 
-/** A lab's card. An optional lab has no number. */
-export function LabCard({
-  lab,
-  number,
-}: {
-  readonly lab: LabSummary;
-  readonly number: number | undefined;
-}): VNode {
+/** A lab's card. A course goes by its teacher's names for the assignments, because its numbers may differ from ours. */
+export function LabCard({ lab }: { readonly lab: LabSummary }): VNode {
   const { labs } = useSite();
   const [hue, sketch, summary] = lookOf(lab.id);
-  const progress = progressOf(lab);
+  const hours = lab.hours === undefined ? '' : say('about {1} hours', lab.hours);
   const needed = labs.filter(({ id }) => lab.prerequisites?.includes(id)).map(({ title }) => title);
   return (
-    <a class="tile lab-card" href={progress.href} style={`--hue: ${hue}`}>
+    <a class="tile lab-card" href={`#/lab/${lab.id}`} style={`--hue: ${hue}`}>
       <header>
         <Emblem sketch={sketch} />
-        <p class="kicker">
-          {number === undefined ? say('Optional') : say('Lab {1}', number)}
-          {lab.hours !== undefined && ` · ${say('about {1} hours', lab.hours)}`}
-        </p>
+        <p class="kicker">{[nameInCourse(lab, labs), hours].filter(Boolean).join(' · ')}</p>
         <h3>{lab.title}</h3>
       </header>
       <p>{summary}</p>
       <p class="needs">
         {needed.length === 0 ? say('Needs no other lab') : say('Builds on {1}', needed.join(' + '))}
       </p>
-      <ProgressBar progress={progress} />
+      <ProgressBar headway={headwayIn(lab)} />
     </a>
   );
 }
 
+function nameInCourse(lab: LabSummary, labs: readonly LabSummary[]): string {
+  if (labs.some(({ assignments }) => assignments !== undefined))
+    return lab.assignments?.map(({ name }) => name).join(', ') ?? '';
+  const main = labs.filter(({ isOptional }) => isOptional !== true);
+  return main.includes(lab) ? say('Lab {1}', main.indexOf(lab) + 1) : say('Optional');
+}
+
 /** The steps and points of a lab so far. */
-export function ProgressBar({ progress }: { readonly progress: Progress }): VNode {
-  const { isStarted, stepsDone, stepCount, points, maxPoints } = progress;
+export function ProgressBar({ headway: { lab, progress, isStarted } }: { readonly headway: Headway }): VNode {
+  const { steps } = lab;
+  const done = progress.done.steps;
+  const points = `${shownPoints(progress.points)} / ${shownPoints(progress.maxPoints)}`;
   return (
     <div class="headway">
       <div aria-hidden="true">
-        {Array.from({ length: stepCount }, (_, i) => (
-          <i class={i < stepsDone ? 'ticked' : ''} />
+        {steps.map(({ id }) => (
+          <i class={done.includes(id) ? 'ticked' : ''} />
         ))}
       </div>
-      <span>{say('{1} steps', isStarted ? `${stepsDone} / ${stepCount}` : stepCount)}</span>
-      <span>{isStarted ? say('{1} points', `${points} / ${maxPoints}`) : say('Not started')}</span>
+      <span>{say('{1} steps', isStarted ? `${done.length} / ${steps.length}` : steps.length)}</span>
+      <span>{isStarted ? say('{1} points', points) : say('Not started')}</span>
     </div>
   );
 }

@@ -1,20 +1,28 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import type { StepState } from '@lockstep/handouts/progress';
 import type { HandoutPage, PageStep } from '../../formats.ts';
-import { sumOfPoints } from '../progress.ts';
+import { shownPoints } from '../progress.ts';
 import { useBench, type Bench } from './bench.ts';
 import { helpPages } from './help.tsx';
 import { Icon, Mark, sayPart, sayPoints, type State } from './marks.tsx';
 import { partsIn, stepPages } from './outline.ts';
 import type { Panes } from './panes.ts';
-import { deductionsOf } from './scores.ts';
 
-/** A step keeps its tick, unless one of its tests has failed or been void since, or an earlier step holds it back. */
-export function stateOfStep({ trials }: Bench, { id, tests }: PageStep): State {
-  if (tests.some((test) => trials.results[test]?.status === 'fail')) return 'fail';
-  if (tests.some((test) => trials.results[test]?.status === 'void')) return 'void';
-  return trials.achieved.steps.includes(id) && trials.setback?.step !== id ? 'pass' : 'unfinished';
+const MARKS: Readonly<Record<StepState, State>> = {
+  open: 'unfinished',
+  unchecked: 'unfinished',
+  failing: 'fail',
+  void: 'void',
+  held: 'held',
+  passed: 'pass',
+  'passed-earlier': 'pass',
+};
+
+/** The mark that a step has, wherever the page lists it. */
+export function stateOfStep({ trials }: Bench, { id }: PageStep): State {
+  return MARKS[trials.progress.steps.get(id)?.state ?? 'open'];
 }
 
 /** The bar above the handout: the tabs, the points so far, and a segment for each step. */
@@ -23,7 +31,7 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
   const { content, trials, current } = bench;
   const steps = stepPages(content);
   const tests = partsIn(content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
-  const tried = tests.flatMap(({ id }) => (trials.results[id] ? [{ test: id, ...trials.results[id] }] : []));
+  const tried = tests.flatMap(({ id }) => trials.results[id] ?? []);
   const shown = tried.find(({ status }) => status === 'fail') ?? tried[0];
   const toTimeline = (): void =>
     panes.wanted !== undefined || shown === undefined
@@ -34,6 +42,7 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
       {label}
     </button>
   );
+  const points = shownPoints(trials.progress.points);
   const isOnContents = panes.side === 'contents';
   const toggleContents = (): void => panes.turnTo(isOnContents && !panes.isOnCode ? 'page' : 'contents');
   return (
@@ -49,8 +58,7 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
           disabled: panes.wanted === undefined && shown === undefined,
         })}
         <span class="score" hidden={content.stop !== undefined}>
-          <b key={trials.achieved.points}>{trials.achieved.points}</b> /{' '}
-          {sayPoints(sumOfPoints(steps.map(({ step }) => step)))}
+          <b key={points}>{points}</b> / {sayPoints(trials.progress.maxPoints)}
         </span>
       </div>
       <div class="segments" aria-hidden="true">
@@ -75,8 +83,7 @@ export function Contents({ page, onClose }: { readonly page: string; readonly on
   const { lab, content, trials } = bench;
   const list = useRef<HTMLElement>(null);
   useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), []);
-  const steps = stepPages(content).map(({ step }) => step);
-  const left = steps.filter(({ id }) => !trials.achieved.steps.includes(id));
+  const { steps, done, next, points, maxPoints } = trials.progress;
   const end = content.pages.findLastIndex(({ step }) => step !== undefined) + 1;
   const link = ({ id, title, step }: Pick<HandoutPage, 'id' | 'title' | 'step'>): VNode => (
     <a href={bench.href(id)} aria-current={id === page ? 'page' : undefined} onClick={onClose}>
@@ -90,10 +97,8 @@ export function Contents({ page, onClose }: { readonly page: string; readonly on
     <section class="contents" ref={list} onKeyDown={({ key }) => key === 'Escape' && onClose()}>
       <h1>{lab.title}</h1>
       <p class="soft">
-        {say('{1} of {2} steps done.', steps.length - left.length, steps.length)}{' '}
-        {left.length > 0 &&
-          !content.stop &&
-          say('Points left: {1}.', sumOfPoints([...steps, { points: -trials.achieved.points }]))}
+        {say('{1} of {2} steps done.', done.steps.length, steps.size)}{' '}
+        {next !== undefined && !content.stop && say('Points left: {1}.', shownPoints(maxPoints - points))}
       </p>
       {content.pages.slice(0, end).map((one, i, pages) => {
         const before = pages[i - 1]?.step;
@@ -113,21 +118,16 @@ export function Contents({ page, onClose }: { readonly page: string; readonly on
 function PartHeading({ id, onClose }: { readonly id: string; readonly onClose: () => void }): VNode {
   const { content, trials, href } = useBench();
   const part = content.parts.find((one) => one.id === id);
-  const { tests = [] } = part ?? {};
-  const passed = trials.achieved.tests;
-  const lost = deductionsOf(content, trials.results, passed).flatMap((one) =>
-    one.part === id ? { points: -one.points } : [],
-  );
-  const earned = sumOfPoints([...tests.filter((test) => passed.includes(test.id)), ...lost]);
+  const { points = 0, maxPoints = 0 } = trials.progress.parts.get(id) ?? {};
   return (
     <h2>
       {part && sayPart(part)}
-      {trials.achieved.parts.includes(id) && lost.length === 0 ? (
+      {trials.progress.done.parts.includes(id) ? (
         <a class="good" href={href(`done-${id}`)} onClick={onClose}>
           {say('Finished')}
         </a>
       ) : (
-        sumOfPoints(tests) > 0 && <span>{`${earned} / ${sumOfPoints(tests)}`}</span>
+        maxPoints > 0 && <span>{`${shownPoints(points)} / ${shownPoints(maxPoints)}`}</span>
       )}
     </h2>
   );

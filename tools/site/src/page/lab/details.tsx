@@ -2,8 +2,10 @@ import type { BoundResult } from '@lockstep/simulator/suite';
 import { PrintedLines, Report } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
+import type { Files } from '@lockstep/handouts/files';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { useBench } from './bench.ts';
+import { lineAfterEdits, movedLines } from './moved-lines.ts';
 import { limitsPage, partsIn, stepOfTest } from './outline.ts';
 import type { Result } from './scores.ts';
 
@@ -20,13 +22,17 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
   const { failure, unreached, seed = '1' } = result ?? {};
   const step = stepOfTest(content, test.id)?.step;
   const limits = result?.breaksLimit === true ? limitsPage(content) : undefined;
+  const written = async (): Promise<Files | undefined> => (await trials.subjectOf(test.id)).files;
   // A stop can't choose the tests of earlier steps.
   const canRun = partsIn(trials.own.content, test.id, undefined).length > 0;
   return (
     <div class={`details ${failure === undefined ? '' : 'failure'}`}>
       <p>{failure === undefined ? test.about : <b>{translator.text(failure.headline)}</b>}</p>
       {failure !== undefined && (
-        <Report report={translator.report(failure)} render={(text) => <WithPlaces text={text} />} />
+        <Report
+          report={translator.report(failure)}
+          render={(text) => <WithPlaces {...{ text, written }} />}
+        />
       )}
       {failure?.prints && (
         <PrintedLines prints={failure.prints} elsewhere={say('To see all, show the timeline.')} />
@@ -77,14 +83,25 @@ function sayBound({ value, atLeast, atMost }: BoundResult): string {
   return `${rounded(value)} (${limits.join(', ')})`;
 }
 
+interface PlacesProps {
+  readonly text: string;
+  /** Returns the files that the text is about, so that its links can follow the edits since. */
+  readonly written: () => Promise<Files | undefined>;
+}
+
 /** Renders a text, turning each `file.ts:12` of the student's own files into a link to that line. */
-export function WithPlaces({ text }: { readonly text: string }): VNode {
+export function WithPlaces({ text, written }: PlacesProps): VNode {
   const { work, open } = useBench();
+  const show = async (path: string, line: number): Promise<void> => {
+    const old = (await written())?.[path];
+    const now = work.files()[path] ?? '';
+    open({ path, line: lineAfterEdits(movedLines(old ?? now, now), line) });
+  };
   const pieces = text.split(/((?<![^\s(（：，])[^\s(（：，]+\.(?:m?ts|json):\d+)/).map((piece, i) => {
     const [path = '', line] = piece.split(':');
     if (i % 2 === 0 || !Object.hasOwn(work.files(), path)) return piece;
     return (
-      <button type="button" class="link" onClick={() => open({ path, line: Number(line) })}>
+      <button type="button" class="link" onClick={() => void show(path, Number(line))}>
         {piece}
       </button>
     );

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { ARGUMENT_ANCHOR, QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
 import type { PageStep, Part } from '../../formats.ts';
 import { useSite } from '../context.ts';
-import { sumOfPoints } from '../progress.ts';
+import { shownPoints } from '../progress.ts';
 import { hrefOfQuestion } from '../questions.tsx';
 import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';
 import { downloadWork } from '../transfer.ts';
@@ -81,7 +81,8 @@ function Design({ page }: { readonly page: StepPage | undefined }): VNode | null
 
 function FinishedStop(): VNode {
   const [page] = stepPages(useBench().content);
-  const next = useSite().stops?.find((stop) => !hasPassed(stop));
+  const { labs, stops } = useSite();
+  const next = stops?.find((stop) => !hasPassed(stop, labs));
   return (
     <div class="finished">
       <Medal />
@@ -140,17 +141,19 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
   const { lab, content, work, trials, justDone, href } = useBench();
   if (!isFinished) return <h1>{say("{1} isn't finished yet", content.stop?.title ?? sayPart(part))}</h1>;
   if (content.stop) return content.isQuestion ? <FinishedQuestion /> : <FinishedStop />;
-  const { achieved } = trials;
-  const steps = stepPages(content).map(({ step }) => step);
-  const next = pageToContinue(content, achieved.steps);
+  const { progress } = trials;
+  const next = pageToContinue(content, progress.done.steps);
   const isLabDone =
-    next === undefined && content.parts.every(({ id }) => id === '0' || achieved.parts.includes(id));
+    next === undefined && content.parts.every(({ id }) => id === '0' || progress.done.parts.includes(id));
   const nextPart = content.parts.find(({ id }) => id === next?.step?.part);
-  const points = sumOfPoints(part.tests);
+  const points = shownPoints(progress.parts.get(part.id)?.maxPoints ?? 0);
   const figures = [
     points > 0 ? [`+${points}`, say('points')] : [String(part.tests.length), say('tests passed')],
-    [`${achieved.steps.length} / ${steps.length}`, say('steps done')],
-    points > 0 && [`${achieved.points} / ${sumOfPoints(steps)}`, say('points in all')],
+    [`${progress.done.steps.length} / ${progress.steps.size}`, say('steps done')],
+    points > 0 && [
+      `${shownPoints(progress.points)} / ${shownPoints(progress.maxPoints)}`,
+      say('points in all'),
+    ],
   ].filter((figure) => figure !== false);
   const title = part.id === '0' ? say('First steps done') : say('Part {1} is done', part.id);
   return (

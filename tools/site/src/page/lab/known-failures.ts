@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { fingerprint } from '@lockstep/handouts/files';
+import { COUNTING_SEEDS } from '@lockstep/handouts/progress';
 import { messageOf } from '../../channel.ts';
 import type { AskedRun, Outcome, TestSummary } from '../../formats.ts';
 import { useSite } from '../context.ts';
@@ -9,7 +10,6 @@ import { firstFailure, seedAt, testsIn } from '../testing.ts';
 import { useBench } from './bench.ts';
 import { afterOutcome, seedsToSettle, type KnownFailure } from './failure-status.ts';
 import { useSharedMemory } from './memory.ts';
-import { COUNTING_SEEDS } from './scores.ts';
 
 /** How long the button tries new seeds. */
 export const LOOK_MINUTES = 5;
@@ -47,7 +47,9 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
     if (now !== known.get()[test]) known.set({ [test]: now });
   };
   const code = fingerprint(work.files());
-  useEffect(() => () => (stop(), setPassed(undefined)), [code, run?.isRunning, trials.choice.scope]);
+  // The scope isn't enough, because "this step" means other tests on the next page.
+  const chosen = tests.map(({ id }) => id).join();
+  useEffect(() => () => (stop(), setPassed(undefined)), [code, run?.isRunning, chosen]);
   useEffect(() => {
     if (run === undefined || run.isRunning || run.error !== undefined || run === earlier) return;
     const due = testsIn(run.parts).flatMap((test) => {
@@ -71,7 +73,7 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
       if (outcome.verdict.status === 'pass' && outcome.unreached.every((one) => avoidable.includes(one)))
         counts[asked.test] = (counts[asked.test] ?? 0) + 1;
     };
-    const { subject } = trials.wanted({ test: tests[0]?.id ?? '', seed: '1' });
+    const subject = trials.subject();
     setPassed(counts);
     setBeganAt(Date.now());
     const showCounts = (): void => setPassed((shown) => shown && { ...counts });

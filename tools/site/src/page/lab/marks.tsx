@@ -2,15 +2,17 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { Part } from '../../formats.ts';
+import { shownPoints } from '../progress.ts';
 import type { Result } from './scores.ts';
 
 /** The state of a test or a step. */
-export type State = Result['status'] | 'running';
+export type State = Result['status'] | 'running' | 'held';
 
 const PATHS = {
   pass: 'M5 10.5l3.3 3.3L15 6.8',
   fail: 'M6.5 6.5l7 7M13.5 6.5l-7 7',
   void: 'M10 5.5v5.5M10 14.2v.1',
+  held: 'M7.5 6.5v7M12.5 6.5v7',
   menu: 'M3 5h14M3 10h14M3 15h14',
   back: 'M12.5 4.5L7 10l5.5 5.5',
   next: 'M7.5 4.5L13 10l-5.5 5.5',
@@ -31,6 +33,7 @@ export function Mark({ state = 'unfinished' }: { readonly state: State | undefin
     pass: say('passed'),
     fail: say('failed'),
     void: say('void'),
+    held: say('an earlier step fails'),
     running: say('Running…'),
     unfinished: say('not passed yet'),
   };
@@ -43,7 +46,7 @@ export function Mark({ state = 'unfinished' }: { readonly state: State | undefin
 
 /** Formats a number of points. */
 export function sayPoints(points: number): string {
-  return points === 1 ? say('1 point') : say('{1} points', points);
+  return shownPoints(points) === 1 ? say('1 point') : say('{1} points', shownPoints(points));
 }
 
 /** Names a part. Part 0 goes by its title alone. */

@@ -16,3 +16,9 @@ export function movedLines(old: string, text: string): Map<number, number> {
   }
   return moved;
 }
+
+/** Returns where an old line is now. For a line that has changed, it counts from the last one that hasn't. */
+export function lineAfterEdits(moved: ReadonlyMap<number, number>, line: number): number {
+  const [from, to] = [...moved].findLast(([old]) => old <= line) ?? [0, 0];
+  return to + line - from;
+}

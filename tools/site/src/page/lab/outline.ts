@@ -9,6 +9,7 @@ import {
   type Part,
   type TestSummary,
 } from '../../formats.ts';
+import * as progress from '@lockstep/handouts/progress';
 import { findStep } from '@lockstep/handouts/steps';
 
 /** A page that is a step. */
@@ -90,28 +91,28 @@ export function destinationOf(content: LabContent, anchor: string | undefined): 
   return page === undefined ? undefined : { page: page.id, target: `[id="h-${anchor}"]` };
 }
 
-/** The tests that a step runs. A step without tests of its own must not break those of the steps before it. */
-export function testsOfStep(content: LabContent, { id, tests }: PageStep): TestSummary[] {
-  const steps = stepPages(content).map(({ step }) => step);
-  const earlier = steps.slice(
-    0,
-    steps.findIndex((step) => step.id === id),
-  );
-  const all = content.parts.flatMap((part) => part.tests);
-  return (tests.length > 0 ? tests : earlier.flatMap((step) => step.tests)).flatMap(
-    (test) => all.find((one) => one.id === test) ?? [],
-  );
+/** Returns what the progress in a workspace with this content depends on. */
+export function planOf(content: LabContent): progress.Plan {
+  const { parts, course } = content;
+  const given = content.given?.map(({ id, tests }) => ({ id, tests: tests.map((test) => test.id) }));
+  return { steps: stepPages(content).map(({ step }) => step), parts, course, given };
+}
+
+/** Finds tests by their ids, also among the steps that came with the code. */
+export function testsNamed({ parts, given = [] }: LabContent, ids: readonly string[]): TestSummary[] {
+  const all = [...parts, ...given].flatMap(({ tests }) => tests);
+  return ids.flatMap((id) => all.find((test) => test.id === id) ?? []);
+}
+
+/** The tests that a step runs. */
+export function testsOfStep(content: LabContent, step: PageStep): TestSummary[] {
+  return testsNamed(content, progress.testsOfStep(planOf(content), step));
 }
 
 /** The earlier steps that a step builds on, each with the tests that the course grades. */
-export function stepsNeededBy(content: LabContent, id: string): readonly EarlierStep[] {
-  if (content.given !== undefined) return content.given;
-  const steps = stepPages(content).map(({ step }) => step);
-  const own = steps.findIndex((step) => step.id === id);
-  const isGraded = (test: TestSummary): boolean => content.course?.ungraded?.includes(test.id) !== true;
-  return steps
-    .filter((step, i) => i < own && step.isRequired === true)
-    .map((step) => ({ id: step.id, tests: testsOfStep(content, step).filter(isGraded) }));
+export function stepsNeededBy(content: LabContent, step: string): readonly EarlierStep[] {
+  const needed = progress.stepsNeededBy(planOf(content), step);
+  return needed.map(({ id, tests }) => ({ id, tests: testsNamed(content, tests) }));
 }
 
 /** The step that a test belongs to. */

@@ -27,7 +27,8 @@ export function Page({ destination }: { readonly destination: Destination }): VN
   // The last page of a milestone or a stop says that one step has passed, so it follows that step's tick.
   const praised = milestone ?? (content.stop && current?.step);
   const isTicked = praised === undefined || stateOfStep(bench, praised) === 'pass';
-  const isFinished = isTicked && (part ? trials.achieved.parts.includes(part.id) : milestone !== undefined);
+  const isFinished =
+    isTicked && (part ? trials.progress.done.parts.includes(part.id) : milestone !== undefined);
   const [previous, next] = page === undefined ? [] : [content.pages[at - 1], content.pages[at + 1]];
   const isAside = page === undefined || at > content.pages.findLastIndex(({ step }) => step !== undefined);
   const worked = page === undefined ? stepAt(content, id) : undefined;

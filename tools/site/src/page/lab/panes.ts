@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { AskedRun } from '../../formats.ts';
 import type { Wanted } from '../run-pane.tsx';
 import { useMemory } from './memory.ts';
@@ -27,14 +27,21 @@ interface Saved {
 }
 
 /** Keeps track of a lab's panes. Going to another page brings that page to the front. */
-export function usePanes(lab: string, page: string, wantedOf: (asked: AskedRun) => Wanted): Panes {
+export function usePanes(lab: string, page: string, wantedOf: (asked: AskedRun) => Promise<Wanted>): Panes {
   const memory = useMemory<Saved>(`panes/${lab}`, { side: 'page', asked: undefined, page });
   const [isOnCode, setOnCode] = useState(false);
-  const [wanted, setWanted] = useState(() => {
+  const [wanted, setWanted] = useState<Wanted>();
+  const loading = useRef<Promise<Wanted>>(undefined);
+  // The run's code may have to come from History.
+  const load = (asked: AskedRun | undefined): void => {
+    const own = (loading.current = asked && wantedOf(asked));
+    setWanted(undefined);
+    void own?.then((loaded) => loading.current === own && setWanted(loaded));
+  };
+  useState(() => {
     const { side, asked, page: last } = memory.get();
-    if (side === 'run' && asked !== undefined && last === page) return wantedOf(asked);
-    memory.note({ side: 'page' });
-    return undefined;
+    if (side === 'run' && asked !== undefined && last === page) load(asked);
+    else memory.note({ side: 'page' });
   });
   const turnTo = (to: Side | 'code'): void => {
     setOnCode(to === 'code');
@@ -45,7 +52,7 @@ export function usePanes(lab: string, page: string, wantedOf: (asked: AskedRun) 
     memory.note({ page });
   }, [page]);
   const setRun = (asked: AskedRun | undefined): void => {
-    setWanted(asked === undefined ? undefined : wantedOf(asked));
+    load(asked);
     memory.set({ asked, side: asked === undefined ? 'page' : 'run' });
   };
   return { side: memory.get().side, isOnCode, wanted, turnTo, setRun, sideNow: () => memory.get().side };

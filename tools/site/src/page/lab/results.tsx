@@ -1,45 +1,67 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { COUNTING_SEEDS, type StepProgress } from '@lockstep/handouts/progress';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { loadTranslator, useLoaded, useSite } from '../context.ts';
-import { sumOfPoints } from '../progress.ts';
 import { runsLeft } from '../runs-left.ts';
 import { testsIn, type TestRun } from '../testing.ts';
 import { useBench, type Bench } from './bench.ts';
 import { Details, WithPlaces } from './details.tsx';
-import type { Setback } from './earlier-steps.ts';
 import { Mark, sayPoints, type State } from './marks.tsx';
-import { isOwnScope, partsIn, STEP, stepOfTest } from './outline.ts';
+import { isOwnScope, partsIn, STEP, stepOfTest, stepPages, testsNamed } from './outline.ts';
 import { RareFailures } from './rare-failures.tsx';
-import { COUNTING_SEEDS, deductionsOf } from './scores.ts';
 import type { Trials } from './trials.ts';
 import { TypeErrors } from './type-errors.tsx';
 
-/** The state of a test, or `undefined` if it has never run. */
-export function stateOfTest({ run, results }: Trials, test: string): State | undefined {
+/** What is known of a test, or `undefined` if it has never run. */
+export function stateOfTest(trials: Trials, test: string): State | undefined {
+  return stateInRun(trials, test) ?? trials.progress.tests.get(test)?.verdict.status;
+}
+
+/** The state of a test's row. Unlike {@link stateOfTest}, it's about the seeds that the student has just run. */
+function stateOfRow(trials: Trials, test: string): State | undefined {
+  return stateInRun(trials, test) ?? trials.results[test]?.status;
+}
+
+function stateInRun({ run, results }: Trials, test: string): State | undefined {
+  if (run?.isRunning !== true || !testsIn(run.parts).includes(test)) return undefined;
   const status = results[test]?.status;
-  if (run?.isRunning !== true || !testsIn(run.parts).includes(test)) return status;
   return run.outcomes.has(test) && status !== 'unfinished' ? status : 'running';
 }
 
-/** The setback to show with the chosen tests. With only a step chosen, another step's setback would confuse. */
-function setbackOf({ trials: { setback, choice }, current }: Bench): Setback | undefined {
-  return choice.scope !== STEP || setback?.step === current?.step.id ? setback : undefined;
+function chosenTests({ trials, current }: Bench): TestSummary[] {
+  return partsIn(trials.own.content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
 }
 
-/** Lists the chosen tests, after the earlier step's test that keeps them from counting. */
+/** The last step of the chosen tests that waits for earlier steps. Its setbacks include those of the others. */
+function waitingStep(bench: Bench): (StepProgress & { readonly id: string }) | undefined {
+  const { content, trials, current } = bench;
+  const chosen = chosenTests(bench).map(({ id }) => id);
+  return stepPages(content)
+    .filter((page) =>
+      trials.choice.scope === STEP
+        ? page.id === current?.id
+        : page.step.tests.some((id) => chosen.includes(id)),
+    )
+    .flatMap(({ step: { id } }) => {
+      const progress = trials.progress.steps.get(id);
+      return progress?.state === 'held' || progress?.state === 'unchecked' ? { ...progress, id } : [];
+    })
+    .at(-1);
+}
+
+/** Lists the chosen tests, after a test of each earlier step that keeps them from counting. */
 export function shownTests(bench: Bench): TestSummary[] {
-  const { trials, current } = bench;
-  const tests = partsIn(trials.own.content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
-  const earlier = setbackOf(bench)?.test;
-  return earlier === undefined || tests.some(({ id }) => id === earlier.id) ? tests : [earlier, ...tests];
+  const tests = chosenTests(bench);
+  const earlier = testsNamed(bench.content, waitingStep(bench)?.setbacks.map(({ test }) => test) ?? []);
+  return [...earlier.filter((one) => !tests.some(({ id }) => id === one.id)), ...tests];
 }
 
 /** The chosen tests with their latest results, failures first. */
 export function Results({ onHints }: { readonly onHints: () => void }): VNode {
   const bench = useBench();
-  const { content, trials } = bench;
+  const { trials } = bench;
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
   const list = useRef<HTMLDivElement>(null);
@@ -49,28 +71,26 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
   useEffect(() => (setToggled({}), list.current?.scrollTo(0, 0)), [run?.outcomes]);
   const tests = shownTests(bench);
   const error = isOwnScope(trials.choice.scope) ? (trials.own.error ?? run?.error) : run?.error;
-  const failed = tests.filter(({ id }) => ['fail', 'void'].includes(stateOfTest(trials, id) ?? ''));
+  const failed = tests.filter(({ id }) => ['fail', 'void'].includes(stateOfRow(trials, id) ?? ''));
   return (
     <div class="results" ref={list}>
       <Summary tests={tests} />
-      {deductionsOf(content, trials.results, trials.achieved.tests).map(
-        ({ part, atLeast, seed = '', test }) => (
-          <p class="notice">
-            {say(
-              'Part {1} loses at least {2}, because seed {3} of {4} violated safety.',
-              part,
-              sayPoints(sumOfPoints([{ points: atLeast }])),
-              seed,
-              test,
-            )}{' '}
-            {trials.isStale(test) && say('The code has changed since.')}
-          </p>
-        ),
-      )}
+      {trials.progress.deductions.map(({ part, atLeast, seed = '', test }) => (
+        <p class="notice">
+          {say(
+            'Part {1} loses at least {2}, because seed {3} of {4} violated safety.',
+            part,
+            sayPoints(atLeast),
+            seed,
+            test,
+          )}{' '}
+          {trials.isStale(test) && say('The code has changed since.')}
+        </p>
+      ))}
       <RareFailures key={trials.choice.isOnOwn} {...{ tests, translator }} />
       {error !== undefined && (
         <p class="notice" role="alert">
-          <WithPlaces text={error} />
+          <WithPlaces text={error} written={async () => run?.subject.files} />
         </p>
       )}
       {failed.length > 0 && <TypeErrors />}
@@ -96,6 +116,13 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   const { content, trials, run: start, showTimeline } = bench;
   const { run, isConfirming } = trials;
   if (run?.isRunning === true) return <Running run={run} />;
+  // The rows keep their earlier results, but the headline is about the run that the student has just asked for.
+  if (run?.error !== undefined && run.outcomes.size === 0)
+    return (
+      <p class="summary" role="status">
+        <b class="bad">{say('No test ran.')}</b>
+      </p>
+    );
   const results = tests.flatMap(({ id }) => trials.results[id] ?? []);
   const count = (status: State): number => results.filter((result) => result.status === status).length;
   const [passed, failed] = [count('pass'), count('fail')];
@@ -109,12 +136,21 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   const isTooFew =
     !isOwnScope(trials.choice.scope) &&
     passed === tests.length &&
-    results.some(({ seeds }) => seeds < COUNTING_SEEDS);
+    results.some(({ seeds }) => seeds < COUNTING_SEEDS) &&
+    tests.some(({ id }) => !trials.progress.passed.tests.includes(id));
+  const hidden = results.flatMap(({ test, status }) => {
+    const { verdict } = trials.progress.tests.get(test) ?? {};
+    return status === 'pass' && verdict?.status === 'fail' ? verdict : [];
+  });
   return (
     <p class="summary" role="status">
-      {results.length === 0 && run?.error === undefined && <span class="soft">{say('Not run yet.')}</span>}
+      {results.length === 0 && <span class="soft">{say('Not run yet.')}</span>}
       {results.length > 0 && (
-        <b class={passed === tests.length && !isStale ? 'good' : failed > 0 ? 'bad' : ''}>
+        <b
+          class={
+            passed === tests.length && !isStale && hidden.length === 0 ? 'good' : failed > 0 ? 'bad' : ''
+          }
+        >
           {isLast
             ? say('{1} passed, {2} failed in {3} s.', passed, failed, seconds)
             : say('{1} passed, {2} failed.', passed, failed)}
@@ -124,6 +160,9 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
       {isConfirming && isLast && broken !== undefined && (
         <span>{say('Step {1} passed before, but fails with this code.', broken.step.id)}</span>
       )}
+      {hidden.map(({ test, seed }) => (
+        <span class="bad">{say('With this code, {1} fails with seed {2}.', test, seed)}</span>
+      ))}
       <MissingTick hasPassed={passed === tests.length} />
       {isStale && <span class="some">{say('The code has changed since.')}</span>}
       {watched !== undefined && (
@@ -152,17 +191,17 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
 
 /** Says why a step has no tick, although its own tests pass. */
 function MissingTick({ hasPassed }: { readonly hasPassed: boolean }): VNode | null {
-  const bench = useBench();
-  const { trials, current } = bench;
-  const setback = setbackOf(bench);
-  if (setback !== undefined) {
-    const { step, earlier } = setback;
+  const waiting = waitingStep(useBench());
+  if (waiting === undefined) return null;
+  const [first, ...others] = waiting.setbacks.map(({ earlier }) => earlier);
+  if (first !== undefined)
     return (
-      <span>{say("Step {1} isn't done yet: its own tests pass, but step {2} fails.", step, earlier)}</span>
+      <span>
+        {say("Step {1} isn't done yet: its own tests pass, but step {2} fails.", waiting.id, first)}{' '}
+        {others.length > 0 && say('Other steps that fail: {1}.', others.join(', '))}
+      </span>
     );
-  }
-  const isHeld = trials.choice.scope === STEP && trials.heldSteps.includes(current?.step.id ?? '');
-  if (!isHeld || !hasPassed) return null;
+  if (!hasPassed) return null;
   return (
     <span class="some">
       {say("The earlier steps aren't checked yet. Test this step again to get its tick.")}
@@ -193,7 +232,7 @@ interface RowProps {
 
 function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
   const { trials } = useBench();
-  const state = stateOfTest(trials, test.id);
+  const state = stateOfRow(trials, test.id);
   const isWaiting = state === 'running' && trials.run?.outcomes.has(test.id) !== true;
   const result = isWaiting ? undefined : trials.results[test.id];
   const isStale = result !== undefined && trials.isStale(test.id);

@@ -3,7 +3,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { RunMarks } from '../editor-run.ts';
 import type { EditorLink } from '../run-pane.tsx';
 import { useBench } from './bench.ts';
-import { movedLines } from './moved-lines.ts';
+import { lineAfterEdits, movedLines } from './moved-lines.ts';
 import type { Panes } from './panes.ts';
 
 /** Links the timeline's events and the editor's lines, even if the student has edited the code since the run. */
@@ -39,9 +39,7 @@ export function useRunLines(panes: Panes): RunLines {
   const show = ({ file: path, line }: SourcePlace, isQuiet: boolean): void => {
     const moved = movedIn(path);
     if (moved === undefined) return;
-    // For a line that has changed, count from the last one that hasn't.
-    const [from, to] = [...moved].findLast(([old]) => old <= line) ?? [0, 0];
-    open({ path, line: to + line - from, isQuiet, isPreview: isQuiet });
+    open({ path, line: lineAfterEdits(moved, line), isQuiet, isPreview: isQuiet });
   };
   return {
     isOpen: panes.side === 'run',

@@ -2,6 +2,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
+import { COUNTING_SEEDS } from '@lockstep/handouts/progress';
 import type { HandoutPage } from '../../formats.ts';
 import { useBench } from './bench.ts';
 import { stateOfStep } from './contents.tsx';
@@ -11,7 +12,6 @@ import { Icon, Mark, sayPart, sayPoints, shortcut } from './marks.tsx';
 import { STEP, stepPages, testsOfStep, type StepPage } from './outline.ts';
 import { PlaygroundLinks } from './playground-links.tsx';
 import { stateOfTest } from './results.tsx';
-import { COUNTING_SEEDS } from './scores.ts';
 import { Text } from './text.tsx';
 
 /** A step: its text and hints, the tests that it must pass, and where to get more help. */
@@ -35,7 +35,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
       </h1>
       {step.preface !== '' && siblings[0] === page && <div class={stop ? 'given' : 'preface'}>{preface}</div>}
       <StepText page={page} />
-      {step.whenDone !== undefined && trials.achieved.steps.includes(step.id) && (
+      {step.whenDone !== undefined && trials.progress.passed.steps.includes(step.id) && (
         <div class="text learned">
           <Text text={{ html: step.whenDone, actions: page.actions }} />
         </div>
@@ -47,7 +47,9 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
           {tests.map(({ id, title, about, points }) => (
             <li key={id}>
               <Mark
-                state={stateOfTest(trials, id) ?? (trials.achieved.tests.includes(id) ? 'pass' : undefined)}
+                state={
+                  stateOfTest(trials, id) ?? (trials.progress.passed.tests.includes(id) ? 'pass' : undefined)
+                }
               />
               <b>{title}</b>
               <span class="soft">{points > 0 && sayPoints(points)}</span>
@@ -73,7 +75,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
 function StepText({ page }: { readonly page: StepPage }): VNode {
   const { trials, justDone } = useBench();
   const root = useRef<HTMLDivElement>(null);
-  const hasPassed = trials.achieved.steps.includes(page.step.id);
+  const hasPassed = trials.progress.passed.steps.includes(page.step.id);
   const isNew = justDone.includes(page.step.id);
   useEffect(() => {
     const design = root.current?.querySelector<HTMLDetailsElement>('.design');
@@ -88,6 +90,17 @@ function StepText({ page }: { readonly page: StepPage }): VNode {
   );
 }
 
+/** Says that tests fail, and if that's only known of other code. */
+function Failure({ tests, text }: { readonly tests: readonly string[]; readonly text: string }): VNode {
+  const { progress } = useBench().trials;
+  const isCurrent = tests.some((id) => progress.tests.get(id)?.isCurrent === true);
+  return (
+    <span>
+      <span class="bad">{text}</span> {!isCurrent && <small>{say('before your edits')}</small>}
+    </span>
+  );
+}
+
 interface FooterProps {
   readonly page: StepPage;
   readonly back: VNode;
@@ -99,12 +112,11 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
   const bench = useBench();
   const { content, trials, justDone, href } = bench;
   const isRunning = trials.run?.isRunning === true;
-  const setback = trials.setback?.step === step.id ? trials.setback : undefined;
+  const { state, setbacks: [setback] = [] } = trials.progress.steps.get(step.id) ?? {};
   const isDone = stateOfStep(bench, step) === 'pass' && !isRunning;
   const isNew = isDone && justDone.includes(step.id);
   const tests = testsOfStep(content, step);
-  const isCurrent = tests.every(({ id }) => trials.passesNow(id));
-  const failed = tests.filter(({ id }) => stateOfTest(trials, id) === 'fail').length;
+  const failed = tests.filter(({ id }) => stateOfTest(trials, id) === 'fail');
   const [path, pathTitle] = content.isQuestion
     ? [QUESTIONS, say('Questions')]
     : [SHORT_COURSE, say('Short course')];
@@ -121,14 +133,19 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
               {isNew && <Confetti count={14} />}
             </span>
             <span>
-              <b>{isCurrent ? say('Step passed') : say('Passed earlier')}</b>{' '}
+              <b>{state === 'passed' ? say('Step passed') : say('Passed earlier')}</b>{' '}
               {step.points > 0 && <small>+{sayPoints(step.points)}</small>}
             </span>
           </>
         )}
-        {setback !== undefined && <span class="bad">{say('Step {1} fails', setback.earlier)}</span>}
-        {failed > 0 && !isRunning && (
-          <span class="bad">{say('{1} of {2} failed', failed, tests.length)}</span>
+        {setback !== undefined && !isRunning && (
+          <Failure tests={[setback.test]} text={say('Step {1} fails', setback.earlier)} />
+        )}
+        {failed.length > 0 && !isRunning && (
+          <Failure
+            tests={failed.map(({ id }) => id)}
+            text={say('{1} of {2} failed', failed.length, tests.length)}
+          />
         )}
       </p>
       <button

@@ -34,7 +34,7 @@ const LAYOUT = `
   border: 1.5px solid var(--down); color: var(--page); }
 .workbench .mark .icon { width: 80%; height: 80%; stroke-width: 2.6; }
 .mark.is-pass { background: var(--good); border: 0; } .mark.is-fail { background: var(--bad); border: 0; }
-.mark.is-void { background: var(--some); border: 0; }
+.mark.is-void, .mark.is-held { background: var(--some); border: 0; }
 .mark.is-text { border: 0; background: var(--down); scale: .35; }
 .mark.is-running { border-top-color: var(--link); animation: lab-spin .8s steps(8) infinite; }
 
@@ -52,6 +52,8 @@ const LAYOUT = `
 .segments a::before { content: ""; display: block; height: 100%; border-radius: 3px; background: var(--line);
   transition: background .25s; }
 .segments .apart { margin-left: 6px; } .segments .current::before { background: var(--link); }
+.segments .is-fail::before { background: var(--bad); }
+.segments .is-void::before, .segments .is-held::before { background: var(--some); }
 .segments .is-pass::before { background: var(--good); } .segments a:hover::before { scale: 1 1.6; }
 .side-run .segments { display: none; }
 .timeline .run-pane > .bar { order: 1; border-top: 1px solid var(--line); font-size: 12px; }

@@ -1,34 +1,19 @@
 import { say } from '@lockstep/viewer/page/words';
-import { useMemo, useState } from 'preact/hooks';
-import type { Files } from '@lockstep/handouts/files';
-import {
-  referenceAsset,
-  type AskedRun,
-  type LabContent,
-  type LabSummary,
-  type PageStep,
-} from '../../formats.ts';
-import { hasAsset } from '../assets.ts';
+import { useRef, useState } from 'preact/hooks';
+import { fingerprint, type Files } from '@lockstep/handouts/files';
+import { COUNTING_SEEDS, keyOf, type Progress, type Tested } from '@lockstep/handouts/progress';
+import type { AskedRun, LabContent, LabSummary, PageStep } from '../../formats.ts';
 import { useSite } from '../context.ts';
-import { achievedIn, type Achieved } from '../progress.ts';
+import { layersNow, ownLayers } from '../progress.ts';
 import type { Wanted } from '../run-pane.tsx';
 import type { Subject } from '../runner.ts';
 import { useTesting, type TestRun } from '../testing.ts';
-import { WORKSPACES, type Work } from '../work.ts';
-import { refreshSetback, type Setback } from './earlier-steps.ts';
-import { isHeld, useLedger, type Held } from './ledger.ts';
+import { useStored, WORKSPACES, type Work } from '../work.ts';
+import { useLedger } from './ledger.ts';
 import { useMemory } from './memory.ts';
-import { isOwnScope, partsIn, STEP, stepOfTest, type Scope } from './outline.ts';
+import { isOwnScope, partsIn, STEP, stepOfTest, stepPages, type Scope } from './outline.ts';
 import { useOwnTests, type OwnTests } from './own-tests.ts';
-import {
-  COUNTING_SEEDS,
-  isAbout,
-  isClean,
-  resultsOf,
-  testedOf,
-  type Result,
-  type Results,
-} from './scores.ts';
+import { isClean, resultsOf, type Result, type Results } from './scores.ts';
 
 /** The student's choice of what to run. */
 export interface Choice {
@@ -41,7 +26,7 @@ export interface Choice {
 }
 
 /** A finished run, and the steps and parts that it has newly completed. */
-export interface Finished extends Pick<Achieved, 'steps' | 'parts'> {
+export interface Finished extends Readonly<Progress['done']> {
   readonly run: TestRun;
 }
 
@@ -49,18 +34,15 @@ export interface Finished extends Pick<Achieved, 'steps' | 'parts'> {
 export interface Trials {
   readonly choice: Choice;
   readonly run: TestRun | undefined;
+  /** What to list for each test: the result of this page's last run, or else the one that decides. */
   readonly results: Results;
-  readonly achieved: Achieved;
+  readonly progress: Progress<Result>;
   readonly own: OwnTests;
   /** True if the page itself chose to run a whole part, because the last of its steps has passed. */
   readonly isConfirming: boolean;
   /** True while the steps before a passed step run. */
   readonly isChecking: boolean;
-  /** The failure that has kept a step of the last run from passing. */
-  readonly setback: Setback | undefined;
-  /** The steps whose own tests have passed, but that have no tick yet. */
-  readonly heldSteps: readonly string[];
-  /** True if a test has passed in full on the code as it is now. */
+  /** True if a test has passed on the code as it is now. */
   passesNow(test: string): boolean;
   /** True if a test's latest result is about other code. */
   isStale(test: string): boolean;
@@ -68,10 +50,12 @@ export interface Trials {
   /** Resolves with `undefined` if a newer run replaced this one. */
   start(step: PageStep | undefined): Promise<Finished | undefined>;
   stop(): void;
-  /** Drops the failed results, and their deductions. Call it when other code replaces the code that failed. */
-  forgetFailures(): void;
-  /** Returns a run of the code that a test's latest result is about. */
-  wanted(asked: AskedRun): Wanted;
+  /** Returns the code as it is now, with the chosen layers. */
+  subject(): Subject;
+  /** Returns the code that a test's result is about. If History has dropped that draft, it's the current code. */
+  subjectOf(test: string): Promise<Subject>;
+  /** Returns a run of that code. */
+  wanted(asked: AskedRun): Promise<Wanted>;
 }
 
 const FIRST_CHOICE: Choice = { scope: STEP, seeds: COUNTING_SEEDS, seed: undefined, isOnOwn: false };
@@ -84,122 +68,128 @@ export function useTrials(
   work: Work,
 ): Trials {
   const testing = useTesting(useSite().labs);
-  const saved = { ...lab, id: work.lab };
   const choice = useMemory(`choice/${work.lab}`, FIRST_CHOICE);
-  const { achieved, results, held, checking, subjects, enter, forgetFailures } = useLedger(
-    saved,
-    content,
-    work,
-  );
   const [isConfirming, setConfirming] = useState(false);
-  const subjectOf = (files = work.files()): Subject => subjectWith(lab, files, below, choice.get());
-  const own = useOwnTests(content, work.files(), subjectOf);
-  const runOnce = async (subject: Subject, step: PageStep | undefined): Promise<[TestRun, Achieved] | []> => {
+  const subject = (files = work.files()): Subject => subjectWith(lab, files, below, choice.get());
+  const testedNow = (): Tested => ({
+    code: fingerprint(work.files()),
+    layers: layersNow(lab, choice.get().isOnOwn),
+  });
+  useStored(() => [keyOf(testedNow())]);
+  const current = testedNow();
+  const { progress, checking, progressOn, enter } = useLedger(work.lab, content, current);
+  const own = useOwnTests(content, work.files(), subject);
+  /** The code of this page's last run, and of all its runs. History has the files, but not their lower layers. */
+  const lastTested = useRef(current);
+  const { current: subjects } = useRef(new Map<string, Subject>());
+  const runOnce = async (code: Subject, tested: Tested, step?: PageStep): Promise<TestRun | undefined> => {
     const { scope, seeds, seed } = choice.get();
-    const first = Object.keys(results.get()).filter((test) => results.get()[test]?.status === 'fail');
-    const parts = isOwnScope(scope) ? own.list(subject, scope) : partsIn(content, scope, step);
-    const run = await testing.start(subject, parts, seeds, { seed: seed === '' ? '1' : seed, first });
-    const now = run && (await enter(run, scope === STEP ? step : undefined));
-    return run === undefined || now === undefined ? [] : [run, now];
+    const first = [...progressOn(tested).tests].flatMap(([id, { verdict }]) =>
+      verdict.status === 'fail' ? id : [],
+    );
+    const parts = isOwnScope(scope) ? own.list(code, scope) : partsIn(content, scope, step);
+    const run = await testing.start(code, parts, seeds, { seed: seed === '' ? '1' : seed, first });
+    const forStep = scope === STEP && step?.tests.length === 0 ? step.id : undefined;
+    return run !== undefined && (await enter(run, tested, forStep)) ? run : undefined;
   };
   const start: Trials['start'] = async (step) => {
-    const [before, subject] = [achievedIn(saved), subjectOf()];
+    const [code, tested] = [subject(), testedNow()];
+    const { passed: before } = progressOn(tested);
+    lastTested.current = tested;
+    subjects.set(keyOf(tested), code);
     setConfirming(false);
     checking.stop();
-    held.set({ setback: undefined });
-    let [run, now] = await runOnce(subject, step);
-    const due = run && now && partToConfirm(content, now, run, held.get());
+    let run = await runOnce(code, tested, step);
+    // A newer run may have begun during the check of the earlier steps.
+    const due =
+      run && lastTested.current === tested ? partToConfirm(content, progressOn(tested), run) : undefined;
     if (due !== undefined) {
       setConfirming(true);
       choice.set({ scope: due });
-      [run, now] = await runOnce(subject, step);
+      run = await runOnce(code, tested, step);
     }
-    if (run === undefined || now === undefined) return undefined;
-    const steps = now.steps.filter((id) => !before.steps.includes(id));
-    return { run, steps, parts: now.parts.filter((id) => !before.parts.includes(id)) };
+    if (run === undefined || lastTested.current !== tested) return undefined;
+    const { done } = progressOn(tested);
+    const steps = done.steps.filter((id) => !before.steps.includes(id));
+    return { run, steps, parts: done.parts.filter((id) => !before.parts.includes(id)) };
   };
   const isChecking = checking.run?.isRunning === true && testing.run?.isRunning !== true;
-  const { setback, steps: heldSteps } = held.get();
-  const isSetBack = setback !== undefined && results.get()[setback.test.id]?.status === 'fail';
+  const results = shownResults(progress, testing.run, lastTested.current);
+  const isStale = (test: string): boolean =>
+    results[test] !== undefined && keyOf(results[test]) !== keyOf(current);
+  const subjectOf: Trials['subjectOf'] = async (test) => {
+    // The caller may have waited for a run, so this render's results may be old.
+    const isLive = testing.run?.isRunning === true && testing.run.outcomes.has(test);
+    const tested = isLive ? lastTested.current : progressOn(testedNow()).tests.get(test)?.verdict;
+    if (tested === undefined) return subject();
+    return subjects.get(keyOf(tested)) ?? subject(await WORKSPACES.filesOf(work.lab, tested.code));
+  };
   return {
-    ...useLatest(results.get(), testing.run, subjectOf, work, choice.get()),
+    choice: choice.get(),
     run: isChecking ? checking.run : testing.run,
-    stop: () => (testing.stop(), checking.stop()),
-    start,
-    achieved,
+    results,
+    progress,
     own,
     isConfirming,
     isChecking,
-    heldSteps,
-    forgetFailures,
-    setback: isSetBack ? refreshSetback(content, setback) : undefined,
-    wanted: (asked) => {
-      const { run } = testing;
-      const live = run?.isRunning === true && run.outcomes.has(asked.test) ? run.subject : undefined;
-      const subject =
-        live ?? subjects.get(asked.test) ?? subjectOf(savedCode(saved, results.get()[asked.test]));
-      return { subject, runs: [asked], name: say('your code') };
+    passesNow: (test) => {
+      const known = progress.tests.get(test);
+      return known?.isCurrent === true && known.verdict.status === 'pass';
     },
-    choice: choice.get(),
+    isStale,
     choose: (change) => (choice.set(change), 'scope' in change && setConfirming(false)),
+    start,
+    stop: () => (testing.stop(), checking.stop()),
+    subject,
+    subjectOf,
+    wanted: async (asked) => ({
+      subject: await subjectOf(asked.test),
+      runs: [asked],
+      name: say('your code'),
+    }),
   };
 }
 
-/** Returns the latest results, and whether they are about the code as it is now. */
-function useLatest(
-  saved: Results,
-  run: TestRun | undefined,
-  subjectOf: () => Subject,
-  work: Work,
-  { isOnOwn }: Choice,
-): Pick<Trials, 'results' | 'isStale' | 'passesNow'> {
-  const results = run?.isRunning === true ? { ...saved, ...resultsOf(run) } : saved;
-  // Reading the lower layers from storage is too slow for each keystroke.
-  const subject = useMemo(subjectOf, [isOnOwn, run?.outcomes]);
-  const tested = testedOf({ ...subject, files: work.files() });
-  return {
-    results,
-    isStale: (test) => results[test] !== undefined && !isAbout(results[test], tested),
-    passesNow: (test) => results[test]?.status === 'pass' && isAbout(results[test], tested),
-  };
+/** See {@link Trials.results}. A test that was stopped keeps a result that it already had on that code. */
+function shownResults({ tests }: Progress<Result>, run: TestRun | undefined, tested: Tested): Results {
+  const results: Record<string, Result> = {};
+  for (const [test, { latest, verdict }] of tests) results[test] = run?.outcomes.has(test) ? latest : verdict;
+  if (run === undefined) return results;
+  for (const result of resultsOf(run, { ...tested, at: 0 })) {
+    const known = results[result.test];
+    const isNews = result.status === 'unfinished' && (known === undefined || keyOf(known) !== keyOf(result));
+    if (run.isRunning || isNews) results[result.test] = result;
+  }
+  return results;
 }
 
 /** Returns a part of this run whose steps have all passed, but never on the same code. */
-function partToConfirm(
-  content: LabContent,
-  achieved: Achieved,
-  run: TestRun,
-  held: Held,
-): string | undefined {
+function partToConfirm(content: LabContent, { passed, steps }: Progress, run: TestRun): string | undefined {
   const hasPassed = (test: string): boolean =>
-    achieved.tests.includes(test) || achieved.steps.includes(stepOfTest(content, test)?.step.id ?? '');
+    passed.tests.includes(test) || passed.steps.includes(stepOfTest(content, test)?.step.id ?? '');
+  const waiting = stepPages(content).filter(({ step }) =>
+    ['held', 'unchecked'].includes(steps.get(step.id)?.state ?? ''),
+  );
   return content.parts.find(
     ({ id, tests }) =>
       isClean(run) &&
-      !achieved.parts.includes(id) &&
-      !isHeld(content, id, held) &&
+      !passed.parts.includes(id) &&
+      !waiting.some(({ step }) => step.part === id) &&
       run.parts.some((part) => part.id === id && part.tests.length < tests.length) &&
       tests.every((test) => hasPassed(test.id)),
   )?.id;
 }
 
-/** Returns the code of a result from an earlier visit, if the history still has it. */
-function savedCode({ id }: LabSummary, result: Result | undefined): Files | undefined {
-  const head = WORKSPACES.head(id);
-  return head?.code === result?.code ? head?.files : undefined;
-}
-
-/** Adds the student's code for the lower layers, unless the reference is there, allowed and chosen. */
+/** Adds the student's own lower layers to the code. */
 function subjectWith(
   lab: LabSummary,
   files: Files,
   below: readonly LabContent[],
   { isOnOwn }: Choice,
 ): Subject {
-  const own = lab.layers
-    .map(
-      (id, i) => [id, WORKSPACES.head(lab.standIns?.[id] ?? id)?.files ?? below[i]?.starter ?? {}] as const,
-    )
-    .filter(([id]) => isOnOwn || lab.isGradedOnOwn === true || !hasAsset(referenceAsset(id)));
+  const own = ownLayers(lab, isOnOwn).map(({ id, workspace }) => {
+    const starter = below[lab.layers.indexOf(id)]?.starter ?? {};
+    return [id, WORKSPACES.head(workspace)?.files ?? starter] as const;
+  });
   return { lab: lab.id, files, layers: own.length === 0 ? undefined : Object.fromEntries(own) };
 }

@@ -1,5 +1,6 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import { useLoaded, useSite } from '../context.ts';
 import { loadCompiler } from '../runner.ts';
@@ -15,12 +16,13 @@ export function TypeErrors(): VNode | null {
   const { trials, work } = useBench();
   const { language } = useSite();
   const tested = trials.run?.subject.files;
+  const files = useMemo(() => tested ?? work.files(), [tested]);
   const { value: errors = [] } = useLoaded(async () => {
-    if (tested !== undefined) return errorsIn(tested);
+    if (tested !== undefined) return errorsIn(files);
     // The failure is from an earlier visit, so the editor may not have loaded the types yet.
     const types = await loadTypes(language, Object.keys(work.files()).some(isOwnTestFile));
     await (await loadCompiler()).useTypes(types);
-    return errorsIn(work.files());
+    return errorsIn(files);
   }, [tested]);
   if (errors.length === 0) return null;
   return (
@@ -28,7 +30,7 @@ export function TypeErrors(): VNode | null {
       <b>{say('Check your type errors first ({1}):', errors.length)}</b>
       {errors.slice(0, MAX_ERRORS).map((text) => (
         <div>
-          <WithPlaces text={text} />
+          <WithPlaces text={text} written={async () => files} />
         </div>
       ))}
     </div>

@@ -87,7 +87,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     if (isEntered && current !== undefined && file.get().step !== current.id) {
       file.note({ step: current.id });
       trials.choose({ scope: STEP, seed: undefined });
-      const start = trials.achieved.steps.includes(current.step.id)
+      const start = trials.progress.done.steps.includes(current.step.id)
         ? undefined
         : startOfWork(current, work.files());
       if (start !== undefined) open({ ...start, isQuiet: true });
@@ -128,13 +128,18 @@ function currentStep(
   lab: string,
   content: LabContent,
   page: string,
-  { achieved }: Trials,
+  { progress }: Trials,
 ): StepPage | undefined {
   const steps = stepPages(content);
-  const left = steps.filter(({ step }) => !achieved.steps.includes(step.id));
+  const left = steps.filter(({ step }) => !progress.done.steps.includes(step.id));
   const last = stepAt(content, `step-${lastPlaceIn(lab)?.step}`)?.page;
   const open = steps.find(({ step }) => page === `done-${step.id}`) ?? stepAt(content, page)?.page;
-  return open ?? left.find((one) => one === last) ?? left[0] ?? steps.at(-1);
+  return (
+    open ??
+    left.find((one) => one === last) ??
+    left.find(({ step }) => step.id === progress.next) ??
+    steps.at(-1)
+  );
 }
 
 /** The share of the window that each pane has, in percent. A timeline, a diff and a failure need more room. */

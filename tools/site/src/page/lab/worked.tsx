@@ -19,14 +19,13 @@ export async function loadWorkedSteps(lab: string): Promise<WorkedStep[]> {
 
 /** The page with a step's solution. With `isStart`, it offers the code that the step begins with. */
 export function Worked({ page, isStart }: { readonly page: StepPage; readonly isStart: boolean }): VNode {
-  const { lab, content, work, trials, href } = useBench();
+  const { lab, content, work, href } = useBench();
   const source = isStart ? stepBefore(content, page) : page;
   const isThere = isSolved(content, source);
   const { value: steps = [], error } = useLoaded(async () => (isThere ? loadWorkedSteps(lab.id) : []), []);
   const worked = steps.find(({ id }) => id === source?.step.id);
   const adopt = (files: Files): void => {
     work.save(withOwnTests(files, work.files()), 'ours');
-    trials.forgetFailures();
     location.hash = href(page.id);
   };
   const Body = isStart ? Start : Solution;
