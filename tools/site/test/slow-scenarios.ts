@@ -45,7 +45,7 @@ function consensus({ test }: typeof raft | typeof paxos | typeof zab): Scenario 
 }
 
 function declareKv(delayMs: number): void {
-  for (const reads of ['log', 'readIndex', 'lease'] as const) {
+  for (const reads of ['log', 'index', 'lease'] as const) {
     const options = { network: steady(delayMs), settings: { reads, maxLogBytes: 200 } };
     kv.test(`serves a clerk with ${reads} reads`, options, async (cluster) => {
       const clerk = cluster.clerk();
