@@ -14,12 +14,12 @@ test('an exported site has our solutions only while the teacher asks for them', 
     const names = readdirSync(assets);
     const page = names.find((name) => name.startsWith('en-mapreduce-')) ?? '';
     const { solved } = JSON.parse(readFileSync(join(assets, page), 'utf8')) as { solved: string[] };
-    const kinds = names.flatMap((name) => /^(reference|solution|steps)-/.exec(name)?.[1] ?? []);
+    const kinds = names.flatMap((name) => /^(mistakes|reference|solution|steps)-/.exec(name)?.[1] ?? []);
     return { kinds: [...new Set(kinds)].sort(), hasSteps: solved.length > 0 };
   }
 
   expect(await build('--with-solutions')).toEqual({
-    kinds: ['reference', 'solution', 'steps'],
+    kinds: ['mistakes', 'reference', 'solution', 'steps'],
     hasSteps: true,
   });
   expect(await build()).toEqual({ kinds: [], hasSteps: false });

@@ -20,7 +20,7 @@ import { LANGUAGES } from '../../language/language.ts';
 import { wordsOf } from '../../language/page-language.ts';
 import { lessonWords, speech } from '../../language/translate.ts';
 import { textsIn } from './content.ts';
-import { helpFor, helpWithoutSolutions } from './help.ts';
+import { helpFor } from './help.ts';
 import { ShownRuns } from './shown-runs.ts';
 import { testTypes } from './test-types.ts';
 
@@ -37,7 +37,7 @@ export async function buildSite(ids: readonly string[], hasSolutions: boolean): 
   const labs = all.filter(({ id }) => ids.length === 0 || needed.includes(id));
   const shelf = new ReferenceShelf(engine, all);
   const shown = new ShownRuns(hasSolutions ? labs : []);
-  const help = new Map(labs.flatMap(hasSolutions ? helpFor : helpWithoutSolutions));
+  const help = new Map(hasSolutions ? labs.flatMap(helpFor) : []);
   const data = new Map<string, unknown>([...help, ['test-types.json', testTypes(labs)]]);
   const playgrounds = playgroundsOf(labs);
   for (const { lab, guide, recordings } of playgrounds) {

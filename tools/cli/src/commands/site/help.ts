@@ -4,28 +4,22 @@ import { parseBug } from '@lockstep/test-harness/load';
 import { readReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readMistakes } from '../../labs/mistakes.ts';
+import { explainedMistakes } from '../../labs/mistakes.ts';
 import { readSolution, storedSteps } from '../../labs/stored.ts';
 
 /**
  * Returns the assets that help a stuck student, by name. The students' edition has neither the bug catalogues nor the
- * sources of any reference, so a course's site gets only the titles of the steps' mistakes, and the worked steps that
- * the teacher has released.
+ * sources of any reference, so a course's site gets only the worked steps that the teacher has released. It lists no
+ * mistakes, because a site is often public, and even a title can give a step away.
  */
 export function helpFor(lab: LabInfo): [string, object][] {
   const assets: [string, object][] = [];
-  const mistakes = [...readMistakes(lab.folder), ...mistakesIn(join(lab.folder, 'bugs'))];
+  const mistakes = [...explainedMistakes(lab.folder), ...mistakesIn(join(lab.folder, 'bugs'))];
   if (mistakes.length > 0) assets.push([helpAsset('mistakes', lab.id), mistakes]);
   if (existsSync(lab.reference))
     assets.push([helpAsset('solution', lab.id), Object.fromEntries(readReference(lab).files)]);
   if (storedSteps(lab.folder).length > 0) assets.push([helpAsset('steps', lab.id), readSolution(lab.folder)]);
   return assets;
-}
-
-/** Like {@link helpFor}, with only the titles of the steps' mistakes. Their explanations give the steps away. */
-export function helpWithoutSolutions(lab: LabInfo): [string, object][] {
-  const titles = readMistakes(lab.folder).map((mistake) => ({ ...mistake, why: '' }));
-  return titles.length === 0 ? [] : [[helpAsset('mistakes', lab.id), titles]];
 }
 
 function mistakesIn(folder: string): Mistake[] {
