@@ -37,6 +37,22 @@ test('a famous failure plays without scrolling, on a laptop and on a phone', asy
   expect(await tab.text('.rule')).toContain('The test fails');
 });
 
+test("on a phone, a menu has all of the top bar's links, and closes after a choice", async ({ open }) => {
+  const visibleLinks = `[...document.querySelectorAll(".top a")]
+    .filter((it) => it.checkVisibility()).map((it) => it.text)`;
+  const tab = await open('#/lesson/kv');
+  await tab.text('.lesson h1');
+  const all = await tab.read<string[]>(visibleLinks);
+  expect(all).toContain('Playground');
+  await tab.page.setViewport({ width: 390, height: 750 });
+  expect(await tab.read(visibleLinks)).toEqual(['Lockstep']);
+  await tab.page.click('.opens-top-menu');
+  expect(await tab.read(visibleLinks)).toEqual(all);
+  await tab.page.click('.top [href="#/course"]');
+  await tab.text('.reading h1');
+  expect(await tab.read(visibleLinks)).toEqual(['Lockstep']);
+});
+
 test('a famous failure has its own address, and Back returns to the same place', async ({ open }) => {
   const tab = await open('#/failure/two-leaders');
   expect(await tab.text('.verdict', '', await tab.timeline())).toContain('leader of term');

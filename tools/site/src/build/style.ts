@@ -57,13 +57,18 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
 .numbered span::before { counter-increment: line; content: counter(line); display: inline-block; width: 4ch;
   color: var(--soft); }
 
-@media (max-width: 560px) {
-  .top { column-gap: .6rem; font-size: 13px; }
-  .top .brand svg, .top [href="#/short-course"],
-  .top :is([href^="#/playground"], [href^="#/lab/"], [href^="#/lesson"], [href="#/go"]) { display: none; }
+@media (min-width: 901px) {
+  #top-menu { display: contents; color: inherit; } .opens-top-menu { display: none; }
 }
 @media (max-width: 900px) {
-  .top [href="#/questions"] { display: none; }
+  .top .brand { margin-right: auto; }
+  #top-menu { inset: 2.6rem .5rem auto auto; width: 15rem; max-height: calc(100dvh - 3rem); padding: .3rem;
+    color: inherit; background: var(--page); border: 1px solid var(--line); border-radius: .5rem;
+    box-shadow: 0 .3rem 1rem #0004; font-size: 15px; }
+  #top-menu :is(a, button, .offline:not(:empty)) { display: block; box-sizing: border-box; width: 100%;
+    padding: .6rem .8rem; border: 0; background: none; text-align: left; }
+  #top-menu :is(a, button) { color: var(--ink); } #top-menu :is(a, button):hover { background: var(--panel); }
+  #top-menu .last { display: block; margin: .3rem 0; border-top: 1px solid var(--line); }
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }
 }
 `;

@@ -3,25 +3,21 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
 import type { Catalogue, Document, ShownRun } from '../formats.ts';
 import { COURSE_LESSON } from '../lesson/lesson.ts';
-import { hasAsset, loadJson } from './assets.ts';
+import { loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';
 import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
 import { Mounted } from './mounted.tsx';
-import { OfflineStatus } from './offline.tsx';
-import { Picker } from './picker.tsx';
 import { PlaygroundPage } from './playground/page.tsx';
-import { Questions, QuestionsLink, useLabsWithQuestions } from './questions.tsx';
+import { Questions, QuestionsLink } from './questions.tsx';
 import { Reading, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
-import { SaveWarning } from './save-warning.tsx';
 import { keepScrollPositions } from './scroll.ts';
 import { SharedPage } from './shared.tsx';
 import { Stops } from './stops.tsx';
-import { say, setWords } from '@lockstep/viewer/page/words';
+import { LANGUAGES, TopBar } from './top-bar.tsx';
+import { setWords } from '@lockstep/viewer/page/words';
 import { WORKSPACES } from './work.ts';
-
-const LANGUAGES: Readonly<Record<string, string>> = { en: 'English', 'zh-CN': '简体中文' };
 
 /** Returns the language in the URL, or else the reader's last choice, or else the browser's language. */
 function firstLanguage(): string {
@@ -56,60 +52,14 @@ function App(): VNode {
   };
   return (
     <SiteContext.Provider value={site}>
-      <nav class="bar top">
-        <span class="skip-slot" />
-        <Links hash={hash} />
-        <span class="last" />
-        <OfflineStatus />
-        <Picker
-          label={say('Open a run')}
-          accept=".json,.txt,.url"
-          onPick={([picked]) => (setFile(picked), (location.hash = '#/file'))}
-        />
-        {Object.entries(LANGUAGES).map(
-          ([tag, name]) =>
-            tag !== language && (
-              <button type="button" lang={tag} onClick={() => switchTo(tag)}>
-                {name}
-              </button>
-            ),
-        )}
-        <SaveWarning />
-      </nav>
+      <TopBar
+        hash={hash}
+        onOpen={(picked) => (setFile(picked), (location.hash = '#/file'))}
+        onSwitch={switchTo}
+      />
       <Route key={site.language} hash={hash} file={file} />
       {shown !== undefined && <RunDialog shown={shown} onClose={() => setShown(undefined)} />}
     </SiteContext.Provider>
-  );
-}
-
-function Links({ hash }: { readonly hash: string }): VNode {
-  const { labs, stops = [] } = useSite();
-  const lab = labs.find(({ id }) => id === /^#\/(?:lab|lesson|playground)\/([^/]*)/.exec(hash)?.[1]);
-  const hasQuestions = useLabsWithQuestions().length > 0;
-  const lesson = lab?.id ?? COURSE_LESSON;
-  const link = (href: string, label: string): VNode => (
-    <a href={href} aria-current={`${hash}/`.startsWith(`${href}/`) ? 'page' : undefined}>
-      {label}
-    </a>
-  );
-  return (
-    <>
-      <a class="brand" href="#/">
-        <svg viewBox="0 0 20 20" aria-hidden="true">
-          <circle cx="10" cy="5" r="4.5" />
-          <circle cx="4.5" cy="14.5" r="4.5" opacity=".7" />
-          <circle cx="15.5" cy="14.5" r="4.5" opacity=".4" />
-        </svg>
-        Lockstep
-      </a>
-      {hasAsset('en/course.json') && link('#/course', say('Course'))}
-      {!lab && stops.length > 0 && link(`#/${SHORT_COURSE}`, say('Short course'))}
-      {hasQuestions && link(`#/${QUESTIONS}`, say('Questions'))}
-      {lab && link(`#/lab/${lab.id}`, lab.title)}
-      {hasLesson(lesson) && link(`#/lesson/${lesson}`, say('Lesson'))}
-      {link(lab ? `#/playground/${lab.id}` : '#/playground', say('Playground'))}
-      {hasAsset('en/go.json') && link('#/go', say('In Go'))}
-    </>
   );
 }
 
