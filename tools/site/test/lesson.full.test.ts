@@ -69,6 +69,25 @@ test('a press of "Skip" just after the scene has ended leaves its caption in vie
   expect(hash).toBe('#/lesson/kv/6');
 });
 
+test('Enter on "Back" keeps going back, and the progress marks add nothing to the history', async ({
+  open,
+}) => {
+  const tab = await open('#/lesson/kv/3');
+  await tab.page.waitForSelector('.onward:focus');
+  const entries = await tab.read('history.length');
+  await tab.page.focus('.back');
+  for (const scene of [2, 1]) {
+    await tab.page.keyboard.press('Enter');
+    await tab.text('.lesson > header > span', `${scene} /`);
+    // Effects run after the next frame.
+    await tab.read('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))');
+    expect(await tab.read('document.activeElement.classList[0]')).toBe(scene > 1 ? 'back' : 'onward');
+  }
+  await tab.page.click('[aria-label="Scene 4"]');
+  await tab.text('.lesson > header > span', '4 /');
+  expect(await tab.read('history.length')).toBe(entries);
+});
+
 test("Paxos borrows Raft's lesson, which then leads to Paxos", async ({ open }) => {
   const tab = await open('#/lesson/paxos/99');
   await tab.text('.lesson h1', 'Raft');

@@ -66,7 +66,11 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
   };
   const main = useRef<HTMLElement>(null);
   useKeys({ ArrowRight: onward, ArrowLeft: () => goTo(index - 1) });
-  useEffect(() => main.current?.querySelector<HTMLElement>('.onward')?.focus(), [index, isLast && isOver]);
+  useEffect(() => {
+    // A reader who is going back keeps the focus there, until there is no earlier scene.
+    if (main.current?.querySelector('.back:enabled:focus') === null)
+      main.current.querySelector<HTMLElement>('.onward')?.focus();
+  }, [index, isLast && isOver]);
   return (
     <main class="lesson" ref={main} aria-busy={!isOver}>
       <header>
@@ -75,6 +79,7 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
           {clips.map((_, i) => (
             <a
               href={hrefOf(i)}
+              onClick={(event) => (event.preventDefault(), goTo(i))}
               tabIndex={-1}
               class={i <= index ? 'seen' : ''}
               aria-label={say('Scene {1}', i + 1)}
@@ -107,7 +112,7 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
               {isOver ? (clip.move === undefined ? say('Next') : say(clip.move)) : say('Skip')}
             </button>
           )}
-          <button type="button" disabled={index === 0} onClick={() => goTo(index - 1)}>
+          <button type="button" class="back" disabled={index === 0} onClick={() => goTo(index - 1)}>
             ← {say('Back')}
           </button>
           <button type="button" hidden={isMotionReduced() || clip.pace.length < 2} onClick={() => seek(0)}>
