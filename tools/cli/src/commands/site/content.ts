@@ -21,11 +21,12 @@ import { summarize } from '../../labs/assignments.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
 import { findDocument } from '../../labs/documents.ts';
 import { findHandout } from '../../labs/handout-order.ts';
-import { readMistakes } from '../../labs/mistakes.ts';
+import { explainedMistakes } from '../../labs/mistakes.ts';
 import { starterFiles } from '../../labs/starter.ts';
 import { readSolution, storedSteps } from '../../labs/stored.ts';
 import { submissionCompilerOptions } from '../../labs/submission-types.ts';
 import { contractFiles } from '../../labs/work-settings.ts';
+import { translatedWork } from '../../labs/worked-comments.ts';
 import type { Language } from '../../language/language.ts';
 import { wordsOf } from '../../language/page-language.ts';
 import { siteWords, speech } from '../../language/translate.ts';
@@ -68,7 +69,8 @@ export function textsIn(
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
     const worked = hasSolutions ? workedOf(lab) : [];
     const handout = { title: say(lab.title), path, original, parts, starter, worked };
-    const titles = readMistakes(lab.folder).map(({ title }) => [title, say(title)]);
+    const mistakes = hasSolutions ? explainedMistakes(lab.folder) : [];
+    const titles = mistakes.map(({ title }) => [title, say(title)]);
     const mistakeTitles = language === 'en' ? {} : Object.fromEntries(titles);
     return {
       ...renderHandout(handout, settingOf(lab.id)),
@@ -124,8 +126,9 @@ function stopsOf(
 ): (readonly [id: string, LabContent])[] {
   const document = findDocument(SHORT_COURSE, language);
   return (document === undefined ? [] : readStops(document)).flatMap((stop) => {
-    const steps = labs.filter(({ id }) => id === stop.lab).flatMap(workedOf);
-    const [whole, code] = [contents.get(stop.lab), steps.find(({ id }) => id === stop.step)?.before];
+    const [whole, lab] = [contents.get(stop.lab), labs.find(({ id }) => id === stop.lab)];
+    const step = lab && workedOf(lab).find(({ id }) => id === stop.step);
+    const code = step && translatedWork(lab.folder, language, step.before);
     const content = whole && code && stopContent(stop, whole, code, settingOf(stop.lab));
     return content ? [[stopId(stop.lab), content] as const] : [];
   });

@@ -4,7 +4,7 @@ import type { DYNAMO_PICTURE as ENGLISH } from '../../../../../labs/dynamo/pictu
 /** The texts of this lab's picture. */
 export const DYNAMO_PICTURE: Translation<typeof ENGLISH> = {
   key: '键 "{key}"',
-  nothing: '没有版本',
+  nothing: '0 个版本',
   one: '1 个版本',
   siblings: '{count} 个并发版本',
   empty: '空',
