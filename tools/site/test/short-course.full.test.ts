@@ -98,17 +98,21 @@ test('the sharding stop of release 1.7.0 keeps its link and its tick, and its co
   const achieved = { tests: [], steps: ['2'], parts: ['A'], points: 0 };
   const earlier = await open('#/course');
   await earlier.text('.reading');
-  await earlier.read(`{
-    lockstepVersions.save('short-shardkv', { 'shardkv.ts': '', 'history.ts': '// My rebalance' });
-    lockstepVersions.setNote('achieved/short-shardkv', ${JSON.stringify(achieved)});
-    lockstepVersions.setNote('place/short-shardkv', { page: 'step-2', step: '2', at: 1 });
-  }`);
+  const files = { 'shardkv.ts': '', 'history.ts': '// My rebalance' };
+  const saved = {
+    '1-2': { id: '1-2', lab: 'short-shardkv', at: 1, files, passed: [] },
+    'note/achieved/short-shardkv': achieved,
+    'note/place/short-shardkv': { page: 'step-2', step: '2', at: 1 },
+  };
+  await earlier.read(`for (const [key, value] of Object.entries(${JSON.stringify(saved)}))
+    localStorage['lockstep/2/%2Fcourse%2F2027%2F/' + key] = JSON.stringify(value);`);
   const tab = await openLab('#/short-course/shardkv/step-2');
   await tab.text('.cm-content[aria-label="group.ts"]', 'execute(command');
   await tab.page.reload();
   await tab.click('Short course');
   await tab.text('.stops a[href*=shardkv]', '✓');
-  const histories = `lockstepVersions.list('short-shardkv').map(({ files }) => files['history.ts'])`;
+  const histories = `lockstepWorkspaces.history('short-shardkv').then((all) => Promise.all(all.map(
+    async ({ code }) => (await lockstepWorkspaces.filesOf('short-shardkv', code))['history.ts'])))`;
   expect(await tab.read(histories)).toEqual([expect.stringContaining('rebalance('), '// My rebalance']);
 });
 

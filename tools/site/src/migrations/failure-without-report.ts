@@ -1,19 +1,13 @@
 import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
-import type { Result, Results } from '../page/lab/scores.ts';
 
 type BareFailure = Pick<FailureView, 'headline' | 'message' | 'phrase'>;
 
-/** The first releases saved only a failure's message. It becomes the summary of a report without evidence. */
-export function withReports(saved: Results): Results {
-  return Object.fromEntries(
-    Object.entries(saved).map(([test, result]) => [test, result && withReport(result)]),
-  );
-}
+/** A failure as any earlier site saved it. */
+export type OldFailure = BareFailure | WordedFailure;
 
-function withReport(result: Result): Result {
-  const failure = result.failure as BareFailure | Result['failure'];
-  if (failure === undefined || 'report' in failure) return result;
-  return { ...result, failure: { ...failure, ...wordsOf(failure) } };
+/** The first releases saved only a failure's message. It becomes the summary of a report without evidence. */
+export function withReport(failure: OldFailure): WordedFailure {
+  return 'report' in failure ? failure : { ...failure, ...wordsOf(failure) };
 }
 
 function wordsOf({ headline, message, phrase }: BareFailure): WordedFailure {

@@ -1,9 +1,10 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
-import type { Catalogue, Document, ShownRun } from '../formats.ts';
+import type { Catalogue, Document, LabContent, ShownRun } from '../formats.ts';
 import { COURSE_LESSON } from '../lesson/lesson.ts';
-import { loadJson } from './assets.ts';
+import { migrateWebStorage } from '../migrations/web-storage.ts';
+import { hasAsset, loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';
 import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
@@ -17,7 +18,7 @@ import { SharedPage } from './shared.tsx';
 import { Stops } from './stops.tsx';
 import { LANGUAGES, TopBar } from './top-bar.tsx';
 import { setWords } from '@lockstep/viewer/page/words';
-import { WORKSPACES } from './work.ts';
+import { webStorages, WORKSPACES } from './work.ts';
 
 /** Returns the language in the URL, or else the reader's last choice, or else the browser's language. */
 function firstLanguage(): string {
@@ -129,7 +130,14 @@ function DocumentPage({
 }
 
 const root = document.getElementById('site') ?? document.body;
+const migrate = (): Promise<void> =>
+  migrateWebStorage(WORKSPACES, webStorages(), location.href, async (id) =>
+    hasAsset(`en/${id}.json`) ? loadJson<LabContent>(`en/${id}.json`) : undefined,
+  );
 await WORKSPACES.ready;
+await migrate();
+// An earlier site may still be open in another tab, and have saved more.
+addEventListener('focus', () => void migrate());
 root.replaceChildren();
 render(<App />, root);
 keepScrollPositions(root);

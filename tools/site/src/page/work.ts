@@ -72,6 +72,9 @@ export function useWork(workspace: string, starter: Files): Work {
     files: () => WORKSPACES.head(workspace)?.files ?? starter,
     save: (files, cause = 'typing') => WORKSPACES.save(workspace, files, cause),
   }));
-  useStored(() => [work.files(), WORKSPACES.runs(workspace), WORKSPACES.isSaved()]);
+  const [, runs] = useStored(() => [work.files(), WORKSPACES.runs(workspace), WORKSPACES.isSaved()] as const);
+  // Otherwise a browser that runs short of space may delete the site's data. Firefox asks, so this waits for a pass.
+  const hasPassed = runs.some(({ status }) => status === 'pass');
+  useLayoutEffect(() => void (hasPassed && navigator.storage?.persist?.()), [hasPassed]);
   return work;
 }

@@ -30,18 +30,19 @@ export interface Edit extends Snapshot {
   readonly cause: Cause;
   /** The fingerprint of the code that the writer had before. */
   readonly base?: string | undefined;
-  /** Why to keep the code that the writer had before. */
-  readonly keepsBase?: Reason | undefined;
   /** Why to keep these files. */
   readonly keptFor?: Reason | undefined;
   /** If set, the files become the current code only in a workspace that has none. */
   readonly isFallback?: boolean;
 }
 
-/** Makes sure that tested files are a version, and records the steps that they passed. */
+/** Makes sure that these files are a version which typing won't change. Another tab may have typed over them. */
 export interface Freeze extends Snapshot {
   readonly kind: 'freeze';
+  /** The steps that they passed. */
   readonly passed: readonly string[];
+  /** Why else to keep them for good. */
+  readonly keptFor?: Reason | undefined;
 }
 
 /** Adds runs to a workspace. */

@@ -32,17 +32,23 @@ export interface Version extends HistoryEntry {
   readonly writer: string;
   /** The time of its first change. */
   readonly since: number;
-  readonly isTested: boolean;
+  readonly isFrozen: boolean;
 }
 
 /** Returns the version that a change starts. */
 export function versionOf(change: (Edit | Freeze) & Stamp): Version {
-  const { workspace, writer, at, code, files } = change;
+  const { workspace, writer, at, code, files, keptFor } = change;
   const lines = Object.values(files).join('').split('\n').length - 1;
-  const version = { id: idOf(change), workspace, writer, at, since: at, code, lines };
+  const version = { id: idOf(change), workspace, writer, at, since: at, code, keptFor, lines };
   return change.kind === 'edit'
-    ? { ...version, cause: change.cause, keptFor: change.keptFor, passed: [], isTested: false }
-    : { ...version, cause: 'typing', passed: change.passed, isTested: true };
+    ? { ...version, cause: change.cause, passed: [], isFrozen: false }
+    : { ...version, cause: 'typing', passed: change.passed, isFrozen: true };
+}
+
+/** Returns a version with what a freeze of its code adds to it. */
+export function frozen(version: Version, { passed, keptFor }: Freeze): Version {
+  const all = [...new Set([...version.passed, ...passed])];
+  return { ...version, passed: all, keptFor: version.keptFor ?? keptFor, isFrozen: true };
 }
 
 /** True if History may thin a version out. */
@@ -60,7 +66,7 @@ export function reasonToKeep(before: Files, after: Files, cause: Cause): Reason 
 /** True if an edit only goes on typing in this version, and so takes its place. */
 export function continues(edit: Edit & Stamp, version: Version): boolean {
   const isOwnDraft = version.writer === edit.writer && version.cause === 'typing' && isDraft(version);
-  return isOwnDraft && !version.isTested && edit.at - version.since < DRAFT_MS;
+  return isOwnDraft && !version.isFrozen && edit.at - version.since < DRAFT_MS;
 }
 
 /** Lists the drafts to delete. All of the last hour stay, then the last of each hour for a day, then of each day. */
@@ -81,13 +87,11 @@ export function historyOf(stored: readonly Version[], waiting: readonly Change[]
   const versions = new Map(stored.map((version) => [version.id, version]));
   for (const change of waiting) {
     if (change.kind !== 'edit' && change.kind !== 'freeze') continue;
-    const code = change.kind === 'edit' ? change.base : change.code;
-    const earlier = newestFirst([...versions.values()]).find((version) => version.code === code);
-    if (change.kind === 'edit' || earlier === undefined) versions.set(idOf(change), versionOf(change));
-    if (earlier === undefined) continue;
-    if (change.kind === 'freeze')
-      versions.set(earlier.id, { ...earlier, passed: [...earlier.passed, ...change.passed] });
-    else versions.set(earlier.id, { ...earlier, keptFor: earlier.keptFor ?? change.keepsBase });
+    const same =
+      change.kind === 'freeze' &&
+      newestFirst([...versions.values()]).find(({ code }) => code === change.code);
+    const version = same ? frozen(same, change) : versionOf(change);
+    versions.set(version.id, version);
   }
   // A restored version has passed whatever its code has.
   const passedBy = new Map<string, string[]>();

@@ -80,16 +80,24 @@ export class Workspaces {
 
   /** Saves the files of several workspaces in one transaction. */
   saveAll(all: readonly (readonly [workspace: string, files: Files])[], cause: Cause): void {
-    const edits = all.flatMap(([workspace, files]): Edit[] => {
+    const actions = all.flatMap(([workspace, files]): Action[] => {
       const head = this.head(workspace);
-      if (head !== undefined && isSame(head.files, files)) return [];
-      this.#lastAt = Math.max(this.#lastAt, head?.at ?? 0);
-      const keepsBase = head && reasonToKeep(head.files, files, cause);
-      return [
-        { kind: 'edit', workspace, files, code: fingerprint(files), cause, base: head?.code, keepsBase },
-      ];
+      const edit: Edit = {
+        kind: 'edit',
+        workspace,
+        files,
+        code: fingerprint(files),
+        cause,
+        base: head?.code,
+      };
+      if (head === undefined) return [edit];
+      if (isSame(head.files, files)) return [];
+      this.#lastAt = Math.max(this.#lastAt, head.at);
+      const keptFor = reasonToKeep(head.files, files, cause);
+      if (keptFor === undefined) return [edit];
+      return [{ kind: 'freeze', workspace, files: head.files, code: head.code, passed: [], keptFor }, edit];
     });
-    this.#add(edits);
+    this.#add(actions);
   }
 
   /** Lists the runs that matter for progress, and all on the current code, oldest first. */
@@ -109,7 +117,7 @@ export class Workspaces {
   async history(workspace: string): Promise<HistoryEntry[]> {
     await this.sync();
     const waiting = this.#waiting.filter((one) => one.kind !== 'field' && one.workspace === workspace);
-    const stored = await this.#read((database) =>
+    const stored = await this.#use((database) =>
       database.getAllFromIndex('versions', 'workspace', workspace),
     );
     return historyOf(stored ?? [], waiting);
@@ -119,7 +127,7 @@ export class Workspaces {
   async filesOf(workspace: string, code: string): Promise<Files | undefined> {
     for (const one of this.#waiting)
       if ('files' in one && one.workspace === workspace && one.code === code) return one.files;
-    return this.#read((database) => readFiles(database, workspace, code));
+    return this.#use((database) => readFiles(database, workspace, code));
   }
 
   /** Returns the value that {@link setNote} saved. */
@@ -174,7 +182,7 @@ export class Workspaces {
 
   /** True if the database has changes of this writer. */
   async hasApplied(writer: string): Promise<boolean> {
-    return (await this.#read((database) => database.get('writers', writer))) !== undefined;
+    return (await this.#use((database) => database.get('writers', writer))) !== undefined;
   }
 
   /** Tries to store the waiting changes, and updates the mirror. It never rejects; see {@link isSaved}. */
@@ -220,7 +228,7 @@ export class Workspaces {
     const isWritten = await this.#write(changes);
     const pieces = this.#stale;
     this.#stale = [];
-    const reading = await this.#read((database) => readPieces(database, pieces));
+    const reading = await this.#use((database) => readPieces(database, pieces));
     if (reading === undefined) this.#markStale(pieces);
     else this.#mirror.update(reading);
     // The changes stop waiting in the moment in which the mirror shows them, so the page never goes back.
@@ -236,35 +244,27 @@ export class Workspaces {
 
   async #write(changes: readonly Change[]): Promise<boolean> {
     if (changes.length === 0) return true;
-    try {
-      await write(await this.#open(), changes);
-    } catch {
-      return false;
-    }
+    const isWritten = await this.#use((database) => write(database, changes).then(() => true));
+    if (isWritten === undefined) return false;
     const pieces = changes.flatMap(piecesOf);
     this.#markStale(pieces);
     this.#surroundings.channel.postMessage(pieces);
     return true;
   }
 
-  /** Returns nothing if the database can't be read. */
-  async #read<T>(read: (database: Database) => Promise<T>): Promise<T | undefined> {
+  /** Returns nothing if the database fails. The connection may be at fault, so the next use opens a new one. */
+  async #use<T>(use: (database: Database) => Promise<T>): Promise<T | undefined> {
+    let database: Database | undefined;
     try {
-      return await read(await this.#open());
-    } catch {
-      return undefined;
-    }
-  }
-
-  async #open(): Promise<Database> {
-    try {
-      return await (this.#database ??= openDatabase(
+      database = await (this.#database ??= openDatabase(
         this.#surroundings.name,
         () => (this.#database = undefined),
       ));
-    } catch (error) {
+      return await use(database);
+    } catch {
       this.#database = undefined;
-      throw error;
+      database?.close();
+      return undefined;
     }
   }
 
@@ -295,8 +295,8 @@ function isAboutSame(a: Change, b: Change): boolean {
 function merge(first: Change, second: Change): Change | undefined {
   if (second.kind === 'field') return second;
   if (first.kind !== 'edit' || second.kind !== 'edit') return undefined;
-  const goesOn = first.cause === 'typing' && second.base === first.code && second.keepsBase === undefined;
-  return goesOn ? { ...second, base: first.base, keepsBase: first.keepsBase } : undefined;
+  const goesOn = first.cause === 'typing' && second.base === first.code;
+  return goesOn ? { ...second, base: first.base } : undefined;
 }
 
 /** The journal holds JSON, so a value must be the same whether it went through the journal or not. */

@@ -13,7 +13,7 @@ import {
   type Stamp,
 } from './changes.ts';
 import { STORES, type Database, type Piece, type Schema } from './database.ts';
-import { continues, isDraft, thinnedOut, versionOf, type Version } from './history.ts';
+import { continues, frozen, isDraft, thinnedOut, versionOf, type Version } from './history.ts';
 
 type Transaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
 
@@ -58,14 +58,12 @@ async function edit(transaction: Transaction, change: Edit & Stamp): Promise<voi
   }
   // The head sorts as the newest version, even if the clock was set back.
   const at = Math.max(change.at, (head?.at ?? 0) + 1);
-  if (head !== undefined) {
-    const unseen = change.cause === 'typing' ? 'other-tab' : change.cause;
-    const reason = head.code === change.base ? change.keepsBase : unseen;
-    if (reason !== undefined) await putVersion(transaction, { ...head, keptFor: head.keptFor ?? reason });
-    else if (continues(change, head)) {
-      await putVersion(transaction, { ...version, id: head.id, since: head.since, at }, change);
-      return;
-    }
+  if (head !== undefined && head.code !== change.base) {
+    const reason = change.cause === 'typing' ? 'other-tab' : change.cause;
+    await putVersion(transaction, { ...head, keptFor: head.keptFor ?? reason });
+  } else if (head !== undefined && continues(change, head)) {
+    await putVersion(transaction, { ...version, id: head.id, since: head.since, at }, change);
+    return;
   }
   await putVersion(transaction, { ...version, at }, change);
   await transaction.objectStore('heads').put(version.id, change.workspace);
@@ -80,20 +78,23 @@ async function freeze(transaction: Transaction, change: Freeze & Stamp): Promise
       ? head
       : await transaction.objectStore('versions').index('code').get([workspace, code]);
   if (same !== undefined) {
-    const passed = [...new Set([...same.passed, ...change.passed])];
-    await putVersion(transaction, { ...same, passed, isTested: true });
+    await putVersion(transaction, frozen(same, change));
     return;
   }
-  // The student typed on while the tests ran, or tested the starter.
+  // These files are the starter, or a tab has typed on since, for example while the tests ran.
   const at = Math.min(change.at, (head?.at ?? Infinity) - 1);
   await putVersion(transaction, { ...versionOf(change), at }, change);
 }
 
 async function addRuns(transaction: Transaction, change: AddRuns & Stamp): Promise<void> {
   const added = recordsOf(change);
-  for (const record of added) await transaction.objectStore('runs').put(record);
+  const runs = transaction.objectStore('runs');
+  for (const record of added) await runs.put(record);
+  // What code has achieved may rest on its earlier runs too, even on those that didn't matter until now.
+  const codes = [...new Set(change.runs.map(({ code }) => code))];
+  const ofCodes = await Promise.all(codes.map((code) => runs.index('code').getAll([change.workspace, code])));
   const summaries = transaction.objectStore('summaries');
-  const records = inOrder([...((await summaries.get(change.workspace)) ?? []), ...added]);
+  const records = inOrder([...((await summaries.get(change.workspace)) ?? []), ...ofCodes.flat()]);
   const mattering = new Set(runsThatMatter(records.map(({ run }) => run)));
   await summaries.put(
     records.filter(({ run }) => mattering.has(run)),

@@ -5,7 +5,6 @@ import type { Files } from '@lockstep/handouts/files';
 import { OWN_TESTS, type LabContent, type LabSummary } from '../../formats.ts';
 import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
-import { restartIfMoved } from '../../migrations/moved-stop.ts';
 import { failureToShow } from '../testing.ts';
 import { useWork, WORKSPACES } from '../work.ts';
 import { BenchContext, useBench, type Bench } from './bench.ts';
@@ -48,7 +47,6 @@ function isStart({ page }: Destination): boolean {
 
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
-  useState(() => restartIfMoved(content));
   const work = useUndoable(useWork(workspaceOf(lab.id, content), content.starter));
   const trials = useTrials(lab, content, below, work);
   const href = (page: string): string => `${routeOf(lab.id, content)}/${page}`;

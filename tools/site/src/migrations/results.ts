@@ -1,0 +1,55 @@
+/* Up to 1.9.0, a lab had one note with each test's latest result, and another with its ticks. Both become runs. */
+import type { StoredRun, Ticks } from '@lockstep/handouts/progress';
+import { unbegunIn } from '@lockstep/simulator/failure';
+import { withReport, type OldFailure } from './failure-without-report.ts';
+import { isObject, writerOf, type OldNotes, type OldRecord } from './old-record.ts';
+
+/** A result had the fields of today's runs, except for these. */
+interface OldResult extends Omit<StoredRun, 'test' | 'at' | 'isUnbegun'> {
+  readonly failure?: OldFailure;
+}
+
+/** Returns a workspace's results, by test. */
+export function resultsIn(notes: OldNotes, workspace: string): Map<string, OldResult> {
+  const note = notes.get(`results/${workspace}`);
+  const results = Object.entries(isObject(note) ? note : {}).filter(([, result]) => isObject(result));
+  return new Map(results as [string, OldResult][]);
+}
+
+/** Returns a workspace's ticks. */
+export function ticksIn(notes: OldNotes, workspace: string): Ticks | undefined {
+  const note = notes.get(`achieved/${workspace}`);
+  const { tests, steps, parts } = isObject(note) ? note : {};
+  return [tests, steps, parts].every(Array.isArray) ? ({ tests, steps, parts } as Ticks) : undefined;
+}
+
+/** Returns the run that stands for the forgotten runs behind these ticks. */
+export function runOfTicks(ticks: Ticks, at: number): StoredRun {
+  return { test: '', code: '', at, status: 'pass', seeds: 0, seed: '', ticks };
+}
+
+/** Each result is a record of its own, because an old tab that adds one writes all the others again. */
+export function recordsOfResults(notes: OldNotes, timeOf: (workspace: string) => number): OldRecord[] {
+  return [...notes.keys()].flatMap((name): OldRecord[] => {
+    const [kind, workspace = ''] = name.split('/');
+    const recordOf = (content: unknown, run: (at: number) => StoredRun): OldRecord => ({
+      writer: writerOf(name, content),
+      at: 0,
+      actions: () => [{ kind: 'runs', workspace, runs: [run(timeOf(workspace))] }],
+    });
+    if (kind === 'results')
+      return [...resultsIn(notes, workspace)].map((one) => recordOf(one, (at) => runOf(...one, at)));
+    const ticks = kind === 'achieved' ? ticksIn(notes, workspace) : undefined;
+    // The site wrote that note as soon as a lab was opened.
+    if (ticks === undefined || Object.values(ticks).flat().length === 0) return [];
+    return [recordOf(ticks, (at) => runOfTicks(ticks, at))];
+  });
+}
+
+function runOf(test: string, result: OldResult, at: number): StoredRun & Pick<OldResult, 'failure'> {
+  if (result.failure === undefined) return { ...result, test, at };
+  const failure = withReport(result.failure);
+  const { verdict } = failure.reported;
+  const isUnbegun = verdict.property === 'not implemented' || unbegunIn(verdict) !== undefined;
+  return { ...result, test, at, failure, isUnbegun };
+}
