@@ -53,6 +53,9 @@ const SMALL_JOB: JobOptions = {
 /** The default time limit for a job. */
 const JOB_MS = 60_000;
 
+/** No message of the playground travels for this long. */
+const IN_FLIGHT_MS = 100;
+
 /** The expected result of a job. */
 export interface Expected extends Sequential {
   /** The total time of its map calls and of its reduce calls, in ms. */
@@ -77,6 +80,7 @@ export class Cluster extends BaseCluster<Driver> {
   readonly devices: LabDevices;
   readonly watch: Watch;
   #jobs = 0;
+  #replacements = 0;
   /** The keys in each output of the latest job. */
   #keys: Sequential['keys'] = [];
 
@@ -303,14 +307,11 @@ export class Cluster extends BaseCluster<Driver> {
 
   /** Waits until `condition` holds or the job is over. */
   when(what: string | Sentence, condition: () => boolean, everyMs = 1, withinMs = 60_000): Promise<boolean> {
-    return this.world.until(() => condition() || this.isOver, {
-      withinMs,
-      everyMs,
-      violation: () => {
-        const values = { what: textOf(what), waited: withinMs, progress: this.#describe() };
-        return broken('job completion/never', values, { kind: 'liveness' });
-      },
-    });
+    const violation = (): Violation => {
+      const values = { what: textOf(what), waited: withinMs, progress: this.#describe() };
+      return broken('job completion/never', values, { kind: 'liveness' });
+    };
+    return this.untilMilestone(() => condition() || this.isOver, { withinMs, everyMs, violation }, false);
   }
 
   override milestones(): Milestone[] {
@@ -378,6 +379,11 @@ export class Cluster extends BaseCluster<Driver> {
     });
   }
 
+  protected override async endAllFaults(): Promise<void> {
+    await super.endAllFaults();
+    for (const node of this.workers) await this.setPace(node, 1);
+  }
+
   /** Crashes all machines and wipes their disks. */
   stop(): void {
     for (const node of [COORDINATOR, ...this.workers]) this.crash(node, 'lost');
@@ -389,9 +395,24 @@ export class Cluster extends BaseCluster<Driver> {
     for (const node of [COORDINATOR, ...this.workers]) this.restart(node);
   }
 
-  /** Posts the playground's job: a word count with four map tasks and two reduce tasks. An earlier job is dropped. */
-  startJob(): void {
-    if (this.#jobs > 0) this.renew();
+  /**
+   * Posts the playground's job: a word count with four map tasks and two reduce tasks. The first job is posted at once.
+   * A later one replaces its predecessor, which takes a moment.
+   */
+  startJob(): Promise<void> | void {
+    return this.#jobs === 0 ? this.#postPlaygroundJob() : this.#replaceJob();
+  }
+
+  /** A solution may assume that all messages belong to its job. So no machine boots while old ones are in flight. */
+  async #replaceJob(): Promise<void> {
+    const replacement = ++this.#replacements;
+    this.devices.board.withdraw();
+    this.renew();
+    await this.sleep(IN_FLIGHT_MS);
+    if (replacement === this.#replacements) this.#postPlaygroundJob();
+  }
+
+  #postPlaygroundJob(): void {
     const inputs = ['to be', 'or not', 'to be', 'that is'].map((words, i) => ({
       path: `in/${i}`,
       text: `${3 * i} ${words}\n${3 * i + 1} the question\n${3 * i + 2} ${words}\n`,

@@ -43,6 +43,11 @@ export class JobBoard implements Device {
     this.#world = world;
   }
 
+  /** Makes booting machines wait for the next job. */
+  withdraw(): void {
+    this.#posting = undefined;
+  }
+
   post(posting: Posting, seen: JobPosted): void {
     this.#posting = posting;
     this.#world?.observe(seen);

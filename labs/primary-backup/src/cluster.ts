@@ -1,11 +1,12 @@
 import type { NodeId } from '@lockstep/api';
-import { BaseCluster, crashAtWork, invokeWhenBooted, type Milestone } from '@lockstep/test-harness/services';
-import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import { BaseCluster, crashAtWork, invokeWhenBooted } from '@lockstep/test-harness/services';
+import type { Milestone, Scenario } from '@lockstep/test-harness/services';
+import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
 import { KvClients } from './kv-clients.ts';
-import { FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
+import { BACK_OFF_MS, FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
 import type { Storage } from './storage.ts';
 import { describeSuccessors } from './successors.ts';
 import type { Switch } from './switch.ts';
@@ -28,6 +29,10 @@ export class Cluster extends BaseCluster<Driver> {
 
   /** Set once a link has been cut. A correct primary may then hold a reply that a faulty one sends. */
   mayHoldReplies = false;
+  /** True once a crash or a cut may have left the live server without a backup. */
+  #mayBeAlone = false;
+  /** True once a server has crashed that may have had the only copy of the guest. */
+  #mayBeLost = false;
 
   constructor(world: ScriptWorld<Driver>) {
     super(world);
@@ -86,11 +91,12 @@ export class Cluster extends BaseCluster<Driver> {
 
   /** Waits until a server other than `before` is live. Fails with `violation` if none is. */
   async nextLive(before: NodeId = this.live, violation?: Violation): Promise<NodeId> {
-    return this.world.until(() => (this.live === before ? undefined : this.live), {
+    const limit = {
       withinMs: FAILOVER_MS,
       everyMs: 1,
       violation: () => violation ?? this.#nobodyLive(before),
-    });
+    };
+    return this.untilMilestone(() => (this.live === before ? undefined : this.live), limit, before);
   }
 
   /** Explains why no server is live. One may be acting as the primary of an epoch that it hasn't won. */
@@ -141,9 +147,42 @@ export class Cluster extends BaseCluster<Driver> {
     if (from.includes('storage')) this.storage.cut(server);
   }
 
+  override crash(server: NodeId): void {
+    this.#mayBeLost ||= this.#mayBeAlone || this.storage.epoch > 1;
+    this.#mayBeAlone = true;
+    super.crash(server);
+  }
+
   override cutLink(a: NodeId, b: NodeId): void {
+    this.#mayBeAlone = true;
     this.mayHoldReplies = true;
     super.cutLink(a, b);
+  }
+
+  override beginScenario(): Scenario {
+    this.kv.scenario = super.beginScenario();
+    return this.kv.scenario;
+  }
+
+  /**
+   * The contract covers one failure at a time. After one crash the other server must serve, so a restart could only
+   * hide a missing failover. After a second failure, an answer is optional but must be right.
+   */
+  protected override async endAllFaults(): Promise<void> {
+    this.kv.patienceMs = FAILOVER_MS + BACK_OFF_MS;
+    this.kv.mayBeLost = this.#mayBeLost;
+    if (this.#mayBeLost) await super.endAllFaults();
+    else this.heal();
+  }
+
+  /** Reads a key after a scenario. It needs an answer unless the faults may have destroyed every copy of the guest. */
+  async readIfAlive(client: number, key: string): Promise<void> {
+    try {
+      await this.kv.get(client, key);
+    } catch (error) {
+      if (!(error instanceof Interrupted)) throw error;
+      this.network.observe({ kind: 'gave-up', text: 'no server is left that has the machine' });
+    }
   }
 
   override milestones(): Milestone[] {

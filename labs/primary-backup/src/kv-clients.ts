@@ -1,6 +1,13 @@
 import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
 import type { KvReply, KvRequest } from '@lockstep/guest-machine';
-import { noteHeadroom, type ScriptWorld, type Sentence, type Violation } from '@lockstep/test-harness/suite';
+import type { Scenario } from '@lockstep/test-harness/services';
+import {
+  Interrupted,
+  noteHeadroom,
+  type ScriptWorld,
+  type Sentence,
+  type Violation,
+} from '@lockstep/test-harness/suite';
 import { FAILOVER_MS } from './numbers.ts';
 import type { Switch } from './switch.ts';
 import { broken, say } from './words.ts';
@@ -42,6 +49,8 @@ export class KvClients {
   mayBeLost = false;
   /** Set to poll less often once a reply is late. */
   takesTime = false;
+  /** The time limit for an answer starts only when this scenario has ended its faults. */
+  scenario: Scenario | undefined;
   readonly #world: ScriptWorld;
   readonly #network: Switch;
   readonly #awaited: (sinceMs: number) => Sentence | '';
@@ -132,6 +141,7 @@ export class KvClients {
 
   async #repeat(packet: Uint8Array, client: number, number: number): Promise<KvReply> {
     const began = this.#world.now;
+    let owedSinceMs = began;
     for (;;) {
       this.#network.fromClient(packet, this.#world.draw.integer(50, 300) / 1000);
       const reply = await this.#replyWithin(`${client}.${number}`, REPEAT_MS);
@@ -142,7 +152,10 @@ export class KvClients {
           this.#world.note(say('answered late', { client, waited: Math.round(waitedMs) }));
         return reply;
       }
-      if (waitedMs <= this.patienceMs) continue;
+      if (this.scenario?.isRunning === true) owedSinceMs = this.#world.now;
+      if (this.#world.now - owedSinceMs <= this.patienceMs) continue;
+      if (this.mayBeLost && this.scenario !== undefined)
+        throw new Interrupted('no server may have the guest');
       const values = { client, waited: Math.round(waitedMs), destination: this.#awaited(began) };
       const silence = broken('availability/client', values, stalledSince(began));
       if (this.mayBeLost) throw new NoAnswer(silence);

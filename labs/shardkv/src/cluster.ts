@@ -33,6 +33,8 @@ export type Begun = BegunOn<Client>;
 export class Cluster extends StoreCluster<Driver, Client> {
   #topology: Topology | undefined;
   #leastWaitMs = 0;
+  /** The latest join or leave. */
+  #membershipChange: Promise<void> | undefined;
 
   constructor(world: ScriptWorld<Driver>) {
     super(world, (driver) => driver instanceof Client);
@@ -115,12 +117,15 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   /** Adds groups in one change. */
   join(...ids: readonly number[]): Promise<void> {
-    return this.administer(`groups ${ids.join(', ')} join`, (one) => one.join(this.serversOf(ids)));
+    const what = `groups ${ids.join(', ')} join`;
+    this.#membershipChange = this.administer(what, (one) => one.join(this.serversOf(ids)));
+    return this.#membershipChange;
   }
 
   /** Removes groups in one change. */
   leave(...ids: readonly number[]): Promise<void> {
-    return this.administer(`groups ${ids.join(', ')} leave`, (one) => one.leave(ids));
+    this.#membershipChange = this.administer(`groups ${ids.join(', ')} leave`, (one) => one.leave(ids));
+    return this.#membershipChange;
   }
 
   move(shard: number, group: number): Promise<void> {
@@ -131,7 +136,17 @@ export class Cluster extends StoreCluster<Driver, Client> {
    * Assigns keys to groups, as in `place({ x: 1 })`, because each controller balances shards in its own way. If a shard
    * has to move, it gets a second for that.
    */
-  async place(owners: Readonly<Record<string, number>>): Promise<void> {
+  place(owners: Readonly<Record<string, number>>): Promise<void> {
+    return this.runningScenario?.run(() => this.#placeAfterChange(owners)) ?? this.#place(owners);
+  }
+
+  /** A shard may move only to a group that has joined. */
+  async #placeAfterChange(owners: Readonly<Record<string, number>>): Promise<void> {
+    await this.#membershipChange;
+    await this.#place(owners);
+  }
+
+  async #place(owners: Readonly<Record<string, number>>): Promise<void> {
     const { shards } = await this.configuration();
     const misplaced = Object.entries(owners).filter(([key, group]) => shards[shardOf(key)] !== group);
     for (const [key, group] of misplaced) await this.move(shardOf(key), group);
@@ -186,6 +201,14 @@ export class Cluster extends StoreCluster<Driver, Client> {
   }
 
   // Faults.
+
+  /** Nobody serves a key while the configuration has no group. */
+  protected override async endAllFaults(): Promise<void> {
+    await super.endAllFaults();
+    await Promise.allSettled([this.#membershipChange]);
+    const { groups } = await this.configuration();
+    if (Object.keys(groups).length === 0 && this.groups.length > 0) await this.join(1);
+  }
 
   /** Crashes a server after `effects` more effects, or after `withinMs` if it's too idle. */
   async crashAtWork(server: NodeId, effects: number, withinMs: number = N.SETTLE_MS): Promise<void> {

@@ -31,9 +31,17 @@ export function labOf(id: string): LabInfo {
 }
 
 /** Loads a lab's reference, with a bug from its catalogue. `entry` names other code instead. */
-export async function codeOf(id: string, bug?: string, entry?: string): Promise<Implementation> {
+export function codeOf(id: string, bug?: string, entry?: string): Promise<Implementation> {
+  return patchedCode(
+    id,
+    bug === undefined ? undefined : join(labOf(id).folder, 'bugs', `${bug}.json`),
+    entry,
+  );
+}
+
+/** Like {@link codeOf}, with the path of any patch. */
+export async function patchedCode(id: string, patch?: string, entry?: string): Promise<Implementation> {
   const lab = labOf(id);
-  const patch = bug === undefined ? undefined : join(lab.folder, 'bugs', `${bug}.json`);
   const built = await buildReference(entry === undefined ? lab : { reference: entry, libraries: {} }, patch);
   if (!built.ok) throw new Error(built.message);
   const make = runInThisContext(`(module) => { ${toNodeModule(built.bundle)} return module.exports; }`)({});

@@ -56,6 +56,7 @@ for (const [lab, id, bug] of inThisTurn(JOURNEYS))
     await tab.text('.rulings', 'Solved');
     expect(await overlapsIn(tab.page)).toEqual([]);
     await tab.click('Save as a test');
+    await tab.text('.save-test', 'Our correct code passes this test.');
     await tab.click('Add to my tests');
     await tab.text('.cm-content', `@lockstep/lab-${lab}/test`);
     // The work is still the starter.

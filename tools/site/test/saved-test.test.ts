@@ -20,24 +20,25 @@ test('a saved test reads like one written by hand', async () => {
 
     const options = { servers: 3, settings: { clients: 2 }, network: uniformDelay(40, 40) };
 
-    // The lab's judges check every event. If a fault can't happen, the test fails as not reached.
+    // The lab's judges check every event.
     test('Saved', options, async (cluster) => {
+      // A fault may stall correct code, so a wait in the scenario gives up instead of failing.
+      const scenario = cluster.beginScenario();
       await cluster.sleep(20);
       cluster.world.timeOut('n1');
       const [leader, follower, follower2] = await cluster.elected('n1', 'n2', 'n3');
       await cluster.sleep(140);
       const c1 = cluster.clerk('c1', { withinMs: 60000 });
-      const append = c1.append('x', '<a>');
-      await cluster.drop({ from: leader, to: 'c1', isReply: true, where: () => cluster.hasCommitted('<a>') });
-      await append;
+      const append = scenario.start(() => c1.append('x', '<a>'));
+      await scenario.drop({ from: leader, to: 'c1', isReply: true, where: () => cluster.hasCommitted('<a>') });
+      await scenario.wait(append);
       await cluster.sleep(458);
-      await c1.get('x');
+      await scenario.run(() => c1.get('x'));
       await cluster.sleep(108);
 
       // All faults end, and the system must work again.
-      cluster.heal();
-      const clerk = cluster.clerk();
-      await clerk.get('x');
+      await scenario.end();
+      await c1.get('x');
     });
     "
   `);
@@ -57,8 +58,10 @@ test('a saved test names servers by their roles, and ends each fault where it be
 
     const options = { servers: 3, network: uniformDelay(40, 40) };
 
-    // The lab's judges check every event. If a fault can't happen, the test fails as not reached.
+    // The lab's judges check every event.
     test('Saved', options, async (cluster) => {
+      // A fault may stall correct code, so a wait in the scenario gives up instead of failing.
+      const scenario = cluster.beginScenario();
       await cluster.sleep(40);
       cluster.world.timeOut('n1');
       const [leader, follower, follower2] = await cluster.elected('n1', 'n2', 'n3');
@@ -67,7 +70,7 @@ test('a saved test names servers by their roles, and ends each fault where it be
       await cluster.sleep(87);
       cluster.world.timeOut(follower2);
       const [leader2, follower3] = await cluster.elected(follower2, follower);
-      await cluster.start(leader2, 'a');
+      await scenario.run(() => cluster.start(leader2, 'a'));
       await cluster.committed('a');
       cluster.crash(leader2);
       await cluster.sleep(10);
@@ -75,8 +78,7 @@ test('a saved test names servers by their roles, and ends each fault where it be
       await cluster.sleep(10);
 
       // All faults end, and the system must work again.
-      cluster.heal();
-      cluster.restart(leader2);
+      await scenario.end();
       await cluster.agree('last');
     });
     "

@@ -1,6 +1,6 @@
 import type { Implementation } from '@lockstep/runner';
 import { runSimulation } from '@lockstep/simulator/node';
-import { defineLab, takeDeclaredParts } from '@lockstep/simulator/suite';
+import { defineLab, takeDeclaredParts, type Verdict } from '@lockstep/simulator/suite';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -76,18 +76,43 @@ export async function outcomesOf(
   code: Implementation,
   seeds: number,
 ): Promise<string[]> {
+  const verdicts = await verdictsOf(
+    lab,
+    text,
+    { code },
+    Array.from({ length: seeds }, (_, i) => i + 1),
+  );
+  return verdicts.map((verdict) => {
+    if (verdict.status === 'pass') return 'pass';
+    return verdict.phrase?.values['headline'] === 'not reached' ? 'not reached' : verdict.property;
+  });
+}
+
+/** A solution, and the lower layers in which it differs from the references. */
+export interface Stack {
+  readonly code: Implementation;
+  readonly layers?: Readonly<Record<string, Implementation>>;
+}
+
+/** Runs a saved test with each of these seeds. */
+export async function verdictsOf(
+  lab: string,
+  text: string,
+  { code, layers }: Stack,
+  seeds: readonly number[],
+): Promise<Verdict[]> {
   evaluate(text, (await import(join(labOf(lab).folder, 'src/test.ts'))) as object);
   const parts = takeDeclaredParts();
   const options = await optionsOf(lab, code);
-  const run = { ...options, lab: defineLab({ ...options.lab, parts }), test: `${lab}/T/saved` };
-  const outcomes: string[] = [];
-  for (let seed = 1; seed <= seeds; seed++) {
-    const { verdict } = await runSimulation({ ...run, seed: String(seed) });
-    if (verdict.status === 'pass') outcomes.push('pass');
-    else
-      outcomes.push(verdict.phrase?.values['headline'] === 'not reached' ? 'not reached' : verdict.property);
-  }
-  return outcomes;
+  const run = {
+    ...options,
+    lab: defineLab({ ...options.lab, parts }),
+    layers: { ...options.layers, ...layers },
+    test: `${lab}/T/saved`,
+  };
+  const verdicts: Verdict[] = [];
+  for (const seed of seeds) verdicts.push((await runSimulation({ ...run, seed: String(seed) })).verdict);
+  return verdicts;
 }
 
 /** The command line has a reader too, but it imports this package. */

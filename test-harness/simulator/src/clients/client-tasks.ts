@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
+import type { Scenario } from '../cluster/scenario.ts';
 import type { ScriptWorld } from '../suite/types.ts';
 import { Interrupted } from '../suite/verdict.ts';
 import { broken, say, textOf } from '../suite/words.ts';
@@ -18,6 +19,8 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
   readonly #isClient: (driver: Driver) => driver is Machine;
   /** How often {@link ended} checks the tasks. Each check is an event, so slow worlds should check less often. */
   pollMs = 2;
+  /** The time limit of {@link ended} starts only when this scenario has ended its faults. */
+  scenario: Scenario | undefined;
 
   constructor(world: ScriptWorld<Driver>, isClient: (driver: Driver) => driver is Machine) {
     this.#world = world;
@@ -49,8 +52,10 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
     withinMs: number,
     why: string | Sentence | ((waiting: readonly Machine[]) => string | Sentence) = say('awaited tasks', {}),
   ): Promise<void> {
+    const areOver = (): boolean => tasks.every((task) => this.isOver(task));
+    if (this.scenario !== undefined) await this.scenario.until(areOver, Infinity);
     const from = this.#world.now;
-    await this.#world.until(() => tasks.every((task) => this.isOver(task)), {
+    await this.#world.until(areOver, {
       withinMs,
       everyMs: this.pollMs,
       violation: () => {

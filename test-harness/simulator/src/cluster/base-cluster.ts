@@ -5,6 +5,8 @@ import type { Call } from '../picture/parts.ts';
 import { rejectInOwnTest } from '../suite/check-log.ts';
 import type { AwaitedFault, AwaitedMessage, HeldMessage, SentMessage } from '../suite/awaited.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
+import { untilBooted } from './invoke-when-booted.ts';
+import { Scenario } from './scenario.ts';
 
 /**
  * What every lab's `Cluster` offers to a test's script. A cluster drives the machines and waits for progress. The
@@ -13,6 +15,7 @@ import type { Draw, ScriptWorld } from '../suite/types.ts';
 export abstract class BaseCluster<Driver> {
   /** The simulated world, for anything that has no helper here. */
   readonly world: ScriptWorld<Driver>;
+  #scenario: Scenario | undefined;
 
   constructor(world: ScriptWorld<Driver>) {
     this.world = world;
@@ -59,6 +62,36 @@ export abstract class BaseCluster<Driver> {
    * @param moves all of the player's calls, if the playground asks.
    */
   milestones?(moves?: readonly Call[]): Call[];
+
+  // Scenarios.
+
+  /** Begins a part of the test that demands no progress until it has ended all faults. */
+  beginScenario(): Scenario {
+    this.#scenario = new Scenario(this.world, () => this.endAllFaults());
+    return this.#scenario;
+  }
+
+  protected get runningScenario(): Scenario | undefined {
+    return this.#scenario?.isRunning === true ? this.#scenario : undefined;
+  }
+
+  /** Restores everything that the lab's contract assumes before it promises progress. */
+  protected async endAllFaults(): Promise<void> {
+    this.heal();
+    for (const node of this.world.nodes) this.restart(node);
+    for (const node of this.world.nodes) await untilBooted(this.world, node);
+  }
+
+  /** Like `world.until`. In a scenario, it returns `otherwise` if the milestone doesn't come. */
+  protected untilMilestone<T>(
+    condition: () => T | undefined | false,
+    limit: Parameters<ScriptWorld['until']>[1],
+    otherwise: T,
+  ): Promise<T> {
+    const scenario = this.runningScenario;
+    if (scenario === undefined) return this.world.until(condition, limit);
+    return scenario.until(condition).then((result) => result ?? otherwise);
+  }
 
   // Faults.
 

@@ -2,5 +2,6 @@
 export type { Call as Milestone } from '../picture/parts.ts';
 export { BaseCluster } from './base-cluster.ts';
 export { invokeWhenBooted } from './invoke-when-booted.ts';
+export type { Scenario } from './scenario.ts';
 export { nodeAt, ServerCluster } from './server-cluster.ts';
 export { StoreCluster } from './store-cluster.ts';

@@ -15,13 +15,19 @@ export function invokeWhenBooted<Driver, Result>(
   name: string,
   body: (driver: Driver) => Result,
 ): Promise<Result> {
-  const isBooting = (): boolean => world.isUp(node) && world.driver(node) === undefined;
   const invoke = (): Promise<Result> => world.invoke(node, name, body);
-  if (!isBooting()) return invoke();
-  const booted = world.until(() => !isBooting(), {
+  return isBooting(world, node) ? untilBooted(world, node).then(invoke) : invoke();
+}
+
+/** Waits until a node has booted or is down. */
+export function untilBooted<Driver>(world: ScriptWorld<Driver>, node: NodeId): Promise<boolean> {
+  return world.until(() => !isBooting(world, node), {
     withinMs: BOOT_MS,
     everyMs: 1,
     violation: () => broken('progress/still booting', { node, waited: BOOT_MS }, { kind: 'liveness' }),
   });
-  return booted.then(invoke);
+}
+
+function isBooting<Driver>(world: ScriptWorld<Driver>, node: NodeId): boolean {
+  return world.isUp(node) && world.driver(node) === undefined;
 }

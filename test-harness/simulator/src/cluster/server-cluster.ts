@@ -46,11 +46,18 @@ export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
       method === 'elected' &&
       among.includes(node as NodeId) &&
       (term as number) > (this.#electedTerms.get(group) ?? -1);
-    const [, leader, term, group] = await this.world.until(() => this.milestones?.().find(isNew), {
+    const limit = {
       withinMs: MILESTONE_MS,
       everyMs: 1,
       violation: () => broken('not reached/leader', { waited: MILESTONE_MS, servers: among }, LIVENESS),
-    });
+    };
+    const election = await this.untilMilestone<Call | null>(
+      () => this.milestones?.().find(isNew),
+      limit,
+      null,
+    );
+    if (election === null) return among as { [Place in keyof Among]: NodeId };
+    const [, leader, term, group] = election;
     this.#electedTerms.set(group, term as number);
     const swapped = among.map((node, i) => (i === 0 ? leader : node === leader ? among[0] : node));
     return swapped as { [Place in keyof Among]: NodeId };
@@ -64,11 +71,12 @@ export abstract class ServerCluster<Driver> extends BaseCluster<Driver> {
 
   /** Waits for {@link hasCommitted}. */
   async committed(value: string): Promise<void> {
-    await this.world.until(() => this.hasCommitted(value), {
+    const limit = {
       withinMs: MILESTONE_MS,
       everyMs: 1,
       violation: () => broken('not reached/commit', { waited: MILESTONE_MS, value }, LIVENESS),
-    });
+    };
+    await this.untilMilestone(() => this.hasCommitted(value), limit, false);
   }
 
   protected override get peers(): readonly NodeId[] {

@@ -8,6 +8,7 @@ import type { Call } from '../picture/parts.ts';
 import type { ScriptWorld } from '../suite/types.ts';
 import { broken } from '../suite/words.ts';
 import { CommittedWrites } from './committed-writes.ts';
+import { PATIENCE_MS, type Scenario } from './scenario.ts';
 import { nodeAt, ServerCluster } from './server-cluster.ts';
 
 /** A cluster of servers that run on Raft, and the client machines that use them. */
@@ -63,13 +64,22 @@ export abstract class StoreCluster<
     return this.tasks.stop(this.clients);
   }
 
+  override beginScenario(): Scenario {
+    this.tasks.scenario = super.beginScenario();
+    return this.tasks.scenario;
+  }
+
   /** Refuses a client's calls until it asks this server, which must still claim to be leader. */
   async steer(client: NodeId, server: NodeId): Promise<void> {
-    while (this.leader([server]) !== undefined) {
-      const message = await this.hold({ from: client });
+    const scenario = this.runningScenario;
+    const endMs = scenario === undefined ? Infinity : this.world.now + PATIENCE_MS;
+    while (this.leader([server]) !== undefined && this.world.now < endMs) {
+      const message = await (scenario ?? this).hold({ from: client });
+      if (message === undefined) return;
       if (message.to !== server) message.drop(1);
       else if (this.leader([server]) !== undefined) return message.deliver();
     }
+    if (scenario !== undefined) return;
     this.world.fail(broken('not reached/stepped down', { server, client }, { kind: 'liveness' }));
   }
 

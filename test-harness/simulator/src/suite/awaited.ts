@@ -42,9 +42,9 @@ export interface HeldMessage<Body = unknown> extends SentMessage<Body> {
 /** What happens to an awaited message. With `pass`, the network treats it like any other. */
 export type MessageAction = 'pass' | 'hold' | 'drop';
 
-/** A wait that lets its message pass, but causes a fault. */
+/** A wait that says whether an own test needs it to happen. By default, it needs each drop and each hold. */
 export interface AwaitedFault<Body = unknown> extends AwaitedMessage<Body> {
-  readonly isFault?: true;
+  readonly isFault?: boolean;
 }
 
 /** See `ScriptWorld.event`. */

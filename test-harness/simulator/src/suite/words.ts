@@ -55,6 +55,7 @@ const ENGLISH = {
   'no messages': 'No node sent any message in that time.',
   'other messages': 'The messages in that time belonged to {methods, }.',
   'awaited operation': 'the test expected {operation} to return',
+  'stopped waiting': 'The test stops waiting after {waited} ms, and goes on.',
   'awaited tasks': 'the test expected them to return',
   // Limits.
   'bounded work/events':

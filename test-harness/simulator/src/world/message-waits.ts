@@ -82,7 +82,7 @@ export class MessageWaits {
   /** Called when the script ends. If a fault that it asked for never happened, a pass would mean nothing. */
   finish(isOwn: boolean): void {
     for (const wait of this.#waits) {
-      const isFault = wait.action !== 'pass' || wait.awaited.isFault === true;
+      const isFault = wait.awaited.isFault ?? wait.action !== 'pass';
       if (wait.awaited.withinMs !== Infinity || (isOwn && isFault)) this.#expire(wait);
     }
   }

@@ -4,7 +4,15 @@ import type { Guide } from './guide.ts';
 import { stepsOf, type Played, type Step } from './steps.ts';
 import type { Script } from './take.ts';
 
-/** Writes the moves of a script as a file of the student's own tests. `take` is the run that the player saw. */
+/** Returns the script to save. It has every move, and lasts as long as the player has watched. */
+export function playedScript(script: Script, watchedMs: number): Script {
+  return { ...script, untilMs: Math.ceil(Math.max(watchedMs, ...script.moves.map(({ atMs }) => atMs))) };
+}
+
+/**
+ * Writes the moves of a script as a file of the student's own tests. `take` is the run that the player saw. The moves
+ * form a `Scenario`, so the test demands progress only after all faults have ended.
+ */
 export function asTest(
   lab: string,
   title: string,
@@ -13,13 +21,15 @@ export function asTest(
   take?: Played,
 ): string {
   const { servers, settings = {}, latencyMs } = script;
-  const writer = new Writer();
+  const steps = stepsOf(script, take);
+  const writer = new Writer(steps);
   const body = [
-    ...stepsOf(script, take).flatMap((step) => writer.linesOf(step)),
+    `// ${say('A fault may stall correct code, so a wait in the scenario gives up instead of failing.')}`,
+    'const scenario = cluster.beginScenario();',
+    ...steps.flatMap((step) => writer.linesOf(step)),
     '',
     `// ${say('All faults end, and the system must work again.')}`,
-    'cluster.heal();',
-    ...writer.ending(),
+    'await scenario.end();',
     ...checks.flatMap((action) => writer.linesOf({ kind: 'await', action })),
   ];
   const given = Object.keys(settings).length === 0 ? '' : ` settings: ${literal(settings)},`;
@@ -28,7 +38,7 @@ export function asTest(
     '',
     `const options = { servers: ${servers},${given} network: uniformDelay(${latencyMs}, ${latencyMs}) };`,
     '',
-    `// ${say("The lab's judges check every event. If a fault can't happen, the test fails as not reached.")}`,
+    `// ${say("The lab's judges check every event.")}`,
     `test(${literal(title)}, options, async (cluster) => {`,
     ...body.map((line) => (line === '' ? '' : `  ${line}`)),
     '});',
@@ -40,11 +50,19 @@ export function asTest(
 class Writer {
   readonly #counts = new Map<string, number>();
   readonly #clerks = new Map<string, string>();
-  readonly #pending = new Map<Action<string>, string>();
+  readonly #operations = new Map<Action<string>, string>();
+  /** Only an operation that a later step refers to needs a name. */
+  readonly #awaited: ReadonlySet<Action<string>>;
   /** The variable for the server that now has the role that this one had in the playground. */
   readonly #roles = new Map<unknown, string>();
   /** The arguments of each crash and cut that still lasts. Roles may have changed since. */
   readonly #faults = new Map<string, string>();
+
+  constructor(steps: readonly Step[]) {
+    this.#awaited = new Set(
+      steps.flatMap((step) => (step.kind === 'wait' || step.kind === 'leave' ? [step.action] : [])),
+    );
+  }
 
   linesOf(step: Step): string[] {
     if (step.kind === 'drop') {
@@ -54,14 +72,14 @@ class Writer {
       const carries = `(body) => JSON.stringify([body]).includes(${literal(answers)})`;
       const request = `to: ${this.#value(message.from)}, where: ${carries}`;
       return [
-        ...(answers === undefined ? [] : [`await cluster.next({ ${request} });`]),
-        `${isAwaited ? 'await' : 'void'} cluster.drop({ ${fields}, isReply: ${message.isReply}${where} });`,
+        ...(answers === undefined ? [] : [`await scenario.next({ ${request} });`]),
+        `${isAwaited ? 'await' : 'void'} scenario.drop({ ${fields}, isReply: ${message.isReply}${where} });`,
       ];
     }
     const { kind, action } = step;
     const { call, via } = action;
-    const pending = this.#pending.get(action);
-    if (pending !== undefined) return (this.#pending.delete(action), [`await ${pending};`]);
+    if (kind === 'wait') return [`await scenario.wait(${this.#operations.get(action)});`];
+    if (kind === 'leave') return [`await scenario.wait(${this.#operations.get(action)}, 0);`];
     const lines: string[] = [];
     let target = via === undefined ? 'cluster' : this.#clerks.get(literal(via));
     if (via !== undefined && target === undefined) {
@@ -69,21 +87,15 @@ class Writer {
       this.#clerks.set(literal(via), target);
       lines.push(`const ${target} = cluster.${via[0]}(${this.#argumentsOf(via)});`);
     }
-    const text = `${target}.${call[0]}(${this.#argumentsOf(call)});`;
-    if (call[0] === 'elected') return [`const [${this.#cast(call.slice(1))}] = await ${text}`];
-    if (kind !== 'begin') return [...lines, kind === 'call' ? text : `${kind} ${text}`];
-    this.#pending.set(action, this.#name(call[0].replace(/.*\./, '')));
-    return [...lines, `const ${this.#pending.get(action)} = ${text}`];
-  }
-
-  /** Restarts the machines that are down, and waits for the operations that are still running. */
-  ending(): string[] {
-    return [
-      ...[...this.#faults].flatMap(([key, node]) =>
-        key.startsWith('crash') ? `cluster.restart(${node});` : [],
-      ),
-      ...[...this.#pending.values()].map((name) => `await ${name};`),
-    ];
+    const text = `${target}.${call[0]}(${this.#argumentsOf(call)})`;
+    if (call[0] === 'elected') return [`const [${this.#cast(call.slice(1))}] = await ${text};`];
+    if (kind === 'call') return [...lines, `${text};`];
+    if (kind === 'await') return [...lines, `await ${text};`];
+    if (kind === 'run') return [...lines, `await scenario.run(() => ${text});`];
+    if (!this.#awaited.has(action)) return [...lines, `void scenario.start(() => ${text});`];
+    const name = this.#name(call[0].replace(/.*\./, ''));
+    this.#operations.set(action, name);
+    return [...lines, `const ${name} = scenario.start(() => ${text});`];
   }
 
   #argumentsOf([method, ...args]: Call): string {

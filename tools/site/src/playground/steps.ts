@@ -10,12 +10,18 @@ const TOKEN = /<\w+>/;
 /** What a saved test needs of the run that the player saw. */
 export type Played = Pick<Take, 'happenings' | 'messages' | 'verdict'>;
 
-/** A statement of a test. After `begin`, an `await` of the same action waits for its result. */
+/** The calls that the picture itself offers. They take no time. */
+const FAULTS = ['crash', 'restart', 'cutLink', 'mendLink'];
+
+/**
+ * A statement of a test. `call` takes no time, and `await` waits for a time or a milestone. An operation has a `start`
+ * and perhaps a `wait`, or a `run` that does both. `leave` gives up on an operation at once.
+ */
 export type Step =
-  | { readonly kind: 'call' | 'await' | 'begin' | 'void'; readonly action: Action<string> }
+  | { readonly kind: 'call' | 'await' | 'start' | 'wait' | 'run' | 'leave'; readonly action: Action<string> }
   | {
       readonly kind: 'drop';
-      readonly message: Message;
+      readonly message: Pick<Message, 'from' | 'to' | 'isReply'>;
       /** The write whose commit the message follows. */
       readonly after: unknown;
       /** The token, such as `<a>`, of the request that the message answers. */
@@ -47,7 +53,11 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
   for (const [i, one] of shown.entries()) {
     const [message, next, last] = [messageOf(one), shown[i + 1], steps.at(-1)];
     const action = one.kind === 'milestone' ? one : moves[one.move];
-    if (action === undefined || one.kind === 'uncertain') continue;
+    if (action === undefined) continue;
+    if (one.kind === 'uncertain') {
+      steps.push({ kind: 'leave', action });
+      continue;
+    }
     if (message !== undefined) {
       const sinceMs = (before?.atMs ?? 0) - (before?.kind === 'milestone' ? LOOK_MS : 0);
       const isFirst = !take?.messages.some((other) => precedes(other, message) && other.atMs >= sinceMs);
@@ -62,16 +72,16 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
     } else if (one.kind === 'milestone' || one.kind === 'returned') {
       const isSuperseded =
         one.kind === 'milestone' && next?.kind === 'milestone' && next.call[0] === one.call[0];
-      const isInline = last?.kind === 'begin' && last.action === action;
+      const isInline = last?.kind === 'start' && last.action === action;
       if (isInline) steps.pop();
-      if (!isSuperseded) steps.push({ kind: 'await', action });
+      if (one.kind === 'returned') steps.push({ kind: isInline ? 'run' : 'wait', action });
+      else if (!isSuperseded) steps.push({ kind: 'await', action });
       // A call that returns at once is no milestone, so the pause after it counts in full.
       if (isInline && one.atMs - (before?.atMs ?? 0) < LOOK_MS) continue;
     } else {
       const isRepeated = last?.kind === 'call' && last.action.call[0] === action.call[0];
       pauseUntil(one.atMs, isRepeated ? LOOK_MS : undefined);
-      const isUncertain = all.some((other) => other.kind === 'uncertain' && other.move === one.move);
-      steps.push({ kind: one.kind === 'made' ? 'call' : isUncertain ? 'void' : 'begin', action });
+      steps.push(moveStep(action, one.kind));
       for (const call of steeringOf(one, all[i + 1], moves[one.move]?.via?.[1], take))
         steps.push({ kind: 'await', action: { call } });
     }
@@ -81,18 +91,32 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
   return hurried(steps);
 }
 
+function moveStep(action: Action<string>, kind: Happening['kind']): Step {
+  if (action.call[0] !== 'drop') return { kind: kind === 'made' ? 'call' : 'start', action };
+  // The run never got to this drop, so only the call describes its message.
+  const { from, to, reply } = action.call[1] as Pick<Message, 'from' | 'to'> & { readonly reply?: string };
+  const message = { from, to, isReply: reply !== undefined };
+  return { kind: 'drop', message, after: undefined, answers: undefined, isAwaited: false };
+}
+
 /** A drop happens when its message is sent. If the run never got to a move, only the move's time is known. */
 function happeningsOf({ moves, untilMs }: Script, take: Played | undefined): Happening[] {
   const seen = (take?.happenings ?? []).filter((one) => {
     if (one.kind === 'milestone') return one.atMs <= untilMs;
     const move = moves[one.move];
-    return one.atMs <= untilMs && move !== undefined && (move.message === undefined || one.kind !== 'begun');
+    return (
+      one.atMs <= untilMs && move !== undefined && (move.message === undefined || one.kind === 'returned')
+    );
   });
-  const missed = moves.flatMap(({ atMs, message }, move) =>
-    seen.some((one) => one.kind !== 'milestone' && one.move === move)
-      ? []
-      : { kind: 'made' as const, move, atMs: message?.sinceMs ?? atMs },
-  );
+  const missed = moves.flatMap(({ atMs, call, message }, move): Happening[] => {
+    if (seen.some((one) => one.kind !== 'milestone' && one.move === move)) return [];
+    if (message !== undefined || FAULTS.includes(call[0]))
+      return [{ kind: 'made', move, atMs: message?.sinceMs ?? atMs }];
+    return [
+      { kind: 'begun', move, atMs },
+      { kind: 'uncertain', move, atMs },
+    ];
+  });
   return [...seen, ...missed].sort((a, b) => a.atMs - b.atMs);
 }
 

@@ -1,16 +1,17 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../../channel.ts';
 import type { Files } from '@lockstep/handouts/files';
 import type { LabContent } from '../../formats.ts';
-import { asTest } from '../../playground/as-test.ts';
+import { asTest, playedScript } from '../../playground/as-test.ts';
 import type { Challenge, Guide } from '../../playground/guide.ts';
 import type { Script, Take } from '../../playground/take.ts';
 import { download, loadJson } from '../assets.ts';
-import { useSite } from '../context.ts';
+import { useLoaded, useSite } from '../context.ts';
 import { WORKSPACES } from '../work.ts';
 import type { Playback } from './playback.ts';
+import { hasOurCode, passesOnOurCode } from './try-test.ts';
 
 interface Props {
   readonly lab: string;
@@ -21,14 +22,16 @@ interface Props {
   readonly playback: Playback;
 }
 
-/** The dialog that turns the moves so far into a test, and the function that opens it. */
+/** The dialog that turns the player's moves into a test, and the function that opens it. */
 export function useSaving({ playback, script, ...rest }: Props): {
   readonly open: () => void;
   readonly dialog: VNode | false;
 } {
   const [isOpen, setOpen] = useState(false);
-  const untilMs = Math.ceil(playback.nowMs);
-  const played = { ...script, untilMs, moves: script.moves.filter(({ atMs }) => atMs <= untilMs) };
+  // A rewind discards nothing until the next move, so the test goes as far as the player has watched.
+  const watched = useMemo(() => ({ untilMs: 0 }), [script.moves]);
+  watched.untilMs = Math.max(watched.untilMs, playback.nowMs);
+  const played = playedScript(script, watched.untilMs);
   return {
     open: () => (playback.setPlaying(false), setOpen(true)),
     dialog: isOpen && <SaveTest {...rest} script={played} onClose={() => setOpen(false)} />,
@@ -53,6 +56,7 @@ function SaveTest({
   const title = unusedTitle(/[\p{L}\p{N}]/u.test(typed) ? typed.trim() : untitled, saved);
   const path = pathOf(title);
   const text = asTest(lab, title, script, guide, take);
+  const check = useCheck(lab, asTest(lab, untitled, script, guide, take));
   const add = async (): Promise<void> => {
     const files = saved ?? (await loadJson<LabContent>(`${language}/${lab}.json`)).starter;
     WORKSPACES.save(lab, { ...files, [path]: text }, 'saved-test');
@@ -62,25 +66,50 @@ function SaveTest({
   return (
     <dialog class="save-test" ref={dialog} onClose={onClose} aria-label={say('Save as a test')}>
       <h2>{say('Save as a test')}</h2>
-      <label>
-        {say('Title')}{' '}
-        <input value={typed} maxLength={55} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
-      </label>
-      <pre tabIndex={0}>{text}</pre>
-      <p class="soft">
-        {say('In your work folder, this is {1}. It runs on your code, and never affects your grade.', path)}{' '}
-        <code>npx lockstep test {lab} --impl FOLDER --part T</code>
-      </p>
-      {error !== undefined && <p class="notice">{error}</p>}
+      {check.value === false ? (
+        <p class="notice" role="alert">
+          {say(
+            "These moves can't make a fair test, because our correct code fails it too. Undo a move and try again.",
+          )}
+        </p>
+      ) : (
+        <>
+          <label>
+            {say('Title')}{' '}
+            <input
+              value={typed}
+              maxLength={55}
+              onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+            />
+          </label>
+          <pre tabIndex={0}>{text}</pre>
+          <p class="soft">
+            {say(
+              'In your work folder, this is {1}. It runs on your code, and never affects your grade.',
+              path,
+            )}{' '}
+            <code>npx lockstep test {lab} --impl FOLDER --part T</code>
+          </p>
+          <p class="soft" role="status">
+            {check.status}
+          </p>
+        </>
+      )}
+      {(error ?? check.error) !== undefined && <p class="notice">{error ?? check.error}</p>}
       <p class="ways">
         <button
           type="button"
           class="primary"
+          disabled={check.value !== true}
           onClick={() => void add().catch((thrown: unknown) => setError(messageOf(thrown)))}
         >
           {say('Add to my tests')}
         </button>
-        <button type="button" onClick={() => download(path.replace(/.*\//, ''), text)}>
+        <button
+          type="button"
+          disabled={check.value !== true}
+          onClick={() => download(path.replace(/.*\//, ''), text)}
+        >
           {say('Download the file')}
         </button>
         <button type="button" onClick={() => dialog.current?.close()}>
@@ -89,6 +118,32 @@ function SaveTest({
       </p>
     </dialog>
   );
+}
+
+/** Whether a test may be offered. `value` is absent while it runs on our code. */
+interface Check {
+  readonly value?: boolean | undefined;
+  readonly error?: string | undefined;
+  readonly status: string;
+}
+
+function useCheck(lab: string, text: string): Check {
+  const { labs } = useSite();
+  const isPossible = hasOurCode(lab, labs);
+  const stop = useMemo(() => new AbortController(), [text]);
+  useEffect(() => () => stop.abort(), [stop]);
+  const { value, error } = useLoaded(
+    async () => !isPossible || passesOnOurCode(lab, labs, text, stop.signal),
+    [text],
+  );
+  if (!isPossible || error !== undefined) return { value, error, status: '' };
+  return {
+    value,
+    status:
+      value === true
+        ? say('Our correct code passes this test.')
+        : say('Running this test on our correct code…'),
+  };
 }
 
 function pathOf(title: string): string {
