@@ -1,6 +1,6 @@
 /* Explains a single server's first bugs, which would otherwise look like lost or concurrent writes. */
 import type { KvEntry } from '@lockstep/api';
-import { fingerprint, keysOf, nameOf, noteAt, quote } from '@lockstep/test-harness/explain';
+import { differenceOf, fingerprint, keysOf, nameOf, noteAt, quote } from '@lockstep/test-harness/explain';
 import type { Anomaly, Evidence, Finding, Operation, StoreRun } from '@lockstep/test-harness/explain';
 import { say } from './words.ts';
 
@@ -19,9 +19,17 @@ export function explainInOrder(store: StoreRun): Finding[] {
 
     const values = { operation: nameOf(operation), actual: show(output), expected: show(expected) };
     const evidence = describeLastWrites(operations.slice(0, i), keysOf(operation.input)[0]);
-    return [{ summary: say('wrong result', values), evidence }];
+    const summary = isShortened(output, expected)
+      ? say('wrong long result', { operation: values.operation, difference: differenceOf(output, expected) })
+      : say('wrong result', values);
+    return [{ summary, evidence }];
   }
   return [];
+}
+
+/** True if quoting two values leaves out a part, which may be the one where they differ. */
+function isShortened(...values: readonly unknown[]): boolean {
+  return values.some((value) => quote(value).includes('…'));
 }
 
 /** True if one clerk called all operations, each after the previous one had returned. */
@@ -85,7 +93,13 @@ export function explainChangedReply(store: StoreRun, { operation, missed }: Anom
     const isSameReply = fingerprint(first.value) === fingerprint(last.value);
     if (!isSameRequest || isSameReply) continue;
     const values = { operation: nameOf(write), first: quote(first.value), last: quote(last.value) };
-    findings.push({ summary: say('changed reply', values) });
+    const summary = isShortened(first.value, last.value)
+      ? say('changed long reply', {
+          operation: values.operation,
+          difference: differenceOf(last.value, first.value),
+        })
+      : say('changed reply', values);
+    findings.push({ summary });
   }
   return findings;
 }

@@ -16,6 +16,9 @@ export const KV_EXPLAIN = sentences('kv-explain', {
   'last poll': 'The store still answers: {operation} last returned {read}.',
   'wrong result': '{operation} returned {actual}, but should have returned {expected}.',
   'changed reply': 'The server answered {operation} with {first}, but answered its duplicate with {last}.',
+  'wrong long result': '{operation} returned a result that {difference}.',
+  'changed long reply':
+    'Compared with the first reply to {operation}, the reply to its duplicate {difference}.',
   queued: 'The clerk sent each request only after the previous call had ended.',
   'no Raft': 'A server answered without waiting for Raft: no server has sent a message to another one yet.',
   'no snapshots': 'No server has taken a snapshot, so the log only grows.',

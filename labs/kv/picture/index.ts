@@ -30,6 +30,9 @@ export function picture(scene: Scene): Painter<Seen> {
       const { operations } = store;
       const isBlamed = operations.some(({ input }) => input.key === blamed);
       const key = (isBlamed ? (blamed as string) : operations.at(-1)?.input.key) ?? 'x';
+      const misread = operations.find((one) => one.misread && one.input.key === key)?.misread;
+      const valueAt = (index: number): string =>
+        misread ? misread.shorten(store.entryAt(key, index).value) : endOf(store.endAt(key, index));
       const states = [...store.servers].filter(([node]) => servers.includes(node));
       const last = Math.max(SLOTS, ...states.flatMap(([, one]) => [one.stored, ...one.proposed.keys()]));
       // A store in Go keeps its log to itself. Empty logs and values would mislead.
@@ -38,10 +41,9 @@ export function picture(scene: Scene): Painter<Seen> {
         ...(isSmall ? [...wires(servers), ...wires(clients, servers)] : []),
         ...states.flatMap(([node, server], i) => {
           const turn = ((i + 0.5) / servers.length - 0.5) / 2;
-          const implied = endOf(store.valueAt(key, server.applied));
-          const value = say('should be', { key: brief(key, 6), value: implied });
+          const value = say('should be', { key: brief(key, 6), value: valueAt(server.applied) });
           const wrong = operations.find((one) => one.isWrong === true && one.server === node);
-          const answer = wrong && answerOf(wrong, implied);
+          const answer = wrong && answerOf(wrong);
           const slots = Array.from({ length: SLOTS }, (_, slot) =>
             slotOf(store, server, last - SLOTS + 1 + slot),
           );
@@ -57,11 +59,16 @@ export function picture(scene: Scene): Painter<Seen> {
   };
 }
 
-/** A wrong value that agrees with the server's own log comes from a server that is behind. */
-function answerOf({ input, output }: Operation, implied: string): Text {
-  if (typeof output !== 'object') return say('confirmed', { operation: labelOf(input) });
-  const value = endOf(output.value);
-  return say(value === implied ? 'stale' : 'answered', { value });
+function answerOf({ input, output, misread }: Operation): Text {
+  if (typeof output !== 'object' || misread === undefined)
+    return say('confirmed', { operation: labelOf(input) });
+  const { implied, isStale, shorten } = misread;
+  const value = shorten(output.value);
+  if (isStale) return say('stale', { value });
+  const isOnlyVersion = output.value === implied.value && output.version !== implied.version;
+  return isOnlyVersion
+    ? say('other version', { version: output.version, implied: implied.version })
+    : say('answered', { value });
 }
 
 interface Placed extends Point {
@@ -123,9 +130,10 @@ function clientPieces(scene: Scene, store: Store, node: NodeId, { x, y }: Point)
   const wrong = own.find(({ isWrong }) => isWrong);
   const latest = wrong ?? open[0] ?? own.at(-1);
   const resultOf = (operation: Operation): Chip => {
-    const { input, output } = operation;
+    const { input, output, misread } = operation;
+    const shorten = misread?.shorten ?? endOf;
     const text =
-      typeof output === 'object' ? `${brief(input.key, 6)} → "${endOf(output.value)}"` : nameOf(input);
+      typeof output === 'object' ? `${brief(input.key, 6)} → "${shorten(output.value)}"` : nameOf(input);
     if (output === undefined) return { text, tone: 'warn', look: 'dashed' };
     return operation === wrong ? { text, tone: 'bad', look: 'solid' } : { text, tone: 'good' };
   };

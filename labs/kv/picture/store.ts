@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
+import type { StoreInput, StoreOutput, Versioned } from '@lockstep/linearizability';
 import {
   brief,
   contains,
@@ -9,6 +9,7 @@ import {
   isWrongResult,
   kindOf,
   replyTo,
+  whereTheyDiffer,
 } from '@lockstep/test-harness/explain';
 import type { Fact, Observed, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
@@ -29,8 +30,20 @@ export interface Operation {
   /** True if the client sent it again after it was committed. */
   isRetried?: boolean;
   isWrong?: boolean;
+  /** For a read with a wrong result. */
+  misread?: Misread;
   /** The server whose reply came last. */
   server?: NodeId;
+}
+
+/** How a wrong result compares with the log, at the moment when the client gets it. */
+export interface Misread {
+  /** What the answering server's log gives. */
+  readonly implied: Versioned;
+  /** True if the result is what that log gives, but the server is behind. */
+  readonly isStale: boolean;
+  /** Shortens a value of this key to the place where the result is wrong. */
+  readonly shorten: (value: string) => string;
 }
 
 /** A committed entry. */
@@ -56,8 +69,9 @@ export interface Server {
 /** A key's state from an index on. */
 interface Version {
   readonly index: number;
-  /** Only the end, because values can be huge. */
-  readonly value: string;
+  readonly write: Exclude<StoreInput, { readonly op: 'get' }>;
+  /** The end of the value. Keeping each whole value would take quadratic space. */
+  readonly end: string;
   readonly version: number;
 }
 
@@ -89,9 +103,17 @@ export class Store {
     this.servers = new Map(scene.servers.map((node) => [node, { ...start, proposed: new Map() }]));
   }
 
-  /** Returns a key's value after the entries up to an index, if each write takes effect once. */
-  valueAt(key: string, index: number): string {
-    return this.#versions.get(key)?.findLast((one) => one.index <= index)?.value ?? '';
+  /** Returns the end of a key's value after the entries up to an index, if each write takes effect once. */
+  endAt(key: string, index: number): string {
+    return this.#versions.get(key)?.findLast((one) => one.index <= index)?.end ?? '';
+  }
+
+  /** The same for the whole value, with its version. */
+  entryAt(key: string, index: number): Versioned {
+    const versions = this.#versions.get(key)?.filter((one) => one.index <= index) ?? [];
+    const lastPut = versions.findLastIndex(({ write }) => write.op !== 'append');
+    const pieces = versions.slice(Math.max(0, lastPut)).map(({ write }) => write.value);
+    return { value: pieces.join(''), version: versions.length };
   }
 
   /** Returns true if the state may have changed. */
@@ -147,6 +169,8 @@ export class Store {
       const { output } = seen;
       operation.output = output;
       operation.isWrong = isWrongResult(this.#scene, fact);
+      if (operation.isWrong && typeof output === 'object')
+        operation.misread = this.#compare(operation, output);
       if (operation.isRetried === true) this.#scene.reach('lost-reply');
       if (typeof output === 'object')
         this.#scene.tell(say('returns a value', { node, value: endOf(output.value) }), 'good');
@@ -160,6 +184,14 @@ export class Store {
       server.term = seen.term;
       server.isLeader = seen.isLeader;
     }
+  }
+
+  #compare({ input, server = '' }: Operation, { value }: Versioned): Misread {
+    const implied = this.entryAt(input.key, this.servers.get(server)?.applied ?? Infinity);
+    const newest = this.entryAt(input.key, Infinity);
+    const isImplied = value === implied.value;
+    const shorten = whereTheyDiffer(value, isImplied ? newest.value : implied.value);
+    return { implied, isStale: isImplied && implied.version < newest.version, shorten };
   }
 
   #crash(node: NodeId, server: Server | undefined): void {
@@ -200,10 +232,10 @@ export class Store {
 
   #execute(input: StoreInput, index: number): void {
     const versions = this.#versions.get(input.key) ?? [];
-    const { value = '', version = 0 } = versions.at(-1) ?? {};
+    const { end = '', version = 0 } = versions.at(-1) ?? {};
     if (input.op === 'get' || (input.op === 'put-if' && input.version !== version)) return;
-    const next = input.op === 'append' ? value + input.value : input.value;
-    versions.push({ index, value: next.slice(-400), version: version + 1 });
+    const next = input.op === 'append' ? end + input.value : input.value;
+    versions.push({ index, write: input, end: next.slice(-400), version: version + 1 });
     this.#versions.set(input.key, versions);
   }
 

@@ -7,6 +7,7 @@ export const KV_PICTURE = sentences('kv-picture', {
   term: 'term {term}',
   'should be': '{key} should be "{value}"',
   answered: 'answered "{value}"',
+  'other version': 'version {version}, not {implied}',
   stale: 'stale answer: "{value}"',
   confirmed: 'confirmed {operation}',
   idle: 'idle',

@@ -1,5 +1,5 @@
 import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
-import { brief, endOf, type Text } from '@lockstep/test-harness/explain';
+import { brief, endOf, whereTheyDiffer, type Text } from '@lockstep/test-harness/explain';
 import { say } from './words.ts';
 
 /** Returns what an operation asks to write. */
@@ -27,11 +27,22 @@ export class Keys {
   readonly #values = new Map<string, string | undefined>();
   readonly #open = new Map<string, number>();
   readonly #overlapped = new Set<string>();
+  readonly #misread = new Map<string, (value: string) => string>();
 
-  /** Returns the end of a key's value, if it has been written and is certain. */
+  /** Returns a key's shortened value, if it has been written and is certain. */
   valueOf(key: string): string | undefined {
     const value = this.#values.get(key);
-    return value && endOf(value);
+    return value && this.shorten(key, value);
+  }
+
+  /** Shortens a value of a key to its end. After a wrong read, it keeps the place where that read is wrong. */
+  shorten(key: string, value: string): string {
+    return (this.#misread.get(key) ?? endOf)(value);
+  }
+
+  /** Notes that a read of a key has returned a wrong value. */
+  misread(key: string, value: string): void {
+    this.#misread.set(key, whereTheyDiffer(value, this.#values.get(key) ?? value));
   }
 
   call(input: TransactionsInput): void {
@@ -48,7 +59,7 @@ export class Keys {
       if (typeof output === 'object' && 'hasCommitted' in output && !output.hasCommitted) continue;
       const before = input.op !== 'append' || !this.#values.has(key) ? '' : this.#values.get(key);
       const isCertain = before !== undefined && input.op !== 'put-if' && !this.#overlapped.has(key);
-      this.#values.set(key, isCertain ? (before + value).slice(-400) : undefined);
+      this.#values.set(key, isCertain ? before + value : undefined);
     }
   }
 }

@@ -2,7 +2,6 @@ import { NO_GROUP, shardOf, SHARDS, type NodeId, type ShardConfiguration } from 
 import type { TransactionsInput } from '@lockstep/linearizability';
 import {
   brief,
-  endOf,
   findPart,
   gistOf,
   hasString,
@@ -168,7 +167,10 @@ export class Shards {
     const isAborted = typeof output === 'object' && 'hasCommitted' in output && !output.hasCommitted;
     this.keys.return(input, output);
     if (!isAborted) this.#keepLocks(open);
-    const value = typeof output === 'object' && 'value' in output ? endOf(output.value) : undefined;
+    const [key = ''] = keysOf(input);
+    const read = typeof output === 'object' && 'value' in output ? output.value : undefined;
+    if (isWrong && read !== undefined) this.keys.misread(key, read);
+    const value = read && this.keys.shorten(key, read);
     const text = value === undefined ? labelOf(input) : `${brief(keysOf(input).join(), 6)} → "${value}"`;
     const result: Chip = isWrong
       ? { text, tone: 'bad', look: 'solid' }

@@ -63,7 +63,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   }
 
   const paragraphs = sentencesOf(outline, verdict, lines).map((sentence) => toStored(sentence, lab));
-  const explanation = explanationOf(verdict, outline.firstMistake, paragraphs);
+  const explanation = explanationOf(verdict, outline, paragraphs);
   if (explanation === undefined) return cited;
   return { ...cited, verdict: { ...verdict, explanation }, trace: pointingAt(trace, findings) };
 }
@@ -123,11 +123,12 @@ function toStored(sentence: Sentence, { traceHints }: Lab): Told {
 
 function explanationOf(
   { kind, property, atMs }: Failure,
-  firstMistake: Mistake | undefined,
+  { firstMistake, lead }: Outline,
   [opening, ...details]: readonly Told[],
 ): Explanation | undefined {
   if (opening === undefined) return undefined;
-  let explanation: Explanation = { kind, property, atMs, ...firstMistake?.head, ...opening };
+  const place = firstMistake?.head ?? (lead?.decision && { event: lead.decision.event });
+  let explanation: Explanation = { kind, property, atMs, ...place, ...opening };
   if (opening.phrase !== undefined) {
     const phrase = withDeclaration(opening.phrase, firstMistake?.declared ?? {});
     explanation = { ...explanation, phrase };

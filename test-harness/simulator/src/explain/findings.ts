@@ -9,7 +9,7 @@ import { aside } from './mistakes.ts';
 import { stateOfTheWorld } from './outages.ts';
 import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
-import { isOnChain } from './relevance.ts';
+import { canBreakSafety } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
 import { swallowedErrors } from './swallowed.ts';
 import { lockedUp, stuckInBoot } from './time/locked-up.ts';
@@ -67,7 +67,7 @@ function exceptionIn(
   // Only a safety violation rules a node out. In a stall, a node can hold the others up by doing nothing, which leaves
   // no trace on the chain.
   const canRuleOut = run.violation.kind === 'safety';
-  if (summary && wrong && canRuleOut && !isOnChain(run, ofLab, wrong.at.node))
+  if (summary && wrong && canRuleOut && !canBreakSafety(run, ofLab, wrong.at.node))
     return { related: [], unrelated: [{ evidence: [aside(summary, wrong.at)] }] };
   return { related: findings, unrelated: [] };
 }

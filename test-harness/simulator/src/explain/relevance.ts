@@ -16,6 +16,16 @@ export function isOnChain(run: FailedRun, findings: readonly Finding[], node: No
   return reached.includes(node) || nodesNamedBy(run).includes(node);
 }
 
+/**
+ * Reports whether an exception on a node can have caused a safety violation. A client that throws has no result, and
+ * only its results can be wrong. Its machine also runs other clients, so being on the chain says nothing about it.
+ */
+export function canBreakSafety(run: FailedRun, findings: readonly Finding[], node: NodeId): boolean {
+  const isServing =
+    run.servers.includes(node) || run.facts.some((fact) => fact.kind === 'received' && fact.node === node);
+  return isServing && isOnChain(run, findings, node);
+}
+
 function nodesReachedBy({ wrong, evidence = [], events = [] }: Finding): NodeId[] {
   const stepsOfRows = evidence.map((row) => (row && 'at' in row ? row.at : undefined));
   return [wrong?.at, ...events, ...stepsOfRows].flatMap(nodesOf);

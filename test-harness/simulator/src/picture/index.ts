@@ -13,6 +13,7 @@ export {
   nthValue,
   onOval,
   TOKEN_STEP,
+  whereTheyDiffer,
   wires,
 } from './layout.ts';
 export type { Loose } from './layout.ts';

@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import { cut } from '../trace/bounded.ts';
 import type { Stamp } from '../trace/record.ts';
 import type { Scene } from './painter.ts';
 import type { Chip, Point, Text, Token, Wire } from './parts.ts';
@@ -122,6 +123,36 @@ export function endOf(value: string): string {
     .replace(/<([^<>]{0,4})[^<>]*>/g, '$1 ')
     .trim();
   return text.length <= 14 ? text : `…${text.slice(-13)}`;
+}
+
+/** The rest of the token in which two values differ and the next token, or else a few characters. */
+const AFTER_DIFFERENCE = /^(?:[^>]{0,40}>){1,2}|^.{0,6}/s;
+
+/** The dots that make a test's token large. */
+const PADDING = /\.{8,}>/g;
+
+/**
+ * Returns a function that shortens a value to the place where `a` and `b` first differ. Use it for values that a
+ * picture shows side by side: their ends are often equal.
+ */
+export function whereTheyDiffer(a: string, b: string): (value: string) => string {
+  if (a === b) return endOf;
+  const at = firstDifference(a.replace(PADDING, '>'), b.replace(PADDING, '>'));
+  const inTokens = (padded: string): string => {
+    const value = padded.replace(PADDING, '>');
+    const end = at + (AFTER_DIFFERENCE.exec(value.slice(at))?.[0].length ?? 0);
+    return endOf(value.slice(0, end)) + (end < value.length ? '…' : '');
+  };
+  if (inTokens(a) !== inTokens(b)) return inTokens;
+  // The difference is in a part that short tokens leave out.
+  const start = Math.max(0, firstDifference(a, b) - 3);
+  return (value) => `${start > 0 ? '…' : ''}${cut(value.slice(start), 14)}`;
+}
+
+function firstDifference(a: string, b: string): number {
+  let same = 0;
+  while (same < a.length && a[same] === b[same]) same++;
+  return same;
 }
 
 /** Returns the value for a player's next write: a to z, then a1 to z1, and so on. */

@@ -58,7 +58,10 @@ export interface Finding {
   readonly wrong?:
     | { readonly title: string; readonly at: Stamp; readonly blame?: boolean | undefined }
     | undefined;
-  /** The step that led to what the summary says, although it may be correct. The report prefers that node's lines. */
+  /**
+   * The step that led to what the summary says, although it may be correct. The report prefers that node's lines,
+   * and the page opens there.
+   */
   readonly decision?: Stamp | undefined;
   /**
    * The mistakes that can't cause this violation, by `wrong.title` or by an advisory judge's property. The report lists

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { differenceOf, type Finding } from '../../src/explain/index.ts';
+import { differenceOf, type FailedRun, type Finding } from '../../src/explain/index.ts';
 import {
   allWithShortNames,
   describeFailure,
   withShortNames,
   type FailureReport,
 } from '../../src/failure/index.ts';
-import { brief, endOf } from '../../src/picture/layout.ts';
+import { brief, endOf, whereTheyDiffer } from '../../src/picture/layout.ts';
 import { textOf } from '../../src/suite/words.ts';
 import { deriveNonce } from '../../src/world/streams.ts';
 import { explain } from '../../src/explain/explain.ts';
@@ -29,11 +29,12 @@ function reportWith(...findings: Finding[]): FailureReport {
 function reportOn(
   facts: Partial<Violation & { explanation: Explanation }>,
   findings: Finding[],
+  recorded: readonly object[] = [],
 ): FailureReport {
   const violation = { ...VIOLATION, ...facts };
   const result = { verdict: { status: 'fail', ...violation, atMs: 9 } } as RunResult;
   const run = {
-    facts: [],
+    facts: recorded,
     timers: [],
     disks: new Map(),
     violation,
@@ -42,7 +43,7 @@ function reportOn(
     settings: {},
   };
   const lab: Pick<Lab, 'explainers' | 'layers'> = { explainers: [() => findings], layers: [] };
-  const { verdict } = explain(result, run, lab as Lab);
+  const { verdict } = explain(result, run as FailedRun, lab as Lab);
   if (verdict.status === 'pass') throw new Error('The run passed.');
   return describeFailure({ verdict });
 }
@@ -121,6 +122,20 @@ describe('a report', () => {
     expect(report.summary).toBe(opens ? 'Odd.' : 'The count went down.');
     expect(rowsOf(report).includes('2 Possibly unrelated: Odd.')).toBe(!opens);
     expect(rowsOf(report)).toContain('5 The clue.');
+  });
+
+  test.each([
+    ["doesn't blame a safety violation on a client's exception", 'safety', false, false],
+    ['blames a safety violation on the exception of a node that serves calls', 'safety', true, true],
+    ["blames a stall on a client's exception", 'liveness', false, true],
+  ] as const)('%s', (_, kind, isServing, opens) => {
+    const stamp = { node: 'c1', atMs: 1, event: 1 };
+    const threw = { ...stamp, kind: 'threw', where: 'uncaught', method: '', error: 'Oops', stack: () => '' };
+    const received = { ...stamp, atMs: 0, kind: 'received', call: { ...stamp, node: 'n1', to: 'c1' } };
+    const evidence = [{ at: { node: 'c1', atMs: 5 }, sentence: textOf('The clue.') }];
+    const report = reportOn({ kind }, [{ evidence }], isServing ? [received, threw] : [threw]);
+    expect(report.summary.startsWith('c1 threw Oops')).toBe(opens);
+    expect(rowsOf(report).some((text) => text.includes('Possibly unrelated: c1 threw'))).toBe(!opens);
   });
 
   test("leaves other findings' last rows to the page, but only if the cause is known", () => {
@@ -214,4 +229,32 @@ test('a picture calls a value by the same name as the report', () => {
   const tokens = [0, 1, 2, 3].map((index) => `<${deriveNonce('7', index)}>`);
   const texts = [brief(tokens.join('')), endOf(tokens.join('')), brief('<a>')];
   expect(texts.map((text) => withShortNames(text, '7'))).toEqual(['#1', '…#2#3#4', 'a']);
+});
+
+describe('two values that a picture shows side by side', () => {
+  const token = (index: number, padding = 0): string => `<${deriveNonce('7', index)}${'.'.repeat(padding)}>`;
+  const shown = (a: string, b: string): string[] =>
+    [a, b].map(whereTheyDiffer(a, b)).map((text) => withShortNames(text, '7'));
+
+  test.each([0, 500])('are cut around a repeated write, with %i dots of padding', (padding) => {
+    const value = (...indexes: number[]): string => indexes.map((index) => token(index, padding)).join('');
+    expect(shown(value(0, 1, 1, 2, 3, 4, 5), value(0, 1, 2, 3, 4, 5))).toEqual(['…#2#2#3…', '…#2#3#4…']);
+  });
+
+  test('are short, and never look equal unless they are', () => {
+    const piece = fc.constantFrom(token(0), token(1), token(1, 50), token(1, 90), '<a>', '<abcde>', 'x', ' ');
+    const text = fc.array(piece, { maxLength: 30, size: 'max' }).map((pieces) => pieces.join(''));
+    const property = fc.property(
+      text,
+      piece,
+      fc.option(piece, { nil: '' }),
+      text,
+      (start, one, other, end) => {
+        const [a = '', b = ''] = shown(start + one + end, start + other + end);
+        expect(a === b).toBe(one === other);
+        expect(a.length).toBeLessThan(20);
+      },
+    );
+    fc.assert(property, { seed: 1, numRuns: 1000 });
+  });
 });

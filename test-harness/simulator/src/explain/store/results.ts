@@ -10,7 +10,7 @@ import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
 import { isNested, quote } from '../values.ts';
 import { namedOperations, valueOf, versionMade, type Anomaly } from './anomaly.ts';
-import { findText, hasString, showPath } from './data.ts';
+import { findText, fingerprint, hasString, showPath } from './data.ts';
 import { describeRetry, describeSession } from './identity.ts';
 import { findLookalike } from './lookalike.ts';
 import { callOf, nameOf } from './requests.ts';
@@ -154,7 +154,23 @@ function explainRepeated(store: StoreRun, write: Operation, { key, operation, is
     if (session[0]?.id === 'store/no session') return { summary: say('twice, forgotten', values), evidence };
   }
   const id = write.output === false ? 'rejected, then applied' : 'twice';
-  return { summary: isGuess === true ? undefined : say(id, values), evidence };
+  if (isGuess === true) return { evidence };
+  return { summary: say(id, values), decision: secondExecution(store, copies), evidence };
+}
+
+/**
+ * Returns the copy of a repeated write that took effect again. That is the only duplicate, or else the first one that
+ * got a new reply. Several duplicates in a log look alike.
+ */
+function secondExecution({ replies }: StoreRun, [first, ...duplicates]: readonly Copy[]): Copy | undefined {
+  if (duplicates.length === 1) return duplicates[0];
+  const replyTo = (copy: Copy | undefined): Replied | undefined =>
+    replies.find(({ received }) => received === copy);
+  const original = replyTo(first);
+  return duplicates.find((copy) => {
+    const reply = replyTo(copy);
+    return original && reply && fingerprint(reply.value) !== fingerprint(original.value);
+  });
 }
 
 /** Returns a write's copies up to a time. Without a log to read, those are the requests that reached a leader. */
