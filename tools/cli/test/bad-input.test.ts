@@ -39,7 +39,8 @@ describe('a usage error is one sentence that suggests similar names', () => {
     [['grade', 'nowhere'], 'There is no folder or archive nowhere.'],
     [['grade', '.'], 'There is no submission in .: no folder or archive there contains'],
     [['replay', 'nowhere.json'], "Can't read nowhere.json"],
-    [['replay', 'raft-A-1.json'], 'Did you mean .lockstep/failures/raft-A-1.json?'],
+    [['replay', 'raft-A-1.json'], '.lockstep/failures/raft-A-1.json is not a failure file'],
+    [['replay', 'raft/A/initial-election', '--what-if', 'n1=5'], 'It must be a change such as'],
     [
       ['replay', '.lockstep/failures/raft-A-1.html'],
       'failure file instead: .lockstep/failures/raft-A-1.json',

@@ -57,22 +57,17 @@ export function linkTo(address: string, run: SharedRun): string {
 }
 
 /**
- * Reads the run from a link. Returns `undefined` if the text isn't a link to a run.
+ * Reads the run from a text with a link. Returns `undefined` if the text has no link to a run.
  *
  * @throws {@link NotASharedRun}
  */
 export function parseLink(link: string): SharedRun | undefined {
-  const at = link.indexOf(LINK);
-  if (at < 0) return undefined;
-  if (link.length > MAX_LINK) throw new NotASharedRun('is longer than 1 MiB; share the run as a file');
+  const data = dataIn(link);
+  if (data === undefined) return undefined;
+  if (data.length > MAX_LINK) throw new NotASharedRun('is longer than 1 MiB; share the run as a file');
   let json: unknown;
   try {
-    const text = atob(
-      link
-        .slice(at + LINK.length)
-        .replaceAll('-', '+')
-        .replaceAll('_', '/'),
-    );
+    const text = atob(data.replaceAll('-', '+').replaceAll('_', '/'));
     json = JSON.parse(strFromU8(inflateSync(strToU8(text, true), { out: new Uint8Array(MAX_BYTES) })));
   } catch {
     throw new NotASharedRun('is incomplete; some chat programs cut long links, so ask for the run as a file');
@@ -90,19 +85,19 @@ export function parseSharedRun(text: string): SharedRun | undefined {
   try {
     json = JSON.parse(text.replace(/^\ufeff/, ''));
   } catch {
-    return parseLink(linkIn(text));
+    return parseLink(text);
   }
-  if (typeof json === 'string') return parseLink(linkIn(json));
+  if (typeof json === 'string') return parseLink(json);
   return String(json?.version).startsWith('lockstep-run/') ? checked(json) : undefined;
 }
 
-/** Finds a link in a message or a shortcut file, even if a mail program has wrapped or quoted its lines. */
-function linkIn(text: string): string {
+/** Finds a link's data in a message or a shortcut file, even if a mail program has wrapped or quoted its lines. */
+function dataIn(text: string): string | undefined {
   const at = text.indexOf(LINK);
-  if (at < 0) return '';
+  if (at < 0) return undefined;
   const [data = ''] = /^[\w-]*/.exec(text.slice(at + LINK.length).replace(/[\r\n][\s>]*| /g, '')) ?? [];
   // Words after the link do no harm, because compressed data marks its own end. Only the length must suit Base64.
-  return LINK + (data.length % 4 === 1 ? data.slice(0, -1) : data);
+  return data.length % 4 === 1 ? data.slice(0, -1) : data;
 }
 
 function checked(json: unknown): SharedRun {

@@ -15,6 +15,10 @@ export interface RunView {
   readonly lab: string;
   readonly test: { readonly id: string; readonly title: string; readonly about: string };
   readonly seed: string;
+  /** The choices that don't follow from the seed, among them the "what if" changes. */
+  readonly overrides?: Readonly<Record<string, number>> | undefined;
+  /** Two runs with the same hash have the same events. Empty if the run killed its process. */
+  readonly traceHash?: string | undefined;
   /** The name of the code that ran. */
   readonly implementation: string;
   /** Absent if the run passed. */

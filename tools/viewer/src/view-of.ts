@@ -2,6 +2,7 @@ import {
   allWithShortNames,
   describeFailure,
   emptyReplies,
+  failureFileName,
   firstMistake,
   headline,
   nodesOf,
@@ -23,6 +24,7 @@ type Explanation = NonNullable<Reported['verdict']['explanation']>;
 
 /** A recorded run. */
 export interface RecordedRun {
+  readonly traceHash?: string;
   readonly trace?: readonly TraceEvent[];
   readonly states?: readonly StateChange[];
   readonly phrases?: readonly PhraseOfText[];
@@ -32,16 +34,18 @@ export interface RecordedRun {
 
 /** Makes a page from a failure file alone, without running the test again. It shows the events that the file kept. */
 export function viewOfFailure(failure: Failure, commands: RunView['commands']): RunView {
-  const { lab, test, seed, implementation, trace, states, lines, film } = failure;
+  const { lab, test, seed, overrides, implementation, trace, states, lines, film } = failure;
   const facts = {
     lab,
     test,
     seed,
+    overrides,
     implementation: implementation.name,
     commands,
     layers: Object.keys(failure.layers),
   };
   const recorded = {
+    traceHash: failure.traceHash,
     ...(trace === null ? {} : { trace: trace.events }),
     ...(states === undefined ? {} : { states }),
     lines,
@@ -53,8 +57,24 @@ export function viewOfFailure(failure: Failure, commands: RunView['commands']): 
   return { ...view, nodes: trace?.nodes ?? [], notes: left > 0 ? [note] : view.notes };
 }
 
+/** Makes the page of a failure file for the site. If the file has no recording, the page says how to get one. */
+export function viewOfFile(failure: Failure): RunView {
+  if (failure.trace !== null || failure.traceHash === '') return viewOfFailure(failure, []);
+  const command = `npx lockstep view ${failureFileName(failure.test.id, failure.seed)} --recorded`;
+  return {
+    ...viewOfFailure(failure, [{ name: 'View all events', command }]),
+    notes: [
+      'This file has no timeline, because "lockstep test" records only the failure that it explains. ' +
+        'To see the timeline, run the command below in the folder where you ran the test.',
+    ],
+  };
+}
+
 /** The information that a page shows in addition to the recording. */
-export type ViewFacts = Pick<RunView, 'lab' | 'test' | 'seed' | 'implementation' | 'commands' | 'layers'>;
+export type ViewFacts = Pick<
+  RunView,
+  'lab' | 'test' | 'seed' | 'overrides' | 'implementation' | 'commands' | 'layers'
+>;
 
 /** The parts of a failure that a page shows. */
 type ShownFailure = Pick<Failure, 'verdict' | 'threw' | 'circumstances' | 'why' | 'phrases' | 'prints'> &
@@ -83,6 +103,7 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
   const roles = new Set(states.flatMap(([, , , name, value]) => (isRoleState(name) ? (value ?? []) : [])));
   return {
     ...facts,
+    traceHash: recorded.traceHash,
     ...(failure === undefined ? {} : { failure: failureView(failure, facts.seed, empty, lines?.cited) }),
     nodes: nodesOf(trace),
     trace,

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { renderRunPage, type RunView } from '../src/index.ts';
+import { renderRunPage, serveRun, type RunView } from '../src/index.ts';
+import type { Overrides } from '../src/what-if.ts';
 import { click, startBrowser, textOf, textsOf, whyNot } from './browser.ts';
 import { sampleView, viewOfRun } from './sample-run.ts';
 
@@ -119,6 +120,47 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     await page.click('[type=checkbox]');
     await page.keyboard.press('Home');
     expect(await moment(page)).toContain('boot');
+  });
+
+  test('lists the "what if" changes that its run was made with', async () => {
+    const { message = '' } = view.trace.find(({ kind }) => kind === 'send') ?? {};
+    const overrides = { [`lose:${message}`]: 1, 'crash:n2:1500000': 50, 'n1/random': 0 };
+    const file = join(folder, 'changed.html');
+    writeFileSync(file, await renderRunPage({ ...view, overrides }));
+    expect(await textOf(await open(file), '.changed')).toMatch(
+      /^What if · Lose raft\.\w+ from n\d to n\d · Crash n2 at 1[.,]?5.*s, for 50 ms$/,
+    );
+  });
+
+  test('keeps a "what if" that is still running, takes a typed duration, and notices a stopped server', async () => {
+    const asked: Overrides[] = [];
+    let finish = (): void => undefined;
+    const clicked = new Promise<void>((resolve) => (finish = resolve));
+    const { url, server } = await serveRun(view, {
+      run: async (overrides) => {
+        asked.push(overrides);
+        await clicked;
+        return { ...view, overrides };
+      },
+      save: () => Promise.reject(new Error('Nothing is saved here.')),
+    });
+    const page = await (browser as Browser).newPage();
+    page.setDefaultTimeout(0);
+    await page.goto(url);
+    await page.locator('.what-if input').click({ count: 3 });
+    await page.keyboard.press('Backspace');
+    await page.keyboard.type('500');
+    await click(page, 'here, for 500 ms');
+    await textOf(page, '.what-if [role=status]', 'Running');
+    await click(page, 'Lose ');
+    finish();
+    await textOf(page, '.what-if ul', 'Lose ');
+    expect(asked.map(Object.values)).toEqual([[500], [500, 1]]);
+    server.close();
+    server.closeAllConnections();
+    await click(page, 'Undo');
+    await textOf(page, '.what-if [role=status]', 'The server has stopped.');
+    expect(await textsOf(page, '.what-if li')).toHaveLength(2);
   });
 
   test('escapes names that users chose', async () => {

@@ -6,7 +6,7 @@ import {
   type FailureContext,
 } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { projectFolders } from '../system/project-folders.ts';
 import { UsageError } from '../terminal/exit.ts';
 import type { ImplementationOptions } from './load.ts';
@@ -17,11 +17,7 @@ export function readFailure(file: string): Failure {
   try {
     text = readFileSync(resolve(file), 'utf8');
   } catch {
-    // `lockstep test` lists failures by file name, without the folder.
-    const listed = join('.lockstep', 'failures', file);
-    throw existsSync(listed)
-      ? new UsageError(`Can't read ${file}. Did you mean ${listed}?`)
-      : new UsageError(`Can't read ${file}. Check that the file exists.`);
+    throw new UsageError(`Can't read ${file}. Check that the file exists.`);
   }
   try {
     return parseFailure(text);

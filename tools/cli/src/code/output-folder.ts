@@ -42,15 +42,20 @@ function cacheFolderOf(impl: string): string {
   );
 }
 
-/** Returns the path of the failure file that the user means. Anything else stays as it is. */
+/** Returns the path of the failure file that the user means, perhaps by its name. Anything else stays as it is. */
 export function findFailure(typed: string): string {
-  const isName = typed === basename(typed) && !existsSync(typed);
-  const place = isName ? placeAmong([]) : undefined;
-  const file = place && join(cacheFolderOf(place.impl), 'failures', typed);
-  return file !== undefined && existsSync(file) ? file : typed;
+  if (typed !== basename(typed) || existsSync(typed)) return typed;
+  return inCache(typed) ?? [join('.lockstep', 'failures', typed)].find((file) => existsSync(file)) ?? typed;
 }
 
-/** Returns the shortest way to name a failure file here. */
+/** Returns a short way to name a failure file here. */
 export function shortFailure(file: string): string {
-  return findFailure(basename(file)) === resolve(file) ? basename(file) : file;
+  const name = basename(file);
+  return !existsSync(name) && inCache(name) === resolve(file) ? name : file;
+}
+
+function inCache(name: string): string | undefined {
+  const place = placeAmong([]);
+  const file = place && join(cacheFolderOf(place.impl), 'failures', name);
+  return file !== undefined && existsSync(file) ? file : undefined;
 }

@@ -34,6 +34,7 @@ import {
 import { showPrints } from './prints.ts';
 import { shownChange } from './shown-change.ts';
 import { showStateTable } from './state-table.ts';
+import type { RunChoice } from './wanted-run.ts';
 
 /** Options for printing a failure. */
 export interface FailureViewOptions {
@@ -204,14 +205,15 @@ function showWhatNext(
   if (file === undefined) return;
   const again = replayCommand(io, file, impl, layers);
   const change = shownChange(failure);
+  const same = isRecorded === true ? `${again} --recorded` : again;
   if (change !== undefined) {
     const words = `--field ${shellWord(change.field)} --node ${shellWord(change.node)}`;
-    offer('History', `${again}${isRecorded === true ? ' --recorded' : ''} ${visibleText(words)}`);
+    offer('History', `${same} ${visibleText(words)}`);
   }
   if (failure.verdict.kind === 'hang' && failure.dialect === undefined)
     offer('Debug it', debugCommand(again, failure));
-  else if (next === 'shrink' && isShrinkable(failure)) offer('Shrink it', `${again} --shrink`);
-  else offer('Replay it', again);
+  else if (next === 'shrink' && isShrinkable(failure)) offer('Shrink it', `${same} --shrink`);
+  else offer('Replay it', same);
 }
 
 /** Shrinking takes thousands of runs, which is too slow for a run that hangs or kills its process. */
@@ -219,16 +221,16 @@ export function isShrinkable({ verdict, traceHash }: Failure): boolean {
   return verdict.kind !== 'hang' && traceHash !== '';
 }
 
-/** Returns the commands that a failure's page offers. */
+/** Returns the commands that a run's page offers. Each one leads to the run that `argument` and `choice` ask for. */
 export function viewCommands(
   io: Io,
   failure: Failure | undefined,
-  file: string,
-  impl?: string,
+  argument: string,
+  choice: RunChoice,
 ): { name: string; command: string }[] {
-  const again = replayCommand(io, file, impl);
+  const again = commandFor(io, 'replay', argument, choice);
   return [
-    { name: 'View all events', command: viewCommand(io, file, impl) },
+    { name: 'View all events', command: commandFor(io, 'view', argument, choice) },
     { name: 'Replay it', command: again },
     ...(failure !== undefined && isShrinkable(failure)
       ? [{ name: 'Shrink it', command: `${again} --shrink` }]
@@ -236,16 +238,23 @@ export function viewCommands(
   ];
 }
 
-/** Returns the command that opens this run as a page. */
-export function viewCommand(io: Io, file: string, impl?: string): string {
-  return replayCommand(io, file, impl).replace(' replay ', ' view ');
+/** Returns the command that replays a failure file. */
+export function replayCommand(io: Io, file: string, impl?: string, layers: readonly string[] = []): string {
+  return commandFor(io, 'replay', file, { ...(impl !== undefined && { impl }), with: layers });
 }
 
-/** Returns the command that replays this run. */
-export function replayCommand(io: Io, file: string, impl?: string, layers: readonly string[] = []): string {
-  const code = impl === undefined ? '' : ` --impl ${shellWord(impl)}`;
-  const below = layers.map((choice) => ` --with ${shellWord(choice)}`).join('');
-  return nextCommand(io, `replay ${shellWord(shortFailure(file))}${code}${below}`);
+/** Returns the command that asks for a run, with all options that choose it. */
+export function commandFor(io: Io, name: 'replay' | 'view', argument: string, choice: RunChoice): string {
+  const { seed, impl, with: layers = [], whatIf = {} } = choice;
+  const words = [
+    shortFailure(argument),
+    ...(seed === undefined ? [] : ['--seed', seed]),
+    ...(impl === undefined ? [] : ['--impl', impl]),
+    ...layers.flatMap((layer) => ['--with', layer]),
+    ...(['reference', 'recorded', 'rerun'] as const).flatMap((flag) => (choice[flag] ? `--${flag}` : [])),
+    ...Object.entries(whatIf).flatMap(([change, value]) => ['--what-if', `${change}=${value}`]),
+  ];
+  return nextCommand(io, `${name} ${words.map((word) => shellWord(word)).join(' ')}`);
 }
 
 /** Returns the command that stops in a debugger just before the failing event. */

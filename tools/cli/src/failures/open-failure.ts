@@ -90,7 +90,7 @@ function isAboutOptions({ dialect }: Failure, { impl, reference, with: layers = 
 }
 
 /** True if the code that failed now gives another run, because Lockstep, Node or the compiler is another one. */
-function isUnrepeatable(failure: Failure, { wanted: { context, loaded }, row }: NewRun): boolean {
+export function isUnrepeatable(failure: Failure, { wanted: { context, loaded }, row }: NewRun): boolean {
   // A run that kills its process has no hash to compare.
   if (failure.traceHash === '' ? row.traceHash === '' : row.traceHash === failure.traceHash) return false;
   const hasOtherTools =

@@ -1,30 +1,30 @@
 import type { Row } from '@lockstep/test-harness/runner';
-import type { Failure, FailureContext } from '@lockstep/test-harness/trace';
+import { makeFailure } from '@lockstep/test-harness/trace';
 import { viewOf, type RunView } from '@lockstep/viewer';
 import type { Io } from '../terminal/io.ts';
 import { viewCommands } from './failure-view.ts';
+import type { RunChoice, WantedRun } from './wanted-run.ts';
 
 /**
  * Returns the data for the page of a run.
  *
- * @param failure absent if the run passes.
- * @param file the path of the failure file, as the user would type it.
+ * @param choice the options that ask for this run.
  */
 export function viewFor(
   io: Io,
   row: Row,
-  context: FailureContext,
-  failure: Failure | undefined,
-  file: string,
-  impl?: string,
+  { context, argument }: Pick<WantedRun, 'context' | 'argument'>,
+  choice: RunChoice,
 ): RunView {
+  const failure = makeFailure(row, context);
   const facts = {
     lab: context.lab,
     test: context.test,
     seed: row.seed,
+    overrides: context.overrides,
     implementation: context.implementation.name,
     layers: Object.keys(context.layers),
-    commands: viewCommands(io, failure, file, impl).slice(1),
+    commands: viewCommands(io, failure, argument, choice).slice(1),
   };
   return viewOf(row, facts, failure);
 }

@@ -6,6 +6,8 @@ import {
   type Failure,
   type FailureContext,
 } from '@lockstep/test-harness/trace';
+import type { Overrides } from '@lockstep/viewer/what-if';
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { chooseCode } from '../code/choose-code.ts';
@@ -34,6 +36,8 @@ export interface RunChoice extends Pick<
   readonly recorded?: true;
   /** Shows the new run of a failure, even if it differs from the stored one. */
   readonly rerun?: true;
+  /** Changes to single events, in addition to those that the run already has. */
+  readonly whatIf?: Overrides;
 }
 
 /** The test of a failure file no longer exists, so no code can repeat its run. */
@@ -50,6 +54,23 @@ export interface WantedRun {
   readonly context: FailureContext;
   /** The path of the run's failure file, whether or not that file exists. */
   readonly file: string;
+  /** The test id or the file with which a command asks for this run, given the same options. */
+  readonly argument: string;
+  /** Set if the run is shared or has "what if" changes. It mustn't take the place of the user's run with that seed. */
+  readonly isApart?: true;
+  /** The trace hash that a shared run had in the browser. */
+  readonly sharedHash?: string | undefined;
+}
+
+/** Returns a path in `folder` that belongs to this run alone, so that saving it never overwrites another run. */
+export function fileApart(
+  folder: string,
+  { asked, context }: Pick<WantedRun, 'asked' | 'context'>,
+  kind: 'shared' | 'what-if',
+): string {
+  const identity = JSON.stringify([asked, context.implementation.hash, context.layers, context.runIdentity]);
+  const mark = createHash('sha256').update(identity).digest('hex').slice(0, 8);
+  return join(folder, failureFileName(asked.test, asked.seed).replace(/json$/, `${mark}.${kind}.json`));
 }
 
 /** Reports whether an argument is a test's id rather than a file. Rejects the options that need the other kind. */
@@ -99,7 +120,7 @@ export async function runOfFile(
   const now = await failureContext(engine, loaded);
   for (const line of whatChanged(failure, now, loaded.bundle))
     io.err(io.errColors.yellow(visibleText(said(io, line))));
-  return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file };
+  return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file, argument: file };
 }
 
 /**
@@ -150,5 +171,5 @@ export async function runOfTest(io: Io, pattern: string, options: RunChoice): Pr
   });
   const context = { ...(await failureContext(engine, loaded)), overrides: {}, test: { id, title, about } };
   const file = join(outputFolder(loaded), 'failures', failureFileName(id, seed));
-  return { loaded, asked: { test: id, seed }, context, file };
+  return { loaded, asked: { test: id, seed }, context, file, argument: id };
 }

@@ -3,7 +3,7 @@ import { toJson, type Loaded } from '@lockstep/runs';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { remember } from '../code/known-failures.ts';
 import { outputFolder } from '../code/output-folder.ts';
 import { keepCode } from '../code/recorded-code.ts';
@@ -27,6 +27,12 @@ export interface WriteOptions {
   readonly keepsFiles?: boolean;
   /** Whether a test's failure is worth remembering. Default: true. */
   readonly isRare?: ((test: string) => boolean) | undefined;
+}
+
+/** Writes a failure's file and its code, without making it a known failure. */
+export function writeApart(file: string, failure: Failure, loaded: Loaded): void {
+  writeWhole(resolve(file), toJson(failure));
+  keepCode(dirname(file), loaded);
 }
 
 /**
@@ -54,9 +60,12 @@ export async function writeFailures(
         written.push({ failure, file });
         continue;
       }
+      // The page outlasts edits, so its commands ask for the code that failed.
       writeWhole(
         resolve(page),
-        await renderRunPage(inLanguage(io, viewOfFailure(failure, viewCommands(io, failure, file)))),
+        await renderRunPage(
+          inLanguage(io, viewOfFailure(failure, viewCommands(io, failure, file, { recorded: true }))),
+        ),
       );
       written.push({ failure, file, page });
     } catch (error) {

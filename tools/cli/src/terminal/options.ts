@@ -106,6 +106,18 @@ export function defaultJobs(inherited: number = cgroupMemory()): number {
   return Math.max(1, Math.min(availableParallelism(), Math.round(memory / BYTES_PER_JOB)));
 }
 
+/** Returns the option `--what-if`, with which a page's commands repeat the changes that the user has made there. */
+export function whatIfOption(): Option {
+  return new Option('--what-if <change>', 'repeat a "what if" change; copy it from the page').argParser(
+    (text: string, before?: Readonly<Record<string, number>>) => {
+      const [, name, value] = /^((?:lose|delay|crash|timer):.+)=(\d+(?:\.\d+)?)$/.exec(text) ?? [];
+      if (name === undefined)
+        throw new InvalidArgumentError('It must be a change such as crash:n1:1250000=200.');
+      return { ...before, [name]: Number(value) };
+    },
+  );
+}
+
 /** Returns the option `--reference`, which asks for our code where the student's would be the default. */
 export function referenceOption(): Option {
   return new Option('--reference', "use our reference, even in a solution's folder").conflicts('impl');

@@ -54,7 +54,7 @@ export function RunPane({
       if (view === undefined) throw new Error(say('The run left no recording.'));
       if (outcome.isFatal !== true || changes === undefined)
         setCurrent({ ...changed, traceHash: String(outcome.traceHash) });
-      return { ...outcome, view };
+      return { ...outcome, view: { ...view, overrides: changed.overrides } };
     };
     // WebKit allows copying only during the click itself, so "Copy a link" must not have to wait for its module.
     const [{ view, traceHash }, formats] = await Promise.all([record(undefined), loadFormats()]);
@@ -153,7 +153,9 @@ function Share({ subject, current, formats }: ShareProps): VNode {
   useEffect(() => (setLink(''), setStatus('')), [current]);
   const share = async (asFile: boolean): Promise<void> => {
     const { linkTo, SHARED_RUN_VERSION: version } = formats;
-    const run: SharedRun = { version, ...subject, ...current };
+    const { lab, files, bug, layers } = subject;
+    const { test, seed, overrides, plan, traceHash } = current;
+    const run: SharedRun = { version, lab, files, bug, layers, test, seed, overrides, plan, traceHash };
     if (asFile)
       return download(`${run.test}-${run.seed}.run.json`.replace(/[^\w.-]+/g, '-'), JSON.stringify(run));
     const made = linkTo(location.href, run);

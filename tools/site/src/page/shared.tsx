@@ -61,15 +61,14 @@ export function SharedPage({ source }: { readonly source: string | File }): VNod
 
 /** Reads a shared run, or the recording in a failure file from the command line. */
 async function read(source: string | File): Promise<SharedRun | RunView> {
-  const { parseFailure, parseLink, parseSharedRun, viewOfFailure } = await loadFormats();
+  const { parseFailure, parseLink, parseSharedRun, viewOfFile } = await loadFormats();
   const name = typeof source === 'string' ? say('This link') : source.name;
   if (typeof source !== 'string' && source.size > MAX_BYTES)
     throw new Error(say('{1} is too large to be a run.', name));
   const text = typeof source === 'string' ? source : await source.text();
   try {
     return (
-      (typeof source === 'string' ? parseLink(text) : parseSharedRun(text)) ??
-      viewOfFailure(parseFailure(text), [])
+      (typeof source === 'string' ? parseLink(text) : parseSharedRun(text)) ?? viewOfFile(parseFailure(text))
     );
   } catch (error) {
     throw new Error(`${name} ${messageOf(error)}.`, { cause: error });

@@ -1,18 +1,20 @@
 import { formatMs, visibleText } from '@lockstep/simulator/text';
 import { printsIn } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { FailureView } from '../run-view.ts';
 import { PrintedLines } from './prints.tsx';
 import type { Marking } from './profile.tsx';
 import { Report } from './report.tsx';
 import type { Run } from './run.ts';
+import { changesIn } from './what-if-changes.ts';
 import { say } from './words.ts';
 
 /** Shows the test, the code that ran and the property that was violated. */
 export function Head({ run: { view }, marking }: { readonly run: Run; readonly marking?: Marking }): VNode {
   const { test, seed, implementation, failure, notes, links = [] } = view;
   const printed = useMemo(() => printsIn(view.trace, view.layers), [view]);
+  const changes = useMemo(() => changesIn(view), [view]);
   return (
     <header>
       {links.length > 0 && (
@@ -26,6 +28,12 @@ export function Head({ run: { view }, marking }: { readonly run: Run; readonly m
         <code>{test.id}</code> · {say('seed {1}', visibleText(seed))} · {visibleText(implementation)}
         {notes.map((note) => ` · ${note}`)}
       </p>
+      {changes.length > 0 && (
+        <p class="origin changed">
+          <b>{say('What if')}</b>
+          {changes.map(({ text }) => ` · ${visibleText(text)}`)}
+        </p>
+      )}
       {failure === undefined ? (
         <h1 class="verdict good">{say('This run passes.')}</h1>
       ) : (
@@ -61,26 +69,32 @@ function Verdict({
   );
 }
 
-/** Describes the test, and lists the commands and keys. */
-export function About({ run: { view } }: { readonly run: Run }): VNode {
+/** Describes the test, and lists the commands and keys. Without a timeline, the commands are the way to get one. */
+export function About({ run: { view, steps } }: { readonly run: Run }): VNode {
   return (
-    <details class="about-run">
+    <details class="about-run" open={steps.length === 0 || undefined}>
       <summary>{say('Test description, commands and keys')}</summary>
       <p>{view.test.about}</p>
+      {view.traceHash && <p class="soft">{say('Trace hash: {1}', view.traceHash)}</p>}
       {view.commands.map(({ name, command }) => (
-        <Command name={name} command={command} />
+        <Command key={command} name={name} command={command} />
       ))}
-      <Keys />
+      {steps.length > 0 && <Keys />}
     </details>
   );
 }
 
 function Command({ name, command }: { readonly name: string; readonly command: string }): VNode {
   const [isCopied, setCopied] = useState(false);
-  const copy = (): void => void navigator.clipboard.writeText(command).then(() => setCopied(true));
+  const code = useRef<HTMLElement>(null);
+  // The site's sandboxed frame has no access to the clipboard's API, but may copy a selection.
+  const copy = (): void => {
+    if (code.current !== null) getSelection()?.selectAllChildren(code.current);
+    setCopied(document.execCommand('copy'));
+  };
   return (
     <p>
-      {name}: <code>{command}</code>{' '}
+      {name}: <code ref={code}>{command}</code>{' '}
       <button type="button" onClick={copy}>
         {say(isCopied ? 'Copied' : 'Copy')}
       </button>

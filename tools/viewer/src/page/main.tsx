@@ -1,6 +1,7 @@
 import type { PackedRun } from '../columns.ts';
 import type { Overrides, Rerunner } from '../what-if.ts';
 import { mount } from './mount.tsx';
+import { say } from './words.ts';
 
 /** The data embedded in the page. */
 interface PageData {
@@ -22,6 +23,9 @@ function serverOf(token: string): Rerunner {
       method: 'POST',
       headers: { 'x-token': token, 'content-type': 'application/json' },
       body: JSON.stringify({ overrides }),
+    }).catch((error: unknown) => {
+      const advice = say('The server has stopped. To go on, run "lockstep view" with --serve again.');
+      throw new Error(advice, { cause: error });
     });
     if (!response.ok) throw new Error(await response.text());
     return (await response.json()) as T;

@@ -1,25 +1,19 @@
-import { readMessage, visibleText, type TraceEvent } from '@lockstep/simulator/trace';
+import { visibleText, type TraceEvent } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { Overrides, Rerunner } from '../what-if.ts';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
 import { openRun, type Run } from './run.ts';
+import { changesAt, changesIn } from './what-if-changes.ts';
 import { say } from './words.ts';
 
-/** One change to the run. */
-interface Change {
-  readonly text: string;
-  readonly name: string;
-  readonly value: number;
-}
-
-/** The default duration of a crash or a message delay, in ms. */
-const DEFAULT_MS = 200;
+/** The duration of a crash or a message delay, in ms. */
+const DURATION = { usual: 200, min: 1, max: 100_000 };
 
 interface Props {
   readonly rerunner: Rerunner;
-  /** The run without any changes. */
+  /** The run with which the page opened. */
   readonly original: Run;
   readonly run: Run;
   readonly cursor: Cursor;
@@ -28,139 +22,111 @@ interface Props {
 }
 
 /** Lets the user change single events and repeat the run with the same code. */
-export function WhatIf({ rerunner, original, run, cursor, onRun }: Props): VNode {
-  const [changes, setChanges] = useState<readonly Change[]>([]);
-  const [ms, setMs] = useState(DEFAULT_MS);
-  const [said, setSaid] = useState('');
+export function WhatIf(props: Props): VNode {
+  const { rerunner, run, cursor } = props;
+  const { changes, status, edit, save } = useChanges(props);
+  const [duration, setDuration] = useState(String(DURATION.usual));
+  const ms =
+    duration === '' ? DURATION.usual : Math.min(DURATION.max, Math.max(DURATION.min, Number(duration)));
   const options = useMemo(() => changesAt(run, cursor, ms), [run, cursor, ms]);
-  const overrides = (of: readonly Change[]): Overrides =>
-    Object.fromEntries(of.map(({ name, value }) => [name, value]));
-  const apply = async (wanted: readonly Change[]): Promise<void> => {
-    setSaid(say('Running…'));
-    try {
-      const answer = await rerunner.run(overrides(wanted));
-      const next = openRun(answer.run);
-      const { failure } = next.view;
-      // If the rerun killed its process, there is no recording, so keep showing the previous run.
-      if (next.steps.length === 0) return setSaid(failure?.report.summary ?? '');
-      const partsAt = partingOf(original, next);
-      setChanges(wanted);
-      setSaid(
-        wanted.length === 0
-          ? ''
-          : partsAt === undefined
-            ? say('This makes no difference.')
-            : say(
-                'The runs diverge at {1}: {2}',
-                formatTime(partsAt.atUs, 10),
-                `${partsAt.node ?? say('the test')} ${say(partsAt.text)}`,
-              ),
-      );
-      onRun(next, partsAt?.atUs);
-    } catch (error) {
-      setSaid(error instanceof Error ? error.message : String(error));
-    }
-  };
-  const save = (): void =>
-    void rerunner.save?.(overrides(changes)).then(
-      ({ file, command }) => setSaid(say('Saved as {1}. {2}', file, command)),
-      (error: unknown) => setSaid(error instanceof Error ? error.message : String(error)),
-    );
+  const made = useMemo(() => changesIn({ overrides: changes, trace: run.view.trace }), [changes, run]);
   return (
     <section aria-labelledby="what-if" class="what-if">
       <h2 id="what-if">{say('What if')}</h2>
-      {changes.length > 0 && (
+      {made.length > 0 && (
         <ul>
-          {changes.map((change) => (
-            <li key={change.name}>
-              {visibleText(change.text)}{' '}
-              <button type="button" onClick={() => void apply(changes.filter((one) => one !== change))}>
+          {made.map(({ name, text }) => (
+            <li key={name}>
+              {visibleText(text)}{' '}
+              <button type="button" onClick={() => edit(({ [name]: _, ...others }) => others)}>
                 {say('Undo')}
               </button>
             </li>
           ))}
         </ul>
       )}
-      <p role="status">{visibleText(said.slice(0, 400))}</p>
-      {changes.length > 0 && run.view.failure !== undefined && rerunner.save !== undefined && (
+      <p role="status">{visibleText(status)}</p>
+      {made.length > 0 && run.view.failure !== undefined && rerunner.save !== undefined && (
         <button type="button" onClick={save}>
           {say('Save as a failure file')}
         </button>
       )}
       <div class="options">
-        {options.map((change) => (
-          <button type="button" key={change.name} onClick={() => void apply([...changes, change])}>
-            {visibleText(change.text)}
+        {options.map(({ name, value, text }) => (
+          <button type="button" key={name} onClick={() => edit((now) => ({ ...now, [name]: value }))}>
+            {visibleText(text)}
           </button>
         ))}
       </div>
-      <Duration ms={ms} onChange={setMs} />
+      <label>
+        {say('Length of a delay or crash:')}{' '}
+        <input
+          type="number"
+          min={DURATION.min}
+          max={DURATION.max}
+          placeholder={String(DURATION.usual)}
+          value={duration}
+          onInput={({ currentTarget }) => setDuration(currentTarget.value)}
+        />{' '}
+        ms
+      </label>
     </section>
   );
 }
 
-function Duration({ ms, onChange }: { readonly ms: number; readonly onChange: (ms: number) => void }): VNode {
-  return (
-    <label>
-      {say('Length of a delay or crash:')}{' '}
-      <input
-        type="number"
-        min={1}
-        max={100_000}
-        value={ms}
-        onInput={({ currentTarget }) => onChange(Math.max(1, Number(currentTarget.value) || 1))}
-      />{' '}
-      ms
-    </label>
-  );
+/** The changes that the user has made on this page, and the actions on them. */
+interface Changes {
+  readonly changes: Overrides;
+  readonly status: string;
+  /** Repeats the run with other changes. */
+  readonly edit: (change: (now: Overrides) => Overrides) => void;
+  readonly save: () => void;
 }
 
-/** Lists the changes available at the cursor: lose or delay a message, crash the node, or fire a pending timer. */
-function changesAt(run: Run, cursor: Cursor, ms: number): Change[] {
-  const step = run.steps[cursor.step];
-  if (step === undefined) return [];
-  const messages = step.events.flatMap((event) => messageChanges(event, ms));
-  const at = Math.ceil(cursor.atUs);
-  const crash =
-    step.node === undefined
-      ? []
-      : [
-          {
-            text: say('Crash {1} here, for {2} ms', step.node, ms),
-            name: `crash:${step.node}:${at}`,
-            value: ms,
-          },
-        ];
-  const held = run.history.at(step.events.at(-1)?.sequence ?? 0, cursor.atUs);
-  const timers = [...held].flatMap(([node, values]) =>
-    [...values].flatMap(([name, due]) =>
-      name.startsWith('timers/') && Number(due) > cursor.atUs
-        ? [
-            {
-              text: say(
-                "Fire {1}'s timer now instead of in {2}",
-                node,
-                formatTime(Number(due) - cursor.atUs, 1_000),
-              ),
-              name: `timer:${node}:${name.slice('timers/'.length)}`,
-              value: at,
-            },
-          ]
-        : [],
-    ),
-  );
-  return [...messages, ...crash, ...timers];
+/** Messages of the code under test can be very long. */
+const MAX_STATUS = 400;
+
+/** A run takes time, so each action waits for the earlier ones, and then starts from their changes. */
+function useChanges({ rerunner, original, onRun }: Props): Changes {
+  const [changes, setChanges] = useState<Overrides>({});
+  const [status, setStatus] = useState('');
+  const queue = useRef(Promise.resolve(changes));
+  const enqueue = (action: (now: Overrides) => Promise<Overrides>): void => {
+    queue.current = queue.current.then((now) =>
+      action(now).catch((error: unknown) => {
+        setStatus((error instanceof Error ? error.message : String(error)).slice(0, MAX_STATUS));
+        return now;
+      }),
+    );
+  };
+  const rerun = async (wanted: Overrides): Promise<Overrides> => {
+    setStatus(say('Running…'));
+    const next = openRun((await rerunner.run(wanted)).run);
+    // If the rerun killed its process, there is no recording, so keep showing the previous run.
+    if (next.steps.length === 0) throw new Error(next.view.failure?.report.summary);
+    const partsAt = partingOf(original, next);
+    setChanges(wanted);
+    setStatus(Object.keys(wanted).length === 0 ? '' : describeParting(partsAt).slice(0, MAX_STATUS));
+    onRun(next, partsAt?.atUs);
+    return wanted;
+  };
+  const save = async (now: Overrides): Promise<Overrides> => {
+    const saved = await rerunner.save?.(now);
+    if (saved !== undefined) setStatus(say('Saved as {1}. {2}', saved.file, saved.command));
+    return now;
+  };
+  return {
+    changes,
+    status,
+    edit: (change) => enqueue((now) => rerun(change(now))),
+    save: () => enqueue(save),
+  };
 }
 
-function messageChanges(event: TraceEvent, ms: number): Change[] {
-  const message = readMessage(event);
-  if (message === undefined || event.message === undefined || event.kind === 'lost') return [];
-  const name = message.isReply ? say('{1} reply{2}', message.method, '') : message.method;
-  const what = say('{1} from {2} to {3}', name, message.from, message.to);
-  return [
-    { text: say('Lose {1}', what), name: `lose:${event.message}`, value: 1 },
-    { text: say('Delay {1} by {2} ms', what, ms), name: `delay:${event.message}`, value: ms },
-  ];
+function describeParting(event: TraceEvent | undefined): string {
+  if (event === undefined) return say('This makes no difference.');
+  const what = `${event.node ?? say('the test')} ${say(event.text)}`;
+  return say('The runs diverge at {1}: {2}', formatTime(event.atUs, 10), what);
 }
 
 /** Returns the first event that differs, or `undefined` if the runs are identical. */

@@ -212,7 +212,7 @@ async function writePages(
     if (test === undefined || row === undefined) return;
     about = test.about;
     const context = { ...(await failureContext(engine, loaded)), test };
-    const view = viewFor(io, row, context, undefined, `${lab.id}.json`);
+    const view = viewFor(io, row, { context, argument: id }, {});
     const page = `${lab.id}.html`;
     writeWhole(
       resolve(folder, page),

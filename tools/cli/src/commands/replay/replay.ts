@@ -18,16 +18,11 @@ import { compareWithGraded } from '../../failures/graded-run.ts';
 import { checkNode } from '../../failures/listing.ts';
 import { compareWithRecord, openFailure, showOtherRun, type NewRun } from '../../failures/open-failure.ts';
 import { runAgain, runDebugged, runRecorded, type DebuggerStop } from '../../failures/run-again.ts';
+import { compareWithShared } from '../../failures/shared-run.ts';
 import { showPass } from '../../failures/show-pass.ts';
-import {
-  isTestId,
-  MissingTest,
-  runOfFile,
-  runOfTest,
-  type RunChoice,
-  type WantedRun,
-} from '../../failures/wanted-run.ts';
-import { writeFailures } from '../../failures/write-failures.ts';
+import { runOfArguments } from '../../failures/typed-run.ts';
+import { MissingTest, runOfFile, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
+import { writeApart, writeFailures } from '../../failures/write-failures.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
@@ -35,13 +30,12 @@ import { whileRecording } from '../../testing/explaining/early-verdict.ts';
 import { listField, listStoredField } from './field.ts';
 import { checkReplayed, rememberReplayed } from './replayed.ts';
 import { requestOf, type Listing, type ReplayOptions, type ReplayRequest } from './request.ts';
-import { failureOfShared, readSharedRun } from './shared-run.ts';
 import { shrinkAndShow } from './shrink.ts';
 
 /** How many rows to print if we don't know which events led to the failure. */
 const LAST_ROWS = 80;
 
-/** Replays a failure's file, or runs a test with one seed. */
+/** Replays a failure's file or a shared run, or runs a test with one seed. */
 export async function replay(io: Io, typed: string, options: ReplayOptions): Promise<number> {
   const source = findFailure(typed);
   const request = requestOf(io, options);
@@ -51,31 +45,22 @@ export async function replay(io: Io, typed: string, options: ReplayOptions): Pro
 
 async function replayAny(io: Io, source: string, request: ReplayRequest): Promise<number> {
   const { choice, history } = request;
-  if (isTestId(source, choice)) {
-    const wanted = await runOfTest(io, source, choice);
+  const wanted = await runOfArguments(io, source, choice);
+  if (wanted !== undefined) {
     const status = await (history === undefined
       ? replayTest(io, wanted, request)
       : fieldOfTest(io, wanted, history, choice.graded));
     showWhose(io, wanted);
     return status;
   }
-  const shared = readSharedRun(source);
-  const file = shared === undefined ? source : await failureOfShared(io, shared, choice.impl);
-  if (typeof file === 'number') return file;
-  const failure = readFailure(file);
-  if (history !== undefined) return fieldOfFile(io, failure, file, choice, history);
-  if (!request.shrinks) return replayFile(io, failure, file, request, shared !== undefined);
-  const { loaded } = await runOfFile(io, failure, file, choice);
-  return interruptible((signal) => shrinkAndShow(io, failure, loaded, file, signal));
+  const failure = readFailure(source);
+  if (history !== undefined) return fieldOfFile(io, failure, source, choice, history);
+  if (!request.shrinks) return replayFile(io, failure, source, request);
+  const { loaded } = await runOfFile(io, failure, source, choice);
+  return interruptible((signal) => shrinkAndShow(io, failure, loaded, source, signal));
 }
 
-async function replayFile(
-  io: Io,
-  failure: Failure,
-  file: string,
-  request: ReplayRequest,
-  isShared: boolean,
-): Promise<number> {
+async function replayFile(io: Io, failure: Failure, file: string, request: ReplayRequest): Promise<number> {
   const { choice, listing, stop } = request;
   // A record can't stop in a debugger, and has only the last few prints.
   const needsRun = stop !== undefined || listing.isOfLogs;
@@ -96,7 +81,7 @@ async function replayFile(
   else showRows(io, row, listing);
   const status = again === undefined ? showPass(io, wanted.loaded.lab, row, 'passes now.') : EXIT.failed;
   await compareWithRecord(io, failure, opened);
-  if (choice.recorded !== true && !isShared)
+  if (choice.recorded !== true)
     await (again === undefined
       ? checkReplayed(io, wanted, request, failure)
       : rememberReplayed(io, wanted, again));
@@ -135,6 +120,7 @@ async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Pr
   );
   if (row === undefined) return EXIT.interrupted;
   checkNode(request.listing.node, nodesOf(row.trace ?? []));
+  compareWithShared(io, wanted, row);
   const failure = makeFailure(row, context);
   const { graded } = request.choice;
   const isOther = graded !== undefined && !compareWithGraded(io, graded, { ...row, ...context }, loaded);
@@ -145,10 +131,13 @@ async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Pr
   if (failure === undefined) {
     showRows(io, row, { ...request.listing, last: request.listing.last ?? LAST_ROWS });
     const status = showPass(io, loaded.lab, row, 'passes.');
-    await checkReplayed(io, { ...wanted, asked: { ...asked, plan: row.plan } }, request);
+    if (wanted.isApart !== true)
+      await checkReplayed(io, { ...wanted, asked: { ...asked, plan: row.plan } }, request);
     return status;
   }
-  const [{ file = wanted.file } = {}] = await writeFailures(io, [failure], loaded);
+  const { file } = wanted;
+  if (wanted.isApart === true) writeApart(file, failure, loaded);
+  else await writeFailures(io, [failure], loaded);
   if (request.shrinks) return interruptible((signal) => shrinkAndShow(io, failure, loaded, file, signal));
   show(io, failure, row, file, request);
   return EXIT.failed;
@@ -158,6 +147,7 @@ async function fieldOfTest(io: Io, wanted: WantedRun, query: HistoryQuery, grade
   const { loaded, context } = wanted;
   const row = await listField(io, wanted, query);
   if (row === undefined) return EXIT.interrupted;
+  compareWithShared(io, wanted, row);
   const isOther = graded !== undefined && !compareWithGraded(io, graded, { ...row, ...context }, loaded);
   if (row.verdict.status === 'fail') return showHeadline(io, row, row.verdict);
   return isOther ? showOtherPass(io) : showPass(io, loaded.lab, row, 'passes.');

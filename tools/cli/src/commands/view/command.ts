@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { said, type Io } from '../../terminal/io.ts';
-import { referenceOption } from '../../terminal/options.ts';
+import { referenceOption, whatIfOption } from '../../terminal/options.ts';
 import type { ViewOptions } from './view.ts';
 
 /** Adds `lockstep view`. */
@@ -14,13 +14,17 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
   program
     .command('view')
     .description('Replay a failure and show it as a web page that explains what happened and why.')
-    .argument('<failure.json>', 'a failure file written by test or grade, or a test id')
+    .argument(
+      '<failure.json>',
+      'a failure file from test or grade, a test id, or a file or link shared from the site',
+    )
     .option(
       '--impl <folder>',
       'the code to run (default: the solution that you are in, or the code that failed)',
     )
     .addOption(referenceOption().conflicts('recorded'))
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
+    .addOption(whatIfOption())
     .option('--out <page.html>', 'write the page to this file instead of opening it')
     .option('--serve', 'serve the page, so that you can experiment with "what if" changes')
     .option('--recorded', 'run the version of the code that failed, instead of the current code')

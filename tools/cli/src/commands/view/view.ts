@@ -1,20 +1,31 @@
 import { writeWhole } from '@lockstep/files';
-import { toJson } from '@lockstep/runs';
+import { runId } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
-import { makeFailure, type FailureContext } from '@lockstep/test-harness/trace';
+import { makeFailure, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/viewer';
+import type { Overrides } from '@lockstep/viewer/what-if';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { readFailure } from '../../code/failure-source.ts';
 import { findFailure } from '../../code/output-folder.ts';
+import { hasKeptCode } from '../../code/recorded-code.ts';
 import { showWhose } from '../../code/whose.ts';
-import { replayCommand, viewCommand } from '../../failures/failure-view.ts';
-import { compareWithRecord, openFailure, showOtherRun, type NewRun } from '../../failures/open-failure.ts';
+import { commandFor } from '../../failures/failure-view.ts';
+import {
+  compareWithRecord,
+  isUnrepeatable,
+  openFailure,
+  showOtherRun,
+  type NewRun,
+} from '../../failures/open-failure.ts';
 import { runAgain, runRecorded } from '../../failures/run-again.ts';
+import { compareWithShared } from '../../failures/shared-run.ts';
 import { showPass } from '../../failures/show-pass.ts';
+import { runOfArguments, withChanges } from '../../failures/typed-run.ts';
 import { viewFor } from '../../failures/view-for.ts';
-import { isTestId, runOfTest, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
+import type { RunChoice, WantedRun } from '../../failures/wanted-run.ts';
+import { writeApart } from '../../failures/write-failures.ts';
 import { inLanguage } from '../../language/page-language.ts';
 import { openInBrowser } from '../../system/open.ts';
 import { writeOutput } from '../../system/write-output.ts';
@@ -37,18 +48,19 @@ export async function view(io: Io, typed: string, options: ViewOptions): Promise
   const what = findFailure(typed);
   if (isServed && out !== undefined)
     throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
-  const output = { out, isServed, impl: choice.impl };
-  if (!isTestId(what, choice)) return viewFile(io, what, choice, output);
-  const wanted = await runOfTest(io, what, choice);
+  const output = { out, isServed };
+  const wanted = await runOfArguments(io, what, choice);
+  if (wanted === undefined) return viewFile(io, what, choice, output);
   const row = await record(io, wanted, (signal) => runRecorded(wanted.loaded, wanted.asked, signal));
-  return row === undefined ? EXIT.interrupted : viewRun(io, { wanted, row }, output);
+  if (row === undefined) return EXIT.interrupted;
+  compareWithShared(io, wanted, row);
+  return viewRun(io, { wanted, row }, choice, output);
 }
 
-/** Where a page goes, and the code that its commands name. */
+/** Where a page goes. */
 interface Output {
   readonly out: string | undefined;
   readonly isServed: boolean;
-  readonly impl: string | undefined;
 }
 
 async function viewFile(io: Io, file: string, choice: RunChoice, output: Output): Promise<number> {
@@ -61,16 +73,24 @@ async function viewFile(io: Io, file: string, choice: RunChoice, output: Output)
   if (opened.shows === 'nothing') return EXIT.interrupted;
   if (opened.shows === 'run') {
     await compareWithRecord(io, failure, opened);
-    return viewRun(io, opened, output);
+    return viewRun(io, opened, await choiceOfRun(failure, opened, choice), output);
   }
   io.out(io.colors.yellow(said(io, "The page shows the stored record, because its run can't be repeated.")));
-  const command = `${viewCommand(io, file, choice.impl)}${choice.recorded === true ? ' --recorded' : ''}`;
-  if (opened.other !== undefined) showOtherRun(io, opened.other, command);
+  if (opened.other !== undefined) showOtherRun(io, opened.other, commandFor(io, 'view', file, choice));
   const stored = viewOfFailure(failure, [
-    { name: 'Replay it', command: replayCommand(io, file, choice.impl) },
+    { name: 'Replay it', command: commandFor(io, 'replay', file, choice) },
   ]);
   const notes = ["This is the stored record, because its run can't be repeated.", ...stored.notes];
   return write(io, file, inLanguage(io, { ...stored, notes }), output.out);
+}
+
+/** Returns the options with which a later command gets this run from the failure's file. */
+async function choiceOfRun(failure: Failure, { wanted, row }: NewRun, choice: RunChoice): Promise<RunChoice> {
+  const { context, file } = wanted;
+  // The kept code gives the same run even after the user's next edit.
+  const isStoredRun = runId({ ...context, traceHash: row.traceHash }) === runId(failure);
+  if (isStoredRun && (await hasKeptCode(failure, file))) return { recorded: true };
+  return isUnrepeatable(failure, { wanted, row }) ? { ...choice, rerun: true } : choice;
 }
 
 function record(
@@ -81,17 +101,18 @@ function record(
   return interruptible((signal) => whileSaying(io, `recording ${asked.test}`, run(signal)));
 }
 
-async function viewRun(io: Io, { wanted, row }: NewRun, { out, isServed, impl }: Output): Promise<number> {
-  const shown = viewOfRow(io, wanted, row, impl);
-  if (isServed) return interruptible((signal) => serve(io, wanted, shown, impl, signal));
+async function viewRun(
+  io: Io,
+  { wanted, row }: NewRun,
+  choice: RunChoice,
+  { out, isServed }: Output,
+): Promise<number> {
+  const shown = inLanguage(io, viewFor(io, row, wanted, choice));
+  if (isServed) return interruptible((signal) => serve(io, wanted, shown, choice, signal));
   if (shown.failure === undefined) showPass(io, wanted.loaded.lab, row, 'passes.');
   const status = await write(io, wanted.file, shown, out);
   showWhose(io, wanted);
   return status;
-}
-
-function viewOfRow(io: Io, { context, file }: WantedRun, row: Row, impl: string | undefined): RunView {
-  return inLanguage(io, viewFor(io, row, context, makeFailure(row, context), file, impl));
 }
 
 async function write(io: Io, file: string, shown: RunView, out: string | undefined): Promise<number> {
@@ -124,28 +145,29 @@ async function serve(
   io: Io,
   wanted: WantedRun,
   shown: RunView,
-  impl: string | undefined,
+  choice: RunChoice,
   signal: AbortSignal,
 ): Promise<number> {
-  const { loaded, asked, context, file } = wanted;
-  const again = async (overrides: Readonly<Record<string, number>>): Promise<[Row, FailureContext]> => {
-    const all = { ...asked.overrides, ...overrides };
-    const row = await runRecorded(loaded, { ...asked, overrides: all }, signal);
+  const again = async (changes: Overrides): Promise<NewRun> => {
+    const changed = withChanges(wanted, changes);
+    const row = await runRecorded(changed.loaded, changed.asked, signal);
     if (row === undefined) throw new Error('interrupted');
-    return [row, { ...context, overrides: all }];
+    return { wanted: changed, row };
   };
   const { url, server } = await serveRun(shown, {
-    run: async (overrides) => {
-      const [row, changed] = await again(overrides);
-      return viewOfRow(io, { ...wanted, context: changed }, row, impl);
+    run: async (changes) => {
+      const { wanted: changed, row } = await again(changes);
+      return inLanguage(
+        io,
+        viewFor(io, row, changed, { ...choice, whatIf: { ...choice.whatIf, ...changes } }),
+      );
     },
-    save: async (overrides) => {
-      const [row, changed] = await again(overrides);
-      const failure = makeFailure(row, changed);
+    save: async (changes) => {
+      const { wanted: changed, row } = await again(changes);
+      const failure = makeFailure(row, changed.context);
       if (failure === undefined) throw new Error('This run passes, so there is no failure to save.');
-      const target = file.replace(/(\.what-if)?(\.json)?$/, '.what-if.json');
-      writeWhole(resolve(target), toJson(failure));
-      return { file: target, command: replayCommand(io, target, impl) };
+      writeApart(changed.file, failure, changed.loaded);
+      return { file: changed.file, command: commandFor(io, 'replay', changed.file, { recorded: true }) };
     },
   });
   io.out(said(io, `Serving the page on this machine until Ctrl-C: ${url}`));
