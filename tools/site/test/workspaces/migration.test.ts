@@ -65,7 +65,7 @@ async function expectWhole(
   ticks: Readonly<Record<string, string[]>>,
 ): Promise<void> {
   for (const [lab, steps] of Object.entries(ticks)) {
-    const files = versionsIn(saved).flatMap((version) => (version.lab === lab ? version.files : []));
+    const files = versionsIn(saved).flatMap((version) => (version.lab === lab ? [version.files] : []));
     expect(tab.workspaces.head(lab)?.files).toEqual(files[0]);
     expect(await filesInHistory(tab, lab)).toEqual(files);
     expect(ticksIn(tab, lab)).toEqual(steps);
