@@ -57,10 +57,10 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
 .numbered span::before { counter-increment: line; content: counter(line); display: inline-block; width: 4ch;
   color: var(--soft); }
 
-@media (min-width: 901px) {
+@media (min-width: 1001px) {
   #top-menu { display: contents; color: inherit; } .opens-top-menu { display: none; }
 }
-@media (max-width: 900px) {
+@media (max-width: 1000px) {
   .top .brand { margin-right: auto; }
   #top-menu { inset: 2.6rem .5rem auto auto; width: 15rem; max-height: calc(100dvh - 3rem); padding: .3rem;
     color: inherit; background: var(--page); border: 1px solid var(--line); border-radius: .5rem;
@@ -69,6 +69,8 @@ ${PLAYGROUND_STYLE}${FRONT_STYLE}
     padding: .6rem .8rem; border: 0; background: none; text-align: left; }
   #top-menu :is(a, button) { color: var(--ink); } #top-menu :is(a, button):hover { background: var(--panel); }
   #top-menu .last { display: block; margin: .3rem 0; border-top: 1px solid var(--line); }
+}
+@media (max-width: 900px) {
   .shared { flex-direction: column; } .shared aside { flex-grow: 1; }
 }
 `;
