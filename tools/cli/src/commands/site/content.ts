@@ -70,13 +70,12 @@ export function textsIn(
     const worked = hasSolutions ? workedOf(lab) : [];
     const handout = { title: say(lab.title), path, original, parts, starter, worked };
     const mistakes = hasSolutions ? explainedMistakes(lab.folder) : [];
-    const titles = mistakes.map(({ title }) => [title, say(title)]);
-    const mistakeTitles = language === 'en' ? {} : Object.fromEntries(titles);
+    const titles = language === 'en' ? [] : mistakes.map(({ title }) => [title, say(title)]);
     return {
       ...renderHandout(handout, settingOf(lab.id)),
       parts,
       starter,
-      mistakeTitles,
+      mistakeTitles: Object.fromEntries(titles),
       course: lab.course,
       solved: hasSolutions ? storedSteps(lab.folder) : [],
     };

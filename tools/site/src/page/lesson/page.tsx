@@ -54,9 +54,8 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
   const { nowMs, isOver, seek } = useClock(clip, index);
   const still = useMemo(() => new Reel(clip.take.film), [clip]).at(nowMs * 1000);
   const isLast = index === clips.length - 1;
-  const hrefOf = (i: number): string => `#/lesson/${id}/${i + 1}`;
   // The browser's Back button should leave the lesson.
-  const goTo = (i: number): void => void (i in clips && location.replace(hrefOf(i)));
+  const goTo = (i: number): void => void (i in clips && location.replace(hrefOfScene(id, i)));
   const endedAt = useRef(-Infinity);
   endedAt.current = isOver ? Math.min(endedAt.current, performance.now()) : Infinity;
   const onward = (): void => {
@@ -75,17 +74,7 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
     <main class="lesson" ref={main} aria-busy={!isOver}>
       <header>
         <h1>{say(lesson.title)}</h1>
-        <nav aria-label={say('Scenes')}>
-          {clips.map((_, i) => (
-            <a
-              href={hrefOf(i)}
-              onClick={(event) => (event.preventDefault(), goTo(i))}
-              tabIndex={-1}
-              class={i <= index ? 'seen' : ''}
-              aria-label={say('Scene {1}', i + 1)}
-            />
-          ))}
-        </nav>
+        <SceneMarks id={id} count={clips.length} index={index} onPick={goTo} />
         <span>{`${index + 1} / ${clips.length}`}</span>
       </header>
       <div class="view">
@@ -121,6 +110,31 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
         </footer>
       </section>
     </main>
+  );
+}
+
+function hrefOfScene(id: string, index: number): string {
+  return `#/lesson/${id}/${index + 1}`;
+}
+
+function SceneMarks(props: {
+  readonly id: string;
+  readonly count: number;
+  readonly index: number;
+  readonly onPick: (index: number) => void;
+}): VNode {
+  return (
+    <nav aria-label={say('Scenes')}>
+      {Array.from({ length: props.count }, (_, i) => (
+        <a
+          href={hrefOfScene(props.id, i)}
+          onClick={(event) => (event.preventDefault(), props.onPick(i))}
+          tabIndex={-1}
+          class={i <= props.index ? 'seen' : ''}
+          aria-label={say('Scene {1}', i + 1)}
+        />
+      ))}
+    </nav>
   );
 }
 
