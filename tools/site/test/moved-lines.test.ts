@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { movedLines } from '../src/page/lab/moved-lines.ts';
+import { lineAfterEdits, movedLines } from '../src/page/lab/moved-lines.ts';
 
 test('a line is found after any edits around it, unless it was changed or deleted itself', () => {
   const edits = fc.array(fc.constantFrom('$', '  $', 'new\n$', '$\nnew\nnew', '$;', undefined), {
@@ -14,4 +14,9 @@ test('a line is found after any edits around it, unless it was changed or delete
     expect([...movedLines(old.join('\r\n'), text)]).toEqual(expected);
   });
   fc.assert(isFound, { seed: 1 });
+});
+
+test('a link follows its line, and counts from the line above if its own has changed', () => {
+  const moved = movedLines('a\nb\nc', 'new\nnew\na\nb!\nc');
+  expect([1, 2, 3].map((line) => lineAfterEdits(moved, line))).toEqual([3, 4, 5]);
 });

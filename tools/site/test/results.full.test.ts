@@ -61,6 +61,20 @@ test('a rare failure is found on request, repeated after a reload, and doubted w
   await tab.text('.rare', 'may be luck');
 });
 
+test('a rare failure that one tab finds appears in another, and outlasts its runs', async ({ openLab }) => {
+  const [tab, other] = [await openLab('#/lab/raft/step-0.1'), await openLab('#/lab/raft/step-0.1')];
+  await tab.page.bringToFront();
+  await tab.upload(unluckyRaft(20));
+  await tab.run('raft/0/one-server', 5);
+  await tab.click('Look for a rare failure');
+  await tab.text('.rare', 'fails with seed');
+  await other.page.bringToFront();
+  await other.text('.rare', 'fails with seed');
+  await other.run('raft/0/one-server', 5);
+  await other.page.reload();
+  await other.text('.rare', 'fails with seed');
+});
+
 test('one seed earns no tick, and a passed test shows its limits', async ({ openLab }) => {
   const tab = await openLab('#/lab/raft/step-6', 'async-loops');
   await tab.run('raft/B/count');
@@ -75,12 +89,18 @@ test('one seed earns no tick, and a passed test shows its limits', async ({ open
   await tab.text('.goals', 'The code has changed since.');
 });
 
-test('an exception in a handler is shown with a link to its line', async ({ openLab }) => {
+test('an exception in a handler has a link to its line, which follows edits and outlasts a reload', async ({
+  openLab,
+}) => {
   const tab = await openLab('#/lab/raft/start');
   await pasteAll(tab);
   await write(tab, RAFT_STEPS['0.2']);
   await write(tab, [['raft.ts', 'const voteGranted =', "JSON.parse('{');\n    const voteGranted ="]]);
   expect(await tab.run('raft/0/three-servers')).toContain('SyntaxError');
+  await tab.click('raft.ts:', '//*[@class="results"]');
+  await tab.text('.cm-activeLine', 'JSON.parse');
+  await write(tab, [['raft.ts', 'import ', '\n\n\nimport ']]);
+  await tab.page.reload();
   await tab.click('raft.ts:', '//*[@class="results"]');
   await tab.text('.cm-activeLine', 'JSON.parse');
 });

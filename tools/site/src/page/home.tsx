@@ -1,13 +1,13 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { SHORT_COURSE } from '@lockstep/handouts/course';
-import type { LabSummary } from '../formats.ts';
 import { playgroundAsset, type Guide } from '../playground/guide.ts';
 import { hasAsset, loadJson } from './assets.ts';
 import { useLoaded, useSite } from './context.ts';
 import { Assignments } from './home/assignments.tsx';
 import { FamousFailure } from './home/failure.tsx';
 import { LabCard, ProgressBar } from './home/lab-card.tsx';
+import { labsInOrder } from './home/lab-order.ts';
 import { Method } from './home/method.tsx';
 import { hasOwnLesson } from './lesson/link.ts';
 import { ChallengeName } from './playground/page.tsx';
@@ -139,14 +139,6 @@ function ShortCourse(): VNode | null {
       </p>
     </section>
   );
-}
-
-/** Sorts the labs by their first due date. Without assignments, they stay in our order. */
-function labsInOrder(labs: readonly LabSummary[]): LabSummary[] {
-  const dueOf = ({ assignments = [] }: LabSummary): string =>
-    assignments.map(({ due }) => due).sort()[0] ?? '';
-  const assigned = labs.filter((lab) => dueOf(lab) !== '').sort((a, b) => dueOf(a).localeCompare(dueOf(b)));
-  return [...assigned, ...labs.filter((lab) => !assigned.includes(lab))];
 }
 
 function Labs(): VNode {

@@ -4,12 +4,10 @@ import { SHORT_COURSE } from '@lockstep/handouts/course';
 import { stopId, type LabSummary, type Stop } from '../formats.ts';
 import { useSite } from './context.ts';
 import { isStepDone, useProgressOf } from './progress.ts';
-import { WORKSPACES } from './work.ts';
 
-/** True if a stop has its tick. One of which only the tick is known may have had another step then. */
+/** True if a stop has its tick. */
 export function hasPassed({ lab, step }: Stop, labs: readonly LabSummary[]): boolean {
-  const isTicked = WORKSPACES.runs(stopId(lab)).some(({ ticks }) => (ticks?.parts.length ?? 0) > 0);
-  return isTicked || labs.some((one) => one.id === lab && isStepDone(one, step, stopId(lab)));
+  return labs.some((one) => one.id === lab && isStepDone(one, step, stopId(lab)));
 }
 
 /** The address of a stop's step. */

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import type { LabSummary } from '../../formats.ts';
 import { useSite } from '../context.ts';
 import { headwayIn, shownPoints, type Headway } from '../progress.ts';
+import { nameInCourse } from './lab-order.ts';
 
 /** A sketch of a system. Each path is a list of `x,y` points, with a machine on each and links in between. */
 type Sketch = readonly string[];
@@ -68,7 +69,7 @@ function Emblem({ sketch }: { readonly sketch: Sketch }): VNode {
   );
 }
 
-/** A lab's card. A course goes by its teacher's names for the assignments, because its numbers may differ from ours. */
+/** A lab's card. */
 export function LabCard({ lab }: { readonly lab: LabSummary }): VNode {
   const { labs } = useSite();
   const [hue, sketch, summary] = lookOf(lab.id);
@@ -88,13 +89,6 @@ export function LabCard({ lab }: { readonly lab: LabSummary }): VNode {
       <ProgressBar headway={headwayIn(lab)} />
     </a>
   );
-}
-
-function nameInCourse(lab: LabSummary, labs: readonly LabSummary[]): string {
-  if (labs.some(({ assignments }) => assignments !== undefined))
-    return lab.assignments?.map(({ name }) => name).join(', ') ?? '';
-  const main = labs.filter(({ isOptional }) => isOptional !== true);
-  return main.includes(lab) ? say('Lab {1}', main.indexOf(lab) + 1) : say('Optional');
 }
 
 /** The steps and points of a lab so far. */
