@@ -1,7 +1,15 @@
 import { expect } from 'vitest';
-import { testWithFirefox } from './visit.ts';
+import type { Tab } from './tab.ts';
+import { testIn, testWithFirefox } from './visit.ts';
 
 const test = testWithFirefox();
+const testInChromium = testIn('chromium');
+
+async function replaceCode(tab: Tab, text: string): Promise<void> {
+  await (await tab.page.waitForSelector('.cm-content'))?.click();
+  await tab.control('a');
+  await tab.page.keyboard.type(text);
+}
 
 test('edits survive a closed tab and reach a second tab, and the passing version can be restored', async ({
   open,
@@ -9,31 +17,60 @@ test('edits survive a closed tab and reach a second tab, and the passing version
 }) => {
   const [first, second] = [await openLab('#/lab/raft', 'async-loops'), await open('#/lab/raft')];
   await first.page.bringToFront();
-  await first.run('A');
-  await (await first.page.waitForSelector('.cm-content'))?.click();
-  await first.control('a');
-  await first.page.keyboard.type('// gone');
+  await first.run('A', 5);
+  await replaceCode(first, '// gone');
   await first.page.close();
   await second.page.bringToFront();
   expect(await second.text('.cm-content', '// gone')).toBe('// gone');
   const third = await open('#/lab/raft');
   await third.click('History');
-  await third.click('Restore', '//li[contains(., "passed part A")]');
+  await third.click('Restore', '//li[contains(., "passed step")]');
   expect(await third.run('A')).toContain('11 passed, 0 failed');
 });
 
-test('a full storage is reported, and the work survives a reload', async ({ open }) => {
+test('a full Web Storage keeps nothing from being saved', async ({ open }) => {
   const tab = await open('#/lab/raft');
   await tab.page.evaluate(
     `for (let size = 1 << 22, i = 0; size > 0; )
         try { localStorage['x' + i++] = 'x'.repeat(size); } catch { size >>= 1; }`,
   );
-  await (await tab.page.waitForSelector('.cm-content'))?.click();
-  await tab.control('a');
-  await tab.page.keyboard.type('// kept');
-  await tab.text('.notice', 'storage is full');
-  tab.page.on('dialog', (dialog) => void dialog.accept().catch(() => undefined));
+  await replaceCode(tab, '// kept');
   await tab.page.reload();
+  await tab.text('.cm-content', '// kept');
+  expect(await tab.page.$('.unsaved')).toBeNull();
+});
+
+testInChromium(
+  'a full disk is reported until it has room, also after a reload, and the edit stays',
+  async ({ open, site }) => {
+    const tab = await open('about:blank');
+    const session = await tab.page.createCDPSession();
+    const { origin } = new URL(site.url);
+    await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
+    await tab.page.goto(`${site.url}#/lab/raft`);
+    await replaceCode(tab, '// kept');
+    await tab.text('.unsaved', 'storage is full');
+    tab.page.on('dialog', (dialog) => void dialog.accept().catch(() => undefined));
+    await tab.page.reload();
+    await tab.text('.cm-content', '// kept');
+    await tab.text('.unsaved', 'storage is full');
+    await session.send('Storage.overrideQuotaForOrigin', { origin });
+    await tab.page.waitForSelector('.unsaved', { hidden: true });
+    await tab.read('localStorage.clear()');
+    await (await open('#/lab/raft')).text('.cm-content', '// kept');
+  },
+);
+
+test('with blocked storage, the lab works and says that it saves nothing', async ({ open, site }) => {
+  const tab = await open('about:blank');
+  await tab.page.evaluateOnNewDocument(`for (const name of ['indexedDB', 'localStorage', 'sessionStorage'])
+    Object.defineProperty(window, name, { get() { throw new DOMException('Blocked', 'SecurityError'); } });`);
+  await tab.page.goto(`${site.url}#/lab/raft`);
+  await replaceCode(tab, '// kept');
+  await tab.text('.unsaved', 'blocked');
+  await tab.click('Course');
+  await tab.text('.reading');
+  await tab.read(`location.hash = '#/lab/raft'`);
   await tab.text('.cm-content', '// kept');
 });
 

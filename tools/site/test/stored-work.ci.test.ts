@@ -7,6 +7,7 @@ import RELEASED from './samples/storage-56dda278.json' with { type: 'json' };
 import SPLIT_STEP from './samples/storage-f9bf7f42.json' with { type: 'json' };
 import type { Tab } from './tab.ts';
 import { testIn } from './visit.ts';
+import { playInBrowser } from './workspaces/in-browser.ts';
 
 const test = testIn('chromium');
 
@@ -62,14 +63,17 @@ test('a student of 1.9.0 finds their code, own test, History, ticks, failure and
   expect(await ticksIn(tab)).toEqual(['0.1', '0.2', '1']);
   expect(await tab.text('.results .failure')).toContain("n3 accepted n1's appendEntries of term 1");
   await tab.click('History');
-  await tab.page.waitForSelector('.history[open]');
+  await tab.text('.history ul', 'The starter');
   const versions = await textsOf(tab.page, '.history li');
   expect(versions).toHaveLength(5);
-  expect(versions.filter((text) => text.includes('passed part 0'))).not.toEqual([]);
+  expect(versions.filter((text) => text.includes('passed steps 0.1, 0.2'))).not.toEqual([]);
   await tab.click('Close');
   // Only the saved code has an election, so this pass shows that the tests get it.
   expect(await tab.run('0')).toContain('2 passed, 0 failed');
   expect(await tab.run('T')).toMatch(new RegExp(`1 passed, 0 failed.*${MY_TEST}`, 's'));
+  expect(await tab.read(`Object.keys(localStorage).filter((key) => key.startsWith('lockstep/2/'))`)).toEqual(
+    [],
+  );
   const playground = await open('#/playground/raft');
   await playground.text('.playground [href*=two-leaders]', '✓');
 });
@@ -101,3 +105,7 @@ for (const [how, saved, lab, words] of [
     const tab = await openLab(`?lang=zh-CN#/lab/${lab}`);
     expect(await tab.text('.results .failure .opening')).toMatch(words);
   });
+
+// This seed draws nine kinds of actions in ten draws.
+test('two tabs agree, keep History and show true ticks after drawn actions', (visit) =>
+  playInBrowser(visit, 129, 10));

@@ -4,8 +4,7 @@ import type { Cause } from '../workspaces/changes.ts';
 import type { WebStorage } from '../workspaces/journal.ts';
 import { databaseAt, Workspaces } from '../workspaces/workspaces.ts';
 
-/** How often a tab tries again while saving fails. */
-const RETRY_MS = 2_000;
+const CATCH_UP_MS = 2_000;
 
 /** Returns the browser's Web Storage, the lasting one first. */
 export function webStorages(): WebStorage[] {
@@ -19,14 +18,16 @@ export function webStorages(): WebStorage[] {
 
 function openWorkspaces(): Workspaces {
   const name = databaseAt(location.href);
+  const storages = webStorages();
   const workspaces = new Workspaces({
     name,
-    storages: webStorages(),
-    channel: new BroadcastChannel(name),
+    storages,
+    // Where Firefox blocks storage, it also throws for a channel.
+    channel: storages.length === 0 ? undefined : new BroadcastChannel(name),
     writer: crypto.getRandomValues(new Uint32Array(2)).join('-'),
     now: Date.now,
   });
-  setInterval(() => void (workspaces.isSaved() || workspaces.sync()), RETRY_MS);
+  setInterval(() => void workspaces.catchUp(), CATCH_UP_MS);
   addEventListener('pageshow', ({ persisted }) => void (persisted && workspaces.refresh()));
   addEventListener('beforeunload', (event) => {
     if (workspaces.hasWorkAtRisk()) event.preventDefault();
@@ -74,7 +75,8 @@ export function useWork(workspace: string, starter: Files): Work {
   }));
   const [, runs] = useStored(() => [work.files(), WORKSPACES.runs(workspace), WORKSPACES.isSaved()] as const);
   // Otherwise a browser that runs short of space may delete the site's data. Firefox asks, so this waits for a pass.
-  const hasPassed = runs.some(({ status }) => status === 'pass');
+  const [openedAt] = useState(Date.now);
+  const hasPassed = runs.some(({ status, at }) => status === 'pass' && at > openedAt);
   useLayoutEffect(() => void (hasPassed && navigator.storage?.persist?.()), [hasPassed]);
   return work;
 }

@@ -46,7 +46,7 @@ export class Journal {
     const prefix = `lockstep/journal/${encodeURIComponent(database)}/`;
     this.#storages = storages;
     this.#key = prefix + writer;
-    this.#found = itemsUnder(storages, prefix);
+    this.#found = itemsUnder(storages, prefix).filter(({ key }) => key !== this.#key);
   }
 
   /** Lists the changes that other writers had left when this journal was opened, oldest first. */

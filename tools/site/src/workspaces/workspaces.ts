@@ -14,17 +14,20 @@ import { Journal, type WebStorage } from './journal.ts';
 import { Mirror } from './mirror.ts';
 import { piecesOf, write } from './write.ts';
 
+/** The methods of a `BroadcastChannel` that we use. */
+export interface Channel {
+  postMessage(pieces: readonly Piece[]): void;
+  addEventListener(type: 'message', listener: (event: { readonly data: readonly Piece[] }) => void): void;
+}
+
 /** What a tab gets from its browser. */
 export interface Surroundings {
   /** The name of the course's database; see {@link databaseAt}. */
   readonly name: string;
   /** The places for the journal, in order of preference. A browser may block them all. */
   readonly storages: readonly WebStorage[];
-  /** Connects the course's tabs. */
-  readonly channel: {
-    postMessage(pieces: readonly Piece[]): void;
-    addEventListener(type: 'message', listener: (event: { readonly data: readonly Piece[] }) => void): void;
-  };
+  /** Connects the course's tabs, unless the browser blocks that. */
+  readonly channel: Channel | undefined;
   /** An id that no other visit has. */
   readonly writer: string;
   now(): number;
@@ -61,7 +64,7 @@ export class Workspaces {
     this.#journal = new Journal(storages, name, writer);
     this.#waiting = this.#journal.found();
     this.#lastAt = this.#waiting.at(-1)?.at ?? 0;
-    channel.addEventListener('message', ({ data }) => {
+    channel?.addEventListener('message', ({ data }) => {
       this.#markStale(data);
       void this.sync();
     });
@@ -196,6 +199,17 @@ export class Workspaces {
     return this.#nextSync;
   }
 
+  /** Call it every few seconds. It retries a failed save, and stores what a tab that has closed left in its journal. */
+  async catchUp(): Promise<void> {
+    if (this.#hasFailed) return this.sync();
+    const { storages, name, writer } = this.#surroundings;
+    const journal = new Journal(storages, name, writer);
+    const left = journal.found();
+    if (left.length === 0 || !(await this.#write(left))) return;
+    journal.dropFound();
+    await this.sync();
+  }
+
   /** Reads everything again. A page that the browser had frozen has missed the other tabs' messages. */
   refresh(): Promise<void> {
     this.#stale = 'all';
@@ -248,7 +262,7 @@ export class Workspaces {
     if (isWritten === undefined) return false;
     const pieces = changes.flatMap(piecesOf);
     this.#markStale(pieces);
-    this.#surroundings.channel.postMessage(pieces);
+    this.#surroundings.channel?.postMessage(pieces);
     return true;
   }
 

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { fingerprint, type Files } from '@lockstep/handouts/files';
 import { progressOf, type Plan } from '@lockstep/handouts/progress';
 import type { LabContent } from '../../src/formats.ts';
@@ -10,7 +10,9 @@ import WITHOUT_REPORTS from '../samples/storage-56dda278.json' with { type: 'jso
 import WITH_WHOLE_STEP from '../samples/storage-663d50af.json' with { type: 'json' };
 import OF_THE_HOST from '../samples/storage-6d09c285.json' with { type: 'json' };
 import WITH_SPLIT_STEP from '../samples/storage-f9bf7f42.json' with { type: 'json' };
-import { ADDRESS, FakeStorage, Profile, type FakeTab } from './profile.ts';
+import { ADDRESS, FakeStorage, closeProfile, Profile, type FakeTab } from './profile.ts';
+
+afterAll(closeProfile);
 
 const PREFIX = 'lockstep/2/%2Fcourse%2F2027%2F/';
 type Saved = Readonly<Record<string, string>>;

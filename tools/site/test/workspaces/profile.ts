@@ -1,6 +1,6 @@
 /* A browser profile on Node: its IndexedDB, its Web Storage, its clock, and tabs that can be closed at any moment. */
-import 'fake-indexeddb/auto';
-import { IDBFactory } from 'fake-indexeddb';
+import * as fake from 'fake-indexeddb';
+import { vi } from 'vitest';
 import type { Piece } from '../../src/workspaces/database.ts';
 import type { WebStorage } from '../../src/workspaces/journal.ts';
 import { databaseAt, Workspaces } from '../../src/workspaces/workspaces.ts';
@@ -52,11 +52,17 @@ export interface FakeTab {
 let current: Profile | undefined;
 
 // oxlint-disable-next-line typescript/unbound-method -- it's called with its store below
-const { put } = IDBObjectStore.prototype;
-IDBObjectStore.prototype.put = function (value, key) {
+const { put } = fake.IDBObjectStore.prototype;
+fake.IDBObjectStore.prototype.put = function (value, key) {
   if (current?.refusesWrite() === true) throw new DOMException('Full', 'QuotaExceededError');
   return put.call(this, value, key);
 };
+
+/** Takes IndexedDB away again. Call it after a file's tests, because other files run in the same process. */
+export async function closeProfile(): Promise<void> {
+  await current?.settle();
+  vi.unstubAllGlobals();
+}
 
 /** A fresh profile. Only the newest one can be used. */
 export class Profile {
@@ -73,7 +79,7 @@ export class Profile {
 
   constructor(saved: Readonly<Record<string, string>> = {}) {
     for (const [key, value] of Object.entries(saved)) this.local.setItem(key, value);
-    const factory = new IDBFactory();
+    const factory = new fake.IDBFactory();
     const open = factory.open.bind(factory);
     factory.open = (name, version) => {
       if (this.isBlocked) throw new DOMException('Blocked', 'SecurityError');
@@ -81,7 +87,8 @@ export class Profile {
       this.#opening.push(request);
       return request;
     };
-    globalThis.indexedDB = factory;
+    for (const [name, value] of Object.entries(fake)) if (name.startsWith('IDB')) vi.stubGlobal(name, value);
+    vi.stubGlobal('indexedDB', factory);
     // oxlint-disable-next-line typescript/no-this-alias -- the patched method has no other way to find its profile
     current = this;
   }

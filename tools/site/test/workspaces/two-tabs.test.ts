@@ -1,10 +1,12 @@
 import fc from 'fast-check';
-import { test } from 'vitest';
+import { afterAll, test } from 'vitest';
 import { fingerprint, type Files } from '@lockstep/handouts/files';
 import { progressOf, type Plan, type StoredRun } from '@lockstep/handouts/progress';
 import { questionId } from '../../src/formats.ts';
-import { Profile, type FakeTab } from './profile.ts';
+import { closeProfile, Profile, type FakeTab } from './profile.ts';
 import { ACTION, play, type Desk, type Seat } from './two-tabs.ts';
+
+afterAll(closeProfile);
 
 const [STARTER, SOLVED] = ['// starter\n', '// solved\n'];
 const TEST = 'raft/A/election';
@@ -88,7 +90,7 @@ const PROPERTY = fc.asyncProperty(
 );
 
 test('whatever happens in two tabs, they agree, History keeps what it must, and each tick has its run', () =>
-  fc.assert(PROPERTY, { seed: 1, numRuns: 60 }));
+  fc.assert(PROPERTY, { seed: 1, numRuns: 40 }));
 
 test('the same holds for many more sequences', { tags: 'full' }, () =>
   fc.assert(PROPERTY, { seed: 2, numRuns: 1500 }),

@@ -1,8 +1,10 @@
-import { expect, test, vi } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { fingerprint, type Files } from '@lockstep/handouts/files';
 import type { StoredRun } from '@lockstep/handouts/progress';
 import type { Workspaces } from '../../src/workspaces/workspaces.ts';
-import { Profile } from './profile.ts';
+import { closeProfile, Profile } from './profile.ts';
+
+afterAll(closeProfile);
 
 const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
 
@@ -154,6 +156,15 @@ test('a tab that closes right after typing loses nothing, and leaves no journal 
   expect(profile.local.length).toBe(0);
 });
 
+test('a tab that is already open catches up with one that has closed right after typing', async () => {
+  const profile = new Profile();
+  const [closing, { workspaces }] = [await profile.open(), await profile.open()];
+  closing.workspaces.save('raft', code('last words'), 'typing');
+  closing.close();
+  await workspaces.catchUp();
+  expect([textIn(workspaces), profile.local.length]).toEqual(['last words', 0]);
+});
+
 test('a failed save is reported until it works again, also after a reload, and the edit is still there', async () => {
   const profile = new Profile();
   const first = await profile.open();
@@ -166,7 +177,7 @@ test('a failed save is reported until it works again, also after a reload, and t
   expect([textIn(workspaces), workspaces.isSaved()]).toEqual(['unsaved', false]);
   expect(await historyIn(workspaces)).toEqual(['unsaved', 'opened', 'saved opened']);
   profile.setFull(false);
-  await workspaces.sync();
+  await workspaces.catchUp();
   expect([textIn((await profile.open()).workspaces), workspaces.isSaved()]).toEqual(['unsaved', true]);
 });
 

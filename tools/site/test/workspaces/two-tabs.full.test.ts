@@ -1,0 +1,8 @@
+import { testIn } from '../visit.ts';
+import { playInBrowser } from './in-browser.ts';
+
+const test = testIn('chromium', 'firefox');
+
+for (const seed of [2, 3])
+  test(`two tabs agree, keep History and show true ticks after the actions of seed ${seed}`, (visit) =>
+    playInBrowser(visit, seed, 30));
