@@ -146,7 +146,8 @@ function seatAt(tab: Tab, folder: string, starter: object): Seat {
     hasTick: () => tab.read(`/is-pass/.test(document.querySelector('.segments [title^="0.1"]').className)`),
     passingRuns: () =>
       tab.read(`Promise.all(
-        lockstepWorkspaces.runs('raft').filter(({ status }) => status === 'pass').map(({ code }) => ${textOf('raft')}))`),
+        lockstepWorkspaces.runs('raft').filter(({ status }) => status === 'pass')
+          .map(({ code }) => ${textOf('raft')}))`),
     history: (of) =>
       tab.read(`lockstepWorkspaces.history('${WORKSPACE[of]}').then((all) => Promise.all(all.map(
         async ({ code, passed, keptFor }) => ({

@@ -163,7 +163,7 @@ test('what had room only in the session of a tab is migrated too, with its known
   expect([tab.workspaces.fields('known/raft/own'), session.length]).toEqual([{ a: { seed: '77' } }, 0]);
 });
 
-test('an old tab that saves during and after the migration loses nothing, and takes nothing from the new one', async () => {
+test('an old tab that goes on saving loses nothing, and takes nothing from the new one', async () => {
   const profile = new Profile();
   const failed = { code: fingerprint({ 'raft.ts': 'first' }), status: 'fail', seeds: 5, seed: '1' };
   const results = { 'raft/0/one-server': failed };
