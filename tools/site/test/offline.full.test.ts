@@ -1,12 +1,13 @@
 import { expect } from 'vitest';
-import { sourcesIn } from './tab.ts';
+import { downloaded, testStep, typeAtStart } from './student.ts';
+import { sourcesIn, type Hosted } from './tab.ts';
 import { RAFTS, testWithFirefox } from './visit.ts';
 
 const test = testWithFirefox();
 
 test('after a visit to the first page, a lab works without the server', async ({ open, site }) => {
   const first = await open();
-  await first.page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+  await first.text('.offline', 'Works offline');
   site.close();
   const tab = await open('?lang=en#/lab/raft');
   await tab.upload(...sourcesIn(`${RAFTS}/any-answer`));
@@ -29,10 +30,10 @@ test('after a redeploy, the new version works offline while the old worker is st
 }) => {
   const tab = await open('#/course');
   await tab.until('navigator.serviceWorker.controller !== null');
-  const old = [...site.files.keys()].find((path) => path.startsWith('assets/en-zab-')) ?? '';
+  const old = [...site.files.keys()].find((path) => path.startsWith('assets/en-raft-')) ?? '';
   const edit = (path: string, from: string, to: string): string =>
     site.files.get(path)?.replaceAll(from, to) ?? '';
-  site.files.set('assets/new.json', edit(old, 'Zab', 'Redeployed Zab'));
+  site.files.set('assets/new.json', edit(old, 'Raft', 'Redeployed Raft'));
   for (const path of ['index.html', 'service-worker.js'])
     site.files.set(path, edit(path, old, 'assets/new.json'));
   site.files.set('service-worker.js', edit('service-worker.js', "PREFIX + '", "PREFIX + 'new"));
@@ -42,8 +43,57 @@ test('after a redeploy, the new version works offline while the old worker is st
   );
   await tab.until('navigator.serviceWorker.ready.then(({ waiting }) => waiting !== null)');
   site.close();
-  await tab.read(`location.hash = '#/lab/zab'`);
-  await tab.text('.sheet', 'Redeployed Zab');
+  await tab.read(`location.hash = '#/lab/raft'`);
+  await tab.text('.sheet', 'Redeployed Raft');
   // A reload could interrupt the editor's downloads, which Firefox reports as errors.
-  await (await openLab('#/lab/zab')).text('.sheet', 'Redeployed Zab');
+  await (await openLab('#/lab/raft')).text('.sheet', 'Redeployed Raft');
+});
+
+/** Gives every file a new address, and removes the old ones from the server. */
+function redeploy({ files }: Hosted, name: string): void {
+  const all = [...files];
+  files.clear();
+  for (const [path, text] of all)
+    if (path.startsWith('assets/')) files.set(path.replace('assets/', `assets/${name}-`), text);
+    else files.set(path, text.replaceAll('"assets/', `"assets/${name}-`).replace("PREFIX + '", `$&${name}`));
+}
+
+test('a tab that is open during an update goes on working, and the new version has its work', async ({
+  open,
+  openLab,
+  site,
+}) => {
+  const old = await open('#/course');
+  await old.text('.offline', 'Works offline');
+  redeploy(site, 'second');
+  const updated = await openLab('#/lab/raft/start');
+  await typeAtStart(updated, '// in the new version\n');
+  await updated.text('.offline', 'Works offline');
+
+  // The old tab hasn't loaded the editor, the compiler or the lab yet, and the server no longer has them.
+  await old.page.bringToFront();
+  await old.read(`location.hash = '#/lab/raft/start'`);
+  await typeAtStart(old, '// in the old version\n');
+  expect(await testStep(old)).toContain('0 passed, 1 failed');
+  site.close();
+  const offline = await openLab('#/lab/raft');
+  expect(await offline.read(`document.querySelector('script[src]').src`)).toContain('second-');
+  expect((await downloaded(offline))['raft.ts']).toMatch(
+    /^\/\/ in the old version\n\/\/ in the new version\n/,
+  );
+  await offline.text('.results', '1 failed');
+});
+
+test("before the site is cached, it doesn't claim to be, and Download needs no server", async ({
+  openLab,
+  site,
+}) => {
+  site.files.delete('service-worker.js');
+  const tab = await openLab('#/lab/raft/start');
+  await typeAtStart(tab, '// mine\n');
+  for (const path of site.files.keys()) if (path.includes('file-formats')) site.files.delete(path);
+  expect((await downloaded(tab))['raft.ts']).toMatch(/^\/\/ mine\n/);
+  await (await tab.page.$('input[accept*=zip]'))?.uploadFile(...sourcesIn(`${RAFTS}/any-answer`));
+  await tab.text('.code .notice', 'Check your connection');
+  expect(await tab.text('.offline')).toBe('');
 });

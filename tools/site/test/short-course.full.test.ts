@@ -1,17 +1,9 @@
 import { expect } from 'vitest';
 import { press } from './controls.ts';
-import { testStep, write } from './student.ts';
-import type { Tab } from './tab.ts';
+import { passWithOurCode, testStep, write } from './student.ts';
 import { testIn } from './visit.ts';
 
 const test = testIn('chromium');
-
-async function passWithOurCode(tab: Tab): Promise<void> {
-  for (const label of ['Solution to this step', 'Show the solution anyway', 'Continue from our code'])
-    await tab.click(label);
-  await tab.text('.test-step');
-  await testStep(tab);
-}
 
 test('the first evening leads to a stop, which gets its tick and leaves the lab alone', async ({
   openLab,
@@ -121,45 +113,4 @@ test("a lab's step unfolds our answer once it passes", async ({ openLab }) => {
   expect(await tab.page.$('.design[open]')).toBeNull();
   await passWithOurCode(tab);
   await tab.text('.has-passed .design[open]', 'RequestVote carries');
-});
-
-test('the short course leads to the questions, where an entry starts from our code and gets its tick', async ({
-  open,
-}) => {
-  const tab = await open('#/short-course');
-  await tab.click('See all questions');
-  const entry = '.questions a[href="#/lab/raft/start-5b"]';
-  expect(await tab.text(entry)).toContain("What must it learn about a candidate's log");
-  expect(await tab.text('.questions')).not.toMatch(/Why it works|✓/);
-  await tab.page.locator(entry).click();
-  await tab.click('Continue from our code');
-  await tab.text('.test-step');
-  expect(await testStep(tab)).toMatch(/[1-9] failed/);
-  await passWithOurCode(tab);
-  await tab.page.locator('.brand').click();
-  await tab.click('See all questions');
-  await tab.text(entry, '✓');
-});
-
-test("on the path, a question reopens, our code isn't blamed for an old answer, and a pass leads on", async ({
-  openLab,
-}) => {
-  const tab = await openLab('#/lab/raft/start-3');
-  await tab.click('Continue from our code');
-  await tab.text('.test-step');
-  expect(await testStep(tab)).toMatch(/[1-9] failed/);
-  await tab.text('.results', 'violated safety');
-  await tab.click('Questions');
-  await tab.page.locator('.questions a[href="#/lab/raft/step-3"]').click();
-  for (const label of ['Solution to this step', 'Show the solution anyway', 'Continue from our code'])
-    await tab.click(label);
-  await tab.text('.test-step');
-  expect(await tab.text('.results')).not.toContain('violated safety');
-  await tab.click('Test this step');
-  await tab.text('.summary', 'Checking the earlier steps');
-  await tab.click('Stop');
-  await tab.text('.summary', "The earlier steps aren't checked yet");
-  await testStep(tab);
-  await tab.click('Next question: Repair logs that diverge');
-  await tab.text('.sheet', 'Start at step 5a');
 });

@@ -1,4 +1,5 @@
-import type { KeyInput } from 'puppeteer-core';
+import { strFromU8, unzipSync } from 'fflate';
+import type { Dialog, KeyInput } from 'puppeteer-core';
 import type { Tab } from './tab.ts';
 
 /** Text that a student finds in a file, and what they type over it. */
@@ -134,6 +135,45 @@ export async function testStep(tab: Tab): Promise<string> {
   // The click itself renders the progress bar. Waiting for the bar would miss a quick run.
   await tab.page.click('.test-step');
   return ended(tab);
+}
+
+/** Puts our solution to the open step into the editor. */
+export async function continueFromOurs(tab: Tab): Promise<void> {
+  for (const label of ['Solution to this step', 'Show the solution anyway', 'Continue from our code'])
+    await tab.click(label);
+  await tab.text('.test-step');
+}
+
+/** Tests our solution to the open step. */
+export async function passWithOurCode(tab: Tab): Promise<void> {
+  await continueFromOurs(tab);
+  await testStep(tab);
+}
+
+/** Types at the start of the open file, where the editor has always rendered the text. */
+export async function typeAtStart(tab: Tab, text: string): Promise<void> {
+  await tab.page.bringToFront();
+  await tab.page.locator('.cm-content[aria-label]').click();
+  await chord(tab, 'Control', 'Home');
+  await tab.page.keyboard.sendCharacter(text);
+}
+
+/** Answers the questions of "New file" with these names, and returns the questions. */
+export async function newFile(tab: Tab, ...names: string[]): Promise<string[]> {
+  const questions: string[] = [];
+  const answer = (dialog: Dialog): void => void dialog.accept(names[questions.push(dialog.message()) - 1]);
+  tab.page.on('dialog', answer);
+  await tab.click('Files');
+  await tab.click('New file');
+  await tab.page.waitForSelector(`.cm-content[aria-label="${names.at(-1)}"]`);
+  tab.page.off('dialog', answer);
+  return questions;
+}
+
+/** Presses Download, and returns the archive's files. */
+export async function downloaded(tab: Tab): Promise<Record<string, string>> {
+  const files = Object.entries(unzipSync(await tab.download('Download', '//*[@class="work-menu"]')));
+  return Object.fromEntries(files.map(([path, bytes]) => [path, strFromU8(bytes)]));
 }
 
 /** Waits until no tests are running, and returns the results. */

@@ -115,7 +115,7 @@ function sayCause(cause: Cause): string {
   return {
     typing: say('Your edit'),
     ours: say('Our code'),
-    restore: say('Restored'),
+    restore: say('From History'),
     opened: say('Opened from a file'),
     'saved-test': say('With a test from the playground'),
     deletion: say('Without a file that you deleted'),
