@@ -9,9 +9,9 @@ const TILE = '.questions a[href="#/questions/raft/3/step-3"]';
 
 async function frontPage(tab: Tab): Promise<string> {
   await tab.page.locator('.brand').click();
-  await tab.page.waitForSelector('.home a[href^="#/lab/raft"]');
+  await tab.page.waitForSelector('.front a[href^="#/lab/raft"]');
   return tab.read(
-    `[...document.querySelectorAll('.home a[href^="#/lab/"]')].map((a) => a.href + a.innerText).join()`,
+    `[...document.querySelectorAll('.front a[href^="#/lab/"]')].map((a) => a.href + a.innerText).join()`,
   );
 }
 
@@ -62,9 +62,8 @@ test("our code isn't blamed for an old answer, and a pass counts only once the e
 }) => {
   const tab = await openLab('#/questions/raft/3');
   expect(await testStep(tab)).toMatch(/[1-9] failed/);
-  await tab.text('.results', 'violated safety');
   await continueFromOurs(tab);
-  expect(await tab.text('.results')).not.toContain('violated safety');
+  await tab.text('.goals', 'The code has changed since');
   await tab.click('Test this step');
   await tab.text('.summary', 'Checking the earlier steps');
   await tab.click('Stop');

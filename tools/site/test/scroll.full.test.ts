@@ -6,7 +6,7 @@ const test = testWithFirefox();
 const POSITION = `Math.round(document.querySelector('main')?.scrollTop)`;
 
 for (const [address, selector] of [
-  ['#/', '.home'],
+  ['#/', '.front'],
   ['#/questions', '.questions'],
   ['#/course/the-labs', '.reading'],
 ] as const)

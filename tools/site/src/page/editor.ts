@@ -13,6 +13,7 @@ import {
 import { Decoration, EditorView, keymap, type DecorationSet } from '@codemirror/view';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
+import { difference } from './editor-difference.ts';
 import { MARK_RUN, runMarks, type RunMarks } from './editor-run.ts';
 import { typeScript, type TypesHost } from './editor-types.ts';
 
@@ -172,16 +173,6 @@ export class Editor {
       path.endsWith('.json') ? [] : typeScript(path, host, isReadOnly),
     ];
   }
-}
-
-/** Returns the smallest single change from one text to another, so that the cursor and the view stay where they are. */
-function difference(old: string, text: string): ChangeSpec | undefined {
-  if (old === text) return undefined;
-  const shorter = Math.min(old.length, text.length);
-  let [start, end] = [0, 0];
-  while (start < shorter && old[start] === text[start]) start++;
-  while (end < shorter - start && old.at(-1 - end) === text.at(-1 - end)) end++;
-  return { from: start, to: old.length - end, insert: text.slice(start, text.length - end) };
 }
 
 /**

@@ -16,7 +16,7 @@ import { Text } from './text.tsx';
 
 /** A step: its text and hints, the tests that it must pass, and where to get more help. */
 export function Step({ page }: { readonly page: StepPage }): VNode {
-  const { content, trials } = useBench();
+  const { lab, content, trials } = useBench();
   const { stop } = content;
   const { step } = page;
   const part = content.parts.find(({ id }) => id === step.part);
@@ -26,7 +26,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
   return (
     <>
       <p class="eyebrow">
-        {content.isQuestion ? say('Questions') : (stop?.title ?? (part && sayPart(part)))}{' '}
+        {content.isQuestion ? lab.title : (stop?.title ?? (part && sayPart(part)))}{' '}
         {!stop && <span>{say('{1} of {2}', siblings.indexOf(page) + 1, siblings.length)}</span>}
       </p>
       <h1>
