@@ -23,7 +23,8 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
   .join('\n')}
 
 .playground { display: grid; overflow: auto;
-  grid-template: "list brief" auto "list board" auto "glossary board" minmax(0, 1fr) / 15.5rem minmax(0, 1fr); }
+  grid-template: "list game" min-content "glossary game" minmax(12rem, 1fr) / 15.5rem minmax(0, 1fr); }
+.game { grid-area: game; display: grid; grid-template: min-content minmax(26rem, 1fr) / minmax(0, 1fr); }
 .playground h2 { display: flex; justify-content: space-between; margin: 0 0 .3rem; font-size: 13px;
   color: var(--soft); }
 .challenges, .glossary { margin: 0; background: var(--panel); border-right: 1px solid var(--line); }
@@ -38,7 +39,7 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .badge.ticked { background: var(--good); border: 0; color: var(--page); }
 .glossary { grid-area: glossary; overflow: auto; padding: .8rem 1.1rem; font-size: 13px; color: var(--soft); }
 .glossary p { margin: .5rem 0; }
-.brief { grid-area: brief; display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between;
+.brief { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between;
   gap: .25rem 1rem; padding: .9rem 1.2rem 0; }
 .brief h1 { font-size: 1.4rem; font-weight: 700; letter-spacing: -.02em; }
 .brief > :is(p, details) { width: 100%; margin: 0; } .brief > :is(.soft, details) { font-size: 14px; }
@@ -47,12 +48,12 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
   border: 1px solid var(--line); }
 .switch a { padding: .25rem .7rem; border-radius: .4rem; color: var(--soft); text-decoration: none; }
 .switch [aria-current=true] { background: var(--link); color: var(--page); }
-.board { grid-area: board; display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr) 24.5rem; gap: 1rem;
+.board { display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr) 24.5rem; gap: 1rem;
   min-height: 26rem; padding: .8rem 1.2rem 1rem; }
 .board[aria-busy=true] .logs button { cursor: progress; }
 .stage, .logs, .events, .ruling, .vacant { border: 1px solid var(--line); border-radius: .8rem; }
 .vacant { grid-column: 1 / -1; display: grid; place-content: center; justify-items: center; padding: 2rem; }
-.stage { display: flex; flex-direction: column; overflow: hidden; }
+.stage { display: flex; flex-direction: column; overflow: hidden; container: stage / inline-size; }
 .stage > header { display: flex; flex-wrap: wrap; align-items: center; gap: .4rem; padding: .5rem .7rem;
   font-size: 13px; }
 .stage > header > span { flex: 1; color: var(--soft); }
@@ -88,11 +89,8 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 .save-test .ways { display: flex; flex-wrap: wrap; gap: .5rem; margin-top: .7rem; }
 .stage .save-test button { padding: .35rem .8rem; }
 
-@media (min-width: 1101px) {
-  .playground { grid-template-rows: min-content auto minmax(12rem, 1fr); } .challenges { min-height: 21rem; }
-}
 @media (max-width: 1100px) {
-  .playground { display: block; } .challenges, .glossary { border: 0; } .challenges h2 { display: none; }
+  .playground, .game { display: block; } .challenges, .glossary { border: 0; } .challenges h2 { display: none; }
   .challenges select { margin: 0 .4rem 0 0; }
   .challenges { flex-flow: row wrap; align-items: center; padding: .3rem .6rem; white-space: nowrap; }
 }
@@ -105,5 +103,9 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
   .readout { overflow: visible; } .logs { order: 0; margin-top: .7rem; } .events { flex: none; height: 12rem; }
   .switch a { padding: .25rem .45rem; font-size: 13px; white-space: nowrap; }
   .logs button { padding: .35rem .4rem; } .transport .time { display: none; }
+}
+@container stage (max-width: 31rem) {
+  .transport { flex-wrap: wrap; row-gap: 0; padding-top: .1rem; } .transport .to-back { margin-left: auto; }
+  .transport .scrubber { order: -1; flex-basis: 100%; }
 }
 `;

@@ -64,12 +64,14 @@ function Loaded({
   return (
     <main class="playground">
       <Challenges {...place} />
-      <Brief key={challenge} {...place} sources={sources} />
-      <Player
-        key={hrefOf(place)}
-        {...place}
-        onSolved={(one) => (saveSolved(lab, one.id), setLastSolved(one))}
-      />
+      <div class="game">
+        <Brief key={challenge} {...place} sources={sources} />
+        <Player
+          key={hrefOf(place)}
+          {...place}
+          onSolved={(one) => (saveSolved(lab, one.id), setLastSolved(one))}
+        />
+      </div>
       <aside class="glossary">
         {guide.glossary.length > 0 && <h2>{say('What you see')}</h2>}
         {guide.glossary.map((text) => (
