@@ -90,7 +90,8 @@ function serverPieces(
   const radius = count <= 3 ? 33 : count <= 7 ? 25 : 19;
   const role =
     term === 0 ? {} : { detail: say('term', { term }), caption: say(isLeader ? 'leader' : 'follower', {}) };
-  const token = { kind: 'token', id: `value ${node}`, x, y: y - 80, width: 150, text: value } as const;
+  const width = count === 1 ? 220 : 150;
+  const token = { kind: 'token', id: `value ${node}`, x, y: y - 80, width, text: value } as const;
   const wrong = { ...token, id: `answer ${node}`, y: y - 106, tone: 'bad', look: 'solid' } as const;
   return [
     { kind: 'machine', id: node, x, y, radius, tone, isSolid: isLeader, isCaptionAbove: true, ...role },

@@ -151,14 +151,16 @@ describe('a shared run', () => {
   test.each<[string, (link: string) => string]>([
     ['on a line of its own', (link) => `${link}\r\n`],
     ['in quotes', (link) => `"${link}"`],
+    ['at the end of a sentence', (link) => `Look at it (${link}).`],
     ['in a Windows shortcut', (link) => `[InternetShortcut]\r\nURL=${link}\r\nIconIndex=0\r\n`],
     ['in a quoted mail', (link) => `See\n> ${link.replace(/(?<=#.{9,})(?<=^(.{40})+)/g, '\n> ')}\n\nThanks`],
     ...['a', 'ab', 'abc', 'abcd'].map((word): [string, (link: string) => string] => [
       `before the word ${word}`,
       (link) => `${link} ${word}`,
     ]),
-  ])('is read from a file with its link %s', (_, around) => {
-    expect(parseSharedRun(around(linkTo('https://example.org/', run)))).toEqual(run);
+  ])('is read from a file or an address with its link %s', (_, around) => {
+    const text = around(linkTo('https://example.org/', run));
+    expect([parseSharedRun(text), parseLink(text)]).toEqual([run, run]);
   });
 
   test('says when its link was cut short', () => {

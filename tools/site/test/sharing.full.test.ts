@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect } from 'vitest';
+import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
 import { linkTo, type SharedRun } from '../src/shared-run.ts';
 import { lockstep } from './tab.ts';
-import { testWithFirefox } from './visit.ts';
+import { RAFTS, testWithFirefox } from './visit.ts';
 
 const test = testWithFirefox();
 
@@ -24,9 +27,45 @@ test('a failure shows its timeline, and a "what if" run opens from a link and re
   );
   const [reader, replayed] = await Promise.all([open(link), lockstep(folder, 'replay', link)]);
   expect(await reader.shownHash()).toBe(hash);
+  const [change = ''] = (await tab.text('.what-if li', '', timeline)).split(' Undo');
+  expect(await reader.text('.what-if-changes', '', await reader.timeline())).toContain(change);
   expect(await reader.text('aside')).toContain('class Server implements Raft');
   expect(replayed.out).toContain(`${hash}, the same as in the browser`);
   expect(replayed.status).toBe(1);
+});
+
+test('a run of an own test is the same in a browser and in a terminal', async ({ open, site, folder }) => {
+  const files = {
+    'raft.ts': readFileSync(join(REPO_ROOT, RAFTS, 'any-answer/raft.ts'), 'utf8'),
+    'tests/mine.lockstep.ts': `import { test } from '@lockstep/lab-raft/test';
+      test('mine', (cluster) => cluster.agree('x'));`,
+  };
+  const run: SharedRun = { version: 'lockstep-run/1', lab: 'raft', test: 'raft/T/mine', seed: '1', files };
+  const traceHash = await (await open(`${linkTo(site.url, run)}).`)).shownHash();
+  const { out } = await lockstep(folder, 'replay', linkTo(site.url, { ...run, traceHash }));
+  expect(out).toContain(`${traceHash}, the same as in the browser`);
+});
+
+test('a failure file without a recording says how to get its timeline', async ({ open, folder }) => {
+  const code = join(REPO_ROOT, RAFTS, 'any-answer');
+  await lockstep(
+    folder,
+    'test',
+    'raft',
+    '--impl',
+    code,
+    '--test',
+    'initial-election,re-election',
+    '--seed',
+    '1',
+  );
+  const name = 'raft-A-re-election-1.json';
+  const tab = await open();
+  const picker = await tab.page.waitForSelector('input[accept*=url]');
+  await picker?.uploadFile(join(folder, '.lockstep/failures', name));
+  const page = await tab.timeline();
+  expect(await tab.text('.origin', '', page)).toContain('run the command below');
+  expect(await tab.text('.about-run', '', page)).toContain(`npx lockstep view ${name} --recorded`);
 });
 
 test('shared code has no origin and no network, and its output is escaped', async ({ open, site }) => {

@@ -92,6 +92,7 @@ summary { cursor: pointer; color: var(--soft); }
 .parting { position: absolute; top: 0; bottom: 0; border-left: 2px dashed var(--some); pointer-events: none; }
 .options { display: flex; flex-wrap: wrap; gap: .3rem; max-height: 12rem; overflow: auto; margin: .3rem 0; }
 .options button { text-align: left; font-size: .9em; } .what-if input { width: 5rem; }
+.what-if-changes { color: inherit; }
 .what-if [role=status], .about-run code { overflow-wrap: anywhere; }
 .legend { font-size: .82em; } .run-page .legend { display: flex; flex-wrap: wrap; gap: 0 1rem; }
 .run-page .legend span::before { content: "● "; color: var(--key); }

@@ -127,7 +127,7 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     const overrides = { [`lose:${message}`]: 1, 'crash:n2:1500000': 50, 'n1/random': 0 };
     const file = join(folder, 'changed.html');
     writeFileSync(file, await renderRunPage({ ...view, overrides }));
-    expect(await textOf(await open(file), '.changed')).toMatch(
+    expect(await textOf(await open(file), '.what-if-changes')).toMatch(
       /^What if · Lose raft\.\w+ from n\d to n\d · Crash n2 at 1[.,]?5.*s, for 50 ms$/,
     );
   });

@@ -29,7 +29,7 @@ export function Head({ run: { view }, marking }: { readonly run: Run; readonly m
         {notes.map((note) => ` · ${note}`)}
       </p>
       {changes.length > 0 && (
-        <p class="origin changed">
+        <p class="origin what-if-changes">
           <b>{say('What if')}</b>
           {changes.map(({ text }) => ` · ${visibleText(text)}`)}
         </p>

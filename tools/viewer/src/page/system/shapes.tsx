@@ -20,6 +20,20 @@ export function fittedLabel(text: string, width: number, size: number): string {
   return fitted(number !== undefined && widthOfText(text, size) > width ? `#${number}` : text, width, size);
 }
 
+/** Like {@link fitted}, but a text that ends in a quoted value loses its words first. The value is what differs. */
+export function fittedToken(text: string, width: number): string {
+  const [, words = '', value = ''] = /^([^"]*)("[^"]*")$/.exec(text) ?? [];
+  const kept = Array.from(words.trimEnd());
+  const shorter = kept.map(
+    (_, cut) =>
+      `${kept
+        .slice(0, -1 - cut)
+        .join('')
+        .trimEnd()}… ${value}`,
+  );
+  return [text, ...shorter].find((one) => fitted(one, width) === one) ?? fitted(value || text, width);
+}
+
 /** Estimates the width of a text. */
 export function widthOfText(text: string, size: number): number {
   return Array.from(text).reduce((sum, character) => sum + widthOf(character), 0) * size * CHARACTER;
@@ -156,7 +170,7 @@ export function TokenShape({ token }: { readonly token: Token<string> }): VNode 
       <title>{say(title ?? text)}</title>
       <rect x={-width / 2} y="-11" width={width} height="22" rx="6" />
       <text y="4.2" style={{ '--fitting-size': `${room / widthOfText(say(text), 1)}px` }}>
-        {fitted(say(text), Math.max(room, 14))}
+        {fittedToken(say(text), Math.max(room, 14))}
         {sub !== undefined && <tspan dx="2">{sub}</tspan>}
       </text>
       {isLocked === true && (
