@@ -58,12 +58,12 @@ class Story {
     operation.end(output);
   }
 
-  explain(violation: object = {}, endMs = this.facts.length - 1): string {
+  explain(violation: object = {}, endMs = this.facts.length - 1, settings: object = {}): string {
     const run = {
       facts: [...this.facts],
       endMs,
       servers: ['n1', 'n2', 'n3'],
-      settings: {},
+      settings,
       violation: { kind: 'safety', ...violation },
     };
     const findings = [...explainStore(run as unknown as FailedRun<KvSeen>)];
@@ -275,6 +275,16 @@ it('reports snapshots that differ, but not those whose maps are in another order
   expect(story.explain()).toBe('');
   take('n3', 'a');
   expect(story.explain()).toContain('compared with n1\'s, lacks ["b", 1] in .pairs[1]');
+});
+
+it('says where a long result differs from the right one, because a quote has only its ends', () => {
+  const story = new Story();
+  const [start, end] = [`<${'s'.repeat(30)}>`, `<${'e'.repeat(30)}>`];
+  for (const [i, value] of [start, '<m>', end].entries()) story.run(append(value), i + 1);
+  story.run(get, { value: start + end, version: 3 });
+  expect(story.explain({}, undefined, { isAlone: true })).toMatch(
+    /^c1's get\("k"\) returned a result that lacks <m>/,
+  );
 });
 
 it('says that a clerk has stopped retrying', () => {

@@ -55,11 +55,11 @@ test('a failure file without a recording says how to get its timeline', async ({
     '--impl',
     code,
     '--test',
-    'initial-election,re-election',
+    'initial-election,leader-crash',
     '--seed',
     '1',
   );
-  const name = 'raft-A-re-election-1.json';
+  const name = 'raft-A-leader-crash-1.json';
   const tab = await open();
   const picker = await tab.page.waitForSelector('input[accept*=url]');
   await picker?.uploadFile(join(folder, '.lockstep/failures', name));

@@ -38,7 +38,7 @@ export function WhatIf(props: Props): VNode {
           {made.map(({ name, text }) => (
             <li key={name}>
               {visibleText(text)}{' '}
-              <button type="button" onClick={() => edit(({ [name]: _, ...others }) => others)}>
+              <button type="button" onClick={() => edit((now) => without(name, now))}>
                 {say('Undo')}
               </button>
             </li>
@@ -121,6 +121,10 @@ function useChanges({ rerunner, original, onRun }: Props): Changes {
     edit: (change) => enqueue((now) => rerun(change(now))),
     save: () => enqueue(save),
   };
+}
+
+function without(name: string, changes: Overrides): Overrides {
+  return Object.fromEntries(Object.entries(changes).filter(([other]) => other !== name));
 }
 
 function describeParting(event: TraceEvent | undefined): string {

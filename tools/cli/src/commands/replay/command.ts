@@ -15,13 +15,12 @@ import type { ReplayOptions } from './request.ts';
 /** The options that build the code again. */
 const OTHER_CODE = ['impl', 'with', 'inspectBrk', 'env', 'race'];
 
+const CLOSING =
+  "Rows are cut to the terminal's width, up to 160 columns. To get wider rows, set COLUMNS to at most\n" +
+  '240, as in COLUMNS=200. Ctrl-C stops --shrink and keeps the smallest run so far.';
+
 /** Adds `lockstep replay`. */
 export function addReplay(program: Command, io: Io, settle: (status: number) => void): void {
-  const closing = said(
-    io,
-    "Rows are cut to the terminal's width, up to 160 columns. To get wider rows, set COLUMNS to at most\n" +
-      '240, as in COLUMNS=200. Ctrl-C stops --shrink and keeps the smallest run so far.',
-  );
   program
     .command('replay')
     .description('Replay a failure on the current code, or run a test with one seed, and show its timeline.')
@@ -79,7 +78,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
       parseTime,
     )
     .option('--to <time>', 'list events up to this virtual time (from 0, unless --from is given)', parseTime)
-    .addHelpText('after', `\n${closing}`)
+    .addHelpText('after', `\n${said(io, CLOSING)}`)
     .option('--race', 'for Go: fail the run at its first data race')
     .addOption(envOption())
     .action(async (file: string, options: ReplayOptions) => {
