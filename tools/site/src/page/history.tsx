@@ -94,6 +94,7 @@ export function History({ work, starter, onClose }: Props): VNode {
 function Summary({ entry }: { readonly entry: HistoryEntry }): VNode {
   const { language } = useSite();
   const { at, lines, passed, cause, keptFor } = entry;
+  const isMerelyOld = cause === 'migrated' && keptFor === 'migrated';
   const steps = passed.join(', ');
   return (
     <>
@@ -106,7 +107,7 @@ function Summary({ entry }: { readonly entry: HistoryEntry }): VNode {
       <small class="soft">
         {sayCause(cause)} · {lines === 1 ? say('1 line') : say('{1} lines', lines)}
       </small>
-      {keptFor !== undefined && <small>{sayReason(keptFor)}</small>}
+      {keptFor !== undefined && !isMerelyOld && <small>{sayReason(keptFor)}</small>}
     </>
   );
 }
@@ -129,7 +130,7 @@ function sayReason(reason: Reason): string {
     restore: say('Kept from before a restore'),
     opened: say('Kept from before you opened a file'),
     'saved-test': say('Kept from before you saved a test'),
-    migrated: say('Kept from before this site was updated'),
+    migrated: say('Kept because a tab with the earlier site replaced it'),
     'other-tab': say('Kept because another tab replaced it'),
     deletion: say('Kept from before a deletion'),
   }[reason];
