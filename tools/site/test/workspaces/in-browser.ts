@@ -90,10 +90,8 @@ function seatAt(tab: Tab, folder: string, starter: object): Seat {
   const goTo = async (address: string, step: string): Promise<void> => {
     await page.bringToFront();
     await tab.read(`location.hash = '${address}'`);
-    await tab.text('.sheet h1 .number', step);
+    await page.waitForSelector(`.segments .current[title^="${step}. "]`);
   };
-  const textOf = (workspace: string): string =>
-    `lockstepWorkspaces.filesOf('${workspace}', code).then((files) => files?.['raft.ts'])`;
   return {
     text: () => tab.read(`${files}['raft.ts']`),
     type,
@@ -142,6 +140,14 @@ function seatAt(tab: Tab, folder: string, starter: object): Seat {
       await page.reload();
       await tab.text('.cm-content');
     },
+    ...viewOf(tab),
+  };
+}
+
+function viewOf(tab: Tab): Pick<Seat, 'saysSaved' | 'hasTick' | 'passingRuns' | 'history'> {
+  const textOf = (workspace: string): string =>
+    `lockstepWorkspaces.filesOf('${workspace}', code).then((files) => files?.['raft.ts'])`;
+  return {
     saysSaved: () => tab.read(`document.querySelector('.unsaved') === null`),
     hasTick: () => tab.read(`/is-pass/.test(document.querySelector('.segments [title^="0.1"]').className)`),
     passingRuns: () =>
