@@ -37,7 +37,7 @@ test('a step stays held back while an earlier one fails, whatever else the stude
   await testStep(tab);
   await tab.text('.handout footer', 'Step passed');
   await write(tab, [BREAK]);
-  expect(await testStep(tab)).toMatch(/step 0\.2 fails\. Other steps that fail: 1\./);
+  expect(await testStep(tab)).toMatch(/step 0\.2 fails\. So does step 1\./);
   await tab.click('Run only this test');
   await ended(tab);
   await tab.page.select('.controls > select', 'step');
@@ -78,7 +78,7 @@ test('a syntax error and a count of new seeds leave no headline behind', async (
   expect(await tab.text('.rare', 'Look for a rare failure')).not.toContain('New seeds');
   await write(tab, [['store.ts', CHECK, ')(']]);
   await testStep(tab);
-  expect(await tab.text('.summary')).toBe('No test ran.');
+  expect(await tab.text('.summary')).toMatch(/^No test ran\.\s*The results below are about earlier code\.$/);
   await tab.text('.handout footer', 'Passed earlier');
 });
 
@@ -89,7 +89,7 @@ test("a second tab shows the first one's results, and its own runs don't undo th
   await other.text('.handout footer', '1 of 1 failed');
   await tab.page.bringToFront();
   await pasteAll(tab);
-  await tab.text('.handout footer', 'before your edits');
+  await tab.text('.handout footer', 'on earlier code');
   await testStep(tab);
   await other.page.bringToFront();
   await other.text('.handout footer', 'Step passed');

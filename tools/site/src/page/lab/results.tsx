@@ -116,11 +116,13 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   const { content, trials, run: start, showTimeline } = bench;
   const { run, isConfirming } = trials;
   if (run?.isRunning === true) return <Running run={run} />;
+  const isStale = tests.some(({ id }) => trials.isStale(id));
   // The rows keep their earlier results, but the headline is about the run that the student has just asked for.
   if (run?.error !== undefined && run.outcomes.size === 0)
     return (
       <p class="summary" role="status">
         <b class="bad">{say('No test ran.')}</b>
+        {isStale && <span class="some">{say('The results below are about earlier code.')}</span>}
       </p>
     );
   const results = tests.flatMap(({ id }) => trials.results[id] ?? []);
@@ -129,7 +131,6 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   const isLast =
     run?.outcomes.size !== 0 && testsIn(run?.parts ?? []).join() === tests.map(({ id }) => id).join();
   const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
-  const isStale = tests.some(({ id }) => trials.isStale(id));
   const left = tests.length - passed - failed;
   const broken = stepOfTest(content, tests.find(({ id }) => trials.results[id]?.status === 'fail')?.id ?? '');
   const watched = passed === tests.length ? tests.at(-1)?.id : undefined;
@@ -198,7 +199,8 @@ function MissingTick({ hasPassed }: { readonly hasPassed: boolean }): VNode | nu
     return (
       <span>
         {say("Step {1} isn't done yet: its own tests pass, but step {2} fails.", waiting.id, first)}{' '}
-        {others.length > 0 && say('Other steps that fail: {1}.', others.join(', '))}
+        {others.length === 1 && say('So does step {1}.', others.join())}
+        {others.length > 1 && say('So do steps {1}.', others.join(', '))}
       </span>
     );
   if (!hasPassed) return null;

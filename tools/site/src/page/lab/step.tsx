@@ -96,7 +96,7 @@ function Failure({ tests, text }: { readonly tests: readonly string[]; readonly 
   const isCurrent = tests.some((id) => progress.tests.get(id)?.isCurrent === true);
   return (
     <span>
-      <span class="bad">{text}</span> {!isCurrent && <small>{say('before your edits')}</small>}
+      <span class="bad">{text}</span> {!isCurrent && <small>{say('on earlier code')}</small>}
     </span>
   );
 }
