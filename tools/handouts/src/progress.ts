@@ -27,6 +27,7 @@ export type { StoredRun, Tested, Ticks } from './stored-runs.ts';
 
 /** A step, as far as progress depends on it. */
 export interface PlannedStep {
+  /** The step's number in the handout, such as `7`. The first steps are `0.1` and `0.2`. */
   readonly id: string;
   readonly part: string;
   /** Empty if the step only prepares the next one. */

@@ -1,6 +1,6 @@
 import type { AssignmentSummary } from '@lockstep/handouts/course';
 import type { Files } from '@lockstep/handouts/files';
-import type { Plan, PlannedStep } from '@lockstep/handouts/progress';
+import type { PlannedStep } from '@lockstep/handouts/progress';
 import type { CourseTerms } from '@lockstep/runner';
 import type { CountedCode } from '@lockstep/runner/instrument';
 import type { FailureReport } from '@lockstep/simulator/failure';
@@ -86,7 +86,7 @@ export interface Outcome {
 }
 
 /** A lab's entry in the list on the home page, with all that its progress depends on. */
-export interface LabSummary extends Plan {
+export interface LabSummary {
   readonly id: string;
   readonly title: string;
   readonly entry: string;
@@ -97,6 +97,7 @@ export interface LabSummary extends Plan {
   readonly isGradedOnOwn?: boolean;
   /** The steps of the handout, in order. */
   readonly steps: readonly StepSummary[];
+  readonly course?: CourseTerms | undefined;
   /** The handout's estimate. */
   readonly hours?: number;
   /** The ids of the labs to do first. */
@@ -134,12 +135,10 @@ export function questionId(lab: string, step: string): string {
   return `question-${lab}-${step}`;
 }
 
-/** A step of a handout, with the points of its tests. */
-export interface StepSummary extends PlannedStep {
-  /** The step's number in the handout, such as `7`. The first steps are `0.1` and `0.2`. */
-  readonly id: string;
-  /** Not rounded. */
-  readonly points: number;
+/** A step of a handout. The front page loads those of all labs, so each test is named only once. */
+export interface StepSummary extends Omit<PlannedStep, 'tests'> {
+  /** The exact points, by test id. */
+  readonly tests: Readonly<Record<string, number>>;
 }
 
 /** The texts that every page needs, in one language. */
@@ -206,7 +205,9 @@ export interface Part {
 }
 
 /** What a page adds if it's a step. */
-export interface PageStep extends StepSummary {
+export interface PageStep extends PlannedStep {
+  /** The exact sum for its tests. */
+  readonly points: number;
   /** The HTML that introduces the step's part. */
   readonly preface: string;
   /** The HTML of the step's question, without links or buttons. The step's own text has it too. */

@@ -3,7 +3,7 @@ import type { LabSummary } from '../src/formats.ts';
 import { labsInOrder, nameInCourse } from '../src/page/home/lab-order.ts';
 
 function lab(id: string, more: Partial<LabSummary> = {}): LabSummary {
-  return { id, title: id, entry: '', layers: [], steps: [], parts: [], ...more };
+  return { id, title: id, entry: '', layers: [], steps: [], ...more };
 }
 
 function due(...dates: (readonly [name: string, due: string])[]): Partial<LabSummary> {

@@ -7,6 +7,7 @@ import {
   type Tested,
 } from '@lockstep/handouts/progress';
 import { findStep } from '@lockstep/handouts/steps';
+import { partOfTest } from '@lockstep/runs/points/deductions';
 import { referenceAsset, type LabSummary } from '../formats.ts';
 import { hasAsset } from './assets.ts';
 import { useStored, WORKSPACES } from './work.ts';
@@ -37,7 +38,7 @@ export interface Headway {
 
 /** Returns how far the student is in a lab. */
 export function headwayIn(lab: LabSummary): Headway {
-  const progress = progressIn(lab, lab.id, lab);
+  const progress = progressIn(lab, lab.id, planOf(lab));
   const head = WORKSPACES.head(lab.id);
   const opened = findStep(lab.steps, lastPlaceIn(lab.id)?.step)?.id;
   // Until a step has passed, no run says where the student has begun.
@@ -54,12 +55,20 @@ export function headwayIn(lab: LabSummary): Headway {
 
 /** True if a step has its tick. Any workspace but the lab's has only that step, on top of our code. */
 export function isStepDone(lab: LabSummary, id: string, workspace = lab.id): boolean {
-  const alone = {
-    steps: lab.steps.filter((step) => step.id === id),
-    parts: [],
-    given: stepsNeededBy(lab, id),
+  const whole = planOf(lab);
+  const steps = whole.steps.filter((step) => step.id === id);
+  const plan = workspace === lab.id ? whole : { steps, parts: [], given: stepsNeededBy(whole, id) };
+  return progressIn(lab, workspace, plan).done.steps.includes(id);
+}
+
+function planOf({ steps, course }: LabSummary): Plan {
+  const tests = steps.flatMap((step) => Object.entries(step.tests).map(([id, points]) => ({ id, points })));
+  const parts = new Set(tests.map(({ id }) => partOfTest(id)));
+  return {
+    steps: steps.map((step) => ({ ...step, tests: Object.keys(step.tests) })),
+    parts: [...parts].map((part) => ({ id: part, tests: tests.filter(({ id }) => partOfTest(id) === part) })),
+    course,
   };
-  return progressIn(lab, workspace, workspace === lab.id ? lab : alone).done.steps.includes(id);
 }
 
 function progressIn(lab: LabSummary, workspace: string, plan: Plan): Progress {

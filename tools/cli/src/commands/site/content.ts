@@ -149,19 +149,17 @@ function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string):
   }));
 }
 
-/** Leaves out the texts, because every page loads the catalogue. */
-function planOf(content: LabContent | undefined): Pick<LabSummary, 'steps' | 'parts' | 'course'> {
-  const { pages = [], parts = [], course } = content ?? {};
-  return {
-    steps: pages
-      .flatMap(({ step }) => step ?? [])
-      .map(({ id, part, points, tests, isRequired }) => ({ id, part, points, tests, isRequired })),
-    parts: parts.map((part) => ({
-      id: part.id,
-      tests: part.tests.map(({ id, points }) => ({ id, points })),
-    })),
-    course,
-  };
+/** Returns what the front page needs to compute a lab's progress. */
+function planOf(content: LabContent | undefined): Pick<LabSummary, 'steps' | 'course'> {
+  const steps = content?.pages.flatMap(({ step }) => step ?? []) ?? [];
+  const points = new Map(content?.parts.flatMap(({ tests }) => tests.map((test) => [test.id, test.points])));
+  const summaries = steps.map(({ id, part, tests, isRequired }) => ({
+    id,
+    part,
+    tests: Object.fromEntries(tests.map((test) => [test, points.get(test) ?? 0])),
+    ...(isRequired === true && { isRequired }),
+  }));
+  return { steps: summaries, course: content?.course };
 }
 
 function questionsOf(content: LabContent | undefined): Question[] {

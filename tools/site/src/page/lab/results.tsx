@@ -11,6 +11,7 @@ import { Details, WithPlaces } from './details.tsx';
 import { Mark, sayPoints, type State } from './marks.tsx';
 import { isOwnScope, partsIn, STEP, stepOfTest, stepPages, testsNamed } from './outline.ts';
 import { RareFailures } from './rare-failures.tsx';
+import type { Result } from './scores.ts';
 import type { Trials } from './trials.ts';
 import { TypeErrors } from './type-errors.tsx';
 
@@ -118,13 +119,7 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   if (run?.isRunning === true) return <Running run={run} />;
   const isStale = tests.some(({ id }) => trials.isStale(id));
   // The rows keep their earlier results, but the headline is about the run that the student has just asked for.
-  if (run?.error !== undefined && run.outcomes.size === 0)
-    return (
-      <p class="summary" role="status">
-        <b class="bad">{say('No test ran.')}</b>
-        {isStale && <span class="some">{say('The results below are about earlier code.')}</span>}
-      </p>
-    );
+  if (run?.error !== undefined && run.outcomes.size === 0) return <NoTestRan hasResults={isStale} />;
   const results = tests.flatMap(({ id }) => trials.results[id] ?? []);
   const count = (status: State): number => results.filter((result) => result.status === status).length;
   const [passed, failed] = [count('pass'), count('fail')];
@@ -139,19 +134,13 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
     passed === tests.length &&
     results.some(({ seeds }) => seeds < COUNTING_SEEDS) &&
     tests.some(({ id }) => !trials.progress.passed.tests.includes(id));
-  const hidden = results.flatMap(({ test, status }) => {
-    const { verdict } = trials.progress.tests.get(test) ?? {};
-    return status === 'pass' && verdict?.status === 'fail' ? verdict : [];
-  });
+  const hidden = results.flatMap((result) => failureBehind(result, trials) ?? []);
+  const isGood = passed === tests.length && !isStale && hidden.length === 0;
   return (
     <p class="summary" role="status">
       {results.length === 0 && <span class="soft">{say('Not run yet.')}</span>}
       {results.length > 0 && (
-        <b
-          class={
-            passed === tests.length && !isStale && hidden.length === 0 ? 'good' : failed > 0 ? 'bad' : ''
-          }
-        >
+        <b class={isGood ? 'good' : failed > 0 ? 'bad' : ''}>
           {isLast
             ? say('{1} passed, {2} failed in {3} s.', passed, failed, seconds)
             : say('{1} passed, {2} failed.', passed, failed)}
@@ -188,6 +177,21 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
       )}
     </p>
   );
+}
+
+function NoTestRan({ hasResults }: { readonly hasResults: boolean }): VNode {
+  return (
+    <p class="summary" role="status">
+      <b class="bad">{say('No test ran.')}</b>
+      {hasResults && <span class="some">{say('The results below are about earlier code.')}</span>}
+    </p>
+  );
+}
+
+/** If a test has just passed, returns its known failure with another seed on the same code. */
+function failureBehind({ test, status }: Result, { progress }: Trials): Result | undefined {
+  const { verdict } = progress.tests.get(test) ?? {};
+  return status === 'pass' && verdict?.status === 'fail' ? verdict : undefined;
 }
 
 /** Says why a step has no tick, although its own tests pass. */

@@ -71,10 +71,7 @@ export function useTrials(
   const choice = useMemory(`choice/${work.lab}`, FIRST_CHOICE);
   const [isConfirming, setConfirming] = useState(false);
   const subject = (files = work.files()): Subject => subjectWith(lab, files, below, choice.get());
-  const testedNow = (): Tested => ({
-    code: fingerprint(work.files()),
-    layers: layersNow(lab, choice.get().isOnOwn),
-  });
+  const testedNow = (): Tested => testedIn(lab, work, choice.get());
   useStored(() => [keyOf(testedNow())]);
   const current = testedNow();
   const { progress, checking, progressOn, enter } = useLedger(work.lab, content, current);
@@ -84,9 +81,7 @@ export function useTrials(
   const { current: subjects } = useRef(new Map<string, Subject>());
   const runOnce = async (code: Subject, tested: Tested, step?: PageStep): Promise<TestRun | undefined> => {
     const { scope, seeds, seed } = choice.get();
-    const first = [...progressOn(tested).tests].flatMap(([id, { verdict }]) =>
-      verdict.status === 'fail' ? id : [],
-    );
+    const first = failingIn(progressOn(tested));
     const parts = isOwnScope(scope) ? own.list(code, scope) : partsIn(content, scope, step);
     const run = await testing.start(code, parts, seeds, { seed: seed === '' ? '1' : seed, first });
     const forStep = scope === STEP && step?.tests.length === 0 ? step.id : undefined;
@@ -109,14 +104,9 @@ export function useTrials(
       run = await runOnce(code, tested, step);
     }
     if (run === undefined || lastTested.current !== tested) return undefined;
-    const { done } = progressOn(tested);
-    const steps = done.steps.filter((id) => !before.steps.includes(id));
-    return { run, steps, parts: done.parts.filter((id) => !before.parts.includes(id)) };
+    return { run, ...doneSince(before, progressOn(tested)) };
   };
   const isChecking = checking.run?.isRunning === true && testing.run?.isRunning !== true;
-  const results = shownResults(progress, testing.run, lastTested.current);
-  const isStale = (test: string): boolean =>
-    results[test] !== undefined && keyOf(results[test]) !== keyOf(current);
   const subjectOf: Trials['subjectOf'] = async (test) => {
     // The caller may have waited for a run, so this render's results may be old.
     const isLive = testing.run?.isRunning === true && testing.run.outcomes.has(test);
@@ -127,26 +117,50 @@ export function useTrials(
   return {
     choice: choice.get(),
     run: isChecking ? checking.run : testing.run,
-    results,
+    ...resultsOn(current, progress, shownResults(progress, testing.run, lastTested.current)),
     progress,
     own,
     isConfirming,
     isChecking,
-    passesNow: (test) => {
-      const known = progress.tests.get(test);
-      return known?.isCurrent === true && known.verdict.status === 'pass';
-    },
-    isStale,
     choose: (change) => (choice.set(change), 'scope' in change && setConfirming(false)),
     start,
     stop: () => (testing.stop(), checking.stop()),
     subject,
     subjectOf,
-    wanted: async (asked) => ({
-      subject: await subjectOf(asked.test),
-      runs: [asked],
-      name: say('your code'),
-    }),
+    wanted: async (asked) => wantedOf(asked, await subjectOf(asked.test)),
+  };
+}
+
+function testedIn(lab: LabSummary, work: Work, { isOnOwn }: Choice): Tested {
+  return { code: fingerprint(work.files()), layers: layersNow(lab, isOnOwn) };
+}
+
+function wantedOf(asked: AskedRun, subject: Subject): Wanted {
+  return { subject, runs: [asked], name: say('your code') };
+}
+
+function failingIn({ tests }: Progress): string[] {
+  return [...tests].flatMap(([id, { verdict }]) => (verdict.status === 'fail' ? id : []));
+}
+
+/** Lists the steps and parts that are done for the first time. */
+function doneSince(before: Progress['passed'], { done }: Progress): Progress['done'] {
+  return {
+    steps: done.steps.filter((id) => !before.steps.includes(id)),
+    parts: done.parts.filter((id) => !before.parts.includes(id)),
+  };
+}
+
+/** Adds which of the results are about the current code. */
+function resultsOn(
+  current: Tested,
+  { tests }: Progress,
+  results: Results,
+): Pick<Trials, 'results' | 'isStale' | 'passesNow'> {
+  return {
+    results,
+    isStale: (test) => results[test] !== undefined && keyOf(results[test]) !== keyOf(current),
+    passesNow: (test) => tests.get(test)?.isCurrent === true && tests.get(test)?.verdict.status === 'pass',
   };
 }
 
