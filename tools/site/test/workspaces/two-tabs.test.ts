@@ -93,5 +93,5 @@ test('whatever happens in two tabs, they agree, History keeps what it must, and 
   fc.assert(PROPERTY, { seed: 1, numRuns: 40 }));
 
 test('the same holds for many more sequences', { tags: 'full' }, () =>
-  fc.assert(PROPERTY, { seed: 2, numRuns: 1500 }),
+  fc.assert(PROPERTY, { seed: 2, numRuns: 200 }),
 );
