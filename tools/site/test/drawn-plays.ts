@@ -74,7 +74,7 @@ function choicesAt(take: Take, atMs: number, hasCrashes: boolean): Choice[][] {
     .filter((piece) => piece.kind === 'row')
     .filter(({ title }) => !down.includes(title))
     .flatMap(({ offers = [] }) => offers.filter(({ isOff }) => isOff !== true))
-    .map(({ label: _, isOff: __, ...action }) => action);
+    .map(({ call, via }): Choice => ({ call, via }));
   const inFlight = take.messages.filter((one) => one.atMs < atMs && one.endMs > atMs && !one.isLost);
   const kinds: Choice[][] = [
     buttons,

@@ -83,6 +83,37 @@ for (const [lab, id, bug] of inThisTurn(JOURNEYS))
     expect(await onReference()).toMatchObject({ status: 0 });
   });
 
+test("a test has the moves after a rewind, and isn't offered if our code fails it", async ({ open }) => {
+  const play = async (): Promise<Tab> => {
+    const [untilMs = 0, ...clicks] = SOLUTIONS['kv']?.['executed-twice'] ?? [];
+    const tab = await open('#/playground/kv/executed-twice');
+    await tab.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+    for (const click of clicks) await make(tab, click);
+    await seek(tab, untilMs);
+    await seek(tab, 1);
+    return tab;
+  };
+  const buttons = `[...document.querySelectorAll('.save-test button:enabled')].map((one) => one.textContent)`;
+  const fair = await play();
+  await fair.click('Save as a test');
+  expect(await fair.text('.save-test', 'Our correct code passes')).toMatch(
+    /c1\.append.*drop.*c1\.get.*scenario\.end/s,
+  );
+  expect(await fair.read(buttons)).toEqual(['Add to my tests', 'Download the file', 'Close']);
+
+  const unfair = await play();
+  // Serve the challenge's faulty store as our correct one.
+  await unfair.read(`((original) => {
+    const faulty = performance.getEntriesByType('resource').find(({ name }) => name.includes('bug-kv-')).name;
+    window.fetch = async (url) => url.includes('reference-kv')
+      ? Response.json((await (await original(faulty)).json()).implementation)
+      : original(url);
+  })(fetch)`);
+  await unfair.click('Save as a test');
+  await unfair.text('.save-test', "These moves can't make a fair test");
+  expect(await unfair.read(buttons)).toEqual(['Close']);
+});
+
 const OWN = `import { expect, test } from '@lockstep/lab-raft/test';
 
 test('counts', async (cluster) => {

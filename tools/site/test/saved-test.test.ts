@@ -108,6 +108,26 @@ test('a test that an earlier release saved passes only if its fault happens', { 
   expect(await outcomesOf('kv', RELEASED, await workedCode('kv'), 1)).toEqual(['not reached']);
 });
 
+/** In the form that 1.9.0 saved: without a scenario, and without an `await` for a new job. */
+const SECOND_JOB = `import { test, uniformDelay } from '@lockstep/lab-mapreduce/test';
+test('Saved', { servers: 3, network: uniformDelay(40, 40) }, async (cluster) => {
+  await cluster.sleep(2);
+  cluster.startJob();
+  await cluster.mapsDone(3);
+  cluster.startJob();
+  await cluster.sleep(20);
+  await cluster.setPace('n1', 10);
+  await cluster.mapsDone(1);
+  cluster.crash('n2');
+  cluster.heal();
+  cluster.restart('n2');
+  await cluster.succeed();
+});`;
+
+test('a second job in a test that 1.9.0 saved still succeeds', { tags: 'ci' }, async () => {
+  expect(await outcomesOf('mapreduce', SECOND_JOB, await workedCode('mapreduce'), 1)).toEqual(['pass']);
+});
+
 test.for([
   ['a leader', "cluster.partition('n1'); await cluster.elected('n1');"],
   ['a commit', "await cluster.clerk().put('x', '<a>'); await cluster.committed('<b>');"],

@@ -38,25 +38,47 @@ export function useSaving({ playback, script, ...rest }: Props): {
   };
 }
 
-function SaveTest({
-  lab,
-  guide,
-  challenge,
-  script,
-  take,
-  onClose,
-}: Omit<Props, 'playback'> & { readonly onClose: () => void }): VNode {
-  const { language } = useSite();
+type Saving = Omit<Props, 'playback'>;
+
+function SaveTest({ onClose, ...saving }: Saving & { readonly onClose: () => void }): VNode {
+  const { lab, guide, script, take } = saving;
   const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => dialog.current?.showModal(), []);
+  const check = useCheck(lab, asTest(lab, 'Saved', script, guide, take));
+  const close = (
+    <button type="button" onClick={() => dialog.current?.close()}>
+      {say('Close')}
+    </button>
+  );
+  return (
+    <dialog class="save-test" ref={dialog} onClose={onClose} aria-label={say('Save as a test')}>
+      <h2>{say('Save as a test')}</h2>
+      {check.value === false ? (
+        <>
+          <p class="notice" role="alert">
+            {say(
+              "These moves can't make a fair test: even our correct code fails it. Undo a move and try again.",
+            )}
+          </p>
+          <p class="ways">{close}</p>
+        </>
+      ) : (
+        <Offer {...saving} check={check} close={close} />
+      )}
+    </dialog>
+  );
+}
+
+function Offer(props: Saving & { readonly check: Check; readonly close: VNode }): VNode {
+  const { lab, guide, challenge, script, take, check, close } = props;
+  const { language } = useSite();
   const saved = WORKSPACES.head(lab)?.files;
   const untitled = say('My run');
   const [typed, setTyped] = useState(() => unusedTitle(challenge ? say(challenge.title) : untitled, saved));
-  const [error, setError] = useState<string>();
-  useLayoutEffect(() => dialog.current?.showModal(), []);
+  const [error = check.error, setError] = useState<string>();
   const title = unusedTitle(/[\p{L}\p{N}]/u.test(typed) ? typed.trim() : untitled, saved);
   const path = pathOf(title);
   const text = asTest(lab, title, script, guide, take);
-  const check = useCheck(lab, asTest(lab, untitled, script, guide, take));
   const add = async (): Promise<void> => {
     const files = saved ?? (await loadJson<LabContent>(`${language}/${lab}.json`)).starter;
     WORKSPACES.save(lab, { ...files, [path]: text }, 'saved-test');
@@ -64,38 +86,20 @@ function SaveTest({
     location.hash = `#/lab/${lab}`;
   };
   return (
-    <dialog class="save-test" ref={dialog} onClose={onClose} aria-label={say('Save as a test')}>
-      <h2>{say('Save as a test')}</h2>
-      {check.value === false ? (
-        <p class="notice" role="alert">
-          {say(
-            "These moves can't make a fair test, because our correct code fails it too. Undo a move and try again.",
-          )}
-        </p>
-      ) : (
-        <>
-          <label>
-            {say('Title')}{' '}
-            <input
-              value={typed}
-              maxLength={55}
-              onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-            />
-          </label>
-          <pre tabIndex={0}>{text}</pre>
-          <p class="soft">
-            {say(
-              'In your work folder, this is {1}. It runs on your code, and never affects your grade.',
-              path,
-            )}{' '}
-            <code>npx lockstep test {lab} --impl FOLDER --part T</code>
-          </p>
-          <p class="soft" role="status">
-            {check.status}
-          </p>
-        </>
-      )}
-      {(error ?? check.error) !== undefined && <p class="notice">{error ?? check.error}</p>}
+    <>
+      <label>
+        {say('Title')}{' '}
+        <input value={typed} maxLength={55} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
+      </label>
+      <pre tabIndex={0}>{text}</pre>
+      <p class="soft">
+        {say('In your work folder, this is {1}. It runs on your code, and never affects your grade.', path)}{' '}
+        <code>npx lockstep test {lab} --impl FOLDER --part T</code>
+      </p>
+      <p class="soft" role="status">
+        {check.status}
+      </p>
+      {error !== undefined && <p class="notice">{error}</p>}
       <p class="ways">
         <button
           type="button"
@@ -112,11 +116,9 @@ function SaveTest({
         >
           {say('Download the file')}
         </button>
-        <button type="button" onClick={() => dialog.current?.close()}>
-          {say('Close')}
-        </button>
+        {close}
       </p>
-    </dialog>
+    </>
   );
 }
 
