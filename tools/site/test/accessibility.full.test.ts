@@ -34,6 +34,7 @@ async function violationsIn(tab: Tab): Promise<string[]> {
 for (const [address, ready] of [
   ['#/lesson/shardkv/10', '.new-run'],
   ['#/lab/raft/start', '.cm-content'],
+  ['#/questions/raft/3', '.cm-content'],
   ...LABS.map(({ id }) => [`#/playground/${id}`, READY] as const),
 ] as const)
   test(`axe-core finds nothing at ${address}`, async ({ open }) => {
@@ -47,5 +48,12 @@ test('axe-core finds nothing around a failed test and its timeline', async ({ op
   await testStep(tab);
   await tab.click('Show the timeline');
   await tab.timeline();
+  expect(await violationsIn(tab)).toEqual([]);
+});
+
+test('axe-core finds nothing in History', async ({ openLab }) => {
+  const tab = await openLab('#/lab/raft/start', 'any-answer');
+  await tab.click('History');
+  await tab.text('.preview', 'Restoring this version');
   expect(await violationsIn(tab)).toEqual([]);
 });
