@@ -81,8 +81,7 @@ function seatAt(tab: Tab, folder: string, starter: object): Seat {
   /** The editor reads what was typed from the page a moment later. */
   const type = async (line: string, workspace = 'raft'): Promise<void> => {
     await toEnd();
-    await page.keyboard.sendCharacter(line.trimEnd());
-    await page.keyboard.press('Enter');
+    await page.keyboard.type(line);
     await tab.until(
       `lockstepWorkspaces.head('${workspace}')?.files['raft.ts'].includes(${JSON.stringify(line)})`,
     );
