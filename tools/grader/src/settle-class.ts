@@ -1,3 +1,4 @@
+import { doubtOnAbsences } from './class/evidence.ts';
 import { listDigests } from './class/list-digests.ts';
 import { readExportNames } from './formats/export-names.ts';
 import { acceptedReasons } from './points/accept.ts';
@@ -5,6 +6,7 @@ import type { SubmissionResult } from './formats/results.ts';
 import { anyPolicy } from './points/check-lists.ts';
 import { handedInMs, settle, type HandedIn } from './points/settle.ts';
 import { doubtOnDueDate } from './points/time-doubts.ts';
+import { hasLateMarks, lateMarkOf } from './points/late-marks.ts';
 import type { Hold } from './formats/holds.ts';
 import { lastCommitMs } from './class/last-commit.ts';
 import { othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
@@ -20,6 +22,8 @@ export class ClassSettler {
   readonly #earlier: readonly SubmissionResult[];
   readonly #acceptedFor: ReturnType<typeof acceptedReasons>;
   readonly #doubtOnDueDate: Hold | undefined;
+  readonly #doubtOnAbsences: Hold | undefined;
+  readonly #hasLateMarks: boolean;
 
   /** @throws `BadGrading` if `accept` names a student who isn't in the class. */
   constructor(everybody: MatchedClass, grading: Grading, { earlier = [], hasUnknownOthers }: GradeOptions) {
@@ -30,6 +34,11 @@ export class ClassSettler {
       ([one, identity]) => handedInMs(identity, one, grading) ?? [],
     );
     this.#doubtOnDueDate = doubtOnDueDate(times, anyPolicy(grading));
+    const unexplained = everybody.absent.flatMap(({ evidence, identity }) =>
+      evidence ? [] : identity.entries,
+    );
+    this.#doubtOnAbsences = doubtOnAbsences(unexplained, grading.roster.length);
+    this.#hasLateMarks = hasLateMarks(everybody.identities);
     const present = [...everybody.identities].map(([{ name }, identity]) => ({ name, identity }));
     this.#acceptedFor = acceptedReasons(
       grading.accept ?? [],
@@ -45,9 +54,10 @@ export class ClassSettler {
     identity: Identity,
     notes: readonly string[],
   ): SubmissionResult {
+    const handedIn = { ...submission, ...originOf(submission, this.#earlierRow(submission.name, identity)) };
     return this.#settle(graded, identity, {
-      ...submission,
-      ...originOf(submission, this.#earlierRow(submission.name, identity)),
+      ...handedIn,
+      lateMark: lateMarkOf([handedIn, identity], this.#hasLateMarks),
       notes: [...(submission.notes ?? []), ...notes],
       committedMs: anyPolicy(this.#grading) && lastCommitMs(submission.handin.path),
       others: othersOf(identity, this.#everybody.identities),
@@ -57,7 +67,8 @@ export class ClassSettler {
   absent(student: Absent): SubmissionResult {
     const evidence = student.evidence ?? this.#doubtOnDueDate;
     const absent = { ...student, ...(evidence && { evidence }) };
-    return this.#settle(nothing(absent, this.#grading, this.#everybody.doubt), student.identity, {});
+    const result = nothing(absent, this.#grading, this.#everybody.doubt, this.#doubtOnAbsences);
+    return this.#settle(result, student.identity, {});
   }
 
   #settle(result: SubmissionResult, identity: Identity, handin: HandedIn): SubmissionResult {

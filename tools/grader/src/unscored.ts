@@ -40,16 +40,18 @@ export function emptyFileIn({ entry }: LabInfo, { files }: Sources): string | un
  * there is no sign that they handed anything in.
  *
  * @param doubt a reason that applies to the whole class.
+ * @param doubtOnDownload applies only once the student's deadline has passed.
  */
 export function nothing(
   absent: Absent,
   { plans, late }: Grading,
   doubt: string | undefined,
+  doubtOnDownload?: Hold,
 ): SubmissionResult {
   const { name, identity } = absent;
   const evidence = absent.evidence ?? (doubt === undefined ? undefined : hold('class-list', doubt));
   const labs = plans.map(({ lab, late: own = late }) => {
-    const why = evidence ?? doubtOnDeadline(identity.entries, own, Date.now());
+    const why = evidence ?? doubtOnDeadline(identity.entries, own, Date.now()) ?? doubtOnDownload;
     if (why === undefined) return unscored(lab, 'missing', NOTHING);
     return held(lab, why.reason === 'unreadable' ? 'refused' : 'not-graded', why);
   });

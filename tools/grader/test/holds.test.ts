@@ -161,6 +161,12 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     advice: ['column "extension"', () => underPenalty('bo,,2026-10-04 23:59')],
     gets: 15,
   },
+  'partial-download': {
+    arises: () => roster('id', 'ann', 'bo', 'cy', 'di', 'ed', 'flo'),
+    wouldGet: 0,
+    advice: ['"partial-download: all"', () => set({ accept: { 'partial-download': 'all' } })],
+    gets: 0,
+  },
   'unknown-extensions': {
     arises: () => onGradescope(),
     wouldGet: 10.5,

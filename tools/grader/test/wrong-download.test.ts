@@ -179,9 +179,31 @@ describe("last week's download", () => {
     expect(await doubts(1)).toEqual([]);
   });
 
+  const blackboard =
+    (title: string, day: string): Layout =>
+    (student) =>
+      `${title}_s${student}_attempt_2020-${day}-09-00-00_toy.ts`;
+
+  test.each([
+    ["next week's title", 1, blackboard('Week 2', '10-01')],
+    ["next week's times", 1, blackboard('Toy', '10-08')],
+    ["last week's times", 2, blackboard('Toy', '10-01')],
+  ] as const)('stops the class before any grading if it has %s', async (_, week, layout) => {
+    download(`week${week}`, layout, week);
+    expect(await doubts(week)).toEqual([expect.stringContaining(`fit week${3 - week}`)]);
+  });
+
+  test.each([
+    ['the class is two days late', blackboard('Toy', '10-03')],
+    ["the title is this week's", blackboard('Week 1', '10-08')],
+  ])("isn't suspected before any grading if %s", async (_, layout) => {
+    download('week1', layout, 1);
+    expect(await doubts(1)).toEqual([]);
+  });
+
   test("of Moodle's worksheet stops a class of groups", async () => {
-    const worksheet = (first: number): void => {
-      const lines = [0, 1, 2].map((i) => `Participant ${first + i},Team ${i},2020-10-01 09:00`);
+    const worksheet = (first: number, day = '01'): void => {
+      const lines = [0, 1, 2].map((i) => `Participant ${first + i},Team ${i},2020-10-${day} 09:00`);
       toy.write('list.csv', ['Identifier,Group,Last modified (submission)', ...lines].join('\n'));
     };
     worksheet(11);
@@ -191,7 +213,7 @@ describe("last week's download", () => {
     expect(await doubts(2, 'roster: { file: list.csv }')).toEqual([
       expect.stringContaining('used for week1'),
     ]);
-    worksheet(21);
+    worksheet(21, '08');
     expect(await doubts(2, 'roster: { file: list.csv }')).toEqual([]);
   });
 

@@ -12,7 +12,7 @@ import type { Catalogue } from '@lockstep/grader/terms';
 import { squeeze } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { loadSuites } from '../code/load.ts';
 import { labOfAssignment } from '../labs/assignments.ts';
 import { brokenLabs } from '../labs/broken-labs.ts';
@@ -39,6 +39,9 @@ export function doubtsOnFolders(
 ): string[] {
   if (assignment === undefined) return [];
   return paths.flatMap((path) => {
+    const inner = join(path, assignment.name);
+    const holdsOthers = assignments.some((one) => one !== assignment && existsSync(join(path, one.name)));
+    if (holdsOthers && existsSync(inner)) return `${path} has a folder for each assignment. Grade ${inner}.`;
     const named = assignments.filter(({ name }) => squeeze(name) === squeeze(basename(resolve(path))));
     const [other] = named;
     if (other === undefined || named.includes(assignment)) return [];

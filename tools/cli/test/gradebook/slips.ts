@@ -10,8 +10,8 @@ interface Description {
   readonly platforms?: readonly PlatformName[];
 }
 
-const DATE = /Correct the date/;
-const DUE_DATE = /Correct the date|correct the settings|colleague/;
+const DATE = /Correct the (date|year)|Check the time/;
+const DUE_DATE = /Correct the (date|year)|Check .*`due`|correct the settings|colleague/;
 
 const ALL = {
   "a colleague's old settings": { advice: /correct the settings|colleague/, follows: 'this' },

@@ -103,6 +103,21 @@ export function doubtOnDraft(entries: readonly RosterEntry[]): Hold[] {
   return status === undefined ? [] : [hold('draft', `The class list says "${status}".`)];
 }
 
+/** A few absent students are ordinary in a class of any size. */
+const ORDINARY_ABSENCES = 4;
+
+/**
+ * Doubts a download that lacks over a third of the class, because platforms can filter it by section. A student
+ * with a listed status or an extension doesn't count.
+ */
+export function doubtOnAbsences(absent: readonly RosterEntry[], classSize: number): Hold | undefined {
+  const unexplained = absent.filter(
+    (entry) => (entry.status ?? entry.extendedTo ?? entry.extraDays) === undefined,
+  ).length;
+  if (unexplained <= ORDINARY_ABSENCES || unexplained * 3 <= classSize) return undefined;
+  return hold('partial-download', 'Over a third of the students have no work in the download.');
+}
+
 /** Holds missing work if the class's deadline or the student's extension hasn't passed yet. */
 export function doubtOnDeadline(
   entries: readonly RosterEntry[],

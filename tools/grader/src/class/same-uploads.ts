@@ -8,6 +8,7 @@ import { participantNumber } from '../formats/moodle-worksheet.ts';
 import type { Results, Times } from '../formats/results.ts';
 import type { Submission } from '../formats/submission.ts';
 import type { Identity, MatchedClass } from './match.ts';
+import { doubtOnOtherAssignment } from './other-assignment.ts';
 import { hashOfCode, hashOfFiles } from './plain-code.ts';
 import { keysOfRow } from './row-names.ts';
 
@@ -38,7 +39,7 @@ interface Upload {
 const LEAST_UNCHANGED = 3;
 
 /**
- * Checks for a class whose uploads or worksheet were graded for another assignment of the term.
+ * Checks for a class whose uploads or worksheet were graded for another assignment of the term, or fit it better.
  *
  * @param open reads a folder of results.
  */
@@ -53,7 +54,8 @@ export async function doubtOnSameUploads(
     .filter(({ name, results }) => name !== assignment.name && results !== resolve(out))
     .map(({ name, results }) => ({ name, stored: open(results) }))
     .filter(({ stored }) => stored.results !== undefined);
-  if (others.length === 0) return [];
+  const misfit = doubtOnOtherAssignment(assignment, assignments, grading, matched);
+  if (others.length === 0) return misfit;
   const uploads: Upload[] = [];
   for (const [submission, identity] of matched.identities)
     uploads.push({
@@ -65,7 +67,7 @@ export async function doubtOnSameUploads(
   // Of two assignments that share a download, only the one that is graded second needs to say so.
   if (other === undefined || isMostlyIn(open(out), uploads)) {
     const user = others.find(({ stored }) => hasParticipants(stored, matched));
-    if (user === undefined || hasParticipants(open(out), matched)) return [];
+    if (user === undefined || hasParticipants(open(out), matched)) return misfit;
     return [
       `Moodle's worksheet was already used for ${user.name}. Download this assignment's. If it is the worksheet of ` +
         `${assignment.name}, first grade ${user.name} again with its own.`,

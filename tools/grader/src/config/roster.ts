@@ -235,13 +235,14 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     throw new BadGrading(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
   const [group, github] = [plainNumber(cell(row, at.group)), plainNumber(cell(row, at.github))];
   const [repository, submissionTag] = [repositoryOf(row, at), tagIn(cell(row, at.submissionTag))];
-  const [status = ''] = cell(row, at.status).split(' - ');
+  const [status = '', ...remarks] = cell(row, at.status).split(' - ');
   const { handedIn, ...extension } = timesOf(where, row, at);
   const submitted = {
     ...(handedIn === undefined ? {} : { handedIn }),
     ...(repository === '' ? {} : { repository }),
     ...(submissionTag === '' ? {} : { submissionTag, ...pushTimeIn(submissionTag) }),
     ...(status === '' ? {} : { status }),
+    ...(remarks.some(isDuration) && { isMarkedLate: true as const }),
     ...latenessIn(cell(row, at.lateness)),
     // Without a time, the line only names a student, which is true for any assignment.
     ...((handedIn ?? extension.extendedTo) === undefined ? {} : listedIdIn(where, row, at)),
@@ -278,6 +279,11 @@ function ungradedIn(row: TableRow): Pick<RosterEntry, 'ungraded'> {
     /^needs (grading|marking)/i.test(text) ? (/^(.*?) *\[[^[]*\] *\|\d+$/.exec(header)?.[1] ?? []) : [],
   );
   return ungraded.length === 0 ? {} : { ungraded };
+}
+
+/** In any language, Moodle's status has two remarks with digits: how late the work is, and an extension's date. */
+function isDuration(remark: string): boolean {
+  return /\p{Nd}/u.test(remark) && !/\p{Nd}{4}/u.test(remark);
 }
 
 /** Reads Gradescope's `73:00:01`. A spreadsheet may drop the first zero and the seconds. */

@@ -21,7 +21,7 @@ export const HOLD_REASONS = {
     advice: 'Correct the class list.',
   },
   'same-uploads': {
-    title: 'The submissions were graded for another assignment',
+    title: "The submissions may be another assignment's",
     advice: "Download this assignment's submissions.",
   },
   'unclear-owner': {
@@ -37,6 +37,11 @@ export const HOLD_REASONS = {
     advice:
       "Put the work into the class's folder, with the student's id in its name. " +
       'If there is none, override the total with 0.',
+  },
+  'partial-download': {
+    title: 'Much of the class has no work',
+    advice:
+      'Download the submissions of all sections. If they are complete, add "partial-download: all" under `accept`.',
   },
   'outdated-download': {
     title: "The class's folder lacks the newest work",
@@ -80,7 +85,7 @@ export const HOLD_REASONS = {
     advice: `List the times in a column "handed in". ${OWN_LIST}`,
   },
   'disputed-lateness': {
-    title: "Gradescope's lateness differs from ours",
+    title: "The platform's lateness differs from ours",
     advice: `List the student's due date on Gradescope in a column "extension". ${OWN_LIST}`,
   },
   'unknown-extensions': {

@@ -32,6 +32,8 @@ export interface RosterEntry extends Person {
   readonly status?: string;
   /** The platform doesn't consider the submission late. */
   readonly isOnTime?: true;
+  /** Moodle's status says that the work is late. */
+  readonly isMarkedLate?: true;
   /** How late the platform considers the submission, if it's late. */
   readonly latenessMs?: number;
   /** A teacher entered a score for the student in Classroom 50. */

@@ -13,6 +13,7 @@ import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { anyPolicy, overridesOf } from './check-lists.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
+import type { LateMark } from './late-marks.ts';
 import { deductionsOf } from './deductions.ts';
 import { divideOverrides } from './members.ts';
 import { parseMoment } from '../time/moments.ts';
@@ -38,6 +39,7 @@ export interface HandedIn extends Pick<
   | 'exportName'
   | 'platform'
 > {
+  readonly lateMark?: LateMark | undefined;
   /** Other submissions by the same students. */
   readonly others?: readonly string[];
   /** The time of a clone's last commit, in ms since 1970. */

@@ -6,11 +6,13 @@ import type { Submission } from '../formats/submission.ts';
 import { endsBeforeDue, lateness, type LatePolicy } from '../time/late.ts';
 import { formatUtc } from '../time/moments.ts';
 import { DAY_MS } from '../time/zones.ts';
+import type { LateMark } from './late-marks.ts';
 
 /** What is known about when a student handed in. */
 export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | 'handedInAt' | 'exportName'> {
   /** The student's row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
+  readonly lateMark?: LateMark | undefined;
   /** The time that the penalty is based on, in ms since 1970. */
   readonly timeMs: number | undefined;
   /** The time of a clone's last commit, in ms since 1970. */
@@ -33,6 +35,11 @@ const TOLERANCE_MS = 60_000;
 const FAR_APART = 'Work was handed in many months after the due date.';
 const CORRECT_YEAR =
   'Correct the year of `due` in grading.yaml, or that of the time. If both are right, override the total.';
+const CHECK_TIME =
+  'Check the time in the column "handed in", and `due` and `zone` in grading.yaml. ' +
+  'If they are right, accept the points.';
+const CHECK_EXTENSION =
+  'Check `due` and `zone` in grading.yaml. If the student has their own due date, list it in a column "extension".';
 
 /** If most of the class handed in many months after the due date, the real deadline may not have passed yet. */
 export function doubtOnDueDate(timesMs: readonly number[], policy: LatePolicy | undefined): Hold | undefined {
@@ -94,13 +101,18 @@ function outdatedTime(timing: Timing, timeMs: number, nowMs: number): Hold[] {
   return [hold('marked-late', 'This is a new upload, but its listed time is that of the earlier one.')];
 }
 
-/** A time that was typed for late work may be that of the student's first attempt. */
+/** A typed time may be that of the student's first attempt, and a listed one may be in another zone. */
 function contradictedMark(timing: Timing, timeMs: number, nowMs: number): Hold[] {
-  const isPunctual = timing.policies.every(({ dueMs }) => timeMs <= dueMs);
-  if (timing.isMarkedLate !== true || !isPunctual || costAt(timing, nowMs) === 0) return [];
-  return [
-    hold('marked-late', 'The platform marked this as late, but its listed time is before the deadline.'),
-  ];
+  const { lateMark, policies, lastDueMs } = timing;
+  const isPunctual = policies.every(({ dueMs }) => timeMs <= dueMs);
+  if (lateMark === 'late' && isPunctual && costAt(timing, nowMs) > 0) {
+    const text = 'The platform marked this as late, but its listed time is before the deadline.';
+    return [hold('marked-late', text, CHECK_TIME)];
+  }
+  if (lateMark !== 'punctual' || costAt(timing, timeMs) === costAt(timing, Math.min(timeMs, lastDueMs)))
+    return [];
+  const text = "The listed time is after the deadline, but the platform didn't mark this as late.";
+  return [hold('disputed-lateness', text, CHECK_EXTENSION)];
 }
 
 /** Students can set the time of a commit and of a tag, so neither changes the points by itself. */
