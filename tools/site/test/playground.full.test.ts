@@ -178,6 +178,7 @@ test('nothing covers a challenge, and a slot shows its whole value, on any scree
       const { x, bottom, width } = it.getBoundingClientRect();
       return !(${isFine});
     }).map((it) => it.textContent)`);
+  await tab.page.waitForSelector(READY);
   for (const lab of ['raft', 'kv']) {
     await tab.page.select('[aria-label=System]', lab);
     await tab.page.waitForSelector(`.challenges [href*="/${lab}/"]`);
