@@ -46,7 +46,8 @@ test('a stuck student reads the solution after a warning, passes with it, and ge
   expect(await testStep(tab)).toContain('0 passed, 1 failed');
 
   await tab.click('History');
-  await tab.click('Restore', '//li[contains(., "before you continued from ours")]');
+  // The newer of these two entries is our solution, which our code for the step's start has replaced.
+  await tab.click('Restore', '//li[contains(., "before you continued from ours")][last()]');
   expect(await codeAfterReload(tab)).toBe('// my attempt');
 });
 
