@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { textsOf } from '../../viewer/test/browser.ts';
 import { chord, continueFromOurs, downloaded, newFile, pasteAll, testStep, typeAtStart } from './student.ts';
-import { testWithFirefox } from './visit.ts';
+import { testIn } from './visit.ts';
 
-const test = testWithFirefox();
+const test = testIn('chromium');
 
 const OWN_TEST = 'tests/mine.lockstep.ts';
 

@@ -1,9 +1,10 @@
 import { expect } from 'vitest';
 import { downloaded, testStep, typeAtStart } from './student.ts';
 import { sourcesIn, type Hosted } from './tab.ts';
-import { RAFTS, testWithFirefox } from './visit.ts';
+import { RAFTS, testIn, testWithFirefox } from './visit.ts';
 
 const test = testWithFirefox();
+const testInChromium = testIn('chromium');
 
 test('after a visit to the first page, a lab works without the server', async ({ open, site }) => {
   const first = await open();
@@ -58,42 +59,41 @@ function redeploy({ files }: Hosted, name: string): void {
     else files.set(path, text.replaceAll('"assets/', `"assets/${name}-`).replace("PREFIX + '", `$&${name}`));
 }
 
-test('a tab that is open during an update goes on working, and the new version has its work', async ({
-  open,
-  openLab,
-  site,
-}) => {
-  const old = await open('#/course');
-  await old.text('.offline', 'Works offline');
-  redeploy(site, 'second');
-  const updated = await openLab('#/lab/raft/start');
-  await typeAtStart(updated, '// in the new version\n');
-  await updated.text('.offline', 'Works offline');
+testInChromium(
+  'a tab that is open during an update goes on working, and the new version has its work',
+  async ({ open, openLab, site }) => {
+    const old = await open('#/course');
+    await old.text('.offline', 'Works offline');
+    redeploy(site, 'second');
+    const updated = await openLab('#/lab/raft/start');
+    await typeAtStart(updated, '// in the new version\n');
+    await updated.text('.offline', 'Works offline');
 
-  // The old tab hasn't loaded the editor, the compiler or the lab yet, and the server no longer has them.
-  await old.page.bringToFront();
-  await old.read(`location.hash = '#/lab/raft/start'`);
-  await typeAtStart(old, '// in the old version\n');
-  expect(await testStep(old)).toContain('0 passed, 1 failed');
-  site.close();
-  const offline = await openLab('#/lab/raft');
-  expect(await offline.read(`document.querySelector('script[src]').src`)).toContain('second-');
-  expect((await downloaded(offline))['raft.ts']).toMatch(
-    /^\/\/ in the old version\n\/\/ in the new version\n/,
-  );
-  await offline.text('.results', '1 failed');
-});
+    // The old tab hasn't loaded the editor, the compiler or the lab yet, and the server no longer has them.
+    await old.page.bringToFront();
+    await old.read(`location.hash = '#/lab/raft/start'`);
+    await typeAtStart(old, '// in the old version\n');
+    expect(await testStep(old)).toContain('0 passed, 1 failed');
+    site.close();
+    const offline = await openLab('#/lab/raft');
+    expect(await offline.read(`document.querySelector('script[src]').src`)).toContain('second-');
+    expect((await downloaded(offline))['raft.ts']).toMatch(
+      /^\/\/ in the old version\n\/\/ in the new version\n/,
+    );
+    await offline.text('.results', '1 failed');
+  },
+);
 
-test("before the site is cached, it doesn't claim to be, and Download needs no server", async ({
-  openLab,
-  site,
-}) => {
-  site.files.delete('service-worker.js');
-  const tab = await openLab('#/lab/raft/start');
-  await typeAtStart(tab, '// mine\n');
-  for (const path of site.files.keys()) if (path.includes('file-formats')) site.files.delete(path);
-  expect((await downloaded(tab))['raft.ts']).toMatch(/^\/\/ mine\n/);
-  await (await tab.page.$('input[accept*=zip]'))?.uploadFile(...sourcesIn(`${RAFTS}/any-answer`));
-  await tab.text('.code .notice', 'Check your connection');
-  expect(await tab.text('.offline')).toBe('');
-});
+testInChromium(
+  "before the site is cached, it doesn't claim to be, and Download needs no server",
+  async ({ openLab, site }) => {
+    site.files.delete('service-worker.js');
+    const tab = await openLab('#/lab/raft/start');
+    await typeAtStart(tab, '// mine\n');
+    for (const path of site.files.keys()) if (path.includes('file-formats')) site.files.delete(path);
+    expect((await downloaded(tab))['raft.ts']).toMatch(/^\/\/ mine\n/);
+    await (await tab.page.$('input[accept*=zip]'))?.uploadFile(...sourcesIn(`${RAFTS}/any-answer`));
+    await tab.text('.code .notice', 'Check your connection');
+    expect(await tab.text('.offline')).toBe('');
+  },
+);

@@ -150,7 +150,7 @@ export async function passWithOurCode(tab: Tab): Promise<void> {
   await testStep(tab);
 }
 
-/** Types at the start of the open file, where the editor has always rendered the text. */
+/** Types at the start of the open file, in one piece. Only Chromium can do that. */
 export async function typeAtStart(tab: Tab, text: string): Promise<void> {
   await tab.page.bringToFront();
   await tab.page.locator('.cm-content[aria-label]').click();
