@@ -351,6 +351,14 @@ test("a typed time is held once the platform's own time has moved", async () => 
   expect(ofBo(await grade())).toBe(12);
 });
 
+test('a typed time is held after a new attempt on Blackboard', async () => {
+  toy.write('class/Lab_bo_attempt_2026-10-02-10-00-00_toy.ts');
+  underPenalty(`bo,${PUNCTUAL}`);
+  expect(ofBo(await grade())).toBe(15);
+  toy.write('class/Lab_bo_attempt_2026-10-03-10-00-00_toy.ts');
+  expect(ofBo(await grade())).toEqual(['marked-late']);
+});
+
 test("an override of the total doesn't answer an upload that the platform lists later", async () => {
   toy.handIn('class/bo');
   underPenalty();

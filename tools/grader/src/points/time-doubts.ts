@@ -9,7 +9,10 @@ import { DAY_MS } from '../time/zones.ts';
 import type { LateMark } from './late-marks.ts';
 
 /** What is known about when a student handed in. */
-export interface Timing extends Pick<Submission, 'isMarkedLate' | 'platform' | 'handedInAt' | 'exportName'> {
+export interface Timing extends Pick<
+  Submission,
+  'isMarkedLate' | 'platform' | 'handedInAt' | 'handedIn' | 'exportName'
+> {
   /** The student's row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
   readonly lateMark?: LateMark | undefined;
@@ -89,7 +92,8 @@ function outdatedTime(timing: Timing, timeMs: number, nowMs: number): Hold[] {
   const { earlier, exportName, isMarkedLate, handedInAt, entries } = timing;
   const replacedTimes = entries.flatMap((entry) => entry.replacedTimes ?? []);
   const isListed = entries.some(({ handedIn }) => handedIn !== undefined);
-  const replacesPlatformTime = replacedTimes.length > 0 || (isListed && handedInAt !== undefined);
+  const replacesPlatformTime =
+    replacedTimes.length > 0 || (isListed && (handedInAt ?? timing.handedIn) !== undefined);
   if ((isMarkedLate !== true && !replacesPlatformTime) || earlier === undefined) return [];
   const hasSameTime = Date.parse(earlier.handedInAt ?? '') === timeMs;
   const wasHeld = earlier.holds?.some(({ reason }) => reason === 'marked-late') === true;
