@@ -110,7 +110,7 @@ describe("a page's commands lead to its run", () => {
     ],
   ])('for %s that was shared as a file or a link', async (_, make, fails) => {
     const cwd = makeFolder({ 'downloaded.run.json': JSON.stringify(make()) });
-    const page = await viewPage(cwd, 'downloaded.run.json');
+    const page = await viewPage(cwd, 'downloaded.run.json', '--trust');
     expect([page.failure !== undefined, page.overrides]).toEqual([fails, make().overrides ?? {}]);
     const link = linkTo('https://example.org/', { ...make(), traceHash: page.traceHash });
     const { out } = await lockstep(['replay', `(${link}).`], { cwd });
@@ -122,6 +122,16 @@ describe("a page's commands lead to its run", () => {
       `${page.traceHash}, the same as when it was`,
     );
   });
+});
+
+test("a sender's own test runs only once the user trusts that very code", async () => {
+  const runOf = (text: string) =>
+    JSON.stringify(shared({ test: 'kv/T/mine', files: { ...right, 'a.lockstep.ts': text } }));
+  const cwd = makeFolder({ 'first.json': runOf(OWN_TEST), 'second.json': runOf(`${OWN_TEST}\n`) });
+  const refusal = { status: 2, err: expect.stringContaining('--trust') };
+  expect(await lockstep(['replay', 'first.json'], { cwd })).toMatchObject(refusal);
+  expect(await lockstep(['replay', 'first.json', '--trust'], { cwd })).toMatchObject({ status: 1 });
+  expect(await lockstep(['view', 'second.json'], { cwd })).toMatchObject(refusal);
 });
 
 test.each(['node:os', '../../../notes.json'])("a shared test can't import %s", async (name) => {

@@ -42,7 +42,7 @@ test('a run of an own test is the same in a browser and in a terminal', async ({
   };
   const run: SharedRun = { version: 'lockstep-run/1', lab: 'raft', test: 'raft/T/mine', seed: '1', files };
   const traceHash = await (await open(`${linkTo(site.url, run)}).`)).shownHash();
-  const { out } = await lockstep(folder, 'replay', linkTo(site.url, { ...run, traceHash }));
+  const { out } = await lockstep(folder, 'replay', linkTo(site.url, { ...run, traceHash }), '--trust');
   expect(out).toContain(`${traceHash}, the same as in the browser`);
 });
 

@@ -8,7 +8,7 @@ import { digestSources } from '@lockstep/test-harness/load';
 import { buildSources, hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
 import { visibleText } from '@lockstep/test-harness/trace';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { bugFile } from '../labs/catalogue.ts';
@@ -59,7 +59,7 @@ export async function runOfShared(
     ...choice,
     ...code,
     with: [...layers, ...(choice.with ?? [])],
-    suite: await suitesOf(lab, run),
+    suite: await suitesOf(lab, run, choice),
     io,
   });
   if (code.impl !== undefined) io.out(said(io, `The code of this run is in ${code.impl}.`));
@@ -104,13 +104,25 @@ function codeOf(lab: LabInfo, { files, bug }: SharedRun): ImplementationOptions 
 }
 
 /** Returns the files that define the run's test, unless it's one of the lab's. */
-async function suitesOf(lab: LabInfo, { test, files = {} }: SharedRun): Promise<string[]> {
+async function suitesOf(lab: LabInfo, { test, files = {} }: SharedRun, choice: RunChoice): Promise<string[]> {
   if (test.startsWith(`${lab.id}/Z/`)) return [join(lab.folder, 'src', 'demos.ts')];
   if (!test.startsWith(`${lab.id}/${OWN_PART}/`)) return [];
   const tests = Object.keys(files).filter(isOwnTest).sort();
   await checkImports(lab, files, tests);
   const folder = unpack(files);
+  demandTrust(folder, choice);
   return tests.map((path) => resolve(folder, path));
+}
+
+/** A test runs outside a submission's compartment. The folder is named after its content, so one answer lasts. */
+function demandTrust(folder: string, { trust }: RunChoice): void {
+  const mark = resolve(folder, '.trusted');
+  if (trust === true) writeWhole(mark, '');
+  if (existsSync(mark)) return;
+  throw new UsageError(
+    `This run has a test that its sender wrote, and tests aren't sandboxed. If you wrote it, or have read ` +
+      `the code in ${folder}, add --trust.`,
+  );
 }
 
 /**

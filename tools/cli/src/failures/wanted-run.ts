@@ -36,6 +36,8 @@ export interface RunChoice extends Pick<
   readonly recorded?: true;
   /** Shows the new run of a failure, even if it differs from the stored one. */
   readonly rerun?: true;
+  /** Allows a shared run to bring its own test. */
+  readonly trust?: true;
   /** Changes to single events, in addition to those that the run already has. */
   readonly whatIf?: Overrides;
 }

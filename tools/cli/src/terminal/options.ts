@@ -118,6 +118,11 @@ export function whatIfOption(): Option {
   );
 }
 
+/** Returns the option `--trust`, without which a shared run can't bring its own test. */
+export function trustOption(): Option {
+  return new Option('--trust', "run the sender's own test of a shared run");
+}
+
 /** Returns the option `--reference`, which asks for our code where the student's would be the default. */
 export function referenceOption(): Option {
   return new Option('--reference', "use our reference, even in a solution's folder").conflicts('impl');

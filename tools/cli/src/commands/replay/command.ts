@@ -7,6 +7,7 @@ import {
   parseMinutesOrNone,
   parseTime,
   referenceOption,
+  trustOption,
   whatIfOption,
   WINDOW_ROWS,
 } from '../../terminal/options.ts';
@@ -35,6 +36,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
     .addOption(referenceOption().conflicts('recorded'))
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
     .addOption(whatIfOption().conflicts('graded'))
+    .addOption(trustOption())
     .option('--with <layer=folder>', 'use this for a lower layer', collect)
     .option('--graded <id>', "with a test id: check that this is the run from your teacher's answer")
     .option('--suite <file>', 'with a test id: the file that defines the test', collect)

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { said, type Io } from '../../terminal/io.ts';
-import { referenceOption, whatIfOption } from '../../terminal/options.ts';
+import { referenceOption, trustOption, whatIfOption } from '../../terminal/options.ts';
 import type { ViewOptions } from './view.ts';
 
 /** Adds `lockstep view`. */
@@ -25,6 +25,7 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
     .addOption(referenceOption().conflicts('recorded'))
     .option('--seed <seed>', 'the seed to use with a test id (default: 1)')
     .addOption(whatIfOption())
+    .addOption(trustOption())
     .option('--out <page.html>', 'write the page to this file instead of opening it')
     .option('--serve', 'serve the page, so that you can experiment with "what if" changes')
     .option('--recorded', 'run the version of the code that failed, instead of the current code')
