@@ -17,6 +17,8 @@ export const KV_EXPLAIN: Translation<typeof ENGLISH> = {
     '{operation} 返回了。此后写入过的其他 clerk：{count} 个。从它第一次写入算起：{total} 个。',
   'wrong result': '{operation} 返回了 {actual}，但应该返回 {expected}。',
   'changed reply': '服务器对 {operation} 的回复是 {first}，对它的重复请求却回复了 {last}。',
+  'wrong long result': '{operation} 返回的结果{difference}。',
+  'changed long reply': '与 {operation} 的第一次回复相比，对它的重复请求的回复{difference}。',
   queued: 'clerk 总是等上一次调用结束，才发送下一个请求。',
   'no Raft': '有服务器没等 Raft 就作了应答：服务器之间还没有发送过任何消息。',
   'no snapshots': '没有任何服务器生成过快照，所以日志只增不减。',

@@ -35,6 +35,7 @@ export const SHARDKV_PICTURE: Translation<typeof ENGLISH> = {
   stranded: '分片 {shard} 迁移了两秒仍未完成，没有任何组为它提供服务。',
   locks: '组 {id} 锁住分片 {shard}。',
   'still locked': '分片 {shard} 已被锁住两秒。',
+  committed: '{operation} 已在组 {id} 中提交。',
   returns: '{node} 的 {operation} 返回。',
   'returns a value': '{node} 读到“{value}”。',
 };

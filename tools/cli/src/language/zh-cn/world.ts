@@ -7,6 +7,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'busy loop': '{node} 上的一个 goroutine 一直在 {place} 处循环，其他 goroutine 则在等锁。',
   'threw once': '{node} 上：{error}',
   'threw often': '{node} 上：{error}。处理函数共抛出了 {times} 次异常。',
+  'stopped waiting': '测试等了 {waited} ms 后不再等待，继续往下执行。',
   scales: '本阶段的随机参数：{values、}。',
   round: '第 {number} 轮，始于 {at}：{parts；}。',
   'round/majority': '多数派是 {nodes、}',
