@@ -26,7 +26,7 @@ export function Head({ run: { view }, marking }: { readonly run: Run; readonly m
       )}
       <p class="origin">
         <code>{test.id}</code> · {say('seed {1}', visibleText(seed))} · {visibleText(implementation)}
-        {notes.map((note) => ` · ${note}`)}
+        {notes.map((note) => ` · ${say(note)}`)}
       </p>
       {changes.length > 0 && (
         <p class="origin what-if-changes">
@@ -94,7 +94,7 @@ function Command({ name, command }: { readonly name: string; readonly command: s
   };
   return (
     <p>
-      {name}: <code ref={code}>{command}</code>{' '}
+      {say(name)}: <code ref={code}>{command}</code>{' '}
       <button type="button" onClick={copy}>
         {say(isCopied ? 'Copied' : 'Copy')}
       </button>
