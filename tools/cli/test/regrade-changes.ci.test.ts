@@ -57,6 +57,27 @@ describe('a regrade', () => {
     expect(points()).toEqual([9, 7]);
   });
 
+  test("doesn't give a group's work to the students who are in it today", async () => {
+    const list = (...groups: string[]) =>
+      write(
+        'groups.csv',
+        ['id,group', ...['ann', 'bob', 'cy'].map((id, i) => `${id},${groups[i]}`)].join('\n'),
+      );
+    write('roster.csv', 'id,name\nann,Ann\nbob,Bob\ncy,Cy\n');
+    write('appeals.csv', 'student,test,points,reason\n');
+    edit('grading.yaml', 'file: roster.csv', 'file: roster.csv, groups: groups.csv');
+    renameSync(at('class/ann'), at('class/red'));
+    rmSync(at('class/bob'), { recursive: true });
+    list('red', 'red', 'blue');
+    await succeeds(GRADE);
+    list('red', 'blue', 'blue');
+    expect(await stops(GRADE)).toContain('one group → several');
+    list('red', 'red', 'red');
+    expect(await stops(GRADE)).toContain('without Cy (cy) → with them');
+    await succeeds(`${GRADE} --confirm-changes`);
+    await succeeds(GRADE);
+  });
+
   test("doesn't lose an override or an extension that the lists lack", async () => {
     await succeeds(GRADE);
     edit('appeals.csv', 'total,7', 'total,8');

@@ -5,9 +5,13 @@ import { acceptedReasons } from './points/accept.ts';
 import type { SubmissionResult } from './formats/results.ts';
 import { anyPolicy } from './points/check-lists.ts';
 import { handedInMs, settle, type HandedIn } from './points/settle.ts';
-import { doubtOnDueDate } from './points/time-doubts.ts';
 import { hasLateMarks, lateMarkOf } from './points/late-marks.ts';
+import { doubtOnDueDate, doubtOnOldDueDate } from './points/time-doubts.ts';
 import type { Hold } from './formats/holds.ts';
+import { downloadedByMs } from './class/download-time.ts';
+import { evidenceInColumn } from './class/evidence.ts';
+import { describeGrading } from './describe-grading.ts';
+import { meansWork } from './export/column-lab.ts';
 import { lastCommitMs } from './class/last-commit.ts';
 import { othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
 import type { Submission } from './class/submissions.ts';
@@ -24,6 +28,8 @@ export class ClassSettler {
   readonly #doubtOnDueDate: Hold | undefined;
   readonly #doubtOnAbsences: Hold | undefined;
   readonly #hasLateMarks: boolean;
+  readonly #hasTimes: boolean;
+  readonly #downloadedMs: number | undefined;
 
   /** @throws `BadGrading` if `accept` names a student who isn't in the class. */
   constructor(everybody: MatchedClass, grading: Grading, { earlier = [], hasUnknownOthers }: GradeOptions) {
@@ -39,6 +45,8 @@ export class ClassSettler {
     );
     this.#doubtOnAbsences = doubtOnAbsences(unexplained, grading.roster.length);
     this.#hasLateMarks = hasLateMarks(everybody.identities);
+    this.#hasTimes = times.length > 0;
+    this.#downloadedMs = downloadedByMs([...everybody.identities.keys()]);
     const present = [...everybody.identities].map(([{ name }, identity]) => ({ name, identity }));
     this.#acceptedFor = acceptedReasons(
       grading.accept ?? [],
@@ -65,15 +73,25 @@ export class ClassSettler {
   }
 
   absent(student: Absent): SubmissionResult {
-    const evidence = student.evidence ?? this.#doubtOnDueDate;
+    const isOurs = (title: string): boolean => meansWork(title, describeGrading(this.#grading));
+    const evidence =
+      student.evidence ?? evidenceInColumn(student.identity.entries, isOurs) ?? this.#doubtOnDate(student);
     const absent = { ...student, ...(evidence && { evidence }) };
     const result = nothing(absent, this.#grading, this.#everybody.doubt, this.#doubtOnAbsences);
     return this.#settle(result, student.identity, {});
   }
 
+  #doubtOnDate({ name, identity }: Absent): Hold | undefined {
+    if (this.#hasTimes) return this.#doubtOnDueDate;
+    // A class may be regraded long after its deadline.
+    const wasSettled = this.#earlierRow(name, identity)?.status === 'graded';
+    return wasSettled ? undefined : doubtOnOldDueDate(anyPolicy(this.#grading), Date.now());
+  }
+
   #settle(result: SubmissionResult, identity: Identity, handin: HandedIn): SubmissionResult {
     const context = {
       accepted: this.#acceptedFor(result.name),
+      downloadedMs: this.#downloadedMs,
       earlier: this.#earlierRow(result.name, identity),
     };
     const row = settle(result, identity, { ...handin, ...context }, this.#grading);

@@ -1,5 +1,6 @@
 /* What the command line needs to choose, record and compare an assignment's terms. */
 export { countChangedCode } from './changes/changed-code.ts';
+export { changedGroups } from './changes/changed-groups.ts';
 export { harsherTerms } from './changes/harsher-terms.ts';
 export { lostExceptions } from './changes/lost-exceptions.ts';
 export { isOtherWork } from './regrade.ts';

@@ -81,7 +81,7 @@ describe.each(['canvas', 'moodle', 'blackboard', 'brightspace'] as const)('an ex
 describe('an export', () => {
   test('leaves points alone that it never wrote, even a 0', () => {
     download(7, 0, 10);
-    expect(exported([10, 10, 10])).toEqual([_, _, 10]);
+    expect(exported([10, 10, 10])).toEqual([_, _, _]);
     expect(said).toContain("Lockstep didn't write these points: S1 (1: 7, Lockstep: 10), S2");
   });
 
@@ -101,15 +101,15 @@ describe('an export', () => {
     download(11, 11, 11);
     exported([12, 12, 11]);
     download(11, 11, 11);
-    expect(exported([13, 12, 11])).toEqual([13, 12, 11]);
+    expect(exported([13, 12, 11])).toEqual([13, 12, _]);
   });
 
   test.each([10, 11, 12])('recognizes the file with %i points among several in a row', (imported) => {
     download(5, 5, 5);
     exported([5, 5, 5]);
-    for (const points of [10, 11, 12]) expect(exported([points, 5, 5])).toEqual([points, 5, 5]);
+    for (const points of [10, 11, 12]) expect(exported([points, 5, 5])).toEqual([points, _, _]);
     download(imported, 5, 5);
-    expect(exported([13, 5, 5])).toEqual([13, 5, 5]);
+    expect(exported([13, 5, 5])).toEqual([13, _, _]);
   });
 
   test('keeps leaving a cell alone that somebody has cleared or set back', () => {
@@ -119,7 +119,7 @@ describe('an export', () => {
     exported([10, 0, 8]);
     for (let i = 0; i < 2; i++) {
       download(10, _, 5);
-      expect(exported([10, 0, 8])).toEqual([10, _, _]);
+      expect(exported([10, 0, 8])).toEqual([_, _, _]);
     }
   });
 
@@ -129,7 +129,7 @@ describe('an export', () => {
     download(10, 10, 10);
     exported([8, 10, 10]);
     download(10, 10, 10);
-    expect(exported([8, 10, 10])).toEqual([_, 10, 10]);
+    expect(exported([8, 10, 10])).toEqual([_, _, _]);
     expect(said).toContain("wasn't imported, or somebody undid it: S1");
   });
 
@@ -149,13 +149,37 @@ describe('an export', () => {
     expect(exported([7, 7, 7])).toEqual([_, 7, 7]);
   });
 
+  test('has only the cells that change, unless its last file may have changed the others', () => {
+    download();
+    exported([10, 10, 10]);
+    download(10, 10, 10);
+    expect(exported([12, 10, 10])).toEqual([12, _, _]);
+    expect(exported([10, 10, 10])).toEqual([10, _, _]);
+  });
+
+  test("reads the points of an earlier attempt in Blackboard's cell for new work", () => {
+    platform = 'blackboard';
+    download();
+    exported([0, _, _]);
+    download('Needs Grading(0.00)', 'Needs Grading(7.00)', 'Needs Grading');
+    expect(exported([10, 10, 10])).toEqual([10, _, 10]);
+  });
+
+  test("fills the column that was chosen before, if none has the assignment's name", () => {
+    download();
+    const input = { results: { ...graded, assignment: 'lab9' }, roster: toy.in('book.csv'), env: {} };
+    expect(() => exportResults('canvas', input)).toThrow('has no column for lab9');
+    const { history = [], content } = exportResults('canvas', { ...input, column: 'Toy' });
+    expect(exportResults('canvas', { ...input, history }).content).toBe(content);
+  });
+
   test('refuses a download that it filled in a while ago', () => {
     download();
     exported([10, 10, _]);
     vi.setSystemTime(Date.now() + 3_600_000);
     expect(() => exported([10, 10, 10])).toThrow(/older than your last export.*Download the gradebook again/);
     download(10, 10);
-    expect(exported([10, 10, 10])).toEqual([10, 10, 10]);
+    expect(exported([10, 10, 10])).toEqual([_, _, 10]);
   });
 
   test('is remembered privately, and across a regrade', async () => {

@@ -1,5 +1,5 @@
 /* A small class for the tests of held grades. */
-import { rmSync } from 'node:fs';
+import { rmSync, statSync } from 'node:fs';
 import { afterEach, beforeEach, vi } from 'vitest';
 import type { GradingConfig, HoldReason, SubmissionResult } from '../src/index.ts';
 import { ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
@@ -67,6 +67,21 @@ export function onCanvas(mark: '_LATE' | ''): void {
   roster('id,name,Canvas User ID', 'ann,Ann Ames,101', 'bo,Bo Berg,102');
   toy.write(`class/bergbo${mark}_102_7_toy.ts`);
   underPenalty();
+}
+
+/** The teacher unpacks a download from Canvas, and the deadline is a moment later. Returns a step that repeats it. */
+export function downloadEarly(file: string): () => void {
+  const unpack = (): number => {
+    toy.write(`class/${file}`);
+    return statSync(toy.in(`class/${file}`)).ctimeMs;
+  };
+  roster('id,name,Canvas User ID', 'ann,Ann Ames,101', 'bo,Bo Berg,102', 'cy,Cy Cruz,103');
+  const dueMs = Math.ceil(unpack()) + 1;
+  set({ late: { due: new Date(dueMs).toISOString(), penaltyPerDay: 0 } });
+  vi.setSystemTime(dueMs + 3_600_000);
+  return () => {
+    while (unpack() <= dueMs);
+  };
 }
 
 /** Bo hands in three days after the class's deadline. */

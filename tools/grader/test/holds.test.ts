@@ -5,6 +5,7 @@ import { parseResults } from '../src/migrations/results.ts';
 import { groupHeld, type HeldGroup } from '../src/points/held.ts';
 import {
   config,
+  downloadEarly,
   failsTwo,
   grade,
   inTeam,
@@ -37,6 +38,8 @@ interface Trouble {
 
 /** Only a class in Go, old results or a whole term show these, so they have tests of their own. */
 type Elsewhere = 'same-uploads' | 'no-tests' | 'unused-override' | 'needs-review' | 'term-days';
+
+let downloadAgain: () => void;
 
 const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
   'internal-error': {
@@ -222,6 +225,15 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     wouldGet: 0,
     advice: ['after the deadline', () => vi.setSystemTime('2026-10-22T00:00:00Z')],
     gets: 0,
+  },
+  'early-download': {
+    arises: () => {
+      runAs({ script: failsTwo });
+      downloadAgain = downloadEarly('bergbo_102_7_toy.ts');
+    },
+    wouldGet: 10,
+    advice: ['Download the submissions again', () => downloadAgain()],
+    gets: 10,
   },
   excused: {
     arises: () => roster('id,status', 'ann,', 'bo,Excused'),

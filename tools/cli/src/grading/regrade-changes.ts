@@ -1,6 +1,7 @@
 /* A graded class keeps its terms, overrides and extensions, because the settings at hand may be an old copy. */
 import type { Grading, Results, ResultsFolder, Submission } from '@lockstep/grader';
 import {
+  changedGroups,
   countChangedCode,
   describeGrading,
   harsherTerms,
@@ -42,6 +43,13 @@ export async function doubtsOnRegrade(regrading: Regrading): Promise<string[]> {
           ...lines,
           "If your settings or lists are an old copy, get the current ones, such as a colleague's.",
         ];
+  const groups = changedGroups(results.submissions, grading);
+  if (groups.length > 0)
+    doubts.push(
+      `The groups have changed since ${where} was graded (then → now):`,
+      ...groups.map((line) => `  ${line}`),
+      "If the new groups are for later work, name the former list as `groups` in this assignment's `roster`.",
+    );
   for (const { lab, late = grading.late } of grading.plans) {
     // Before the deadline, everybody may still upload again.
     if (gradedMs < (late?.dueMs ?? 0)) continue;

@@ -37,7 +37,7 @@ export function evidenceInList({
   status,
   hasTypedScore,
   ...entry
-}: RosterEntry): Hold | undefined {
+}: Partial<RosterEntry>): Hold | undefined {
   const mark = /\d{2}/.test(handedIn)
     ? handedIn
     : [status, handedIn].find((text) => text !== undefined && SUBMITTED.test(text));
@@ -80,6 +80,22 @@ export function evidenceInGradebook(
     'maybe-handed-in',
     `The class list says that work for ${show(title)} needs grading, but it isn't here. Download it.`,
   );
+}
+
+/**
+ * Returns what the gradebook's own column says about a student without work.
+ *
+ * @param isOurs tells whether a column's title means the graded work.
+ */
+export function evidenceInColumn(
+  entries: readonly RosterEntry[],
+  isOurs: (title: string) => boolean,
+): Hold | undefined {
+  const { text } = entries.flatMap(({ marks = [] }) => marks).find(({ title }) => isOurs(title)) ?? {};
+  if (text === undefined) return undefined;
+  return UNFINISHED.test(text)
+    ? hold('draft', `The class list says "${text}".`)
+    : evidenceInList({ status: text });
 }
 
 /** Matches a status that means "submitted", in every language that we support for rosters. */

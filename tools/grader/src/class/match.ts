@@ -196,14 +196,19 @@ function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster):
   });
 }
 
+/** A hold names at most this many submissions that may be the student's. */
+const MOST_CLUES = 3;
+
 function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster): Hold | undefined {
-  const clue = clues.find(
+  const own = clues.filter(
     ({ submission, sender, isUnmatched, added }) =>
       sender === entry ||
       (isUnmatched && mayBeOf(submission, entry)) ||
       added.some((other) => mayBeSame(other, entry)),
   );
-  if (clue !== undefined) return hold('unclear-owner', adviceOn(clue, entry));
+  // Namesakes are offered each other's work too, so that the teacher can tell them apart in one step.
+  const texts = own.slice(0, MOST_CLUES).map((clue) => adviceOn(clue, entry));
+  if (texts.length > 0) return hold('unclear-owner', texts.join(' '));
   const mates = entry.group === undefined ? [] : missing.filter(({ group }) => group === entry.group);
   return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
 }

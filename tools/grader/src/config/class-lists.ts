@@ -61,6 +61,10 @@ export function readClassLists(
     notes.push(...list.notes);
     doubts.push(...list.doubts);
     const dated = list.roster.find((entry) => (extensionOf(entry) ?? entry.handedIn) !== undefined);
+    if (i < shared && dated !== undefined && worksheetLayout(table) !== undefined)
+      throw new BadGrading(
+        `${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
+      );
     if (i < shared && dated !== undefined)
       throw new BadGrading(
         `${dated.place}: this time or extension would apply to every assignment. Move it to a list under the ` +
@@ -86,7 +90,7 @@ export function readClassLists(
     doubts.push(...doubtsOnReplaced(typed, lines, roster));
     if (used.at(-1)?.kind === 'exceptions') typed.push(...lines);
     const unknown = lines.filter((line) => sameStudent(roster, line) === undefined);
-    if (isClass) notes.push(...noteOnAdded(file, unknown));
+    if (isClass) notes.push(...noteOnAdded(file, unknown, onlyIn === 'supplement'));
     else for (const line of unknown) doubts.push(...doubtOnMember(line, roster));
     roster = withList(
       roster,
@@ -128,8 +132,11 @@ function isSupplement(table: Table, first: Table | undefined): boolean {
   return !isExport && titles(headers) !== titles(first?.headers);
 }
 
-/** An added student with a typed time, extension or group must have a submission, or else the grader stops. */
-function noteOnAdded(file: string, lines: Roster): string[] {
+/** A typed time, extension or group adds nobody. Its line must fit a submission, or else the grader stops. */
+function noteOnAdded(file: string, unknown: Roster, isTyped: boolean): string[] {
+  const lines = unknown.filter(
+    (one) => !isTyped || (extensionOf(one) ?? one.handedIn ?? one.group) === undefined,
+  );
   if (lines.length === 0) return [];
   const names = lines.map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   const who = `${names.slice(0, 5).join(', ')}${names.length > 5 ? ' …' : ''}`;

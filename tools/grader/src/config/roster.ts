@@ -247,6 +247,7 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     // Without a time, the line only names a student, which is true for any assignment.
     ...((handedIn ?? extension.extendedTo) === undefined ? {} : listedIdIn(where, row, at)),
     ...ungradedIn(row),
+    ...marksIn(row),
   };
   return {
     id,
@@ -284,6 +285,16 @@ function ungradedIn(row: TableRow): Pick<RosterEntry, 'ungraded'> {
 /** In any language, Moodle's status has two remarks with digits: how late the work is, and an extension's date. */
 function isDuration(remark: string): boolean {
   return /\p{Nd}/u.test(remark) && !/\p{Nd}{4}/u.test(remark);
+}
+
+/** Reads Canvas's columns, such as `Lab 2 (4711)`, and Blackboard's. */
+function marksIn(row: TableRow): Pick<RosterEntry, 'marks'> {
+  const marks = Object.entries(row).flatMap(([header, text]) => {
+    const isMark = /^(ex|excused|exempt|in progress)$/i.test(text);
+    const title = isMark ? /^(.*?) *(?:\(\d+\)|\[[^[]*\] *\|\d+)$/.exec(header)?.[1] : undefined;
+    return title === undefined ? [] : { title, text };
+  });
+  return marks.length === 0 ? {} : { marks };
 }
 
 /** Reads Gradescope's `73:00:01`. A spreadsheet may drop the first zero and the seconds. */

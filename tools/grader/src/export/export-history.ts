@@ -133,6 +133,13 @@ export class ColumnHistory {
     return isUnimported || shown === null ? 'write' : 'unclear';
   }
 
+  /** True if the cell has these points, and no export of this download can have changed it since. */
+  hasAlready(student: string, points: number): boolean {
+    const { download, written = [] } = this.#cells.get(student) ?? {};
+    const mayHaveChanged = download === this.#now.download && written.some((one) => one !== points);
+    return this.#now.points.get(student) === points && !mayHaveChanged;
+  }
+
   /** Returns our points that the cell has, or will have once the last export of this download is imported. */
   standing(student: string): number | undefined {
     const { download, written = [] } = this.#cells.get(student) ?? {};

@@ -36,7 +36,7 @@ export interface Target extends Column {
 
 /** A column with its new points. */
 export interface Filled {
-  /** The rows of the students who get points. */
+  /** The rows of the students whose points change. */
   readonly rows: readonly TableRow[];
   readonly changes: readonly GradebookChange[];
   readonly notes: readonly string[];
@@ -92,8 +92,10 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     if (verdict === 'newer-work' || verdict === 'has-work') doubted.push(entry);
     if (verdict === 'write') {
       if (target.possible === 0 && points > 0) throw hasNoMaximum(book, target, result);
+      // Writing the same points again could only undo what somebody has typed since the download.
+      if (!history.hasAlready(entry.id, points) || overwritten.has(entry))
+        for (const row of entry.rows) filled.set(row, String(points));
       history.record(entry.id, points);
-      for (const row of entry.rows) filled.set(row, String(points));
       changes.push({ student, before, after: String(points) });
     } else if (verdict === 'same') changes.push({ student, before, after: before });
     else {
@@ -143,7 +145,9 @@ function historyOf(
 
 /** Returns `null` for an empty cell, and `undefined` for text such as `EX` (excused), a letter or a percentage. */
 function pointsIn(text: string): number | null | undefined {
-  return NO_POINTS.test(text) || UNGRADED.test(text) ? null : parseAmount(text);
+  // Blackboard shows the points of an earlier attempt as `Needs Grading(20.00)`.
+  const points = UNGRADED.test(text) ? (/\((.*)\)/.exec(text)?.[1] ?? '') : text;
+  return NO_POINTS.test(points) ? null : parseAmount(points);
 }
 
 /** Finds a reason to leave a cell alone that `--overwrite` doesn't lift. */

@@ -69,9 +69,17 @@ export class Gradebook {
     return this.table.rows.filter((row, i) => isLabeled(row) || (i < first && (row[id] ?? '') === ''));
   }
 
-  /** Returns the column for the points: the one that the teacher named, or the only candidate. */
-  column(possible: readonly string[], shortTitle: (header: string) => string): string {
-    const { column } = this.#input;
+  /**
+   * Returns the column for the points: the one that the teacher named, or the only candidate.
+   *
+   * @param keyOf gives a column's key in the history of exports.
+   */
+  column(
+    possible: readonly string[],
+    shortTitle: (header: string) => string,
+    keyOf: (header: string) => string,
+  ): string {
+    const { column, history = [] } = this.#input;
     if (column !== undefined) {
       const { headers } = this.table;
       const [own, ...more] =
@@ -92,7 +100,8 @@ export class Gradebook {
     const meant = possible.filter((header) => meansWork(shortTitle(header), results));
     // A gradebook's only column may be last week's.
     if (id !== undefined) {
-      const [own, ...more] = meant;
+      const chosen = possible.filter((header) => history.some((cell) => cell.column === keyOf(header)));
+      const [own, ...more] = meant.length === 0 && labs === undefined ? chosen : meant;
       if (own !== undefined && more.length === 0) return own;
       if (own === undefined) throw columnMissing(`${this.file} has no column for ${id}.`, possible);
       throw new BadGrading(`Choose the column for ${id} with --column, among these: ${possible.join(', ')}.`);

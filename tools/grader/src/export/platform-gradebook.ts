@@ -57,7 +57,8 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
     !CANVAS_TOTAL.test(header) &&
     !/read only/i.test(above[0]?.[header] ?? '');
   const assignments = headers.filter(isWork);
-  const column = list.column(assignments, shortTitle);
+  const keyOf = (header: string): string => `Canvas ${/\((\d+)\)$/.exec(header)?.[1] ?? header}`;
+  const column = list.column(assignments, shortTitle, keyOf);
   const others = assignments.filter((header) => header !== column);
   const possible = above[0]?.[column]?.trim() ?? '';
   const most = possible === '' ? 0 : parseAmount(possible);
@@ -68,7 +69,7 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
     );
   const { rows, ...filled } = fillColumn(input, list, {
     header: column,
-    key: `Canvas ${/\((\d+)\)$/.exec(column)?.[1] ?? column}`,
+    key: keyOf(column),
     title: column,
     others,
     possible: most,
@@ -92,7 +93,8 @@ export function fillBlackboardGradebook(input: ExportInput): Exported {
     throw new BadGrading(
       `${list.file} isn't a Blackboard gradebook. Export one from Blackboard and pass it with --roster.`,
     );
-  const column = list.column(assignments, shortTitle);
+  const keyOf = (header: string): string => `Blackboard ${header.split('|').at(-1)}`;
+  const column = list.column(assignments, shortTitle, keyOf);
   const [, possible, display = ''] = BLACKBOARD_COLUMN.exec(column) ?? [];
   if (possible === undefined || /^(percentage|letter|text|complete)/i.test(display))
     throw new BadGrading(
@@ -103,7 +105,7 @@ export function fillBlackboardGradebook(input: ExportInput): Exported {
   const students = headers.filter((header) => BLACKBOARD_STUDENT.includes(plainHeader(header)));
   const { rows, ...filled } = fillColumn(input, list, {
     header: column,
-    key: `Blackboard ${column.split('|').at(-1)}`,
+    key: keyOf(column),
     ...titlesOf(column, assignments),
     possible: most,
   });
@@ -125,12 +127,13 @@ export function fillBrightspaceGradebook(input: ExportInput): Exported {
     throw new BadGrading(
       `${list.file} isn't a Brightspace gradebook. Export one with "Points grade" selected, and pass it with --roster.`,
     );
-  const column = list.column(assignments, shortTitle);
+  const keyOf = (header: string): string => `Brightspace ${shortTitle(header)}`;
+  const column = list.column(assignments, shortTitle, keyOf);
   if (!assignments.includes(column)) throw new BadGrading(`The column "${column}" doesn't take points.`);
   const most = list.amount(BRIGHTSPACE_COLUMN.exec(column)?.[1] ?? '', column);
   const { rows, ...filled } = fillColumn(input, list, {
     header: column,
-    key: `Brightspace ${shortTitle(column)}`,
+    key: keyOf(column),
     ...titlesOf(column, assignments),
     possible: most,
   });

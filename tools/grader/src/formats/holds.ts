@@ -49,6 +49,10 @@ export const HOLD_REASONS = {
       "Download the submissions again, and check that the class list is this assignment's. " +
       'If both are current, accept the points.',
   },
+  'early-download': {
+    title: 'The download is older than the deadline',
+    advice: 'Download the submissions again.',
+  },
   unreadable: {
     title: "The work can't be read",
     advice:
@@ -122,7 +126,7 @@ export const HOLD_REASONS = {
   },
   'not-due': {
     title: "The work isn't due yet",
-    advice: 'Grade again after the deadline.',
+    advice: 'Download the submissions again after the deadline, and grade them.',
   },
   excused: {
     title: 'The student is excused',

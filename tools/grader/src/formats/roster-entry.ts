@@ -28,6 +28,8 @@ export interface RosterEntry extends Person {
   readonly listedId?: ListedId;
   /** The titles of the gradebook's columns in which Blackboard shows work that needs grading. */
   readonly ungraded?: readonly string[];
+  /** The gradebook's cells that say that the student is excused, or has only a draft. */
+  readonly marks?: readonly { readonly title: string; readonly text: string }[];
   /** The submission's status, exactly as the list has it. */
   readonly status?: string;
   /** The platform doesn't consider the submission late. */

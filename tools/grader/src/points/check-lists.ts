@@ -29,7 +29,7 @@ export function checkLists(
       const [why, who] =
         meant.length === 0
           ? ['who is not in the class', meantPerhaps(student, identities)]
-          : ['which matches several students', ''];
+          : ['which matches several students', ` Use one of their ids: ${idsOf(meant).join(', ')}.`];
       throw new BadGrading(`An override is for "${student}", ${why}.${who}`);
     }
     if (!targets.includes(target))
@@ -45,7 +45,11 @@ export function checkLists(
   for (const { id, handedIn, extendedTo } of roster) {
     const isExtension = extendedTo !== undefined && parseExtension(extendedTo, late) !== undefined;
     for (const time of [handedIn, isExtension ? undefined : extendedTo]) {
-      if (time === undefined || parseMoment(time, late.zone) !== undefined) continue;
+      if (
+        time === undefined ||
+        parseMoment(time, late.zone, time === handedIn ? late.dueMs : undefined) !== undefined
+      )
+        continue;
       throw new BadGrading(
         `The roster has "${time}" for ${id}${whyUnclear(time)}; ` +
           'write times as 2026-10-01 23:59:00, optionally with a time zone.',
@@ -79,6 +83,10 @@ export function refuseUnknownStudents({ identities, absent }: MatchedClass): voi
     `${line.place}: "${line.id}" isn't in the class list, and no submission has that id. If it's mistyped, correct ` +
       `it. If the student has left the class, remove the line.${suggestion}`,
   );
+}
+
+function idsOf(identities: readonly Identity[]): string[] {
+  return identities.flatMap(({ students }) => students.map(({ id }) => id));
 }
 
 /** Suggestions for a mistyped target. */

@@ -1,7 +1,9 @@
-/* Compares a student's row with the last grading, to notice a download that lacks their newest work. */
+/* Notices a download that may lack a student's newest work. */
 import { hold, type Hold } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { LatePolicy } from '../time/late.ts';
+import { formatUtc } from '../time/moments.ts';
 import { workOf } from './situation.ts';
 
 /**
@@ -28,6 +30,22 @@ export function doubtsOnDownload(
   const hasMoved = nowMs > beforeMs || (nowMs === beforeMs && wasHeld);
   const text = "The listed time is later than at the last grading, but the code hasn't changed.";
   return hasMoved ? [hold('outdated-download', text)] : [];
+}
+
+/**
+ * Holds a grade that punctual work could have raised after the download.
+ *
+ * @param policy has the student's own deadline.
+ */
+export function doubtOnEarlyDownload(
+  { points, possible }: SubmissionResult,
+  downloadedMs: number | undefined,
+  { dueMs, graceMinutes }: LatePolicy,
+  nowMs: number,
+): Hold[] {
+  const endMs = dueMs + graceMinutes * 60_000;
+  if (downloadedMs === undefined || downloadedMs >= endMs || nowMs <= endMs || points >= possible) return [];
+  return [hold('early-download', `The student could still hand in until ${formatUtc(endMs)}.`)];
 }
 
 /** A platform's time moves because of a new upload. A typed time moves because the teacher corrects it. */

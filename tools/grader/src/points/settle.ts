@@ -21,7 +21,7 @@ import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy, unscopedOverrides } from './override-doubts.ts';
-import { doubtsOnDownload } from './download-doubts.ts';
+import { doubtOnEarlyDownload, doubtsOnDownload } from './download-doubts.ts';
 import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
 import { isUnchanged, standingsOf, type Standing } from './situation.ts';
@@ -44,6 +44,8 @@ export interface HandedIn extends Pick<
   readonly others?: readonly string[];
   /** The time of a clone's last commit, in ms since 1970. */
   readonly committedMs?: number | undefined;
+  /** The class's download is from this time or earlier, in ms since 1970. */
+  readonly downloadedMs?: number | undefined;
   /** The students' row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
   /** The doubts that the teacher has settled under `accept`. */
@@ -102,8 +104,8 @@ export function settle(
 
 /** Returns the submission time, if known. The roster's comes before the export's, because teachers correct it there. */
 export function handedInMs({ entries }: Identity, handin: HandedIn, grading: Grading): number | undefined {
-  const zone = anyPolicy(grading)?.zone ?? 'Z';
-  const times = entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone) ?? []);
+  const { zone = 'Z', dueMs } = anyPolicy(grading) ?? {};
+  const times = entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone, dueMs) ?? []);
   if (times.length > 0) return Math.max(...times);
   return handin.handedInAt === undefined
     ? parseMoment(handin.handedIn ?? '', zone)
@@ -220,6 +222,9 @@ class Settlement {
       ...doubtOnOthers(this.#handin.others),
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
       ...doubtsOnDownload(row, this.#earlier, this.#identity.entries),
+      ...this.#policies.flatMap((policy) =>
+        doubtOnEarlyDownload(row, this.#handin.downloadedMs, this.#ownPolicy(policy), Date.now()),
+      ),
       ...this.#doubtsOnTime(row),
       ...this.#doubtOnTermDays(),
       ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),

@@ -51,6 +51,16 @@ export function doubtOnDueDate(timesMs: readonly number[], policy: LatePolicy | 
   return hold('odd-date', FAR_APART, CORRECT_YEAR);
 }
 
+/** If no work has a time, only the day of a student's first grading can show that `due` is last year's. */
+export function doubtOnOldDueDate(policy: LatePolicy | undefined, nowMs: number): Hold | undefined {
+  if (nowMs - (policy?.dueMs ?? Infinity) <= TOO_FAR_MS) return undefined;
+  return hold(
+    'odd-date',
+    'The due date was many months ago.',
+    'Correct the year of `due` in grading.yaml. If it is right, add `odd-date: all` under `accept`.',
+  );
+}
+
 /** Lists the doubts about a submission's lateness. */
 export function doubtsOnTime(timing: Timing, nowMs: number): Hold[] {
   const { timeMs } = timing;

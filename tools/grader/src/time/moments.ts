@@ -24,8 +24,22 @@ const DAY_SPELLED = /(?<!\d)(\d{1,2})\.?[ -](?:de )?(\p{L}+)\.?,?[ -](?:de )?(\d
 /** `October 2, 2026`. */
 const MONTH_SPELLED = /(\p{L}+)\.? (\d{1,2}),? (\d{4})(?!\d)/u;
 
-/** Parses a date and time into ms since 1970, or returns `undefined`. `zone` applies if the text names none. */
-export function parseMoment(text: string, zone: string): number | undefined {
+/** SpeedGrader leaves out the year, and the minutes of a full hour: `Oct 2 at 9am`. */
+const WITHOUT_YEAR = /^(\p{L}+ \d{1,2}) at (\d{1,2})(:\d{2})? ?([ap]m)$/iu;
+
+/**
+ * Parses a date and time into ms since 1970, or returns `undefined`. `zone` applies if the text names none.
+ *
+ * @param nearMs a time without a year is the one that is nearest to this.
+ */
+export function parseMoment(text: string, zone: string, nearMs?: number): number | undefined {
+  const [, day, hour, minutes = ':00', half] = WITHOUT_YEAR.exec(text.trim()) ?? [];
+  if (day !== undefined && nearMs !== undefined) {
+    const year = new Date(nearMs).getUTCFullYear();
+    return [year - 1, year, year + 1]
+      .flatMap((one) => parseMoment(`${day}, ${one} ${hour}${minutes} ${half}`, zone) ?? [])
+      .toSorted((a, b) => Math.abs(a - nearMs) - Math.abs(b - nearMs))[0];
+  }
   const { dayMs, timeMs, offsetMs } = read(text) ?? {};
   if (dayMs === undefined || timeMs === undefined) return undefined;
   return offsetMs === undefined ? fromLocal(dayMs + timeMs, zone) : dayMs + timeMs - offsetMs;
