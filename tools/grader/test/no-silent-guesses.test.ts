@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { parseAmount } from '../src/formats/tables.ts';
 import {
   adjustmentsOf,
@@ -19,6 +19,10 @@ import {
   type Script,
   type ToyGrade,
 } from './helpers.ts';
+
+// Many months after the due date, missing work would be held.
+beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-12-01T12:00:00Z') }));
+afterAll(() => void vi.useRealTimers());
 
 const ROSTER = 'id,name\naarcher,Ann Archer\nb-12,Bob Baker\n';
 const late = { due: '2026-10-01T23:59:59+02:00' };
