@@ -75,7 +75,8 @@ const FLOORS = {
     'bench|checks|editions',
     'cli',
     'chaos|grader|mr|mutants|nx-plugin|queue|simulate|site',
-    'cluster|handouts|runs|viewer',
+    'handouts',
+    'cluster|runs|viewer',
     'go',
   ],
   'tools/cli/src': [
@@ -89,9 +90,10 @@ const FLOORS = {
   ],
   'tools/cli/src/testing': ['searching|steps', 'results', 'running', 'explaining|types', 'plan|report'],
   'tools/grader/src': [
-    'export|output',
+    'export',
+    'output',
     'report',
-    'points|runs|similarity',
+    'changes|points|runs|similarity',
     'class|stored-runs',
     'config',
     'time',

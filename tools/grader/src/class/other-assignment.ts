@@ -2,7 +2,7 @@
 import { squeeze } from '@lockstep/runs';
 import type { Assignment } from '../config/assignments.ts';
 import type { Grading } from '../config/grading.ts';
-import { handedInMs } from '../points/settle.ts';
+import { handedInMs } from './handed-in.ts';
 import type { MatchedClass } from './match.ts';
 
 /** One or two students may well be a week early or late. */

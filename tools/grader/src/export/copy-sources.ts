@@ -7,7 +7,7 @@ import { spreadsheetText } from '../formats/spreadsheet-text.ts';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import { matchClass } from '../class/match.ts';
 import type { Grading } from '../config/grading.ts';
-import { handedInMs } from '../points/settle.ts';
+import { handedInMs } from '../class/handed-in.ts';
 import type { Baseline } from '../similarity/similarity.ts';
 import { plainCode } from '../class/plain-code.ts';
 import type { Submission } from '../class/submissions.ts';

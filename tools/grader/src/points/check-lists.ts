@@ -1,11 +1,11 @@
 import { meantPerhaps, type Identity, type MatchedClass } from '../class/match.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
+import { anyPolicy } from '../class/handed-in.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { overrideTargets } from '../config/plan.ts';
 import { extensionOf } from '../config/roster.ts';
 import { plainKey } from '../formats/tables.ts';
-import type { LatePolicy } from '../time/late.ts';
 import { divideOverrides } from './members.ts';
 import { refuseExcess } from './override-worth.ts';
 import { parseExtension, parseMoment } from '../time/moments.ts';
@@ -105,12 +105,4 @@ function whyUnclear(time: string): string {
 /** The overrides that apply to a submission. */
 export function overridesOf({ keys }: Identity, { overrides }: Grading): Override[] {
   return overrides.filter(({ student }) => keys.has(plainKey(student)));
-}
-
-/**
- * Returns one of the late policies of the class or its labs. Any will do, because they all use the course's time
- * zone.
- */
-export function anyPolicy({ late, plans }: Grading): LatePolicy | undefined {
-  return late ?? plans.find((plan) => plan.late !== undefined)?.late;
 }

@@ -2,7 +2,7 @@
 import type { Grading } from '../config/grading.ts';
 import { daysLeft } from '../config/term-days.ts';
 import type { Submission } from '../formats/submission.ts';
-import { handedInMs } from './settle.ts';
+import { handedInMs } from '../class/handed-in.ts';
 import { deadlineOf, lateness } from '../time/late.ts';
 import { matchClass, type Identity } from '../class/match.ts';
 

@@ -2,7 +2,7 @@ import { testsOf } from '@lockstep/runs';
 import { matchClass } from '../class/match.ts';
 import type { Submission } from '../class/submissions.ts';
 import { isSameRow, testIdsOf } from '../formats/merge-rows.ts';
-import { handedInMs } from './settle.ts';
+import { handedInMs } from '../class/handed-in.ts';
 import type { Results } from '../formats/results.ts';
 import type { Grading } from '../config/grading.ts';
 

@@ -1,6 +1,7 @@
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { doubtOnDraft } from '../class/evidence.ts';
+import { handedInMs } from '../class/handed-in.ts';
 import type { Identity } from '../class/match.ts';
 import type { Person, Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
@@ -11,12 +12,11 @@ import type { LabResult, SubmissionResult, TestResult } from '../formats/results
 import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
-import { anyPolicy, overridesOf } from './check-lists.ts';
+import { overridesOf } from './check-lists.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
 import type { LateMark } from './late-marks.ts';
 import { deductionsOf } from './deductions.ts';
 import { divideOverrides } from './members.ts';
-import { parseMoment } from '../time/moments.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
@@ -100,16 +100,6 @@ export function settle(
     return { ...row, students: [student] };
   });
   return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
-}
-
-/** Returns the submission time, if known. The roster's comes before the export's, because teachers correct it there. */
-export function handedInMs({ entries }: Identity, handin: HandedIn, grading: Grading): number | undefined {
-  const { zone = 'Z', dueMs } = anyPolicy(grading) ?? {};
-  const times = entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone, dueMs) ?? []);
-  if (times.length > 0) return Math.max(...times);
-  return handin.handedInAt === undefined
-    ? parseMoment(handin.handedIn ?? '', zone)
-    : Date.parse(handin.handedInAt);
 }
 
 function besides(own: readonly Override[], shared: readonly Override[]): Override[] {

@@ -119,16 +119,7 @@ function seatAt(tab: Tab, folder: string, starter: object): Seat {
       await testStep(tab);
       await goTo(LAB, '0.1');
     },
-    stop: async () => {
-      await page.bringToFront();
-      // The page renders the Stop button in a microtask, before any worker can have answered.
-      await tab.read(`(async (button) => {
-        button.click();
-        for (let i = 0; i < 100 && !button.textContent.includes('Stop'); i++) await undefined;
-        button.click();
-      })(document.querySelector('.controls .primary'))`);
-      await ended(tab);
-    },
+    stop: () => startAndStop(tab),
     answer: async (line) => {
       await goTo(QUESTION, '3');
       await type(line, WORKSPACE.question);
@@ -141,6 +132,17 @@ function seatAt(tab: Tab, folder: string, starter: object): Seat {
     },
     ...viewOf(tab),
   };
+}
+
+async function startAndStop(tab: Tab): Promise<void> {
+  await tab.page.bringToFront();
+  // The page renders the Stop button in a microtask, before any worker can have answered.
+  await tab.read(`(async (button) => {
+    button.click();
+    for (let i = 0; i < 100 && !button.textContent.includes('Stop'); i++) await undefined;
+    button.click();
+  })(document.querySelector('.controls .primary'))`);
+  await ended(tab);
 }
 
 function viewOf(tab: Tab): Pick<Seat, 'saysSaved' | 'hasTick' | 'passingRuns' | 'history'> {

@@ -51,7 +51,6 @@ export interface FakeTab {
 
 let current: Profile | undefined;
 
-// oxlint-disable-next-line typescript/unbound-method -- it's called with its store below
 const { put } = fake.IDBObjectStore.prototype;
 fake.IDBObjectStore.prototype.put = function (value, key) {
   if (current?.refusesWrite() === true) throw new DOMException('Full', 'QuotaExceededError');
