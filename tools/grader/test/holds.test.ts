@@ -363,6 +363,31 @@ test("a typed time is held once the platform's own time has moved", async () => 
   expect(ofBo(await grade())).toBe(12);
 });
 
+test("a late push with an early commit is held if the due date has next year's number", async () => {
+  TROUBLES['late-push'].arises();
+  roster(
+    'username,datetime,submission_tag',
+    'ann,,',
+    'bo,2026-09-20T20:00:00Z,submit/2026-10-03T09-30-00Z-b1b2c3d',
+  );
+  set({ late: { ...LATE, due: '2027-10-01 23:59:00' } });
+  expect(ofBo(await grade())).toEqual(['odd-date']);
+});
+
+test("a listed time that is the new upload's own settles it", async () => {
+  const upload = (id: number, time: string): void => {
+    toy.handIn(`class/submission_${id}`);
+    const entry = `submission_${id}:\n  :submitters:\n  - :sid: bo\n  :created_at: ${time}:00.000000000 Z\n`;
+    toy.write('class/submission_metadata.yml', entry);
+  };
+  upload(1, '2026-09-30 10:00');
+  underPenalty(`bo,${PUNCTUAL}`);
+  await grade();
+  remove('class/submission_1');
+  upload(2, PUNCTUAL);
+  expect(ofBo(await grade())).toBe(15);
+});
+
 test('a typed time is held after a new attempt on Blackboard', async () => {
   toy.write('class/Lab_bo_attempt_2026-10-02-10-00-00_toy.ts');
   underPenalty(`bo,${PUNCTUAL}`);

@@ -105,6 +105,8 @@ function outdatedTime(timing: Timing, timeMs: number, nowMs: number): Hold[] {
   const replacesPlatformTime =
     replacedTimes.length > 0 || (isListed && (handedInAt ?? timing.handedIn) !== undefined);
   if ((isMarkedLate !== true && !replacesPlatformTime) || earlier === undefined) return [];
+  // A list of the platform's own may have been downloaded before the upload.
+  if (Math.abs(Date.parse(handedInAt ?? '') - timeMs) < TOLERANCE_MS) return [];
   const hasSameTime = Date.parse(earlier.handedInAt ?? '') === timeMs;
   const wasHeld = earlier.holds?.some(({ reason }) => reason === 'marked-late') === true;
   // On Moodle and in Git, a new upload keeps its name, and only the platform's time moves.
@@ -129,10 +131,14 @@ function contradictedMark(timing: Timing, timeMs: number, nowMs: number): Hold[]
   return [hold('disputed-lateness', text, CHECK_EXTENSION)];
 }
 
+function lastPushMs({ entries }: Timing): number {
+  return Math.max(0, ...entries.map(({ pushedAt = '' }) => Date.parse(pushedAt) || 0));
+}
+
 /** Students can set the time of a commit and of a tag, so neither changes the points by itself. */
 function latePush(timing: Timing): Hold[] {
-  const { timeMs, committedMs = 0, entries } = timing;
-  const pushedMs = Math.max(0, ...entries.map(({ pushedAt = '' }) => Date.parse(pushedAt) || 0));
+  const { timeMs, committedMs = 0 } = timing;
+  const pushedMs = lastPushMs(timing);
   const lastMs = Math.max(committedMs, pushedMs);
   if (costAt(timing, lastMs) <= costAt(timing, timeMs ?? 0)) return [];
   const text =
@@ -187,7 +193,11 @@ function oddDates(timing: Timing, timeMs: number, nowMs: number): Hold[] {
     return [hold('odd-date', "The submission time hasn't come yet. Check its year.")];
   if (timeMs - timing.lastDueMs > TOO_FAR_MS && costAt(timing, timeMs) > 0)
     return [hold('odd-date', FAR_APART, CORRECT_YEAR)];
-  if (aheadMs < TOO_FAR_MS || costAt(timing, timeMs + Math.round(aheadMs / YEAR_MS) * YEAR_MS + DAY_MS) === 0)
+  const latestMs = Math.max(timeMs, lastPushMs(timing));
+  if (
+    aheadMs < TOO_FAR_MS ||
+    costAt(timing, latestMs + Math.round(aheadMs / YEAR_MS) * YEAR_MS + DAY_MS) === 0
+  )
     return [];
   return [
     hold('odd-date', 'The submission time is many months before the due date. Check the year of both.'),
