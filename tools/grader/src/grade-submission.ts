@@ -76,6 +76,12 @@ function doubtOnTimeLimit({ lab, tests }: LabResult): Hold[] {
   return [hold('out-of-time', `${lab} reached its time limit, so its remaining seeds count as failed.`)];
 }
 
+/** One hold for each reason why a Go solution's failures may not be its fault. */
+function doubtsOnFailures(rows: readonly Row[]): Hold[] {
+  const reasons = rows.flatMap(({ verdict }) => (verdict.status === 'fail' && verdict.doubt?.message) || []);
+  return [...new Set(reasons)].map((reason) => hold('unlike-go', reason));
+}
+
 interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading' | 'seedCheck'> {
   readonly allLabs: readonly LabInfo[];
   readonly options: GradeOptions;
@@ -278,7 +284,8 @@ export class SubmissionGrader {
     };
     const raced = plan.raceCeiling === undefined ? tested.rows : tested.rows.filter(counts);
     const checked = inGo === undefined ? result : await withRaces(result, task, inGo, raced);
-    return { ...checked, holds: [...holds.values(), ...doubtOnTimeLimit(result)] };
+    const doubts = [...doubtOnTimeLimit(result), ...doubtsOnFailures(rows.filter(counts))];
+    return { ...checked, holds: [...holds.values(), ...doubts] };
   }
 
   /** The submission's path relative to the working directory. */

@@ -33,6 +33,7 @@ import type {
 export type Outcome =
   | 'pass'
   | 'fail'
+  | 'doubtful'
   | 'late'
   | 'out-of-time'
   | 'not-implemented'
@@ -74,6 +75,8 @@ export function makeRow(test: string, seed: string, outcome: Exclude<Outcome, 't
   const fail = { status: 'fail', property: 'a property', message: 'it broke', atMs: 4 } as const;
   if (outcome === 'pass') return { ...hashed, verdict: { status: 'pass' } };
   if (outcome === 'fail') return { ...hashed, verdict: { ...fail, kind: 'safety', node: 'n1' } };
+  if (outcome === 'doubtful')
+    return { ...hashed, verdict: { ...fail, kind: 'safety', doubt: { message: 'It may be our fault.' } } };
   if (outcome === 'late') return { ...hashed, verdict: { ...fail, kind: 'liveness' } };
   if (outcome === 'out-of-time')
     return { ...lost, verdict: { ...fail, kind: 'hang', property: 'bounded time' }, notRun: true };

@@ -140,6 +140,15 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     advice: ['under `award`', () => set({ labs: { toy: { award: ['toy/A/two'] } } })],
     gets: 15,
   },
+  'unlike-go': {
+    arises: () => {
+      toy.handIn('class/bo');
+      runAs({ script: ({ name, test }) => (name === 'bo' && test === 'toy/A/two' ? 'doubtful' : 'pass') });
+    },
+    wouldGet: 10,
+    advice: ['If they pass, override the total', () => overrides('bo,total,15,passes go test')],
+    gets: 15,
+  },
   draft: {
     arises: () => (toy.handIn('class/bo'), roster('id,status', 'ann,', 'bo,Draft (not submitted)')),
     wouldGet: 15,

@@ -37,6 +37,7 @@ const verdictSchema = z.discriminatedUnion('status', [
     ...verdictBase,
     stack: text.exactOptional(),
     notImplemented: z.literal(true).exactOptional(),
+    doubt: z.strictObject({ message: text, phrase: phraseSchema.exactOptional() }).exactOptional(),
     explanation: z
       .strictObject({
         ...verdictBase,

@@ -68,6 +68,9 @@ const told = z.strictObject({
   phrase: phraseSchema.exactOptional(),
 });
 
+/** Validates the doubt about a failure. */
+export const doubtSchema = told.describe('Why `go test` might not fail here. The grader holds the grade.');
+
 /** Validates the explanation of a failure. */
 export const explanationSchema = z.strictObject({
   kind,
@@ -99,6 +102,7 @@ export const failureVerdictSchema = z.strictObject({
   atMs: z.number().describe('The virtual time of the failure, in ms.'),
   stack: z.string().exactOptional().describe("The submission's stack frames, if its code threw."),
   notImplemented: z.literal(true).exactOptional().describe('True if the code threw `NotImplemented`.'),
+  doubt: doubtSchema.exactOptional(),
   explanation: explanationSchema
     .exactOptional()
     .describe(

@@ -1,6 +1,7 @@
 /** Failure files, which replay a failing run. */
 export {
   FAILURE_VERSION,
+  doubtSchema,
   explanationSchema,
   failureFileName,
   failureSchema,

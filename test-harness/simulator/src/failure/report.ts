@@ -20,6 +20,7 @@ export interface ReportedVerdict extends Labeled {
   readonly atMs?: number | undefined;
   readonly stack?: string | undefined;
   readonly explanation?: Explanation | undefined;
+  readonly doubt?: Told | undefined;
 }
 
 /** What a report is made from. A failure file will do. */
@@ -122,7 +123,9 @@ export function describeFailure(
       : [{ text: violation, atMs: traceHash === '' ? undefined : verdict.atMs, isViolation: true }]),
     ...(isCauseKnown || isRetold ? [] : remarks).map((text) => ({ text })),
     ...evidence,
-    ...circumstances.map(({ message, phrase }) => ({ text: show(worded(message, phrase)) })),
+    ...[...circumstances, ...(verdict.doubt ? [verdict.doubt] : [])].map(({ message, phrase }) => ({
+      text: show(worded(message, phrase)),
+    })),
   ];
   const dated = rows
     .filter(({ atMs }) => atMs !== undefined)

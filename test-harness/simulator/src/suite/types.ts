@@ -193,6 +193,8 @@ export interface Judge<Seen extends Observation = Observation> {
   observe(seen: Seen, moment: Moment): Violation | undefined;
   /** Called when the script has ended without a failure. */
   finish?(moment: Moment): Violation | undefined;
+  /** Called when a run has failed. Returns why the failure may come from the simulation, and not from the code. */
+  doubt?(violation: Violation): Sentence | undefined;
 }
 
 /** A read-only view of the world. */

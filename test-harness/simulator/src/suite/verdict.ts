@@ -210,6 +210,8 @@ export type Verdict =
       readonly stack?: string;
       /** The code itself reports that this part isn't written yet. */
       readonly notImplemented?: true;
+      /** Why the failure may come from the simulation. The grader holds the grade. */
+      readonly doubt?: Told;
       readonly explanation?: Explanation;
     });
 

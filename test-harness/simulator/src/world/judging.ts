@@ -8,6 +8,7 @@
 import { worded } from '@lockstep/sentences';
 import { propertyOf } from '../suite/properties.ts';
 import type { Judge, Moment, Observation, ScriptWorld } from '../suite/types.ts';
+import { cut, cutPhrase } from '../trace/bounded.ts';
 import { boundedViolation, type Explanation, type Verdict, type Violation } from '../suite/verdict.ts';
 import { textOf } from '../suite/words.ts';
 import { say } from '../trace/words.ts';
@@ -48,7 +49,11 @@ export class Judging {
     const lastViolation = isScriptDone ? this.#lastViolation(world) : undefined;
     if (lastViolation !== undefined) world.judge(lastViolation);
     this.#isFinished = true;
-    return toVerdict(world, this.#unbegun?.explain() ?? this.explanation);
+    const verdict = toVerdict(world, this.#unbegun?.explain() ?? this.explanation);
+    if (verdict.status === 'pass' || verdict.notImplemented === true) return verdict;
+    const [doubt] = this.#judges.flatMap((judge) => judge.doubt?.(verdict) ?? []);
+    if (doubt === undefined) return verdict;
+    return { ...verdict, doubt: { message: cut(String(doubt)), phrase: cutPhrase(doubt) } };
   }
 
   /**

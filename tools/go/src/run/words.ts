@@ -42,6 +42,7 @@ const ENGLISH = {
     'No clerk of the minority got an answer within {seconds} s after the partition had healed',
   'progress/time limit': "The test didn't finish within {seconds} s",
   'snapshot kept/never': '{node} saved no snapshot, although 200 more commands were committed.',
+  doubt: 'go test might not fail here. {reason}',
   basics: 'The test ends its faults, and checks that the code works without them.',
   'no deadlock/GetState': 'GetState() on {node} has been blocked for {seconds} s',
   'no deadlock/Start': 'Start() on {node} has been blocked for {seconds} s',

@@ -75,6 +75,12 @@ export const HOLD_REASONS = {
     title: 'A test may be unfair',
     advice: 'List the test under `award` in grading.yaml.',
   },
+  'unlike-go': {
+    title: 'A failure may not happen in `go test`',
+    advice:
+      "Run MIT's tests on the work. If they fail too, accept the points, or override a total of 0 with 0. " +
+      'If they pass, override the total.',
+  },
   draft: {
     title: 'The work was never submitted',
     advice:

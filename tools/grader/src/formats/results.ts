@@ -5,7 +5,7 @@ import {
   deductionSchema,
   raceCheckSchema,
 } from '@lockstep/runs';
-import { explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
+import { doubtSchema, explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 import { holdSchema } from './holds.ts';
 import { recordedTermsSchema } from './terms.ts';
@@ -33,6 +33,7 @@ const failure = z
     atMs: z.number().exactOptional().describe('Virtual time of the failure in ms.'),
     stack: z.string().exactOptional().describe("The submission's own stack frames, if its code threw."),
     notImplemented: z.literal(true).exactOptional(),
+    doubt: doubtSchema.exactOptional(),
     explanation: explanationSchema
       .exactOptional()
       .describe(

@@ -27,6 +27,7 @@ export interface ScoredFailure {
   readonly atMs?: number;
   readonly stack?: string;
   readonly notImplemented?: true;
+  readonly doubt?: { readonly message: string; readonly phrase?: Phrase };
 }
 
 /** One test's score over its seeds. */
@@ -249,7 +250,7 @@ function judgeMissing(
 
 function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {
   if (verdict.status === 'pass') return { status: 'pass' };
-  const { kind, property, message, phrase, node, atMs, stack, notImplemented } = verdict;
+  const { kind, property, message, phrase, node, atMs, stack, notImplemented, doubt } = verdict;
   if (notRun === true) return { status: 'fail', failure: { kind, property, message } };
   const failure: ScoredFailure = {
     kind,
@@ -261,6 +262,7 @@ function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {
     ...(node === undefined ? {} : { node }),
     ...(stack === undefined ? {} : { stack }),
     ...(notImplemented === undefined ? {} : { notImplemented }),
+    ...(doubt === undefined ? {} : { doubt }),
   };
   return { status: 'fail', failure };
 }

@@ -8,6 +8,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
+import { withDoubts } from '../../run/doubts.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { yearNamed } from '../../years.ts';
 import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
@@ -82,7 +83,7 @@ export function adapt(lab: KvLab): KvLab {
       return new Promise(() => undefined);
     },
   };
-  return withRaceJudge(namingPauses(namingBlanks(adapted)));
+  return withDoubts(withRaceJudge(namingPauses(namingBlanks(adapted))));
 }
 
 function replicatedLab(lab: KvLab): KvLab {

@@ -4,6 +4,7 @@ import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { BootContext, Lab, Test } from '@lockstep/test-harness/suite';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
+import { withDoubts } from '../../run/doubts.ts';
 import { identityOf } from '../../run/judging.ts';
 import { explainJob } from './explain.ts';
 import { drawFault, type DrawnFault } from './faults.ts';
@@ -37,7 +38,7 @@ export function adapt(lab: Lab): Lab<BootContext<Seen>, World, Seen> {
       return world;
     },
   };
-  return withRaceJudge(namingPauses(adapted));
+  return withDoubts(withRaceJudge(namingPauses(adapted)));
 }
 
 function withScript(test: TestInfo): Test<World> {

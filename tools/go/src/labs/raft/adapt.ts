@@ -17,6 +17,7 @@ import type { Explainer, FailedRun, Finding } from '@lockstep/test-harness/expla
 import { yearNamed } from '../../years.ts';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
+import { withDoubts } from '../../run/doubts.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
 import { SNAPSHOT } from '../../run/server.ts';
 import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
@@ -101,7 +102,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     },
     script: (world) => new CourseCluster(adaptWorld(world), current),
   };
-  return withRaceJudge(namingPauses(namingBlanks(adapted)));
+  return withDoubts(withRaceJudge(namingPauses(namingBlanks(adapted))));
 }
 
 /**

@@ -9,6 +9,7 @@ import { courseTests } from '../../course-tests.ts';
 import { yearNamed } from '../../years.ts';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
+import { withDoubts } from '../../run/doubts.ts';
 import { identityOf, noCrash, NOT_IMPLEMENTED, overriding, recordRemarks } from '../../run/judging.ts';
 import { withKill } from '../../run/kill.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
@@ -70,7 +71,7 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
     },
     script: (world) => new Cluster(world, run),
   };
-  return withRaceJudge(namingPauses(namingBlanks(adapted)));
+  return withDoubts(withRaceJudge(namingPauses(namingBlanks(adapted))));
 }
 
 function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
