@@ -2,6 +2,7 @@ package service
 
 import (
 	"fmt"
+	"strconv"
 
 	"lockstep/bridge"
 )
@@ -29,7 +30,7 @@ func Raft[Message any](construct func(Boot, chan Message) Peer) {
 		case bridge.InBoot:
 			go s.boot(construct, readBoot(input))
 		case bridge.InStart:
-			go s.start(string(input.Data))
+			go s.start(input.A, string(input.Data))
 		case bridge.InSnapshot:
 			select {
 			case <-s.snapshots:
@@ -49,9 +50,9 @@ func (s *raftService[Message]) boot(construct func(Boot, chan Message) Peer, boo
 	watch(s.Raft)
 }
 
-func (s *raftService[Message]) start(command string) {
+func (s *raftService[Message]) start(id int, command string) {
 	index, term, isLeader := s.Start(command)
-	bridge.Emit(bridge.OutStarted, index, term, bridge.Bit(isLeader), command, nil)
+	bridge.Emit(bridge.OutStarted, index, term, bridge.Bit(isLeader), strconv.Itoa(id), nil)
 }
 
 // ReadsAfterMake is true for the years in which a Make that sends on applyCh never returns.

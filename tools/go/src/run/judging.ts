@@ -12,8 +12,8 @@ export interface GoRun {
   /** The latest boot of each machine. */
   readonly servers: Map<NodeId, GoServer>;
   readonly shared: Shared;
-  /** The servers on which a call of `GetState` is blocked. */
-  readonly blocked: Set<NodeId>;
+  /** The servers on which a call of `GetState` is blocked, with the number of that call. */
+  readonly blocked: Map<NodeId, number>;
   /** The demands in the skeleton's comments that the code has missed, and that MIT doesn't test. */
   readonly remarks: Set<string>;
   failure?: Violation | undefined;
@@ -29,7 +29,7 @@ export function freshGoRun(): GoRun {
     year: LATEST,
     servers: new Map(),
     shared: new Shared(),
-    blocked: new Set(),
+    blocked: new Map(),
     remarks: new Set(),
   };
 }
@@ -37,6 +37,12 @@ export function freshGoRun(): GoRun {
 /** Returns the contents of a server's Persister. */
 export function savedOn(run: GoRun, node: NodeId): GoServer['saved'] {
   return run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
+}
+
+/** Returns a test for whether the call of `GetState` that is now blocked on a server has returned. */
+export function currentLookOn({ blocked }: GoRun, node: NodeId): { hasReturned(): boolean } {
+  const look = blocked.get(node);
+  return { hasReturned: () => look === undefined || blocked.get(node) !== look };
 }
 
 /** The observation with which a Go program ends the run. An adapted lab adds it to its own observations. */

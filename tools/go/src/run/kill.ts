@@ -19,6 +19,8 @@ const GRACE_MS = 3000;
 const SUBMIT_MS = 11_000;
 /** Timers fire together, so that code that polls costs little. But a loop that counts ticks must get to its RPCs. */
 const STEP_MS = { usual: 100, forSilence: 10 };
+/** Each sleep lasts at least a step. Long steps would make a `Kill` that waits for many short sleeps look blocked. */
+const STEP_IN_KILL_MS = 1;
 /** The ids of `GoServer.invoke` begin at 1. */
 const KILL_ID = 0;
 
@@ -75,9 +77,13 @@ function kill(
   const submits = new Set(server.invoked);
   const seen = { hasReturned: false, method: '', sentMs: 0 };
   const stepMs = awaitsSilence || submits.size > 0 ? STEP_MS.forSilence : STEP_MS.usual;
+  /** The time since `Kill` was called, and then since it returned. The tester does nothing else in between. */
   let ms = 0;
   const step = server.detach((output) => {
-    if (output.kind === 'return' && output.id === KILL_ID) seen.hasReturned = true;
+    if (output.kind === 'return' && output.id === KILL_ID) {
+      seen.hasReturned = true;
+      ms = seen.sentMs = 0;
+    }
     if (output.kind === 'return') submits.delete(output.id);
     if (output.kind !== 'call') return;
     calls.push(output.id);
@@ -97,8 +103,9 @@ function kill(
     }
     // Later calls stay open unless `Kill` waits for them. So a loop that only retries a lost call falls silent.
     const lost = ms === 0 || !seen.hasReturned || submits.size > 0 ? calls.splice(0) : [];
-    ms += stepMs;
-    crash = step(stepMs, lost.map(INPUT.noReply));
+    const nextMs = seen.hasReturned ? stepMs : STEP_IN_KILL_MS;
+    ms += nextMs;
+    crash = step(nextMs, lost.map(INPUT.noReply));
   }
   if (crash === undefined) return undefined;
   const [error, frames] = crash;

@@ -30,7 +30,7 @@ export const INPUT = {
   noHandler: (id: number, handlers: readonly string[]) => packet(2, id, '', handlers.join(', '), 1),
   boot: (me: number, servers: number, gapEvery: number, saved: { state: string; snapshot: string }) =>
     packet(3, me, `${saved.state.length} ${gapEvery}`, saved.state + saved.snapshot, servers),
-  start: (command: string) => packet(4, 0, '', command),
+  start: (id: number, command: string) => packet(4, id, '', command),
   snapshot: (index: number, data: string, isPending = false) => packet(5, index, '', data, Number(isPending)),
   stacks: () => packet(6, 0),
   store: (maxRaftState: number, boot: number) => packet(7, maxRaftState, '', '', boot),
@@ -74,8 +74,8 @@ const OUTPUTS = {
     return { kind: 'booted', address, type, services } as const;
   },
   5: ({ a: term, b }) => ({ kind: 'status', term, isLeader: b === 1 }) as const,
-  6: ({ a: index, b: term, c, name: command }) =>
-    ({ kind: 'started', command, index, term, isLeader: c === 1 }) as const,
+  6: ({ a: index, b: term, c, name }) =>
+    ({ kind: 'started', id: Number(name), index, term, isLeader: c === 1 }) as const,
   7: ({ a: index, name: command }) => ({ kind: 'command', index, command }) as const,
   8: ({ a: index, data }) => ({ kind: 'snapshot', index, data }) as const,
   9: ({ data }) => ({ kind: 'text', text: fromBytes(data) }) as const,

@@ -30,8 +30,8 @@ export interface Listener extends Pick<Owner, 'callsOvertake'> {
   readonly recording: Recording;
   /** Receives the lab's own outputs at once. Whatever other machines can notice must go through `hold`. */
   output?(output: Output): void;
-  /** Called after each step. `isLooking` is true if a call of `GetState` is blocked. */
-  stepped(isLooking: boolean): void;
+  /** Called after each step, with the number of the call of `GetState` that is blocked, if any. */
+  stepped(blockedLook: number | undefined): void;
   crashed(error: string, frames: readonly string[]): void;
   /** Returns the scope for an RPC such as `Raft.RequestVote`. The default is the server's own `Host`. */
   hostFor?(method: string): Host;
@@ -104,6 +104,7 @@ export class GoServer {
   #isWriting = false;
   #lastId = 0;
   #lookAtNs = 0;
+  #looks = 0;
   #isLooking = false;
 
   constructor(program: string, host: Host, servers: readonly NodeId[], listener: Listener) {
@@ -123,7 +124,7 @@ export class GoServer {
       crashed: (error, frames) => listener.crashed(error, frames),
       stepped: () => {
         this.#write();
-        listener.stepped(this.#isLooking);
+        listener.stepped(this.#isLooking ? this.#looks : undefined);
       },
     });
   }
@@ -185,6 +186,7 @@ export class GoServer {
     const { nowNs } = this.#go.machine;
     if (this.#isLooking || nowNs < this.#lookAtNs || this.#go.isStopped) return false;
     this.#lookAtNs = nowNs + LOOK_NS;
+    this.#looks++;
     return (this.#isLooking = true);
   }
 

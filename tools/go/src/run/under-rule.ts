@@ -5,7 +5,8 @@
 import { labrpc, promptDisk } from '@lockstep/test-harness/faults';
 import { ViolationError, type ScriptWorld, type Test, type Violation } from '@lockstep/test-harness/suite';
 import type { Ability, Rules } from '../rules.ts';
-import { advise, NOT_IMPLEMENTED, overriding, recordRemarks, withStack, type GoRun } from './judging.ts';
+import { advise, currentLookOn, NOT_IMPLEMENTED, overriding, recordRemarks } from './judging.ts';
+import { withStack, type GoRun } from './judging.ts';
 import { withKill, type KillOptions } from './kill.ts';
 import { broken, say } from './words.ts';
 
@@ -163,8 +164,10 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promis
   }
   if (needs === 'elect' || needs === 'commit') return;
   // A restart would hide a deadlock, so the watchdog gets its time first.
-  for (const node of world.servers)
-    await eventually(world, () => !run.blocked.has(node) || !world.isUp(node) || run.failure, LOOK_MS);
+  for (const node of world.servers) {
+    const look = currentLookOn(run, node);
+    await eventually(world, () => look.hasReturned() || !world.isUp(node) || run.failure, LOOK_MS);
+  }
   // A restart ends any backlog of calls that the faults have caused. Code that saves nothing isn't ready for one.
   const hasSaved = [...run.servers.values()].some(({ saved }) => saved.state !== '');
   for (const node of world.nodes) if (hasSaved && world.isUp(node)) world.crash(node);

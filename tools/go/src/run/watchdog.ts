@@ -14,6 +14,7 @@ const ON_TIME_MS = 1;
 export class Watchdog {
   readonly #context: Context;
   readonly #run: GoRun;
+  #look: number | undefined;
   #deadlock: Timer | undefined;
   #lastSize = 0;
   #lastSnapshot = '';
@@ -29,17 +30,21 @@ export class Watchdog {
     void endRun(this.#run, this.#context, withStack(violation, frames));
   }
 
-  /** @param isLooking true if a call of `GetState` is blocked. */
-  stepped(isLooking: boolean): void {
+  /** @param blockedLook the number of the call of `GetState` that is blocked, if any. */
+  stepped(blockedLook: number | undefined): void {
     const { id } = this.#context.host;
     const { state, snapshot } = savedOn(this.#run, id);
     if (state.length < this.#lastSize && snapshot !== '' && snapshot !== this.#lastSnapshot)
       this.#run.hasCompacted = true;
     this.#lastSize = state.length;
     this.#lastSnapshot = snapshot;
-    this.#run.blocked[isLooking ? 'add' : 'delete'](id);
-    if (!isLooking) this.#deadlock?.cancel();
-    this.#deadlock = isLooking ? (this.#deadlock ?? this.expect('no deadlock/GetState')) : undefined;
+    if (blockedLook === undefined) this.#run.blocked.delete(id);
+    else this.#run.blocked.set(id, blockedLook);
+    // One call may return and the next one block in the same step. Each has its own deadline.
+    if (blockedLook === this.#look) return;
+    this.#look = blockedLook;
+    this.#deadlock?.cancel();
+    this.#deadlock = blockedLook === undefined ? undefined : this.expect('no deadlock/GetState');
   }
 
   /** Reports a deadlock unless the timer is cancelled in time. */

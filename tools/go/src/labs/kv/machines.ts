@@ -28,7 +28,7 @@ export function programOn(context: BootContext, run: StoreRun, hooks: Hooks = {}
     ...hooks,
     shared: run.shared,
     recording: context,
-    stepped: (isLooking) => watchdog.stepped(isLooking),
+    stepped: (blockedLook) => watchdog.stepped(blockedLook),
     crashed(error, frames) {
       const waitedMs = host.clock.now() - Math.min(...(run.pendingSince.get(host.id)?.values() ?? []));
       if (waitedMs < LONG_WAIT_MS || run.isLenient?.() !== true) return watchdog.crashed(error, frames);

@@ -5,7 +5,7 @@ import { STATE_BYTES } from '@lockstep/lab-raft/numbers';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import type { Ability } from '../../rules.ts';
-import { advise } from '../../run/judging.ts';
+import { advise, currentLookOn } from '../../run/judging.ts';
 import { savedBytes } from '../../run/gob-size.ts';
 import { DEADLOCK_MS } from '../../run/watchdog.ts';
 import { broken } from '../../run/words.ts';
@@ -52,12 +52,14 @@ export class CourseCluster extends Cluster {
 
   /** Our scripts use a server's latest status, where MIT's tester would hang. So the watchdog must get its time. */
   async waitForGetState(): Promise<void> {
-    const { blocked, servers } = this.#run();
+    const run = this.#run();
     const untilMs = this.world.now + DEADLOCK_MS;
     for (const node of this.connected.filter(
-      (one) => this.world.isUp(one) && servers.get(one)?.hasBooted !== false,
-    ))
-      while (blocked.has(node) && this.world.now <= untilMs) await this.world.sleep(LOOK_MS);
+      (one) => this.world.isUp(one) && run.servers.get(one)?.hasBooted !== false,
+    )) {
+      const look = currentLookOn(run, node);
+      while (!look.hasReturned() && this.world.now <= untilMs) await this.world.sleep(LOOK_MS);
+    }
   }
 
   /** Fails unless the Raft has this ability on a reliable network. */

@@ -33,8 +33,11 @@ export class RaftPeer implements Raft {
   readonly #watchdog: Watchdog;
   readonly #inbox: ApplyMessage[] = [];
   readonly #appliedTerms = new Map<number, number>();
-  /** The calls of `Start` that haven't returned, by command. */
-  readonly #starts = new Map<string, { readonly call: SlowStart; deadline?: Timer }>();
+  /** The calls of `Start` that haven't returned, by number. Several may have the same command. */
+  readonly #starts = new Map<
+    number,
+    { readonly command: string; readonly call: SlowStart; deadline?: Timer }
+  >();
   /** See `Year.readsStoredSnapshot`. */
   readonly #ignoresOld: boolean;
   /** Set during a call of the lab's `apply`: the snapshot that the service takes in that call. */
@@ -43,6 +46,7 @@ export class RaftPeer implements Raft {
   #hasOpaqueSnapshot = false;
   #status: RaftStatus = { term: 0, isLeader: false };
   #ledTerm = 0;
+  #lastStart = 0;
   #isAlmostLeader = false;
   #isServiceBusy = false;
   #hasApplied = false;
@@ -60,9 +64,9 @@ export class RaftPeer implements Raft {
       recording: context,
       callsOvertake: setup.hasSnapshots,
       output: (output) => this.#output(output),
-      stepped: (isLooking) => {
-        run.hasMissedStatus ||= isLooking;
-        this.#watchdog.stepped(isLooking);
+      stepped: (blockedLook) => {
+        run.hasMissedStatus ||= blockedLook !== undefined;
+        this.#watchdog.stepped(blockedLook);
       },
       crashed: (error, frames) => this.#watchdog.crashed(error, frames),
     });
@@ -93,15 +97,17 @@ export class RaftPeer implements Raft {
     const call: SlowStart = { isOver: false };
     const before = this.#status.term;
     run.terms.set(data, before);
-    this.#starts.set(data, { call });
-    this.#go.send(INPUT.start(data));
+    const id = ++this.#lastStart;
+    this.#starts.set(id, { command: data, call });
+    this.#go.send(INPUT.start(id, data));
     const { isOver, result } = call;
     if (isOver && result === undefined) return undefined;
     if (result !== undefined && (result.term >= this.#status.term || before === this.#status.term)) {
       if (result.term >= this.#status.term) this.#lead(result.term);
       return result;
     }
-    if (!isOver) this.#starts.set(data, { call, deadline: this.#watchdog.expect('no deadlock/Start') });
+    if (!isOver)
+      this.#starts.set(id, { command: data, call, deadline: this.#watchdog.expect('no deadlock/Start') });
     run.slowStart = call;
     run.hasMissedStart = true;
     return undefined;
@@ -182,10 +188,10 @@ export class RaftPeer implements Raft {
     this.#queue(message);
   }
 
-  #started({ command, index, term, isLeader }: OutputOf<'started'>): void {
-    const start = this.#starts.get(command);
+  #started({ id, index, term, isLeader }: OutputOf<'started'>): void {
+    const start = this.#starts.get(id);
     if (start === undefined) return;
-    this.#starts.delete(command);
+    this.#starts.delete(id);
     start.deadline?.cancel();
     start.call.isOver = true;
     const { run, host, context } = this.#setup;
@@ -193,7 +199,7 @@ export class RaftPeer implements Raft {
       void endRun(run, context, broken('not implemented/Start', { node: host.id }, NOT_IMPLEMENTED));
     } else if (isLeader) {
       start.call.result = { index, term: term + run.termOffset };
-      run.terms.set(command, start.call.result.term);
+      run.terms.set(start.command, start.call.result.term);
     }
     start.call.onOver?.();
   }
