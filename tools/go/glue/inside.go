@@ -1,7 +1,6 @@
 package inside
 
 import (
-	lockstepService "lockstep/service"
 	lockstepTester "lockstep/tester1"
 )
 
@@ -11,5 +10,3 @@ var randValue = lockstepTester.Randstring
 
 // The skeleton of kvraft uses this constant of the tester's.
 const Gid = lockstepTester.GRP0
-
-var lockstepCounter = lockstepService.Counter

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { yearNamed } from '../src/years.ts';
-import { countersIn } from '../src/labs/kv/tester.ts';
 import { CallStepper } from '../src/labs/shardkv/call-stepper.ts';
 import { balanced, movedShards, shardsOf } from '../src/labs/shardkv/config.ts';
 import { keysOf, shardOfKey, upTo } from '../src/labs/shardkv/names.ts';
@@ -51,17 +50,4 @@ it("a stepper doesn't count a retry at another server of the group as a call", (
   expect(sent).toEqual(['g1s0', 'g1s1']);
   stepper.allow(1);
   expect(sent).toHaveLength(3);
-});
-
-it.each([
-  ['var nextId int\nfunc f() { nextId++ }', ['nextId']],
-  ['var (\n\tmu sync.Mutex\n\tclerks int64\n)\nfunc f() { atomic.AddInt64(&clerks, 1) }', ['clerks']],
-  ['var ids atomic.Int32\nfunc f() { ids.Add(1) }', ['ids']],
-  ['var serial int\nfunc f() { serial += 2 }', ['serial']],
-  ['var busy int\nfunc f() { busy++; busy-- }', []],
-  ['var busy atomic.Int32\nfunc f() { busy.Add(1); busy.Add(-1) }', []],
-  ['var lastId = 0\nfunc f() { lastId = lastId + 1 }', ['lastId']],
-  ['var retryCount = 3\nfunc f() { g(retryCount + 1); c.retryCount++ }', []],
-])('the counters of ids in %j are %j', (text, names) => {
-  expect(countersIn([`package p\n${text}\n`])).toEqual(names);
 });

@@ -105,7 +105,9 @@ func Bit(is bool) int {
 //
 //go:wasmexport step
 func step() float64 {
-	steps++
+	if steps++; steps == 1 {
+		listGlobals()
+	}
 	locks = 0
 	resetBudget()
 	Receive()

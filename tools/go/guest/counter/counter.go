@@ -53,9 +53,8 @@ func Serve(start func(boot service.Boot, maxRaftState int, machine *Machine) (rs
 			go func() { <-made; call(submit, input) }()
 			return
 		}
-		var maxRaftState, number int
-		fmt.Sscanf(string(input.Data), "[%d,%d]", &maxRaftState, &number)
-		service.NumberBoot(number)
+		var maxRaftState int
+		fmt.Sscan(string(input.Data), &maxRaftState)
 		go service.ServeReplica(func() []any {
 			for _, value := range []any{Inc{}, Dec{}, Null{}, Reply{}} {
 				labgob.Register(value)

@@ -40,6 +40,7 @@ func (p *pass) rewrite(source string, isLibrary bool) string {
 	before := len(p.edits)
 	if !isLibrary {
 		p.walk(file, nil)
+		p.registerGlobals()
 	}
 	if len(p.edits) > before {
 		p.insert(file.Name.End(), `; import %s "lockstep/bridge"`, hooks)
@@ -126,6 +127,7 @@ func (p *pass) statement(statement ast.Stmt, newLoop func() string) {
 	// A label must stay next to its loop, switch or select.
 	beforeLabels := statement.Pos()
 	statement = withoutLabels(statement)
+	p.registerCaptured(statement, beforeLabels)
 	switch s := statement.(type) {
 	case *ast.CaseClause, *ast.CommClause:
 		return

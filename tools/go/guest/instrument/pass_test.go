@@ -27,6 +27,9 @@ func TestEachKindOfStatementGetsItsHook(t *testing.T) {
 		"return e.Encode(int(r.term.Load()))":       `#.Encoding("term"); return`,
 		"dice = rand.New(rand.NewSource(1))":        "#.Seed(1, true)",
 		"dice := rand.New(rand.NewSource(1))":       "#.Seed(1, false)",
+		"n := 0; next = func() { n++; k := n }":     `#.Global("p.n", &n); next =`,
+		"n := 0; defer func() { n++ }()":            "0; defer",
+		"}; var a, _ = 1, 2; func g() {":            `func init() { #.Global("p.a", &a); }`,
 		"rand := own(); rand.NewSource(1)":          "NewSource(1)",
 	} {
 		got := new(pass).rewrite(`package p; import "math/rand"; func f() {`+code+"}", false)
@@ -46,11 +49,12 @@ var statements = []string{
 	"m.n++", "#: m.n = 1; goto #", "m.c <- 1", "select {case m.c <- 1:@; case m.n = <-m.c:}", "if ok {@; return}",
 	"#: for m.n = 0; ok; m.n++ {@; if ok {continue #}}", "if m.n++; ok {@} else if m.n--; ok {@} else {return}",
 	"_ = func() (n int) {@; panic(&m.n)}", "_ = func() (n int) {for ; ; m.n++ {@}}", "m.Lock = func() {@}",
+	"_ = func(k int) (f func()) {@; return func() {k++; @}}",
 	"_ = func() (n int) {if m.Encode(&m.n) {return 1} else {@; return 2}}",
 }
 
 const bridge = `package bridge; type Loop struct{}; func (*Loop) Enter() {}; func (*Loop) Turn() {}
-var (Turn, Spawning, Recovering func(); Gap func(int); Encoding func(...string); Marks [256]uint64); const Mark = 1`
+var (Turn, Spawning, Recovering func(); Gap func(int); Encoding func(...string); Global func(string, interface{}); Marks [256]uint64); const Mark = 1`
 
 type checker struct{}
 

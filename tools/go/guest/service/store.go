@@ -37,7 +37,6 @@ func Store(startServer func(boot Boot, maxRaftState int) []any, makeClerk func([
 			boot = readBoot(input)
 			clerks.servers = len(boot.Ends)
 		case bridge.InStore:
-			NumberBoot(input.B)
 			go ServeReplica(func() []any { return startServer(boot, input.A) })
 		case bridge.InOperation:
 			go clerks.operate(input)
@@ -70,7 +69,7 @@ func (m *machine) operate(input bridge.Input) {
 }
 
 // clerk returns the run's clerk with this number. In the course's tests all clerks share one process, so a solution may
-// take their ids from a global counter. That's why each machine also makes the clerks of the others, and leaves them idle.
+// take their ids from a global list. That's why each machine also makes the clerks of the others, and leaves them idle.
 func (m *machine) clerk(number int) *pacedClerk {
 	m.mu.Lock()
 	defer m.mu.Unlock()

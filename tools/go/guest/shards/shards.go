@@ -39,7 +39,6 @@ var boot service.Boot
 
 func init() {
 	service.OnBoot(func(given service.Boot) { boot = given })
-	calls.Export("number", func(number int) any { service.NumberBoot(number); return nil })
 }
 
 // Replica publishes the constructor of a server that has a Raft.

@@ -4,7 +4,7 @@ import { ERRNO, type FileSystem } from '../files/file-system.ts';
 import type { Gate } from '../files/gate.ts';
 import { fileCalls } from '../files/wasi.ts';
 import { SITES, unpackProgram, type Program, type Site } from './program.ts';
-import { decodeOutput, type Output, type Packet } from './protocol.ts';
+import { decodeOutput, fromBytes, type Output, type Packet } from './protocol.ts';
 
 /** These make the program emit the layout of a type, the line of a return address, and the layout of its frame. */
 export type Lookup = 'describe' | 'locate' | 'unwind';
@@ -42,6 +42,14 @@ export interface RaceHooks {
   peeking(): void;
 }
 
+/** What shares a program's global variables with other machines; see globals.ts. */
+export interface GlobalHooks {
+  /** The program's first step lists the memory that its global variables lead to. */
+  listed(memory: () => Buffer, kind: number, name: string, at: number, size: number): void;
+  beforeStep(memory: DataView): void;
+  afterStep(memory: DataView): void;
+}
+
 /** The world as a Go program sees it. */
 export interface Owner {
   output(output: Output): void;
@@ -61,6 +69,7 @@ export interface Owner {
   readonly files?: FileSystem;
   readonly gate?: Gate;
   readonly races?: RaceHooks;
+  readonly globals?: GlobalHooks | undefined;
   /** The command line, and variables that override the program's own. */
   readonly args?: readonly string[];
   readonly env?: readonly string[];
@@ -183,7 +192,9 @@ export class Machine {
   step(): void {
     this.#mayPrint = Infinity;
     this.isInside = true;
+    this.#owner.globals?.beforeStep(this.words);
     this.dueNs = this.#go.step() || this.dueNs;
+    this.#owner.globals?.afterStep(this.words);
     this.isInside = false;
   }
 
@@ -257,6 +268,8 @@ export class Machine {
         return 0;
       },
       clerk: (address: number, type: number) => this.#owner.clerkMade?.(address, type),
+      global: (kind: number, name: number, length: number, at: number, size: number) =>
+        this.#owner.globals?.listed(() => this.bytes, kind, fromBytes(this.#read(name, length)), at, size),
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
       callsOvertake: () => Number(this.#owner.callsOvertake === true),
       wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),

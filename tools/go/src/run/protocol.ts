@@ -33,7 +33,7 @@ export const INPUT = {
   start: (id: number, command: string) => packet(4, id, '', command),
   snapshot: (index: number, data: string, isPending = false) => packet(5, index, '', data, Number(isPending)),
   stacks: () => packet(6, 0),
-  store: (maxRaftState: number, boot: number) => packet(7, maxRaftState, '', '', boot),
+  store: (maxRaftState: number) => packet(7, maxRaftState),
   operation: (clerk: number, method: string, key: string, value: string, version: number) =>
     packet(8, clerk, toBytes(`${method} ${key}`), toBytes(value), version),
   invoke: (id: number, name: string, json: string) => packet(9, id, name, json),

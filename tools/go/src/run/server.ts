@@ -1,5 +1,6 @@
 import type { Host, NodeId, RaftStatus, RpcError } from '@lockstep/api';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { SharedGlobals } from './globals.ts';
 import { fromPayload, toAscii, toPayload, type Handlers, type Service, type Signature } from './handlers.ts';
 import { Instance, type DetachedStep, type Recording } from './instance.ts';
 import type { Owner } from './machine.ts';
@@ -14,6 +15,7 @@ export class Shared {
   /** The same for each machine, because two kinds of servers may have a type with the same name. */
   readonly handlersOn = new Map<NodeId, Handlers>();
   readonly warnings = new Warnings();
+  readonly globals = new SharedGlobals();
   /** How the names of Raft's RPCs begin. From 2025, a student can rename that type. */
   raftPrefix = 'Raft.';
   /** The first machine's first draw chooses this for all. */
@@ -28,6 +30,8 @@ export class Shared {
 export interface Listener extends Pick<Owner, 'callsOvertake'> {
   readonly shared: Shared;
   readonly recording: Recording;
+  /** True if the machine is part of the tester's own process at MIT, and so shares its global variables. */
+  readonly isInTester: boolean;
   /** Receives the lab's own outputs at once. Whatever other machines can notice must go through `hold`. */
   output?(output: Output): void;
   /** Called after each step, with the number of the call of `GetState` that is blocked, if any. */
@@ -119,6 +123,7 @@ export class GoServer {
     this.#go = new Instance(program, host, listener.recording, this.#seed, {
       newestFirstPercent: listener.shared.newestFirstPercent,
       callsOvertake: listener.callsOvertake,
+      globals: listener.isInTester ? listener.shared.globals.join(host.id) : undefined,
       output: (output) => this.#output(output),
       wantsLook: () => this.#wantsLook(),
       crashed: (error, frames) => listener.crashed(error, frames),

@@ -43,6 +43,14 @@ const ENGLISH = {
   'progress/time limit': "The test didn't finish within {seconds} s",
   'snapshot kept/never': '{node} saved no snapshot, although 200 more commands were committed.',
   doubt: 'go test might not fail here. {reason}',
+  'globals/changed':
+    "Several machines changed the global variable {name}. They share it in MIT's tester, but here each has a copy.",
+  'globals/channel':
+    "In MIT's tester, all machines share the global channel {name}, but here each has its own.",
+  'globals/lock':
+    "One machine changed a global integer while another held the global lock {name}, which isn't shared here.",
+  'globals/unset':
+    "Only other machines had set the global variable {name}. They share it in MIT's tester, but here each has a copy.",
   basics: 'The test ends its faults, and checks that the code works without them.',
   'no deadlock/GetState': 'GetState() on {node} has been blocked for {seconds} s',
   'no deadlock/Start': 'Start() on {node} has been blocked for {seconds} s',

@@ -27,6 +27,7 @@ export function programOn(context: BootContext, run: StoreRun, hooks: Hooks = {}
   const go = new GoServer(exports['program'] as string, raft, servers, {
     ...hooks,
     shared: run.shared,
+    isInTester: !run.year.hasProcesses || context.role !== 'server',
     recording: context,
     stepped: (blockedLook) => watchdog.stepped(blockedLook),
     crashed(error, frames) {
@@ -44,11 +45,6 @@ export function programOn(context: BootContext, run: StoreRun, hooks: Hooks = {}
   return go;
 }
 
-/** Returns the number by which a server's global counters get their own range, unless MIT's servers are processes. */
-export function numberBoot(run: StoreRun): number {
-  return run.year.hasProcesses ? 0 : run.boots++;
-}
-
 /**
  * Boots a server. Resolves once its constructor has returned, with all that the lab can see of its Raft.
  *
@@ -64,8 +60,8 @@ export async function startServer(
   await go.load();
   // In a test that measures time, pauses before `Lock` would count against the solution.
   go.boot(context.settings['isTimed'] !== true);
-  if (rsm === undefined) go.send(INPUT.store(maxLogBytes, numberBoot(run)));
-  else void rsm.invoke('start', [maxLogBytes, numberBoot(run)]);
+  if (rsm === undefined) go.send(INPUT.store(maxLogBytes));
+  else void rsm.invoke('start', maxLogBytes);
   await go.booted;
   // Some Rafts count their terms from -1, and MIT's tests of a store never look at them.
   return { status: () => ({ ...go.status, term: Math.max(0, go.status.term) }) };

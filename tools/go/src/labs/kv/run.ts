@@ -19,14 +19,13 @@ export interface StoreRun extends GoRun {
   latestClerkMs: number;
   /** How many calls of a clerk have returned. */
   answers: number;
-  boots: number;
   /** MIT's test fails if a Put of an old version returns ErrNoKey. */
   checksRejections?: boolean;
 }
 
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
-  const counts = { clerks: 0, latestClerkMs: 0, answers: 0, boots: 0 };
+  const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
   return {
     ...freshGoRun(),
     versions: new Map(),

@@ -1,9 +1,8 @@
 /* What MIT's testers give to the packages of the stores. */
 import { posix } from 'node:path';
 import { declaredNames, ownTexts, type Files, type Workbench } from '../../source/solution.ts';
-import { tokensOf } from '../../source/tokens.ts';
 
-/** Gives a compiled package the names that it may use from its tester's files, and registers its counters. */
+/** Gives a compiled package the names that it may use from its tester's files. */
 export function addTester(bench: Workbench, files: Files, folder: string, more = ''): void {
   const texts = ownTexts(files, folder);
   const place = bench.placeOf(folder);
@@ -13,20 +12,8 @@ export function addTester(bench: Workbench, files: Files, folder: string, more =
   const inside = bench
     .glue('inside.go')
     .replace(/(?<=^(?:var|const) )\w+/gm, (name) => (declared.has(name) ? '_' : name));
-  const counters = countersIn(texts).map((name) => `var _ = lockstepCounter(&${name})`);
-  bench.files.set(`${place}/lockstep_tester.go`, [inside.replace(/^.*/, clause), ...counters, ''].join('\n'));
+  bench.files.set(`${place}/lockstep_tester.go`, inside.replace(/^.*/, clause));
   if (more !== '') bench.files.set(`${place}/lockstep_private.go`, more.replace(/^.*/, clause));
-}
-
-/** Returns the global variables that a package counts up and never down. See guest/service/counters.go. */
-export function countersIn(texts: readonly string[]): string[] {
-  const code = texts.flatMap((text) => tokensOf(text).map((token) => token.text)).join(' ');
-  return [...declaredNames(texts, 'var')].filter((name) => {
-    const plain = String.raw`(?<!\.) ${name} (?:(\+\+|--)|([+-]) =|= ${name} ([+-])|\. Add \( (\S))`;
-    const changes = new RegExp(String.raw`${plain}|Add\w+ \( & ${name} , (\S)`, 'g');
-    const signs = [...code.matchAll(changes)].map((groups) => groups.slice(1).join(''));
-    return signs.length > 0 && !signs.some((sign) => /^[-^]/.test(sign));
-  });
 }
 
 /** Makes the clerk's interface use the solution's own types. Returns the import path of their package. */

@@ -61,6 +61,7 @@ export class RaftPeer implements Raft {
     this.#watchdog = new Watchdog(context, run);
     this.#go = new GoServer(String(context.exports['program']), host, context.servers, {
       shared: run.shared,
+      isInTester: !run.year.hasProcesses,
       recording: context,
       callsOvertake: setup.hasSnapshots,
       output: (output) => this.#output(output),

@@ -111,7 +111,6 @@ export class Client {
       },
     });
     go.boot(false);
-    void go.invoke('number', this.#run.boots++);
     return go;
   }
 }

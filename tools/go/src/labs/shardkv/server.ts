@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { MAX_RAFT_STATE } from '../kv/limits.ts';
-import { numberBoot, programOn } from '../kv/machines.ts';
+import { programOn } from '../kv/machines.ts';
 import { CONFIGURATIONS, groupOf, namesOf, serversOf } from './names.ts';
 import type { Settings, ShardRun } from './run.ts';
 
@@ -39,7 +39,6 @@ export class Server {
     void go.booted.then(() => (this.isReady = true));
     await go.load();
     go.boot(!isTimed);
-    await go.invoke('number', numberBoot(run));
     const gid = groupOf(id) ?? CONFIGURATIONS;
     await go.invoke(gid > 0 ? 'group' : 'configurations', {
       Gid: gid,

@@ -1,0 +1,54 @@
+import { describeFailure } from '@lockstep/test-harness/trace';
+import type { Row } from '@lockstep/test-harness/runner';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, it } from 'vitest';
+import { RSM } from './earlier-years.ts';
+import { needGo, PACKAGE, rowsIn, type Edit } from './example.ts';
+
+beforeEach(needGo);
+
+/** One build has all kinds of global variables, and sets the harmless ones in every run. */
+const EDITS: Edit[] = [
+  ['', readFileSync(join(PACKAGE, 'test/fixtures/globals/globals.go'), 'utf8'), 'kvraft1/rsm/globals.go'],
+  ['func StartKVServer', 'func unused', 'kvraft1/server.go'],
+  ['"math/rand"', '', RSM],
+  ['rand.Int63()', 'nextID()', RSM],
+  ['labgob.Register(Op{})', 'labgob.Register(Op{}); setUp(me)', RSM],
+];
+
+async function verdictsWith(ids: string, ...tests: string[]): Promise<Row['verdict'][]> {
+  return (await rowsIn('kv', tests, EDITS, undefined, {}, [`IDS=${ids}`])).map(({ verdict }) => verdict);
+}
+
+it.each(['a struct', 'a pointer', 'an interface', 'a closure', 'an atomic field', 'a slice', 'a countdown'])(
+  'ids from %s differ between servers, and between boots',
+  async (ids) => {
+    const pass = { status: 'pass' };
+    expect(await verdictsWith(ids, 'R/leader-partition', 'R/restart')).toEqual([pass, pass]);
+  },
+);
+
+it.each([
+  ["a map's length", 'changed the global variable rsm.registry'],
+  ["a slice's length", 'changed the global variable rsm.list'],
+  ["a map's entry", 'changed the global variable rsm.named'],
+  ['a sync.Map', 'changed the global variable rsm.syncMap'],
+  ['a struct that is made later', 'changed the global variable rsm.lazy'],
+  ['a logger that s0 makes', 'had set the global variable rsm.oneLogger'],
+  ['a counter whose lock is held for long', 'held the global lock rsm.locked'],
+])('the report on a failure with %s says that go test might differ', async (ids, text) => {
+  const [verdict] = await verdictsWith(ids, 'R/restart');
+  const rows = verdict?.status === 'fail' ? describeFailure({ verdict }).rows : [];
+  expect(rows.at(-1)?.text).toMatch(new RegExp(`^go test might not fail here\\. .*${text}`));
+});
+
+it('flags, loggers, a start time, a random source and constants leave a failure certain', async () => {
+  const [verdict] = await verdictsWith('nothing', 'R/restart');
+  expect(verdict?.status).toBe('fail');
+  expect(verdict).not.toHaveProperty('doubt');
+});
+
+it('a pass has no doubt', async () => {
+  expect(await verdictsWith('a global that is right anyway', 'R/restart')).toEqual([{ status: 'pass' }]);
+});
