@@ -2,6 +2,7 @@
 package kvtest
 
 import (
+	"strconv"
 	"time"
 
 	"lockstep/kvsrv1/rpc"
@@ -15,6 +16,20 @@ const ElectionTimeout = time.Second
 type IKVClerk interface {
 	Put(key, value string, version rpc.Tversion) rpc.Err
 	Get(key string) (value string, version rpc.Tversion, err rpc.Err)
+}
+
+// Only this file's import of rpc is changed to the solution's own package.
+type (
+	version = rpc.Tversion
+	outcome = rpc.Err
+)
+
+// MakeKeys returns the keys k0, k1 and so on.
+func MakeKeys(count int) (keys []string) {
+	for i := range count {
+		keys = append(keys, "k"+strconv.Itoa(i))
+	}
+	return keys
 }
 
 // RandValue returns a random string.

@@ -1,7 +1,12 @@
 // Package labrpc sends a solution's calls over Lockstep's network.
 package labrpc
 
-import "lockstep/bridge"
+import (
+	"bytes"
+
+	"lockstep/bridge"
+	"lockstep/labgob"
+)
 
 // ClientEnd is a connection to one server.
 type ClientEnd struct {
@@ -39,6 +44,24 @@ type (
 	Service struct{}
 )
 
-func MakeServer() *Server           { return new(Server) }
-func MakeService(any) *Service      { return new(Service) }
-func (*Server) AddService(*Service) {}
+func MakeServer() *Server             { return new(Server) }
+func MakeService(any) *Service        { return new(Service) }
+func (*Server) AddService(*Service)   {}
+func (*Server) GetCount() int         { return 0 }
+func (*Server) SetDispatch(Fdispatch) {}
+
+// Marshall encodes a value, and panics if it can't.
+func Marshall(value any) []byte {
+	var data bytes.Buffer
+	if err := labgob.NewEncoder(&data).Encode(value); err != nil {
+		panic(err)
+	}
+	return data.Bytes()
+}
+
+// Unmarshall decodes the result of Marshall, and panics if it can't.
+func Unmarshall(data []byte, target any) {
+	if err := labgob.NewDecoder(bytes.NewReader(data)).Decode(target); err != nil {
+		panic(err)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 
 	"lockstep/labrpc"
 )
@@ -32,10 +33,14 @@ func ServerName(group Tgid, index int) string { return fmt.Sprintf("server-%d-%d
 // Clnt connects one clerk to the servers.
 type Clnt struct {
 	makeEnd func(server string) *labrpc.ClientEnd
+	// The clerk's only server, if it has just one. No test cuts such a clerk off.
+	only string
 }
 
 // LockstepNamedClient returns a client that can call any server.
-func LockstepNamedClient(makeEnd func(server string) *labrpc.ClientEnd) *Clnt { return &Clnt{makeEnd} }
+func LockstepNamedClient(makeEnd func(server string) *labrpc.ClientEnd) *Clnt {
+	return &Clnt{makeEnd: makeEnd}
+}
 
 // LockstepClient returns the arguments of MakeClerk.
 func LockstepClient(ends []*labrpc.ClientEnd) (_ *Clnt, names []string) {
@@ -44,13 +49,36 @@ func LockstepClient(ends []*labrpc.ClientEnd) (_ *Clnt, names []string) {
 		names = append(names, ServerName(GRP0, i))
 		byName[names[i]] = end
 	}
-	return &Clnt{func(name string) *labrpc.ClientEnd { return cmp.Or(byName[name], labrpc.Named(name, nil)) }}, names
+	client := LockstepNamedClient(func(name string) *labrpc.ClientEnd { return cmp.Or(byName[name], labrpc.Named(name, nil)) })
+	if len(names) == 1 {
+		client.only = names[0]
+	}
+	return client, names
 }
 
 // Call is like the Call of a ClientEnd. It returns false if no server has this name.
 func (client *Clnt) Call(server, method string, args, reply any) bool {
 	return client.makeEnd(server).Call(method, args, reply)
 }
+
+// ConnectTo changes nothing for a clerk that names its only server. Any other clerk could undo a test's partition.
+func (client *Clnt) ConnectTo(servers []string) {
+	if client.only == "" || !slices.Contains(servers, client.only) {
+		panic(unsupported("Clnt.ConnectTo"))
+	}
+}
+
+// ConnectAll is like ConnectTo.
+func (client *Clnt) ConnectAll() {
+	if client.only == "" {
+		panic(unsupported("Clnt.ConnectAll"))
+	}
+}
+
+// A clerk that cuts itself off may never finish under the course's tester, so it must not pass here.
+
+func (*Clnt) Disconnect(string) { panic(unsupported("Clnt.Disconnect")) }
+func (*Clnt) DisconnectAll()    { panic(unsupported("Clnt.DisconnectAll")) }
 
 // Randstring returns a string of random letters.
 func Randstring(length int) string {

@@ -34,6 +34,9 @@ func (p *Persister) Copy() *Persister {
 	return &Persister{raftstate: p.raftstate, snapshot: p.snapshot}
 }
 
+// Checkpoint is the name of Copy from 2026.
+func (p *Persister) Checkpoint() *Persister { return p.Copy() }
+
 // ReadRaftState returns a copy of the saved state.
 func (p *Persister) ReadRaftState() []byte { return append(lockstepEmpty, p.raftstate...) }
 
