@@ -7,6 +7,8 @@ export interface LanguageFiles {
   readonly manifest: string;
   /** Matches the paths that a build needs. */
   readonly wanted: RegExp;
+  /** The file in which `submit` lists what the code might read, and the archive lacks. */
+  readonly leftOut: string;
   /** The files that show that a folder is the package of a lab. */
   readonly entries: readonly string[];
   /** The usual names of the labs' packages, and the folders of a repository that may contain them. */
@@ -63,7 +65,8 @@ export const LANGUAGE_FILES: LanguageFiles = {
   title: 'Go',
   extension: '.go',
   manifest: 'go.mod',
-  wanted: /\.go$|(?:^|\/)(?:go\.mod|go\.sum|vendor\/modules\.txt)$/,
+  wanted: /\.go$|(?:^|\/)(?:go\.mod|go\.sum|vendor\/modules\.txt|lockstep-left-out\.txt)$/,
+  leftOut: 'lockstep-left-out.txt',
   entries: ['raft.go', 'coordinator.go', 'master.go'],
   packages: [...PACKAGE_LABS].flatMap(([folder, { isNested }]) => (isNested ? [] : folder)),
   parents: ['.', 'src', 'work'],

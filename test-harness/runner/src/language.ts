@@ -69,6 +69,8 @@ export interface Language {
   canRun(bundle: Bundle): boolean;
   /** Adds the libraries that the code imports from the user's own cache, because a grader has no such cache. */
   vendored?(sources: Sources): Sources;
+  /** Returns what an archive needs besides the sources, such as the files that the code reads. */
+  filesToHandIn?(sources: Sources): ReadonlyMap<string, Uint8Array>;
   /** Lists the tests of the language's own course. It needs no compiler. */
   courseTests?(lab: Pick<LabInfo, 'id'>, dialect: Dialect, sources: Sources): readonly CourseTest[];
   /** Says what to change after a run has missed a demand that costs no points, if its test can tell. */

@@ -15,6 +15,7 @@ import { yearNamed, YEARS, findYear, LATEST, type Year } from './years.ts';
 import { LABS, solutionFor } from './labs/index.ts';
 import { UNLISTED, type Rule } from './rules.ts';
 import { describeChanges, ownFiles } from './source/course-files.ts';
+import { filesToHandIn, ownFilesOf } from './source/own-files.ts';
 import { hasBegun } from './source/skeleton.ts';
 import { programsOf, type Solution } from './source/solution.ts';
 
@@ -53,6 +54,16 @@ export const go: Language = {
   courseTests: ({ id }, { edition: year }, { files }) => courseTests(id, yearNamed(year), files),
   canRun,
   vendored,
+  filesToHandIn(sources) {
+    // One archive may be graded for several labs.
+    const labs = [...LABS.keys()].flatMap((id) => {
+      const solution = solutionFor(id, sources.files);
+      return typeof solution === 'string'
+        ? []
+        : (ownFilesOf(sources, solution, yearFor(solution, undefined)) ?? []);
+    });
+    return filesToHandIn(sources, labs);
+  },
   adviceFor,
   seesSituations: (test, { edition: year }) => !('hidesSituations' in ruleOf(test, year)),
   describe: ({ edition: year, compiler }) => [

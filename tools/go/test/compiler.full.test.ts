@@ -28,7 +28,7 @@ describe('the compiler', () => {
         ...extra('import _ "example.org/zap"'),
         'go.mod': 'module example\ngo 1.22\nreplace example.org/zap => ../zap\n',
       },
-      'follows no "replace" out of the folder',
+      'follows no "replace" out of the repository',
     ],
     [
       'an embedded file',
@@ -51,7 +51,7 @@ describe('the compiler', () => {
   ])('refuses %s', async (_, files, message) => {
     expect(await buildWith(files)).toEqual({
       ok: false,
-      code: /folder|download/.test(message) ? 'refused-import' : 'syntax',
+      code: /folder|download|repository/.test(message) ? 'refused-import' : 'syntax',
       message: expect.stringContaining(message),
     });
   });
@@ -88,6 +88,49 @@ describe('the compiler', () => {
         'package clock\nimport _ "unsafe"\n//go:linkname now runtime.nanotime\nfunc now() int64\n',
     });
     expect(outcome).toMatchObject(expected);
+  });
+
+  const TESTER = { 'raft1/test.go': 'package raft\nimport "testing"\ntype Test struct{ t *testing.T }\n' };
+  const TTY = {
+    ...extra('import "example.org/tty"\nvar _ = tty.Size'),
+    'vendor/example.org/tty/tty_linux.go': 'package tty\nimport "syscall"\nconst Size = syscall.TIOCGWINSZ\n',
+  };
+
+  it.each([
+    ["the tester's type", { ...TESTER, ...extra('func name(ts *Test) string { return ts.t.Name() }') }],
+    [
+      "a test's variable",
+      {
+        ...extra('var _ = began'),
+        'raft1/a_test.go': 'package raft\nimport "time"\nvar began = time.Now()\n',
+      },
+    ],
+    [
+      'a module that has only a file for Linux',
+      { ...TTY, 'vendor/example.org/tty/tty_linux.go': 'package tty\nconst Size = 1\n' },
+    ],
+    [
+      'a module with the file that we advise',
+      { ...TTY, 'vendor/example.org/tty/stub_wasip1.go': 'package tty\nconst Size = 1\n' },
+    ],
+  ])('accepts code that uses %s', async (_, files) => {
+    expect(await buildWith(files)).toMatchObject({ ok: true });
+  });
+
+  it("blames a mistake in code that uses the tester's type", async () => {
+    expect(
+      await buildWith({ ...TESTER, ...extra('func count(ts *Test) int { return ts.n }') }),
+    ).toMatchObject({
+      code: 'syntax',
+      message: expect.stringContaining('ts.n undefined'),
+    });
+  });
+
+  it("holds a module that needs Linux's system calls, and names a remedy", async () => {
+    expect(await buildWith(TTY)).toMatchObject({
+      code: 'refused-file',
+      message: expect.stringMatching(/WebAssembly.*stub_wasip1\.go/),
+    });
   });
 
   it.for([

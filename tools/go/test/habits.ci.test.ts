@@ -8,11 +8,13 @@ import { exampleFiles, sourcesOf } from './example-files.ts';
 import { needGo, PACKAGE } from './example.ts';
 
 const read = (name: string): string => readFileSync(join(PACKAGE, 'test/fixtures/habits', name), 'utf8');
-const SOURCES = sourcesOf({
+const CODE = sourcesOf({
   ...exampleFiles({ 'go r.tick()': 'go r.habit()' }),
   'raft1/habits.go': read('habits.go'),
   'raft1/files.go': read('files.go'),
 });
+const OTHERS = { 'raft1/名单': { bytes: Buffer.from([0xff, 0]) }, 'raft1/notes': { size: 1 } };
+const SOURCES = { ...CODE, others: new Map(Object.entries(OTHERS)) };
 let building: ReturnType<typeof go.build> | undefined;
 
 async function verdictOf(habit: string, record = false): Promise<Row['verdict'] | undefined> {
@@ -34,6 +36,7 @@ beforeEach(needGo);
 describe('a program in Go', () => {
   it.each([
     'uses files',
+    'reads its own files',
     'reads a reply into another type',
     'sends a recursive type',
     'mixes gob and labgob',
@@ -64,6 +67,30 @@ describe('a program in Go', () => {
       message: expect.stringContaining(message),
       stack: expect.stringContaining(`(raft1/habits.go:${line})`),
     });
+  });
+
+  it.each([
+    ['computes the name of its file', 'The code looked for notes, but'],
+    ['makes its own network', 'The code calls labrpc.MakeNetwork'],
+  ])('fails with a doubt if it %s', async (habit, doubt) => {
+    expect(JSON.stringify(await verdictOf(habit))).toContain(`go test might not fail here. ${doubt}`);
+  });
+
+  it("fails without a doubt if it misses a file that it doesn't have", async () => {
+    const verdict = await verdictOf("misses a file that it doesn't have");
+    expect(verdict).toMatchObject({ message: expect.stringContaining('open absent') });
+    expect(verdict).not.toHaveProperty('doubt');
+  });
+
+  it('gets another hash with a file that it reads, but not with a new log', async () => {
+    const hashWith = async (more: object): Promise<unknown> => {
+      const others = new Map(Object.entries({ ...OTHERS, ...more }));
+      const built = await go.build({ ...CODE, others }, { id: 'raft' });
+      return built.ok && built.bundle.hash;
+    };
+    const hash = await hashWith({});
+    expect(await hashWith({ 'raft1/out.txt': { size: 9 } })).toBe(hash);
+    expect(await hashWith({ 'raft1/名单': { bytes: Buffer.from('') } })).not.toBe(hash);
   });
 
   it("has labgob's warnings about lost data in its failure", async () => {

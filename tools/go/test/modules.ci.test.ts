@@ -1,6 +1,6 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
@@ -79,6 +79,25 @@ describe("the user's module cache", () => {
     const ringFrom = (path: string): string | undefined =>
       vendored({ ...own, 'go.mod': `${MANIFEST}replace example.org/ring => ${path}\n` }).get(RING);
     expect([ringFrom('./mine'), ringFrom(join(folder, 'mine'))]).toEqual(['package ring\n', undefined]);
+  });
+
+  it('follows a "replace" out of the folder if it stays in the repository, and takes only the code', () => {
+    const ring = { 'go.mod': 'module ring\n', 'ring.go': 'package ring\n', 'notes.txt': 'private' };
+    for (const place of ['repository/third', 'third']) writeFiles(join(folder, place), Object.entries(ring));
+    writeFiles(folder, [['repository/.git', '']]);
+    const from = (path: string): [string, string][] => {
+      const own = sourcesOf({
+        'go.mod': `module example\ngo 1.22\nrequire ring v0.0.0\nreplace ring => ${path}\n`,
+        'raft1/user.go': 'package raft\nimport _ "ring"\n',
+      });
+      const root = join(realpathSync(folder), 'repository/labs');
+      return [...withCachedModules({ ...own, root }, findToolchain()).files].slice(own.files.size).sort();
+    };
+    expect(from('../third')).toEqual([
+      ['vendor/modules.txt', expect.not.stringContaining(folder)],
+      ['vendor/ring/ring.go', 'package ring\n'],
+    ]);
+    expect(from('../../third')).toEqual([]);
   });
 
   it.each(['1.15', '1.22'])('gives a folder that Go builds without any cache, under go %s', (version) => {

@@ -20,9 +20,12 @@ export function submittedFiles(files: ReadonlyMap<string, string>): [path: strin
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** The zip archive to submit. */
-export function archiveOf(files: ReadonlyMap<string, string>): Uint8Array {
-  return zipOf(submittedFiles(files));
+/** The zip archive to submit. `others` has the files that aren't sources. */
+export function archiveOf(
+  files: ReadonlyMap<string, string>,
+  others: ReadonlyMap<string, Uint8Array> = new Map(),
+): Uint8Array {
+  return zipOf([...submittedFiles(files), ...others]);
 }
 
 /**

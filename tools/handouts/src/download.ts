@@ -6,8 +6,15 @@ import { SOURCE_PATH, type Files } from './files.ts';
 const TIME = new Date(2020, 0, 1);
 
 /** Packs text files. */
-export function zipOf(files: readonly (readonly [path: string, text: string])[]): Uint8Array {
-  return zipSync(Object.fromEntries(files.map(([path, text]) => [path, strToU8(text)])), { mtime: TIME });
+export function zipOf(
+  files: readonly (readonly [path: string, contents: string | Uint8Array])[],
+): Uint8Array {
+  return zipSync(
+    Object.fromEntries(
+      files.map(([path, contents]) => [path, typeof contents === 'string' ? strToU8(contents) : contents]),
+    ),
+    { mtime: TIME },
+  );
 }
 
 /** Packs every file of a lab and of its lower layers, in the folders that `lockstep submit` uses. */

@@ -9,7 +9,12 @@ export type EntryKind = 'file' | 'folder' | 'link' | 'other';
  *
  * @throws {@link Refusal} for an entry that could point outside the archive.
  */
-export function admitEntry(raw: string, kind: EntryKind, collector: SourceCollector): string | undefined {
+export function admitEntry(
+  raw: string,
+  kind: EntryKind,
+  size: number,
+  collector: SourceCollector,
+): string | undefined {
   // Some Windows tools write backslashes.
   const name = raw.replaceAll('\\', '/');
   const parts = name.split('/').filter((part) => part !== '' && part !== '.');
@@ -19,7 +24,8 @@ export function admitEntry(raw: string, kind: EntryKind, collector: SourceCollec
       `${show(raw)} points outside the archive; create the archive from a plain folder.`,
     );
   }
-  if (parts.some(isIgnored)) return undefined;
+  const hidden = parts.findIndex(isIgnored);
+  if (hidden >= 0) return void collector.skip(parts.slice(0, hidden + 1).join('/'));
   const path = parts.join('/');
   collector.checkLength(path);
   collector.countEntry(path);
@@ -35,7 +41,5 @@ export function admitEntry(raw: string, kind: EntryKind, collector: SourceCollec
   }
   collector.checkDepth(path, parts.length - 1);
   if (kind !== 'file') return undefined;
-  if (collector.wants(path)) return path;
-  collector.ignore(path);
-  return undefined;
+  return collector.wants(path) || collector.ignore(path, size) ? path : undefined;
 }

@@ -84,8 +84,8 @@ class TarReader {
 
   #read(entry: ReadEntry): void {
     if (entry.size > this.largest.size) this.largest = { path: entry.path, size: entry.size };
-    const path = admitEntry(entry.path, kindOf(entry.type), this.#collector);
-    if (path === undefined || !this.#collector.open(path, entry.size)) {
+    const path = admitEntry(entry.path, kindOf(entry.type), entry.size, this.#collector);
+    if (path === undefined || (this.#collector.wants(path) && !this.#collector.open(path, entry.size))) {
       entry.resume();
       return;
     }

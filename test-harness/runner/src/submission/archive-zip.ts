@@ -33,8 +33,14 @@ export async function readZip(bytes: Buffer, collector: SourceCollector): Promis
     for (;;) {
       const entry = await nextEntry(zip);
       if (entry === undefined) return;
-      const path = admitEntry(nameOf(entry), kindOf(entry), collector);
+      const path = admitEntry(nameOf(entry), kindOf(entry), entry.uncompressedSize, collector);
       if (path === undefined) continue;
+      if (!collector.wants(path)) {
+        // The code may never open this file, so one that we can't unpack is only left out.
+        const bytes = await contents(zip, entry).catch(() => undefined);
+        if (bytes !== undefined) collector.take(path, bytes);
+        continue;
+      }
       if (entry.isEncrypted()) {
         throw new Refusal(
           'refused-file',

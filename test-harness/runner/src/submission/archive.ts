@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import type { OtherFilter } from './other-files.ts';
 import { ARCHIVE_NAME, Refusal, show, SourceCollector } from './sources.ts';
 import type { Sources } from './sources.ts';
 
@@ -10,8 +11,13 @@ import type { Sources } from './sources.ts';
  * @param path the archive's path, used for its name.
  * @throws {@link Refusal} with a message for the student.
  */
-export async function readArchive(bytes: Uint8Array, path: string, wanted?: RegExp): Promise<Sources> {
-  const collector = new SourceCollector('archive', wanted);
+export async function readArchive(
+  bytes: Uint8Array,
+  path: string,
+  wanted?: RegExp,
+  wantsOther?: OtherFilter,
+): Promise<Sources> {
+  const collector = new SourceCollector('archive', wanted, wantsOther);
   const name = basename(path);
   if (bytes.length === 0) throw new Refusal('refused-file', `${show(name)} is empty (0 bytes).`);
   const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);

@@ -11,8 +11,9 @@ import {
   realpathSync,
   type Stats,
 } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, join, posix, resolve } from 'node:path';
 import { readArchive } from './archive.ts';
+import { filterFor, type OtherFilter } from './other-files.ts';
 import { placedOver, sortedIntoPackages } from './packages.ts';
 import {
   describeBytes,
@@ -37,6 +38,8 @@ export interface IngestOptions {
   readonly isOwn?: boolean;
   /** Matches the paths of the files to read. Default: TypeScript and JSON. */
   readonly wanted?: RegExp;
+  /** Chooses among the other files. Default: none. */
+  readonly wantsOther?: OtherFilter | undefined;
 }
 
 /**
@@ -56,7 +59,7 @@ export async function ingest(path: string, options: IngestOptions = {}): Promise
     const limit = describeBytes(INGEST_LIMITS.archiveBytes);
     throw new Refusal('refused-file', `The archive is larger than ${limit}.`);
   }
-  return readArchive(readOnce(absolute, stats, basename(path)), absolute, options.wanted);
+  return readArchive(readOnce(absolute, stats, basename(path)), absolute, options.wanted, options.wantsOther);
 }
 
 /**
@@ -86,8 +89,9 @@ export function ingestFiles(
   root: string,
   files: ReadonlyMap<string, string>,
   wanted?: RegExp,
+  wantsOther?: OtherFilter,
 ): Sources {
-  const collector = new SourceCollector('submission', wanted);
+  const collector = new SourceCollector('submission', wanted, wantsOther);
   for (const [path, absolute] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
     collector.checkLength(path);
     collector.countEntry(path);
@@ -108,7 +112,7 @@ class FolderReader {
   readonly #options: IngestOptions;
 
   constructor(root: string, options: IngestOptions) {
-    this.collector = new SourceCollector('folder', options.wanted);
+    this.collector = new SourceCollector('folder', options.wanted, options.wantsOther);
     this.#root = root;
     this.#options = options;
   }
@@ -116,8 +120,9 @@ class FolderReader {
   walk(folder: string, depth: number): void {
     this.collector.checkDepth(folder, depth);
     for (const name of readdirSync(join(this.#root, folder)).sort()) {
-      if (isIgnored(name)) continue;
-      this.#take(folder === '' ? name : `${folder}/${name}`, depth);
+      const path = folder === '' ? name : `${folder}/${name}`;
+      if (isIgnored(name)) this.collector.skip(path);
+      else this.#take(path, depth);
     }
   }
 
@@ -145,11 +150,24 @@ function takeFile(
   if (!stats.isFile()) {
     throw new Refusal('refused-file', `${show(path)} is not a regular file; remove it.`);
   }
-  if (!collector.wants(path)) return collector.ignore(path);
-  if (stats.nlink > 1 && !isOwn) {
+  const mayBeForeign = stats.nlink > 1 && !isOwn;
+  if (!collector.wants(path)) {
+    if (collector.ignore(path, stats.size) && !mayBeForeign) takeOther(collector, path, absolute, stats);
+    return;
+  }
+  if (mayBeForeign) {
     throw new Refusal('refused-file', `${show(path)} is a hard link; hand in a copy.`);
   }
   if (collector.open(path, stats.size)) collector.take(path, readOnce(absolute, stats, path));
+}
+
+/** A log may be growing, and the code may never open this file. So one that we can't read is only left out. */
+function takeOther(collector: SourceCollector, path: string, absolute: string, stats: Stats): void {
+  try {
+    collector.take(path, readOnce(absolute, stats, path));
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+  }
 }
 
 /**
@@ -219,7 +237,7 @@ export async function readSubmission(handin: Handin, options: IngestOptions = {}
     const read = async (how: IngestOptions): Promise<Sources> =>
       handin.files === undefined
         ? await ingest(handin.path, how)
-        : ingestFiles(handin.name, handin.path, handin.files, how.wanted);
+        : ingestFiles(handin.name, handin.path, handin.files, how.wanted, how.wantsOther);
     const inGo = { ...options, wanted: GO_SOURCE };
     const first = await read(options).catch(async (error: unknown) => {
       // Logs in JSON can exceed the limits, but a repository in Go doesn't need them.
@@ -228,16 +246,32 @@ export async function readSubmission(handin: Handin, options: IngestOptions = {}
       return scripts;
     });
     if (!isInGo(first)) return { ok: true, sources: first };
-    const sources = await read(inGo);
-    if (handin.earlier !== undefined)
-      return { ok: true, sources: corrected(await ingest(handin.earlier, inGo), sources) };
-    const files = sortedIntoPackages(sources.files);
-    if (files !== sources.files) refuseUnread(sources);
-    return { ok: true, sources: { ...sources, files, wasFlat: files !== sources.files } };
+    const readGo = async (how: IngestOptions): Promise<Sources> => {
+      const own = await read(how);
+      return handin.earlier === undefined
+        ? inPackages(own)
+        : corrected(await ingest(handin.earlier, how), own);
+    };
+    const sources = await readGo(inGo);
+    // Only the code can tell which other files matter.
+    const wantsOther = filterFor(sources.files, sources.others);
+    return { ok: true, sources: wantsOther === undefined ? sources : await readGo({ ...inGo, wantsOther }) };
   } catch (error) {
     if (error instanceof Refusal) return { ok: false, code: error.code, message: error.message };
     throw error;
   }
+}
+
+function inPackages(sources: Sources): Sources {
+  const files = sortedIntoPackages(sources.files);
+  if (files === sources.files) return { ...sources, wasFlat: false };
+  refuseUnread(sources);
+  // Any of the packages may have had the other files beside it.
+  const folders = new Set([...files.keys()].map((path) => posix.dirname(path)));
+  const others = [...folders].flatMap((folder) =>
+    [...(sources.others ?? [])].map(([path, file]) => [posix.join(folder, path), file] as const),
+  );
+  return { ...sources, files, others: new Map(others), wasFlat: true };
 }
 
 /** We can't tell which package such a file belongs to, so a build would go on without it. */
@@ -247,7 +281,15 @@ function refuseUnread({ unread: [first] }: Sources): void {
 
 function corrected(earlier: Sources, later: Sources): Sources {
   refuseUnread(later);
-  return { ...later, unread: earlier.unread, files: placedOver(earlier.files, later.files) };
+  const others = [...(earlier.others ?? [])].map(
+    ([path, file]) => [path, later.others?.get(posix.basename(path)) ?? file] as const,
+  );
+  return {
+    ...later,
+    unread: earlier.unread,
+    others: new Map(others),
+    files: placedOver(earlier.files, later.files),
+  };
 }
 
 /** A repository in Go may have TypeScript too, such as a log viewer or starters. Only a lab's code counts. */

@@ -2,6 +2,7 @@ import { isOtherSource, LANGUAGE_FILES } from '../language-files.ts';
 import { isOwnTest } from '@lockstep/simulator/suite';
 import { visibleText } from '@lockstep/simulator/trace';
 import { decodeLossy } from './decode-text.ts';
+import type { OtherFile, OtherFilter } from './other-files.ts';
 import { createHash } from 'node:crypto';
 
 /** Why a submission could not be bundled. */
@@ -53,6 +54,8 @@ export interface Sources {
   readonly archives?: readonly string[];
   /** Paths of the files that aren't sources, such as `raft.rar`. */
   readonly ignored?: readonly string[];
+  /** In Go, all files that aren't sources, by path. Only those that the code may read have their contents. */
+  readonly others?: ReadonlyMap<string, OtherFile>;
   /** The files came without folders, and were sorted into those of their packages. */
   readonly wasFlat?: boolean;
   /** The libraries among the files, which can be imported by name. */
@@ -104,6 +107,9 @@ export class SourceCollector {
   readonly #unread = new Map<string, string>();
   readonly #links = new Set<string>();
   readonly #ignored: string[] = [];
+  readonly #others = new Map<string, OtherFile>();
+  readonly #wantsOther: OtherFilter | undefined;
+  #otherBytes = 0;
   /** The paths before Unicode normalization. */
   readonly #spellings = new Set<string>();
   readonly #entriesBelow = new Map<string, number>();
@@ -113,7 +119,8 @@ export class SourceCollector {
   #bytes = 0;
 
   /** @param what "folder" or "archive", for messages. */
-  constructor(what: string, wanted: RegExp = SOURCE) {
+  constructor(what: string, wanted: RegExp = SOURCE, wantsOther?: OtherFilter) {
+    this.#wantsOther = wantsOther;
     this.#wanted = wanted;
     this.#what = what;
   }
@@ -146,9 +153,17 @@ export class SourceCollector {
     return this.#wanted !== GO_SOURCE && this.wants(path);
   }
 
-  /** Records a file that isn't a source. */
-  ignore(path: string): void {
+  /** Records a file that isn't a source. Returns true if the caller should try to read it, for {@link take}. */
+  ignore(path: string, size: number): boolean {
     this.#ignored.push(path);
+    this.#others.set(path.normalize('NFC'), { size });
+    // The filter's own limit doesn't count the files outside the solution's folder.
+    return this.#wantsOther?.(path, size) === true && (this.#otherBytes += size) <= INGEST_LIMITS.totalBytes;
+  }
+
+  /** Records the name of a file or folder that is skipped entirely. */
+  skip(path: string): void {
+    if (this.#others.size < INGEST_LIMITS.entries) this.#others.set(path.normalize('NFC'), {});
   }
 
   /** Refuses a path if it, or a name in it, is too long. */
@@ -202,10 +217,11 @@ export class SourceCollector {
   }
 
   /**
-   * Adds the contents of a file that `open` accepted. An invalid byte becomes U+FFFD, which is harmless in a comment or
+   * Adds a file that `open` or `ignore` accepted. An invalid byte becomes U+FFFD, which is harmless in a comment or
    * a string, and a syntax error anywhere else.
    */
   take(path: string, bytes: Uint8Array): void {
+    if (!this.wants(path)) return void this.#others.set(path.normalize('NFC'), { size: bytes.length, bytes });
     this.#spellings.add(path);
     const text = decodeLossy(bytes);
     // In UTF-16 without a byte order mark, the compiler would only complain about an invisible character.
@@ -223,6 +239,7 @@ export class SourceCollector {
   /** Records a link, which is never followed. Most links are unrelated to the code, such as a `README`. */
   leaveLink(path: string): void {
     this.#links.add(path.normalize('NFC'));
+    this.skip(path);
   }
 
   /**
@@ -237,14 +254,16 @@ export class SourceCollector {
       throw new Refusal('refused-file', `${show(entered)} is a link; hand in the folder itself.`);
     }
     const prefix = this.#wrapping();
-    const unwrap = (files: ReadonlyMap<string, string>): Map<string, string> => {
-      return new Map([...files].sort(byPath).map(([path, text]) => [path.slice(prefix.length), text]));
+    const unwrap = <T>(files: ReadonlyMap<string, T>): Map<string, T> => {
+      const inside = [...files].filter(([path]) => path.startsWith(prefix));
+      return new Map(inside.sort(byPath).map(([path, file]) => [path.slice(prefix.length), file]));
     };
     const links = [...this.#links].filter((path) => path.startsWith(prefix));
     const unread = new Map([...this.#unread, ...links.map((path) => [path, LINK] as const)]);
     const archives = this.#ignored.filter((path) => ARCHIVE_NAME.test(path));
     const ignored = this.#ignored.map((path) => (path.startsWith(prefix) ? path.slice(prefix.length) : path));
-    return { name, root, files: unwrap(this.#files), unread: unwrap(unread), archives, ignored };
+    const others = this.#wanted === GO_SOURCE && { others: unwrap(this.#others) };
+    return { name, root, files: unwrap(this.#files), unread: unwrap(unread), archives, ignored, ...others };
   }
 
   #wrapping(): string {
@@ -260,7 +279,7 @@ export class SourceCollector {
   }
 }
 
-function byPath([a]: readonly [string, string], [b]: readonly [string, string]): number {
+function byPath([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 

@@ -2,12 +2,22 @@ import { digestSources, mapWithSources, type Sources } from '@lockstep/test-harn
 import type { BuildOutcome, Bundle } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import type { Supply } from '../files/supply.ts';
 import type { Year } from '../years.ts';
-import { doubtAbout } from '../source/blame.ts';
+import { doubtAbout, forOtherSystems } from '../source/blame.ts';
 import { describeDraft } from '../source/drafts.ts';
+import { excludedFile, isInFallbacks, nextFallbacks } from '../source/fallbacks.ts';
+import { ownFilesOf, supplyOf } from '../source/own-files.ts';
 import { blanksIn } from '../source/skeleton.ts';
 import { isCompiled, programsOf, type Files, type Solution } from '../source/solution.ts';
-import { Incomplete, makeWorkspace, placeOf, Unbuildable } from '../source/workspace.ts';
+import {
+  Incomplete,
+  makeWorkspace,
+  NO_FALLBACKS,
+  placeOf,
+  Unbuildable,
+  type Fallbacks,
+} from '../source/workspace.ts';
 import { builderDigest } from './builder.ts';
 import { CompilerStopped } from './compile.ts';
 import { buildProgram, type BuildOptions } from './program.ts';
@@ -41,7 +51,7 @@ export async function buildBundle(
     }
     try {
       if (typeof solution === 'string') throw new Incomplete(solution);
-      const { program, workspace } = await buildOne(sources, solution, options);
+      const { program, workspace } = await buildWithFallbacks(sources, solution, options);
       exports[name] = program;
       for (const path of workspace.keys()) compiled.add(path);
       canRun ||= isWanted;
@@ -56,7 +66,11 @@ export async function buildBundle(
     const message = `${refusal.message}\nAnother part of this lab compiles. Run it with lockstep test --part.`;
     return { ok: false, code: 'refused-file', message };
   }
-  return refusal ?? (canRun ? undefined : absence) ?? bundleOf(sources, exports, compiled, options.env);
+  const own = ownFilesOf(sources, whole, options.year);
+  const supply = own && supplyOf(own, whole);
+  return (
+    refusal ?? (canRun ? undefined : absence) ?? bundleOf(sources, exports, compiled, options.env, supply)
+  );
 }
 
 /** False for a saved bundle that another version of Lockstep has built. */
@@ -68,15 +82,43 @@ function header(): string {
   return `// Built by ${builderDigest()}\n`;
 }
 
+interface Built {
+  readonly program: string;
+  readonly workspace: Files;
+}
+
+async function buildWithFallbacks(
+  sources: Sources,
+  solution: Solution,
+  options: BundleOptions,
+  fallbacks = NO_FALLBACKS,
+): Promise<Built> {
+  try {
+    return await buildOne(sources, solution, options, fallbacks);
+  } catch (error) {
+    const next = isOfCompiler(error) ? nextFallbacks(error.message, sources.files, fallbacks) : undefined;
+    if (next === undefined) throw error;
+    return buildWithFallbacks(sources, solution, options, next).catch((later: unknown) => {
+      // If a fallback doesn't compile itself, the student needs to know what it was for.
+      throw isOfCompiler(later) && isInFallbacks(later.message, next) ? error : later;
+    });
+  }
+}
+
+function isOfCompiler(error: unknown): error is Error {
+  return error instanceof Unbuildable || error instanceof CompilerStopped;
+}
+
 async function buildOne(
   { files, unread }: Sources,
   solution: Solution,
   { year, ...options }: BundleOptions,
-): Promise<{ readonly program: string; readonly workspace: Files }> {
+  fallbacks: Fallbacks,
+): Promise<Built> {
   const toolchain = findToolchain();
   const isStandard = (path: string): boolean =>
     /^[a-z]\w*(?:\/\w+)*$/.test(path) && existsSync(join(toolchain.root, 'src', path));
-  const workspace = makeWorkspace(files, solution, { year, minor: toolchain.minor, isStandard });
+  const workspace = makeWorkspace(files, solution, { year, minor: toolchain.minor, isStandard, fallbacks });
   const isUsed = inPackagesOf(workspace.keys());
   for (const [path, reason] of unread)
     if (isUsed(path) && isCompiled(path)) throw new Incomplete(`${path} ${reason}.`);
@@ -96,22 +138,28 @@ function bundleOf(
   exports: object,
   compiled: ReadonlySet<string>,
   env: readonly string[],
+  supply: Supply | undefined,
 ): BuildOutcome {
   const sources = [...files.keys()].filter(
     (path) => path.endsWith('.go') && compiled.has(`solution/${path}`),
   );
   const blanks = blanksIn(new Map([...files].filter(([path]) => sources.includes(path))));
-  const data = JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }) });
+  const data = JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }), files: supply });
   const js = `${header()}var __lockstepExports = ${data};`;
   const isUsed = inPackagesOf(compiled);
   const own = [...files].filter(([path]) => isUsed(path) || /(?:^|\/)(?:go\.mod|modules\.txt)$/.test(path));
   if (env.length > 0) own.push(['', env.join('\0')]);
+  // Only the files that a run can see count, or each new debug log would outdate the stored runs.
+  if (supply !== undefined && supply.files.length + supply.folders.length > 0)
+    own.push(['/', JSON.stringify([supply.folders, supply.files])]);
   const map = mapWithSources(JSON.stringify({ version: 3, sources, names: [], mappings: '' }), files);
   return { ok: true, bundle: { name, hash: digestSources(own), js, map } };
 }
 
 /** Throws the error again if the submission isn't its cause. */
 function refusalOf(error: unknown, files: Files, packages: readonly string[]): Refusal {
+  const excluded = error instanceof Error ? excludedFile(error.message, files) : undefined;
+  if (excluded !== undefined) return { ok: false, code: 'refused-file', message: forOtherSystems(excluded) };
   if (error instanceof CompilerStopped) return { ok: false, code: 'build-crashed', message: error.message };
   if (!(error instanceof Unbuildable)) throw error;
   const doubt = doubtAbout(error.message, files);

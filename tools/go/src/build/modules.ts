@@ -1,11 +1,12 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import { isUtf8 } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, posix, sep } from 'node:path';
+import { basename, dirname, join, posix, sep } from 'node:path';
 import { COURSE_PACKAGE } from '../source/course-files.ts';
 import { filesIn, isCompiled, manifestsOf, type Files } from '../source/solution.ts';
+import { replacementsIn } from '../source/replacements.ts';
 import { environment, WALL_MS, writeFiles } from './compile.ts';
 import { GO, type Toolchain } from './toolchain.ts';
 
@@ -26,7 +27,8 @@ export function withCachedModules(sources: Sources, go: Toolchain): Sources {
       isCompiled(path) && !COURSE_PACKAGE.test(posix.dirname(path)) && REMOTE_IMPORT.test(text),
   );
   const manifests = manifestsOf(files).filter(([, text]) => text.includes('require'));
-  if (!isNeeded || manifests.length === 0) return sources;
+  const hasReplacements = manifests.some(([, text]) => replacementsIn(text).length > 0);
+  if (!(isNeeded || hasReplacements) || manifests.length === 0) return sources;
   const [all, unread] = [new Map(files), new Map(sources.unread)];
   const temporary = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
   try {
@@ -35,11 +37,14 @@ export function withCachedModules(sources: Sources, go: Toolchain): Sources {
     writeFiles(empty, [['go.mod', '']]);
     for (const [manifest, text] of manifests) {
       const folder = posix.dirname(manifest);
+      const moved = new Map<string, string>();
       const confined = text.replace(REPLACEMENT, (target) => {
         const path = target.replaceAll('"', '');
-        return path.startsWith('.') && files.has(posix.join(folder, path, 'go.mod'))
-          ? target
-          : JSON.stringify(empty);
+        if (!path.startsWith('.')) return JSON.stringify(empty);
+        if (files.has(posix.join(folder, path, 'go.mod'))) return target;
+        const place = inRepository(sources.root, posix.join(folder, path));
+        if (place !== undefined) moved.set(place, path);
+        return JSON.stringify(place ?? empty);
       });
       // The build doesn't insist on a newer Go either.
       const usable = confined.replace(/^go 1\.(\d+)\S*/m, (line, minor) =>
@@ -51,8 +56,9 @@ export function withCachedModules(sources: Sources, go: Toolchain): Sources {
       for (const [name, contents] of texts) {
         const path = posix.join(folder, 'vendor', name);
         const isOwn = files.has(path) || (isCompiled(path) && filesIn(files, posix.dirname(path)).length > 0);
-        if (isOwn) continue;
-        all.set(path, contents);
+        // Go copies all files beside a package, and a student's own may be private.
+        if (isOwn || (moved.size > 0 && !isCompiled(name) && name !== 'modules.txt')) continue;
+        all.set(path, name === 'modules.txt' ? withOwnPaths(contents, moved) : contents);
         const reason = whyRefused(name, texts, binaries);
         if (reason !== undefined) unread.set(path, reason);
       }
@@ -61,6 +67,24 @@ export function withCachedModules(sources: Sources, go: Toolchain): Sources {
   } finally {
     rmSync(temporary, { recursive: true, force: true });
   }
+}
+
+/**
+ * Returns the real path of a module beside the submission's folder, if both are in one repository. Without Git, that is
+ * the folder above MIT's `src`.
+ */
+function inRepository(root: string, path: string): string | undefined {
+  if (!existsSync(join(root, path, 'go.mod'))) return undefined;
+  let top = root;
+  while (!existsSync(join(top, '.git')) && top !== dirname(top)) top = dirname(top);
+  if (top === dirname(top)) top = basename(root) === 'src' ? dirname(root) : root;
+  const place = realpathSync(join(root, path));
+  return place.startsWith(top + sep) ? place : undefined;
+}
+
+/** Go accepts a vendor folder only if its list has the same paths as go.mod. */
+function withOwnPaths(list: string, moved: ReadonlyMap<string, string>): string {
+  return list.replace(/(?<==> ).+/g, (place) => moved.get(place) ?? place);
 }
 
 /** A submission has only text. A module can do without its logo, but not without a file that it embeds. */

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { contentsOf, entriesOf, fail, FileSystem, type Inode } from './file-system.ts';
+import { contentsOf, entriesOf, fail, FileSystem, unlessFailing, type Inode } from './file-system.ts';
 
 /** The descriptor of the root folder, and the one on which guest/bridge waits. Files get the numbers after those. */
 export const [ROOT, IDLE] = [3, 100];
@@ -41,21 +41,35 @@ export class Descriptors {
   readonly #opened = new Map<number, Opened>();
   readonly #print: (bytes: Buffer) => void;
   readonly #isForLogs: boolean;
+  readonly #prepare: ((files: FileSystem) => void) | undefined;
   #files: FileSystem | undefined;
   #latest = IDLE;
 
   /**
    * @param shared without it, the program gets files of its own, which we take for debug logs. What it writes then
    *   counts as printed. It can write to any path, because the student's machine may have that folder.
+   * @param prepare fills those files of its own, before their first use.
    */
-  constructor(print: (bytes: Buffer) => void, shared?: FileSystem) {
+  constructor(print: (bytes: Buffer) => void, shared?: FileSystem, prepare?: (files: FileSystem) => void) {
+    this.#prepare = prepare;
     this.#print = print;
     this.#files = shared;
     this.#isForLogs = shared === undefined;
   }
 
   get files(): FileSystem {
-    return (this.#files ??= standardFiles());
+    if (this.#files === undefined) {
+      this.#files = standardFiles();
+      this.#prepare?.(this.#files);
+    }
+    return this.#files;
+  }
+
+  /** Returns the file that a program asks for. */
+  lookUp(path: string): Inode {
+    const found = unlessFailing(() => this.files.find(path));
+    if (found === undefined) this.files.onUse?.('missing', path);
+    return found ?? this.files.get(path);
   }
 
   get(descriptor: number): Opened {
@@ -74,7 +88,7 @@ export class Descriptors {
     const creates = mode.creates === true || (this.#isForLogs && mode.appends === true);
     if (creates && this.#isForLogs) files.createFolders(posix.dirname(path));
     const isNew = creates && (mode.isExclusive === true || files.find(path) === undefined);
-    const inode = isNew ? files.create(path, 'file') : files.get(path);
+    const inode = isNew ? files.create(path, 'file') : this.lookUp(path);
     if (mode.isFolder === true) entriesOf(inode);
     else if (mode.writes === true && inode.entries !== undefined) fail('EISDIR');
     if (mode.truncates === true) files.resize(inode, 0);
@@ -94,6 +108,10 @@ export class Descriptors {
     if (descriptor < ROOT) return 0;
     const opened = this.get(descriptor);
     if (opened.mode.reads !== true) fail('EBADF');
+    if (opened.inode.isWithheld === true) {
+      this.files.onUse?.('withheld', opened.path);
+      fail('EIO');
+    }
     const count = contentsOf(opened.inode)
       .subarray(offset ?? opened.position)
       .copy(into);

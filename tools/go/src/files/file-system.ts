@@ -5,6 +5,7 @@ export const ERRNO = {
   ECONNREFUSED: 14,
   EEXIST: 20,
   EINVAL: 28,
+  EIO: 29,
   EISDIR: 31,
   EMFILE: 33,
   ENAMETOOLONG: 37,
@@ -51,6 +52,8 @@ export interface Inode {
   size: number;
   /** The number of names and descriptors that refer to it. At 0, its space is free. */
   holders: number;
+  /** The solution has this file, but we lack its contents. Emptying it clears this. */
+  isWithheld?: boolean;
 }
 
 /** The size of a file system, in bytes. */
@@ -64,6 +67,8 @@ const NOTHING = Buffer.alloc(0);
  * symbolic links, permissions or times.
  */
 export class FileSystem {
+  /** Called when a program looks for a file in vain, lists a folder, or reads a file whose contents we lack. */
+  onUse: ((use: 'missing' | 'listed' | 'withheld', path: string) => void) | undefined;
   #inodes = 0;
   #used = 0;
   readonly #root = this.#inode('folder');
@@ -131,6 +136,7 @@ export class FileSystem {
     if (size < file.size) file.buffer = Buffer.from(file.buffer.subarray(0, size));
     else if (size > file.buffer.length) file.buffer = Buffer.concat([file.buffer], Math.ceil(1.5 * size));
     file.size = size;
+    if (size === 0) file.isWithheld = false;
   }
 
   /** Writes at a position, which may be beyond the end. */

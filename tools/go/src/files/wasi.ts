@@ -126,6 +126,7 @@ function descriptorCalls(caller: Caller): Record<string, Call> {
     fd_readdir(fd, at, size, first, out) {
       const opened = caller.descriptors().get(fd);
       const memory = caller.memory();
+      if (first === 0) caller.descriptors().files.onUse?.('listed', opened.path);
       if (first === 0 || opened.listing === undefined) opened.listing = [...entriesOf(opened.inode)];
       let used = 0;
       for (const [i, [name, inode]] of opened.listing.slice(first, first + size).entries()) {
@@ -153,7 +154,7 @@ function pathCalls(caller: Caller): Record<string, Call> {
         .writeUInt32LE(caller.descriptors().open(path(fd, at, size), modeOf(how, rights, flags)), out);
     },
     path_filestat_get: (fd, _lookup, at, size, out) =>
-      putStatus(caller.memory(), out, files().get(path(fd, at, size))),
+      putStatus(caller.memory(), out, caller.descriptors().lookUp(path(fd, at, size))),
     path_filestat_set_times: (fd, _lookup, at, size) => void files().get(path(fd, at, size)),
     path_readlink: (...given) => fail(files().find(path(...given)) === undefined ? 'ENOENT' : 'EINVAL'),
     path_create_directory: (...given) => void files().create(path(...given), 'folder'),

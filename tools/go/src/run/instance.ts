@@ -4,13 +4,16 @@ import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { watchRaces } from '../races/check.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
 import { crashOf, lastPrintsOf } from './crash.ts';
+import { raiseDoubt } from './doubts.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
 import { Marks } from './marks.ts';
+import { addOwnFiles, startVariables } from './own-files.ts';
 import { Polls } from './polls.ts';
 import { fromBytes, INPUT, type Output, type Packet } from './protocol.ts';
 import { callersAt } from './symbols.ts';
+import { say } from './words.ts';
 
 /** What a recorded run wants to know about a program. */
 export type Recording = Pick<
@@ -54,6 +57,7 @@ export class Instance {
   readonly #polls: Polls | undefined;
   #timer: { readonly dueNs: number; readonly timer: Timer } | undefined;
   #isIdle = false;
+  #hasDoubt = false;
   #logsShownNs = 0;
   #exitTrace = '';
   #stacks = '';
@@ -73,7 +77,10 @@ export class Instance {
     this.#polls = recording.onRepeat && new Polls(program, host.id, recording.onRepeat);
     this.races = watchRaces(program, host.id, () => this.isStopped || this.#sendLast(INPUT.kill()));
     this.machine = Machine.for(program, host.id, {
+      env: startVariables(),
       ...owner,
+      prepareFiles: addOwnFiles,
+      unsupported: (name) => this.#unsupported(name),
       races: this.races,
       passed:
         this.marks &&
@@ -209,6 +216,11 @@ export class Instance {
       this.#owner.crashed(...crash);
       this.isStopped = true;
     }
+  }
+
+  #unsupported(name: string): void {
+    if (!this.#hasDoubt) raiseDoubt(() => say('unsupported call', { name }));
+    this.#hasDoubt = true;
   }
 
   #print(): void {

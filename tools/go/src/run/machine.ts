@@ -67,6 +67,10 @@ export interface Owner {
   readonly callsOvertake?: boolean | undefined;
   /** Files that the program shares with others. By default, it has its own until it ends. */
   readonly files?: FileSystem;
+  /** Fills the files that it has otherwise. */
+  readonly prepareFiles?: (files: FileSystem) => void;
+  /** The program has called something of the course's tester that ours lacks; see guest/bridge/unsupported.go. */
+  readonly unsupported?: (name: string) => void;
   readonly gate?: Gate;
   readonly races?: RaceHooks;
   readonly globals?: GlobalHooks | undefined;
@@ -270,6 +274,7 @@ export class Machine {
       clerk: (address: number, type: number) => this.#owner.clerkMade?.(address, type),
       global: (kind: number, name: number, length: number, at: number, size: number) =>
         this.#owner.globals?.listed(() => this.bytes, kind, fromBytes(this.#read(name, length)), at, size),
+      unsupported: (name: number, size: number) => this.#owner.unsupported?.(this.#read(name, size)),
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
       callsOvertake: () => Number(this.#owner.callsOvertake === true),
       wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
@@ -359,7 +364,8 @@ export class Machine {
     };
     return fileCalls({
       memory: () => this.bytes,
-      descriptors: () => (this.#descriptors ??= new Descriptors(print, this.#owner.files)),
+      descriptors: () =>
+        (this.#descriptors ??= new Descriptors(print, this.#owner.files, this.#owner.prepareFiles)),
       gate: () => this.#owner.gate,
       charge: (bytes) => this.#charge(COST.call + bytes * COST.fileByte),
     });

@@ -42,6 +42,17 @@ const ENGLISH = {
     'No clerk of the minority got an answer within {seconds} s after the partition had healed',
   'progress/time limit': "The test didn't finish within {seconds} s",
   'snapshot kept/never': '{node} saved no snapshot, although 200 more commands were committed.',
+  'unsupported call': "The code calls {name}, which only MIT's tester supports. Delete that call.",
+  'file not named': [
+    'The code looked for {path}, but Lockstep supplies a file only if the code has its path in a string. ',
+    'Write it out, as in os.Open("data/peers.json").',
+  ],
+  'file not packed': [
+    'The code reads {path}, but Lockstep supplies no hidden files and no links, and only 1 MiB for each file and 4 MiB in all. ',
+    'Put what the code needs into a small, plain file.',
+  ],
+  'file outside':
+    "The code looked for {path}, which is outside the solution. Move that file into the package's folder.",
   doubt: 'go test might not fail here. {reason}',
   'globals/changed':
     "Several machines changed the global variable {name}. They share it in MIT's tester, but here each has a copy.",

@@ -1,6 +1,7 @@
 /* A compile error earns 0 points only if `go test` would report it too. */
 import { show } from '@lockstep/test-harness/load';
 import { posix } from 'node:path';
+import { isConditional } from './other-systems.ts';
 import { declaredNames, type Files } from './solution.ts';
 import { placeOf } from './workspace.ts';
 
@@ -22,7 +23,12 @@ const OF_SKELETON = new RegExp(
 export function doubtAbout(errors: string, files: Files): string | undefined {
   if (errors.includes(': syntax error: ')) return undefined;
   const [name, path] = leftOut(errors, files) ?? [];
-  if (path !== undefined) return `${name} is in ${show(path)}, but Lockstep doesn't compile that file.`;
+  if (path !== undefined && isConditional(path, files.get(path) ?? '')) return forOtherSystems(path);
+  if (path !== undefined)
+    return (
+      `${name} is in ${show(path)}, but Lockstep doesn't compile that file. ` +
+      'Move it into a file of your own, in the package that uses it.'
+    );
   if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors))
     return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
   const isWhole = [...files.keys()].some((one) => posix.basename(one) === 'go.mod');
@@ -31,8 +37,18 @@ export function doubtAbout(errors: string, files: Files): string | undefined {
     : undefined;
 }
 
+/** Explains why the package of this file doesn't compile. */
+export function forOtherSystems(path: string): string {
+  const folder = posix.dirname(path);
+  return (
+    `Lockstep compiles to WebAssembly (GOOS=wasip1), and ${show(folder)} has no version that works there. ` +
+    (`/${folder}`.includes('/vendor/') ? 'Run "go mod vendor". Then add' : 'Add') +
+    ' a file such as stub_wasip1.go to that folder, which declares the missing names.'
+  );
+}
+
 /** Finds a name that the compiler misses, although a file of the right package declares it. */
-function leftOut(errors: string, files: Files): [name: string, path: string] | undefined {
+export function leftOut(errors: string, files: Files): [name: string, path: string] | undefined {
   for (const [, file = '', from, name = ''] of errors.matchAll(
     /^(.+\.go):\d+:\d+: undefined: (?:(\w+)\.)?(\w+)$/gm,
   )) {

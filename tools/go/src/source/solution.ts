@@ -23,6 +23,8 @@ export interface Solution {
   readonly buildable: readonly Year[];
   /** MIT's tests of this lab start separate processes in all years. */
   readonly hasProcesses?: true;
+  /** The folders in which MIT's tests run the code, by role. By default, a program's name stands for its `folder`. */
+  readonly testFolders?: (year: Year) => Readonly<Record<string, string>>;
   /** Adds the main package, and whatever else the year's tester supplies. */
   assemble(bench: Workbench, year: Year): void;
   /** For a lab that covers several of MIT's. Each is compiled on its own, instead of this solution. */

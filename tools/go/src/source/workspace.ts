@@ -3,8 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import type { Year } from '../years.ts';
 import { missingDebugPrints } from './debug-prints.ts';
+import { asOnLinux, isConditional } from './other-systems.ts';
 import { besidesPersister } from './persister.ts';
 import { earlyRegistrations } from './registrations.ts';
+import { replacedPackage } from './replacements.ts';
 import {
   borrowedDeclarations,
   declaredNames,
@@ -36,7 +38,19 @@ export interface WorkspaceOptions {
   /** The compiler's minor version, such as 24. */
   readonly minor: number;
   readonly isStandard: (path: string) => boolean;
+  readonly fallbacks?: Fallbacks;
 }
+
+/** What to compile besides the usual files; see fallbacks.ts. */
+export interface Fallbacks {
+  /** Files of the tester, and tests. */
+  readonly testers: readonly string[];
+  /** The folders in which the files for Linux replace those for WebAssembly. */
+  readonly onLinux: readonly string[];
+}
+
+/** A first attempt has none. */
+export const NO_FALLBACKS: Fallbacks = { testers: [], onLinux: [] };
 
 /** A workspace's file with more flags for `go build`, one on each line. */
 export const FLAGS = 'flags.txt';
@@ -44,6 +58,7 @@ export const FLAGS = 'flags.txt';
 export const LEAST_LANGUAGE = 21;
 
 const GUEST = join(REPO_ROOT, 'tools', 'go', 'guest');
+const KV_TESTS = 'kvtest1/tests.go';
 const REPLACED = ['labrpc', 'labgob', 'tester1', 'kvtest1'];
 /** The course's packages that we supply only if the folder lacks them, by the end of their import path. */
 const SUPPLIED = ['raftapi', 'kvsrv1/rpc'];
@@ -70,20 +85,25 @@ export function makeWorkspace(
     }
     const ours = [...REPLACED, ...SUPPLIED].find((end) => `/${path}`.endsWith(`/${end}`));
     if (ours !== undefined) return `lockstep/${ours}`;
+    // Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself.
     if (isConditional(from, files.get(from) ?? '')) return path;
     throw new (path === 'C' ? Unbuildable : Incomplete)(describeMissing(files, from, path));
   };
   const isOneProcess = !(solution.hasProcesses ?? options.year.hasProcesses);
+  const { testers, onLinux } = options.fallbacks ?? NO_FALLBACKS;
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     const hasTester = solution.withTester.includes(folder);
-    const borrowed = hasTester ? borrowedDeclarations(files, folder) : [];
-    if (hasTester && !borrowed.some((text) => /\b(?:DPrintf|Debug)\b/.test(text)))
-      borrowed.push(...missingDebugPrints(files, folder));
+    const borrowed = hasTester ? standIns(files, folder, testers) : [];
     const globals = declaredNames(ownTexts(files, folder));
     // A lab may import an earlier lab's store, but its tests don't start that.
     const isStarted = solution.packages.includes(folder) || !globals.has('StartKVServer');
-    for (const [path, text] of hasTester ? withoutTester(files, folder, solution) : filesIn(files, folder)) {
+    const usual = hasTester ? withoutTester(files, folder, solution) : filesIn(files, folder);
+    const chosen = [
+      ...(onLinux.includes(folder) ? asOnLinux(usual) : usual),
+      ...keptIn(files, folder, testers),
+    ];
+    for (const [path, text] of chosen) {
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
         at,
@@ -104,20 +124,43 @@ export function makeWorkspace(
     { files: workspace, placeOf, glue, resolve: (path, folder) => resolve(path, `${folder}/lockstep.go`) },
     options.year,
   );
+  // The tester fills this struct without naming its fields, and gave it another one in 2026.
+  if (!options.year.hasProcesses)
+    workspace.set(KV_TESTS, workspace.get(KV_TESTS)?.replace(/^\t+Cfg .*\n/m, '') ?? '');
   workspace.set('year.go', yearFile(options.year));
   workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
   workspace.set('go.mod', rootManifest(version));
-  workspace.set(FLAGS, [...folders].flatMap((one) => languageFlag(files, one, options.minor)).join('\n'));
+  workspace.set(FLAGS, [...folders].flatMap((one) => languageFlag(files, one, solution, options)).join('\n'));
   return workspace;
 }
 
-/** A vendored package becomes part of the module `solution`, but keeps its own module's language version. */
-function languageFlag(files: Files, folder: string, most: number): string[] {
-  const version = vendoredVersion(files, folder);
+/** Returns the declarations that a package gets in place of the course's files which we don't compile, or lack. */
+function standIns(files: Files, folder: string, kept: readonly string[]): string[] {
+  const borrowed = borrowedDeclarations(new Map([...files].filter(([path]) => !kept.includes(path))), folder);
+  const hasPrints = borrowed.some((text) => /\b(?:DPrintf|Debug)\b/.test(text));
+  return hasPrints ? borrowed : [...borrowed, ...missingDebugPrints(files, folder)];
+}
+
+/** `go build` would skip a test by its name. */
+function keptIn(files: Files, folder: string, kept: readonly string[]): [path: string, text: string][] {
+  return kept
+    .filter((path) => posix.dirname(path) === folder)
+    .map((path) => [path.replace(/_test\.go$/, '_test_kept.go'), files.get(path) ?? '']);
+}
+
+/** Another module's package becomes part of the module `solution`, but keeps its language version. */
+function languageFlag(
+  files: Files,
+  folder: string,
+  solution: Solution,
+  { year, minor }: WorkspaceOptions,
+): string[] {
+  const [own, main] = [languageVersion(files, folder, year), languageVersion(files, solution.folder, year)];
+  const version = vendoredVersion(files, folder) ?? (own === main ? undefined : own);
   if (version === undefined) return [];
   // With a file's name, `placeOf` cleans the whole folder, even one such as `nats.go`.
   const place = posix.dirname(placeOf(`${folder}/any.go`));
-  return [`-gcflags=${place}=-lang=go1.${Math.min(Math.max(version, LEAST_LANGUAGE), most)}`];
+  return [`-gcflags=${place}=-lang=go1.${Math.min(Math.max(version, LEAST_LANGUAGE), minor)}`];
 }
 
 function withoutTester(files: Files, folder: string, solution: Solution): [path: string, text: string][] {
@@ -173,6 +216,8 @@ export function importedFolders(files: Files, roots: readonly string[]): Set<str
  * which the course has used.
  */
 function findPackage(files: Files, path: string, from: string): string | undefined {
+  const replaced = replacedPackage(files, path);
+  if (replaced !== undefined) return replaced;
   const parts = path.split('/');
   const isRemote = /^[a-z][\w-]*(?:\.[\w-]+)*\.[a-z]+$/.test(parts[0] ?? '');
   const manifests = manifestsOf(files);
@@ -191,20 +236,13 @@ function findPackage(files: Files, path: string, from: string): string | undefin
   return undefined;
 }
 
-/** Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself. */
-function isConditional(path: string, text: string): boolean {
-  return (
-    /_(?:linux|darwin|windows|[a-z]+bsd|amd64|arm64)\.go$/.test(path) || /^\/\/(?:go:| ?\+)build /m.test(text)
-  );
-}
-
 function describeMissing(files: Files, file: string, path: string): string {
   if (path === 'C') return `${file} uses cgo, which Lockstep doesn't allow.`;
   if (manifestsOf(files).length === 0)
     return `${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;
   return (
     `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no "replace" out ` +
-    'of the folder. If the package comes from another module, run "go mod download", or "go get" if go.mod ' +
+    'of the repository: for that, run "go mod vendor". If the package comes from another module, run "go mod download", or "go get" if go.mod ' +
     'lacks it. Then hand it in with "lockstep submit".'
   );
 }

@@ -36,6 +36,8 @@ export interface SubmitOptions {
 /** What goes into the archive. */
 interface Packed {
   readonly files: ReadonlyMap<string, string>;
+  /** In Go, the files that the code reads. */
+  readonly others?: ReadonlyMap<string, Uint8Array>;
   /** The files, for the user. */
   readonly listed: string;
   /** The entry files that were built. */
@@ -65,7 +67,7 @@ export async function submit(
     const packed =
       (await packGo(lab, path)) ??
       (await packTypeScript([[lab, path], ...layersToHandIn(labs, lab, { ...options, impl: path })]));
-    writeOutput(target, archiveOf(packed.files));
+    writeOutput(target, archiveOf(packed.files, packed.others));
     const read = await readSubmission({ name: basename(target), path: target });
     if (!read.ok) rmSync(target);
     if (!read.ok) throw new BrokenWork(read.message);
@@ -93,11 +95,14 @@ async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
   const testsIn = (adapted: LabInfo): string[] => chooseTests(adapted, {}).map(({ id }) => id);
   const other = await loadOtherLanguage(lab, lab, path, { isForGrader: true, testsIn });
   if (other === undefined) return undefined;
-  const isBegun = (await otherLanguage()).hasBegun(lab, other.sources);
+  const language = await otherLanguage();
+  const isBegun = language.hasBegun(lab, other.sources);
+  const others = language.filesToHandIn?.(other.sources) ?? new Map<string, Uint8Array>();
   const doubts = isBegun ? [] : [`${shortPath(path)} has only the starter code of ${lab.id}.`];
   return {
     files: other.sources.files,
-    listed: GO_FILES,
+    others,
+    listed: [GO_FILES, ...[...others.keys()].map((name) => visibleText(name))].join(', '),
     entries: [],
     notes: other.found,
     doubts,

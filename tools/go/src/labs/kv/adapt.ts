@@ -9,6 +9,7 @@ import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-ha
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { withDoubts } from '../../run/doubts.ts';
+import { withOwnFiles } from '../../run/own-files.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { yearNamed } from '../../years.ts';
 import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
@@ -32,11 +33,12 @@ import { startServer } from './machines.ts';
 import { rejections } from './remarks.ts';
 import { Group } from './rsm/group.ts';
 import { lastCalls, Replica, Tally } from './rsm/replica.ts';
-import { RSM_PART, RSM_TESTS, type RsmTest } from './rsm/tests.ts';
+import { isOfRsm, RSM_PART, RSM_TESTS, type RsmTest } from './rsm/tests.ts';
 import { RSM } from './rsm/words.ts';
 import { rules } from './rules.ts';
 import { freshRun } from './run.ts';
 import { singleLab, singleTest } from './single/adapt.ts';
+import { isSingle } from './single/rules.ts';
 import { broken } from './single/words.ts';
 
 type KvLab = typeof original;
@@ -83,7 +85,7 @@ export function adapt(lab: KvLab): KvLab {
       return new Promise(() => undefined);
     },
   };
-  return withDoubts(withRaceJudge(namingPauses(namingBlanks(adapted))));
+  return withDoubts(withOwnFiles(withRaceJudge(namingPauses(namingBlanks(adapted))), packageOf));
 }
 
 function replicatedLab(lab: KvLab): KvLab {
@@ -201,4 +203,10 @@ function adaptWorld({ servers, network, disk, settings = {} }: DrawnWorld): Draw
     ...(network === undefined ? {} : { network: () => withoutCopies(network()) }),
     settings: { ...kept, ...(maxLogBytes === undefined ? {} : { maxLogBytes: MAX_RAFT_STATE }) },
   };
+}
+
+/** See `Solution.testFolders`. */
+function packageOf(test: string): string | undefined {
+  if (isSingle(test)) return test.includes('/lock-') ? 'lock' : 'single';
+  return isOfRsm(test) ? 'rsm' : undefined;
 }

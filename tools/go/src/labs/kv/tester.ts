@@ -1,6 +1,6 @@
 /* What MIT's testers give to the packages of the stores. */
 import { posix } from 'node:path';
-import { declaredNames, ownTexts, type Files, type Workbench } from '../../source/solution.ts';
+import { declaredNames, filesIn, ownTexts, type Files, type Workbench } from '../../source/solution.ts';
 
 /** Gives a compiled package the names that it may use from its tester's files. */
 export function addTester(bench: Workbench, files: Files, folder: string, more = ''): void {
@@ -8,7 +8,9 @@ export function addTester(bench: Workbench, files: Files, folder: string, more =
   const place = bench.placeOf(folder);
   const clause = /^package (?!main\b)\w+/m.exec(texts.join('\n'))?.[0];
   if (clause === undefined || ![...bench.files.keys()].some((path) => posix.dirname(path) === place)) return;
-  const declared = declaredNames([...texts, bench.files.get(`${place}/lockstep_borrowed.go`) ?? '']);
+  const declared = declaredNames(
+    filesIn(bench.files, place).flatMap(([path, text]) => (path.endsWith('/lockstep_tester.go') ? [] : text)),
+  );
   const inside = bench
     .glue('inside.go')
     .replace(/(?<=^(?:var|const) )\w+/gm, (name) => (declared.has(name) ? '_' : name));

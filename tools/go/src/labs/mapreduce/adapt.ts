@@ -5,6 +5,7 @@ import type { BootContext, Lab, Test } from '@lockstep/test-harness/suite';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { withDoubts } from '../../run/doubts.ts';
+import { withOwnFiles } from '../../run/own-files.ts';
 import { identityOf } from '../../run/judging.ts';
 import { explainJob } from './explain.ts';
 import { drawFault, type DrawnFault } from './faults.ts';
@@ -38,7 +39,7 @@ export function adapt(lab: Lab): Lab<BootContext<Seen>, World, Seen> {
       return world;
     },
   };
-  return withDoubts(withRaceJudge(namingPauses(adapted)));
+  return withDoubts(withOwnFiles(withRaceJudge(namingPauses(adapted))));
 }
 
 function withScript(test: TestInfo): Test<World> {

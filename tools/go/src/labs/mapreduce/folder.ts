@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import type { MapReduceTester } from '../../years.ts';
 import { HOME, standardFiles } from '../../files/descriptors.ts';
 import { contentsOf, unlessFailing, type Inode } from '../../files/file-system.ts';
+import { addOwnFiles } from '../../run/own-files.ts';
 import type { Application } from './applications.ts';
 
 /** The first difference between the output and that of a sequential run. */
@@ -45,6 +46,7 @@ export class Folder {
       for (const [key, value] of application.map(input, text))
         this.groups.set(key, [...(this.groups.get(key) ?? []), { value, input }]);
     }
+    addOwnFiles(this.files);
     for (const [key, group] of this.groups)
       this.#expected.set(key, `${key} ${application.reduce(group.map(({ value }) => value))}`);
   }

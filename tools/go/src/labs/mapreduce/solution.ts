@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { YEARS, type Year } from '../../years.ts';
 import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../source/solution.ts';
 import { edited, importsOf, tokensOf } from '../../source/tokens.ts';
@@ -22,6 +23,10 @@ export function findMapReduce(files: Files): Solution | string {
     packages: [folder],
     withTester: [folder],
     hasProcesses: true,
+    testFolders: ({ mapReduce }): Record<string, string> =>
+      mapReduce?.isGoTest === true
+        ? { program: posix.join(folder, 'mr-tmp-job'), coordinator: folder }
+        : { program: posix.join(posix.dirname(folder), 'main/mr-tmp') },
     buildable,
     years: likeliestFirst(fitting, files, own),
     assemble(bench) {

@@ -18,6 +18,7 @@ import { yearNamed } from '../../years.ts';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { withDoubts } from '../../run/doubts.ts';
+import { withOwnFiles } from '../../run/own-files.ts';
 import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
 import { SNAPSHOT } from '../../run/server.ts';
 import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
@@ -102,7 +103,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     },
     script: (world) => new CourseCluster(adaptWorld(world), current),
   };
-  return withDoubts(withRaceJudge(namingPauses(namingBlanks(adapted))));
+  return withDoubts(withOwnFiles(withRaceJudge(namingPauses(namingBlanks(adapted)))));
 }
 
 /**

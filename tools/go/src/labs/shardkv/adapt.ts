@@ -10,6 +10,7 @@ import { yearNamed } from '../../years.ts';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { withDoubts } from '../../run/doubts.ts';
+import { withOwnFiles } from '../../run/own-files.ts';
 import { identityOf, noCrash, NOT_IMPLEMENTED, overriding, recordRemarks } from '../../run/judging.ts';
 import { withKill } from '../../run/kill.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
@@ -71,7 +72,11 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
     },
     script: (world) => new Cluster(world, run),
   };
-  return withDoubts(withRaceJudge(namingPauses(namingBlanks(adapted))));
+  return withDoubts(
+    withOwnFiles(withRaceJudge(namingPauses(namingBlanks(adapted))), (test) =>
+      test.includes('/A/') ? 'controller' : undefined,
+    ),
+  );
 }
 
 function adaptTest(test: ShardTest, servers: number): Test<Cluster> {

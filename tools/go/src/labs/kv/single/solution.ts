@@ -24,6 +24,7 @@ export function findSingle(files: Files, hasVersions: boolean): Solution | strin
     packages,
     ownPackages: packages,
     withTester: packages,
+    testFolders: () => ({ lock: lock ?? folder }),
     buildable,
     years: buildable.filter(({ hasProcesses }) => hasProcesses === takesTester),
     assemble(bench) {

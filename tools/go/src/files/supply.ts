@@ -1,0 +1,66 @@
+import { posix } from 'node:path';
+import { unlessFailing, type FileSystem } from './file-system.ts';
+
+/** The solution's own files in a bundle. All paths are absolute. */
+export interface Supply {
+  /** The submission's folder. */
+  readonly root: string;
+  /** The folders in which the tests run, by the name of their package's role. */
+  readonly starts: Readonly<Record<string, string>>;
+  readonly folders: readonly string[];
+  /** Contents in base64. Without them, a program can open the file and append to it, but not read it. */
+  readonly files: readonly (readonly [path: string, contents: string | null])[];
+  /** The submission's other files. They can't change a run, but they tell why it didn't find a file. */
+  readonly leftOut: readonly string[];
+}
+
+/** Why a program didn't get a file that it may get under `go test`. */
+export type Limit = 'not named' | 'not packed' | 'outside';
+
+/** These are as empty, or as plain, on any machine. */
+const OF_THE_SYSTEM = /^\/(?:tmp|var\/tmp|etc)\//;
+
+/** Copies a solution's files into a file system, which then reports each use of a file that it lacks. */
+export function supplyTo(
+  files: FileSystem,
+  supply: Supply,
+  report: (limit: Limit, path: string) => void,
+): void {
+  for (const folder of [...Object.values(supply.starts), ...supply.folders])
+    unlessFailing(() => files.createFolders(inBytes(folder)));
+  for (const [path, contents] of supply.files)
+    // The tester's own files win.
+    unlessFailing(() => {
+      files.createFolders(posix.dirname(inBytes(path)));
+      const file = files.create(inBytes(path), 'file');
+      if (contents === null) file.isWithheld = true;
+      else files.write(file, 0, Buffer.from(contents, 'base64'));
+    });
+  files.onUse = (use, given) => {
+    const path = Buffer.from(given, 'latin1').toString();
+    const limit = use === 'withheld' ? 'not packed' : limitAt(supply, use, path);
+    if (limit !== undefined) report(limit, path);
+  };
+}
+
+function limitAt(
+  { root, files, leftOut }: Supply,
+  use: 'missing' | 'listed',
+  path: string,
+): Limit | undefined {
+  if (leftOut.some((one) => isWithin(one, path))) return 'not named';
+  if (use === 'listed') return undefined;
+  // We don't know what is in a hidden folder, or behind a link.
+  const unopened = [...leftOut, ...files.flatMap(([one, contents]) => (contents === null ? [one] : []))];
+  if (unopened.some((one) => one !== path && isWithin(path, one))) return 'not packed';
+  return isWithin(path, root) || OF_THE_SYSTEM.test(path) ? undefined : 'outside';
+}
+
+function isWithin(path: string, folder: string): boolean {
+  return path.startsWith(folder) && (folder === '/' || (path[folder.length] ?? '/') === '/');
+}
+
+/** A file system's names have one character for each byte. */
+function inBytes(path: string): string {
+  return Buffer.from(path).toString('latin1');
+}

@@ -1,0 +1,59 @@
+/* Gives each boot the solution's files, in the folder where `go test` would run. */
+import type { Lab, Observation } from '@lockstep/test-harness/suite';
+import { posix } from 'node:path';
+import { HOME } from '../files/descriptors.ts';
+import type { FileSystem } from '../files/file-system.ts';
+import { supplyTo, type Supply } from '../files/supply.ts';
+import { raiseDoubt } from './doubts.ts';
+import { say } from './words.ts';
+
+/** The current run's files. A child executes one run at a time. */
+let current: { readonly supply: Supply; readonly start: string; hasDoubt?: true } | undefined;
+
+/**
+ * Lets the programs of an adapted lab find their files.
+ *
+ * @param roleOf names the package that has MIT's version of a test, as a key of `Supply.starts`.
+ */
+export function withOwnFiles<Driver, Script, Seen extends Observation>(
+  lab: Lab<Driver, Script, Seen>,
+  roleOf: (test: string) => string | undefined = () => undefined,
+): Lab<Driver, Script, Seen> {
+  return {
+    ...lab,
+    parts: lab.parts.map((part) => ({
+      ...part,
+      tests: part.tests.map((test) => {
+        const goPackage = roleOf(test.id);
+        return goPackage === undefined ? test : { ...test, settings: { ...test.settings, goPackage } };
+      }),
+    })),
+    judges(world) {
+      current = undefined;
+      return lab.judges(world);
+    },
+    boot(context) {
+      const supply = context.exports['files'] as Supply | undefined;
+      const start = supply?.starts[String(context.settings['goPackage'])] ?? supply?.starts['program'];
+      if (supply !== undefined && start !== undefined) current ??= { supply, start };
+      return lab.boot(context);
+    },
+  };
+}
+
+/** Returns the variable that sets a program's current folder, if it has files of the solution. */
+export function startVariables(): string[] {
+  return current === undefined ? [] : [`PWD=${current.start}`];
+}
+
+/** Adds the solution's files to a new file system. */
+export function addOwnFiles(files: FileSystem): void {
+  const run = current;
+  if (run === undefined) return;
+  supplyTo(files, run.supply, (limit, path) => {
+    if (run.hasDoubt) return;
+    run.hasDoubt = true;
+    const shown = path.startsWith(`${HOME}/`) ? posix.relative(run.start, path) || '.' : path;
+    raiseDoubt(() => say(`file ${limit}`, { path: shown }));
+  });
+}

@@ -1,0 +1,41 @@
+/*
+ * Most solutions compile without the tester's files and without those for other systems, and that is faster. If the
+ * compiler misses something that such a file has, the build tries again with it.
+ */
+import { posix } from 'node:path';
+import { leftOut } from './blame.ts';
+import { isConditional } from './other-systems.ts';
+import { filesIn, isPersister, isTesters, type Files } from './solution.ts';
+import { placeOf, type Fallbacks } from './workspace.ts';
+
+/** Returns the fallbacks for the next attempt, or nothing if no other file can help. */
+export function nextFallbacks(errors: string, files: Files, tried: Fallbacks): Fallbacks | undefined {
+  const path = leftOut(errors, files)?.[1] ?? excludedFile(errors, files);
+  if (path === undefined) return undefined;
+  const [folder, text] = [posix.dirname(path), files.get(path) ?? ''];
+  if (!isPersister(path) && (path.endsWith('_test.go') || isTesters(path, text))) {
+    // The tester's files need each other.
+    const testers = filesIn(files, folder).filter((file) => isTesters(...file) && !isPersister(file[0]));
+    const added = [path, ...testers.map(([one]) => one)].filter((one) => !tried.testers.includes(one));
+    return added.length === 0 ? undefined : { ...tried, testers: [...tried.testers, ...new Set(added)] };
+  }
+  const isNew = isConditional(path, text) && !tried.onLinux.includes(folder);
+  return isNew ? { ...tried, onLinux: [...tried.onLinux, folder] } : undefined;
+}
+
+/** Reports whether the compiler's errors name a file or a package that only a fallback has added. */
+export function isInFallbacks(errors: string, { testers, onLinux }: Fallbacks): boolean {
+  const paths = [...testers.map((path) => path.replace(/\.go$/, '')), ...onLinux];
+  const text = errors.replaceAll('\\', '/');
+  return paths.some((path) => text.includes(path) || text.includes(placeOf(path).slice('solution/'.length)));
+}
+
+/** Finds a file of the package that has none for WebAssembly at all. */
+export function excludedFile(errors: string, files: Files): string | undefined {
+  const place = /(\S+): build constraints exclude all Go files/.exec(errors)?.[1];
+  if (place === undefined) return undefined;
+  const wanted = place.replace(/^solution\//, '');
+  return [...files.keys()].find(
+    (path) => path.endsWith('.go') && posix.dirname(placeOf(path)) === `solution/${wanted}`,
+  );
+}
