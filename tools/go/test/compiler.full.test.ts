@@ -51,7 +51,11 @@ describe('the compiler', () => {
   ])('refuses %s', async (_, files, message) => {
     expect(await buildWith(files)).toEqual({
       ok: false,
-      code: /folder|download|repository/.test(message) ? 'refused-import' : 'syntax',
+      code: /folder|download|repository/.test(message)
+        ? 'refused-import'
+        : /cgo|assembly|go:/.test(message)
+          ? 'refused-file'
+          : 'syntax',
       message: expect.stringContaining(message),
     });
   });

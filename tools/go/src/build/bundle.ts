@@ -16,6 +16,7 @@ import {
   NO_FALLBACKS,
   placeOf,
   Unbuildable,
+  Unsupported,
   type Fallbacks,
 } from '../source/workspace.ts';
 import { builderDigest } from './builder.ts';
@@ -162,6 +163,7 @@ function refusalOf(error: unknown, files: Files, packages: readonly string[]): R
   if (excluded !== undefined) return { ok: false, code: 'refused-file', message: forOtherSystems(excluded) };
   if (error instanceof CompilerStopped) return { ok: false, code: 'build-crashed', message: error.message };
   if (!(error instanceof Unbuildable)) throw error;
+  if (error instanceof Unsupported) return { ok: false, code: 'refused-file', message: error.message };
   const doubt = doubtAbout(error.message, files);
   const draft = describeDraft(files, packages);
   if (draft !== undefined && (doubt !== undefined || error instanceof Incomplete))

@@ -10,7 +10,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FLAGS, Unbuildable } from '../source/workspace.ts';
+import { FLAGS, Unbuildable, Unsupported } from '../source/workspace.ts';
 import { OVERLAY } from './overlay.ts';
 import { withShortcuts } from './shortcuts.ts';
 import { GO, type Toolchain } from './toolchain.ts';
@@ -165,8 +165,8 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
     .replace(/solution(?:@v0\.0\.0)?[/\\]/g, '')
     .replace(/^(?:\.[/\\])?(?:main|groups)\.go:\d+:\d+/gm, 'tester');
   if (output.includes('missing function body'))
-    return new Unbuildable(
-      `${shown}\nLockstep compiles only Go files, so a function can't be written in assembly.`,
+    return new Unsupported(
+      `${shown}\nLockstep compiles only Go files, so a function can't be written in assembly. Give it a body in Go.`,
     );
   const isOwn =
     /^\s*(?:solution[/\\@].*|(?:\.[/\\])?(?:main|groups))\.go:\d+|import cycle not allowed|found packages /m;

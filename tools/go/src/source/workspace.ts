@@ -32,6 +32,9 @@ export class Unbuildable extends Error {}
 /** A submission that lacks code which the student's machine may have, or has code that we couldn't read. */
 export class Incomplete extends Unbuildable {}
 
+/** A submission that `go test` may compile, with a feature that we can't allow. The message has a remedy. */
+export class Unsupported extends Unbuildable {}
+
 /** What {@link makeWorkspace} needs besides the solution. */
 export interface WorkspaceOptions {
   readonly year: Year;
@@ -87,7 +90,7 @@ export function makeWorkspace(
     if (ours !== undefined) return `lockstep/${ours}`;
     // Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself.
     if (isConditional(from, files.get(from) ?? '')) return path;
-    throw new (path === 'C' ? Unbuildable : Incomplete)(describeMissing(files, from, path));
+    throw new (path === 'C' ? Unsupported : Incomplete)(describeMissing(files, from, path));
   };
   const isOneProcess = !(solution.hasProcesses ?? options.year.hasProcesses);
   const { testers, onLinux } = options.fallbacks ?? NO_FALLBACKS;
@@ -237,7 +240,7 @@ function findPackage(files: Files, path: string, from: string): string | undefin
 }
 
 function describeMissing(files: Files, file: string, path: string): string {
-  if (path === 'C') return `${file} uses cgo, which Lockstep doesn't allow.`;
+  if (path === 'C') return `${file} uses cgo, which Lockstep doesn't allow. Write that part in Go.`;
   if (manifestsOf(files).length === 0)
     return `${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;
   return (
