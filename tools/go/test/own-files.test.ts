@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Descriptors } from '../src/files/descriptors.ts';
 import { FileError } from '../src/files/file-system.ts';
-import { supplyTo, type Supply } from '../src/files/supply.ts';
+import { supplyTo, type Miss, type Supply } from '../src/files/supply.ts';
 import { go } from '../src/index.ts';
 import { solutionFor } from '../src/labs/index.ts';
 import { ownFilesOf, supplyOf } from '../src/source/own-files.ts';
@@ -33,11 +33,11 @@ function supplyFor(lab: string, sources: Parameters<typeof ownFilesOf>[0]): Supp
 
 /** Starts a program in the Raft's folder. `read` returns a file's text or the error, and then the limit that it met. */
 function boot(supply = supplyFor('raft', SOURCES)): { program: Descriptors; read(path: string): string } {
-  const limits: string[] = [];
+  const misses: Miss[] = [];
   const program = new Descriptors(
     () => undefined,
     undefined,
-    (files) => supply && supplyTo(files, supply, (limit) => limits.push(limit)),
+    (files) => supply && supplyTo(files, supply, (miss) => misses.push(miss)),
   );
   const read = (path: string): string => {
     const into = Buffer.alloc(9);
@@ -46,7 +46,7 @@ function boot(supply = supplyFor('raft', SOURCES)): { program: Descriptors; read
       return into.toString('utf8', 0, program.read(file, into));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      return [error.code, ...limits].join(', ');
+      return [error.code, ...misses.flatMap((miss) => (miss.matters() ? miss.limit : []))].join(', ');
     }
   };
   return { program, read };
@@ -75,6 +75,23 @@ describe("a solution's own files", () => {
       first.program.write(file, Buffer.from('new'));
     }
     expect([first.read('peers'), first.read('big.log'), boot().read('peers')]).toEqual(['new', 'new', 'a b']);
+  });
+
+  it('raise no doubt about a path outside that the program has created since', () => {
+    const first = boot();
+    expect(first.read('../../logs')).toBe('ENOENT, outside');
+    first.program.files.createFolders('/home/user/logs');
+    expect(first.read('absent')).toBe('ENOENT');
+  });
+
+  it("are in MapReduce's own folder if its package came alone", () => {
+    const code = 'package mr\nfunc MakeCoordinator() { os.Open("../../mr/words") }';
+    const others = new Map([['words', { bytes: Buffer.from('') }]]);
+    expect(supplyFor('mapreduce', { ...sourcesOf({ 'coordinator.go': code }), others })).toMatchObject({
+      root: '/home/user/src/mr',
+      starts: { program: '/home/user/src/main/mr-tmp' },
+      files: [['/home/user/src/mr/words', '']],
+    });
   });
 
   it('are the same in the grader, although the archive has only those that the code names', () => {

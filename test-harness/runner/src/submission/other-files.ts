@@ -15,7 +15,7 @@ export interface OtherFile {
 export type OtherFilter = (path: string, size: number) => boolean;
 
 /** The limits for one such file, and for all of them. The smallest files come first. */
-export const OTHER_LIMITS = { fileBytes: 1 << 20, totalBytes: 4 << 20 } as const;
+const OTHER_LIMITS = { fileBytes: 1 << 20, totalBytes: 4 << 20 } as const;
 
 const COMMENT_OR_LITERAL = /\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?|`[^`]*`?/g;
 const IMPORTS = /^import\s*(?:\([^)]*\)?|.*)/gm;
@@ -59,7 +59,7 @@ function fits(name: string, [first = '', ...rest]: readonly string[]): boolean {
   return name.slice(end).endsWith(rest.at(-1) ?? '');
 }
 
-/** Chooses the files that a solution's code may read, within {@link OTHER_LIMITS}. Returns nothing if there are none. */
+/** Chooses the files that a solution's code may read, within the limits. Returns nothing if there are none. */
 export function filterFor(
   sources: ReadonlyMap<string, string>,
   others: ReadonlyMap<string, OtherFile> = new Map(),

@@ -49,7 +49,9 @@ func LockstepClient(ends []*labrpc.ClientEnd) (_ *Clnt, names []string) {
 		names = append(names, ServerName(GRP0, i))
 		byName[names[i]] = end
 	}
-	client := LockstepNamedClient(func(name string) *labrpc.ClientEnd { return cmp.Or(byName[name], labrpc.Named(name, nil)) })
+	client := LockstepNamedClient(func(name string) *labrpc.ClientEnd {
+		return cmp.Or(byName[name], labrpc.Named(name, nil))
+	})
 	if len(names) == 1 {
 		client.only = names[0]
 	}

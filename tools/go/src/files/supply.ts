@@ -17,15 +17,20 @@ export interface Supply {
 /** Why a program didn't get a file that it may get under `go test`. */
 export type Limit = 'not named' | 'not packed' | 'outside';
 
+/** A program has met a {@link Limit}. */
+export interface Miss {
+  readonly limit: Limit;
+  readonly path: string;
+  /** False once the program has created a path outside the solution, as `MkdirAll` does after it has looked. */
+  matters(): boolean;
+}
+
+const MOST_WATCHED = 10_000;
 /** These are as empty, or as plain, on any machine. */
 const OF_THE_SYSTEM = /^\/(?:tmp|var\/tmp|etc)\//;
 
 /** Copies a solution's files into a file system, which then reports each use of a file that it lacks. */
-export function supplyTo(
-  files: FileSystem,
-  supply: Supply,
-  report: (limit: Limit, path: string) => void,
-): void {
+export function supplyTo(files: FileSystem, supply: Supply, report: (miss: Miss) => void): void {
   for (const folder of [...Object.values(supply.starts), ...supply.folders])
     unlessFailing(() => files.createFolders(inBytes(folder)));
   for (const [path, contents] of supply.files)
@@ -36,15 +41,20 @@ export function supplyTo(
       if (contents === null) file.isWithheld = true;
       else files.write(file, 0, Buffer.from(contents, 'base64'));
     });
+  const seen = new Set<string>();
   files.onUse = (use, given) => {
+    // A worker may poll for a file, and a submission may have thousands of names.
+    if (seen.has(use + given) || seen.size >= MOST_WATCHED) return;
+    seen.add(use + given);
     const path = Buffer.from(given, 'latin1').toString();
     const limit = use === 'withheld' ? 'not packed' : limitAt(supply, use, path);
-    if (limit !== undefined) report(limit, path);
+    if (limit !== undefined)
+      report({ limit, path, matters: () => limit !== 'outside' || !unlessFailing(() => files.find(given)) });
   };
 }
 
 function limitAt(
-  { root, files, leftOut }: Supply,
+  { root, starts, files, leftOut }: Supply,
   use: 'missing' | 'listed',
   path: string,
 ): Limit | undefined {
@@ -53,7 +63,8 @@ function limitAt(
   // We don't know what is in a hidden folder, or behind a link.
   const unopened = [...leftOut, ...files.flatMap(([one, contents]) => (contents === null ? [one] : []))];
   if (unopened.some((one) => one !== path && isWithin(path, one))) return 'not packed';
-  return isWithin(path, root) || OF_THE_SYSTEM.test(path) ? undefined : 'outside';
+  const isKnown = [root, ...Object.values(starts)].some((folder) => isWithin(path, folder));
+  return isKnown || OF_THE_SYSTEM.test(path) ? undefined : 'outside';
 }
 
 function isWithin(path: string, folder: string): boolean {

@@ -8,7 +8,7 @@ import { raiseDoubt } from './doubts.ts';
 import { say } from './words.ts';
 
 /** The current run's files. A child executes one run at a time. */
-let current: { readonly supply: Supply; readonly start: string; hasDoubt?: true } | undefined;
+let current: { readonly supply: Supply; readonly start: string } | undefined;
 
 /**
  * Lets the programs of an adapted lab find their files.
@@ -50,10 +50,8 @@ export function startVariables(): string[] {
 export function addOwnFiles(files: FileSystem): void {
   const run = current;
   if (run === undefined) return;
-  supplyTo(files, run.supply, (limit, path) => {
-    if (run.hasDoubt) return;
-    run.hasDoubt = true;
-    const shown = path.startsWith(`${HOME}/`) ? posix.relative(run.start, path) || '.' : path;
-    raiseDoubt(() => say(`file ${limit}`, { path: shown }));
+  supplyTo(files, run.supply, (miss) => {
+    const path = miss.path.startsWith(`${HOME}/`) ? posix.relative(run.start, miss.path) || '.' : miss.path;
+    raiseDoubt(() => (miss.matters() ? say(`file ${miss.limit}`, { path }) : undefined));
   });
 }

@@ -48,8 +48,8 @@ const ENGLISH = {
     'Write it out, as in os.Open("data/peers.json").',
   ],
   'file not packed': [
-    'The code reads {path}, but Lockstep supplies no hidden files and no links, and only 1 MiB for each file and 4 MiB in all. ',
-    'Put what the code needs into a small, plain file.',
+    'The code reads {path}, but Lockstep supplies no hidden files and no links, and only 1 MiB for each file ',
+    'and 4 MiB in all. Put what the code needs into a small, plain file.',
   ],
   'file outside':
     "The code looked for {path}, which is outside the solution. Move that file into the package's folder.",

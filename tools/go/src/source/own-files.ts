@@ -40,8 +40,11 @@ export function ownFilesOf(sources: Sources, whole: Solution, year: Year): OwnFi
   // A folder without a package is one that the tester empties first.
   const emptied = Object.values(starts).filter((folder) => filesIn(files, folder).length === 0);
   const all = allFiles(sources).filter(([path]) => !emptied.some((folder) => path.startsWith(`${folder}/`)));
+  const root = rootFor(whole);
   const isReached = (path: string): boolean =>
-    Object.values(starts).some((start) => posix.relative(`/${start}`, `/${path}`).split('/').every(isNamed));
+    Object.values(starts).some((start) =>
+      posix.relative(`${root}/${start}`, `${root}/${path}`).split('/').every(isNamed),
+    );
   return {
     starts,
     named: new Map(all.filter(([path]) => isReached(path))),
@@ -51,9 +54,10 @@ export function ownFilesOf(sources: Sources, whole: Solution, year: Year): OwnFi
 }
 
 /** Places the files in a machine's file system. The folder above the lab's package becomes `src`, as at MIT. */
-export function supplyOf({ starts, named, folders, leftOut }: OwnFiles, { folder }: Solution): Supply {
+export function supplyOf({ starts, named, folders, leftOut }: OwnFiles, solution: Solution): Supply {
+  const [root, { folder }] = [rootFor(solution), solution];
   const place = (path: string): string =>
-    posix.join(HOME, 'src', posix.relative(`/${posix.dirname(folder)}`, `/${path}`));
+    posix.join(HOME, 'src', posix.relative(`${root}/${folder}/..`, `${root}/${path}`));
   return {
     root: place('.'),
     starts: Object.fromEntries(Object.entries(starts).map(([name, start]) => [name, place(start)])),
@@ -87,6 +91,11 @@ function allFiles({ files, unread, others = new Map() }: Sources): [string, Uint
   for (const [path, text] of files) all.set(path, Buffer.from(text));
   all.delete(LANGUAGE_FILES.leftOut);
   return [...all].filter(([path]) => !isVendored(path)).sort(([a], [b]) => (a < b ? -1 : 1));
+}
+
+/** Names the submission's folder. If that is the package itself, MapReduce's tester expects it at `src/mr`. */
+function rootFor({ hasProcesses }: Solution): string {
+  return hasProcesses ? '/mr' : '/lab';
 }
 
 function isVendored(path: string): boolean {

@@ -245,8 +245,8 @@ function describeMissing(files: Files, file: string, path: string): string {
     return `${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;
   return (
     `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no "replace" out ` +
-    'of the repository: for that, run "go mod vendor". If the package comes from another module, run "go mod download", or "go get" if go.mod ' +
-    'lacks it. Then hand it in with "lockstep submit".'
+    'of the repository: for that, run "go mod vendor". If the package comes from another module, run ' +
+    '"go mod download", or "go get" if go.mod lacks it. Then hand it in with "lockstep submit".'
   );
 }
 

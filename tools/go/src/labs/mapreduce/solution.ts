@@ -26,7 +26,7 @@ export function findMapReduce(files: Files): Solution | string {
     testFolders: ({ mapReduce }): Record<string, string> =>
       mapReduce?.isGoTest === true
         ? { program: posix.join(folder, 'mr-tmp-job'), coordinator: folder }
-        : { program: posix.join(posix.dirname(folder), 'main/mr-tmp') },
+        : { program: posix.join(folder, '../main/mr-tmp') },
     buildable,
     years: likeliestFirst(fitting, files, own),
     assemble(bench) {
