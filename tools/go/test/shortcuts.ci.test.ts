@@ -22,7 +22,13 @@ const withScheduler = (workspace: Workspace, patch: Patch): Workspace =>
   overlaid(workspace, findToolchain(), { 'runtime/proc.go': [patch] }, 'run this test');
 
 /** A piece of text from each shortcut. */
-const MARKS = ['lockstepNow', 'if true { return }', 'growMemory(half)', 'lockstepRunsNext'];
+const MARKS = [
+  'lockstepNow',
+  'if true { return }',
+  'growMemory(half)',
+  'lockstepRunsNext',
+  'LockstepRLocked',
+];
 
 function marksIn(workspace: Workspace, go = findToolchain()): string[] {
   const text = [...withShortcuts(workspace, go).values()].join('\n');

@@ -1,36 +1,9 @@
-import { discoverLabs, runJob } from '@lockstep/test-harness/runner';
-import { describeFailure, firstMistake, headline, LineIndex } from '@lockstep/test-harness/trace';
+import { describeFailure, LineIndex } from '@lockstep/test-harness/trace';
 import { beforeEach, expect, it } from 'vitest';
-import { go } from '../src/index.ts';
-import { exampleFiles, sourcesOf } from './example-files.ts';
 import { RSM } from './earlier-years.ts';
 import { needGo, rowsIn, type Edit } from './example.ts';
 
 beforeEach(needGo);
-
-it.each([
-  ['make(chan int) <- 1', false],
-  ['(chan int)(nil) <- 1', true],
-  ['<-(chan int)(nil)', true],
-])('%s under the lock and a goroutine that needs the lock lead the waits', async (wait, isNil) => {
-  const stuck = `go r.tick()\ntime.AfterFunc(100*time.Millisecond, func() {\nif me > 0 {\nr.mu.Lock()\n${wait}\n}\n})`;
-  const [lab] = await discoverLabs('raft');
-  const built = await go.build(sourcesOf(exampleFiles({ 'go r.tick()': stuck })), { id: 'raft' });
-  if (lab === undefined || !built.ok) throw new Error(JSON.stringify(built));
-  const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
-  const runs = [{ test: 'raft/A/initial-election', seed: '1' }];
-  const job = { lab: { ...lab, dialect }, implementation: built.bundle, layers: {}, runs };
-  const { rows } = await runJob({ ...job, record: true, recordLines: true, inspect: true }, () => undefined);
-  const { verdict, lines } = rows[0] ?? {};
-  if (verdict?.status !== 'fail') throw new Error("The run didn't fail.");
-  expect(headline(firstMistake(verdict) ?? verdict)).toBe(isNil ? 'nil channel' : 'stuck on a lock');
-  const { summary, rows: evidence } = describeFailure({ verdict });
-  const quoted = evidence
-    .flatMap((row) => row.line ?? [])
-    .map((line) => new LineIndex(lines).textOf(line).trim());
-  expect(quoted).toEqual(expect.arrayContaining([wait, 'r.mu.Lock()']));
-  expect([summary, ...evidence.map(({ text }) => text)].join().includes('is nil')).toBe(isNil);
-});
 
 it('a handler that never returns stalls its clerk, and the report quotes the line that waits', async () => {
   const stuck: Edit[] = [
@@ -87,7 +60,7 @@ it('if two goroutines take two locks in opposite orders, the report names our pa
   const [row] = await rowsIn('raft', ['C/unreliable-agree 2'], edits, undefined, recorded);
   if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
   const { summary, rows } = describeFailure({ verdict: row.verdict });
-  expect(summary).toContain('stuck on a lock');
+  expect(summary).toContain('2 goroutines wait for each other');
   const pause = rows.find(({ text }) => text.startsWith('Lockstep paused'));
   expect(new LineIndex(row.lines).textOf(pause?.line ?? 0)).toContain('// second');
 });

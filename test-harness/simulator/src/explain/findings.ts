@@ -12,6 +12,7 @@ import { profileCount, profileStall } from './profile/traffic.ts';
 import { canBreakSafety } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
 import { swallowedErrors } from './swallowed.ts';
+import { heldLock } from './time/lock-holders.ts';
 import { lockedUp, stuckInBoot } from './time/locked-up.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
@@ -44,6 +45,7 @@ export function withGeneralFindings(run: FailedRun, { layers }: Lab, ofLab: read
 
   // A lab knows better which calls and which copies matter.
   findings.push(...ofLab);
+  ask(heldLock);
   if (ofLab.length === 0) {
     // If the test waited for a size to shrink, the calls in that time are just healthy traffic.
     if (run.violation.kind !== 'budget') ask(stalledCalls);

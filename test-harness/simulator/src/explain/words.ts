@@ -58,7 +58,23 @@ export const EXPLAIN = sentences('explain', {
   'stuck in boot':
     "{node} hasn't finished starting: the function that creates it is still at an await, and hasn't returned.",
   unanswered: 'Requests that {node} has left unanswered since then: {count}.',
+  'deadlock/self':
+    'A goroutine on {node} took a lock at {taken} and never unlocked it, so it waits for itself at {place}.',
+  'deadlock/cycle': 'On {node}, {count} goroutines wait for each other, because of the locks at {taken, }.',
+  'deadlock/returned':
+    '{node} is stuck on a lock: a goroutine took it at {taken}, and returned without unlocking.',
+  'lock/held':
+    '{node} is stuck on a lock: a goroutine took it at {taken}, and holds it while it waits {what}.',
+  'lock/took': 'Goroutine {goroutine} on {node} took a lock, and still holds it',
+  'lock/leaked': 'Goroutine {goroutine} on {node} took a lock, and returned without unlocking',
+  'lock/waits': "Goroutine {goroutine} on {node} began to wait for goroutine {holder}'s lock",
+  'lock/waits for itself': 'Goroutine {goroutine} began to wait for its own lock',
+  'lock/waits for writer':
+    'Goroutine {goroutine} on {node} began to wait behind goroutine {holder}, because a pending Lock blocks RLock too',
+  'lock/holder waits': 'Goroutine {goroutine} is waiting {what}, with the lock held',
   'on/lock': 'for a lock',
+  'on/call': 'for the reply to an RPC',
+  'on/other': 'in a library',
   'on/send': 'to send on a channel',
   'on/receive': 'to receive from a channel',
   'on/select': 'in a select',

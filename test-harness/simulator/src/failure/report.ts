@@ -96,7 +96,8 @@ export function describeFailure(
   const { explanation } = verdict;
   const stored = explanation === undefined ? [] : [explanation, ...(explanation.details ?? [])];
   const mistake = firstMistake(verdict);
-  const loop = blockingLoop(verdict);
+  const isDeadlock = mistake?.phrase?.id.startsWith('explain/deadlock/') === true;
+  const loop = isDeadlock ? undefined : blockingLoop(verdict);
   const opening = loop ?? mistake ?? stored.find(({ phrase }) => phrase?.id === 'explain/summary');
   const [first = '', ...rest] = split(opening ?? verdict);
   const [summary, ...overflow] = withinLimit(first);

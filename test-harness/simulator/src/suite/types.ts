@@ -3,6 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { CodeReporter } from '../trace/change-log.ts';
+import type { LockReporter } from '../trace/locks.ts';
 import type { Blocked } from '../trace/record.ts';
 import type { SourcePlace } from '../trace/source-lines.ts';
 import type { TraceHints } from '../trace/hints.ts';
@@ -159,6 +160,8 @@ export interface BootContext<Seen extends Observation = Observation> {
    * their waits instead of the node's timers. It is present if the run records lines.
    */
   readonly switched?: ((woken: readonly Blocked[], stopped: readonly Blocked[]) => void) | undefined;
+  /** For code with its own scheduler: lets a failure name the holders of locks. It is present with `switched`. */
+  readonly locks?: LockReporter | undefined;
   /** For code in another language: records its changes of state. It is present if the run records lines. */
   readonly code?: CodeReporter | undefined;
   /** For code with its own scheduler: reports a poll. It is present if somebody watches the run. */

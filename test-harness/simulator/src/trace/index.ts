@@ -18,6 +18,7 @@ export type { StateChange } from './states.ts';
 export { Works, messageOf } from './works.ts';
 export type { Work } from './works.ts';
 export type { TraceHints } from './hints.ts';
+export type { LockHolder, LockReporter, LockUse, LockWait } from './locks.ts';
 export type { Blocked } from './record.ts';
 export { packetOf } from './packets.ts';
 export { roleOf } from './roles.ts';

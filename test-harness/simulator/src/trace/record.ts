@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { Observation } from '../suite/types.ts';
+import type { NodeLocks } from './locks.ts';
 import type { SourcePlace } from './source-lines.ts';
 
 /*
@@ -297,6 +298,8 @@ export interface RunRecord<Seen = Observation> {
   readonly timers: readonly PendingTimer[];
   /** The latest waits in the order in which they ended, followed by those that never did. */
   readonly waits?: readonly Wait[];
+  /** The goroutines that are waiting for a lock at the end, with its holders. */
+  readonly locks?: readonly NodeLocks[];
   /** The first occurrence of each error at each catch, if the code reports its lines. */
   readonly caught?: readonly Caught[];
   /** Each node's durable keys at the end. */

@@ -16,6 +16,7 @@ import type {
   Wrote,
 } from '../trace/record.ts';
 import type { Call } from './call.ts';
+import { LockLog } from './lock-log.ts';
 import { WaitLog } from './wait-log.ts';
 import type { World } from './world.ts';
 
@@ -48,6 +49,7 @@ type Unstamped<F> = F extends Fact ? Omit<F, keyof Stamp> : never;
 /** Writes the {@link RunRecord} of a run that explains its failure or counts behaviors. It never affects the run. */
 export class FactLog {
   readonly waits: WaitLog;
+  readonly locks: LockLog;
   readonly #world: World;
   #facts: Fact[] = [];
   #messageFacts = 0;
@@ -64,6 +66,7 @@ export class FactLog {
   constructor(world: World) {
     this.#world = world;
     this.waits = new WaitLog(world);
+    this.locks = new LockLog(world);
   }
 
   /** The record so far. */
@@ -73,6 +76,7 @@ export class FactLog {
       timers: [...this.#timers.values()],
       disks: this.#disks,
       waits: this.waits.all,
+      locks: this.locks.all,
     };
   }
 

@@ -27,8 +27,8 @@ const MOST_ERRORS = 12;
 /** How the compiler ends at a limit. Without memory, Go's runtime sometimes crashes before it can say so. */
 const AT_A_LIMIT =
   /^(?:fatal error|runtime): .*(?:memory|allocate)|^SIGSEGV: |signal: (?:killed|CPU|cpu|file size)|SIG(?:KILL|XCPU)$/m;
-/** The runtime doesn't compile, the linker misses our part of it, or the `go` command refuses the overlay. */
-const SHORTCUT_REJECTED = /^# runtime$|runtime\.lockstep|^go: .*overlay/m;
+/** Our edits don't compile, the linker misses our part of the runtime, or the `go` command refuses the overlay. */
+const SHORTCUT_REJECTED = /^# (?:runtime|sync)$|runtime\.lockstep|^go: .*overlay/m;
 
 /** A program that every working installation can build. */
 const CONTROL = new Map([

@@ -21,7 +21,8 @@ export class KeptProgram {
 
   constructor(workspace: ReadonlyMap<string, string>, go: Toolchain, isForRaces: boolean) {
     const short = (...texts: string[]): string => digestSources([['', texts.join('\0')]]).slice(0, 8);
-    const edits = `${isForRaces} ${workspace.has(OVERLAY)} ${glue('step-runtime.go')}${glue('order-runtime.go')}`;
+    const runtime = ['step-runtime.go', 'order-runtime.go', 'locks-runtime.go'].map((name) => glue(name));
+    const edits = `${isForRaces} ${workspace.has(OVERLAY)} ${runtime.join('')}`;
     this.#prefix = `go-program-${short(go.version, go.root, edits)}-`;
     // The first line of a main package's file is the same for all solutions of a lab.
     this.#path = join(

@@ -1,5 +1,5 @@
 import type { BootContext } from '@lockstep/test-harness/suite';
-import type { Blocked, SourcePlace } from '@lockstep/test-harness/trace';
+import type { Blocked, LockHolder, SourcePlace } from '@lockstep/test-harness/trace';
 import { ownPlace, symbolsOf, type Layout } from './symbols.ts';
 
 /** See `frameLayout` in guest/bridge/goroutines.go. */
@@ -88,6 +88,14 @@ export class Goroutines {
       [],
     );
     this.#report = undefined;
+  }
+
+  /** Says where the goroutine with this id is between two steps. Go gives its address to another once it has ended. */
+  placeOf(view: DataView, address: number, id: number): LockHolder['now'] {
+    const offsets = (this.#offsets ??= offsetsOf(this.#program));
+    if (view.getUint32(address + offsets.id, true) !== id) return 'returned';
+    const { on, stack } = this.#unwind(view, address + offsets.registers) ?? this.#root;
+    return stack.length === 0 ? 'returned' : { on: on === 'pause' ? 'sleep' : on, stack };
   }
 
   #changes(view: DataView): [woken: Blocked[], blocked: Blocked[]] {

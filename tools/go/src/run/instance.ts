@@ -7,6 +7,7 @@ import { crashOf, lastPrintsOf } from './crash.ts';
 import { raiseDoubt } from './doubts.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
+import { Locks } from './locks.ts';
 import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
 import { Marks } from './marks.ts';
 import { addOwnFiles, startVariables } from './own-files.ts';
@@ -18,7 +19,7 @@ import { say } from './words.ts';
 /** What a recorded run wants to know about a program. */
 export type Recording = Pick<
   BootContext,
-  'show' | 'showPrint' | 'fromLines' | 'switched' | 'code' | 'onRepeat'
+  'show' | 'showPrint' | 'fromLines' | 'switched' | 'locks' | 'code' | 'onRepeat'
 >;
 
 /** The server or process that an {@link Instance} belongs to. */
@@ -74,6 +75,8 @@ export class Instance {
       (this.#fields ?? recording.code.history) &&
       new Marks(program, recording.code, this.#fields);
     this.#goroutines = recording.switched && new Goroutines(program, recording.switched);
+    const locks =
+      recording.locks && this.#goroutines && new Locks(program, recording.locks, this.#goroutines);
     this.#polls = recording.onRepeat && new Polls(program, host.id, recording.onRepeat);
     this.races = watchRaces(program, host.id, () => this.isStopped || this.#sendLast(INPUT.kill()));
     this.machine = Machine.for(program, host.id, {
@@ -85,10 +88,12 @@ export class Instance {
       passed:
         this.marks &&
         ((mark, goroutine) => this.isStopped || this.marks?.passed(this.machine, mark, goroutine)),
+      usedLock: locks && ((event) => locks.used(this.machine, event)),
       clerkMade: (address, type) => this.marks?.history?.clerkMade(this.machine, address, type),
       output: (output) => this.#output(output),
       random: () => (seed = (Math.imul(seed, 747796405) + 2891336453) | 0),
     });
+    if (locks !== undefined) recording.locks?.provide(() => locks.waits(this.machine));
   }
 
   /** Starts Go's runtime. Solutions take seeds from the time of day, so each boot needs its own `aheadNs`. */

@@ -3,6 +3,7 @@ import { Descriptors, HOME, IDLE, START } from '../files/descriptors.ts';
 import { ERRNO, type FileSystem } from '../files/file-system.ts';
 import type { Gate } from '../files/gate.ts';
 import { fileCalls } from '../files/wasi.ts';
+import type { LockEvent } from './locks.ts';
 import { SITES, unpackProgram, type Program, type Site } from './program.ts';
 import { decodeOutput, fromBytes, type Output, type Packet } from './protocol.ts';
 
@@ -57,6 +58,8 @@ export interface Owner {
   wantsLook?(): boolean;
   /** A goroutine has passed a mark; see guest/bridge/marks.go. */
   readonly passed?: ((mark: number, goroutine: number) => void) | undefined;
+  /** A goroutine has used a lock; see glue/locks-runtime.go. */
+  readonly usedLock?: ((event: LockEvent) => void) | undefined;
   /** `MakeClerk` has returned a pointer to a struct of this type. */
   readonly clerkMade?: ((address: number, type: number) => void) | undefined;
   /** Returns 32 random bits. */
@@ -271,6 +274,8 @@ export class Machine {
         this.#owner.passed?.(mark, goroutine);
         return 0;
       },
+      lock: (event: number, lock: number, id: number, goroutine: number, stack: number) =>
+        this.#owner.usedLock?.([event, lock, id, goroutine, stack]),
       clerk: (address: number, type: number) => this.#owner.clerkMade?.(address, type),
       global: (kind: number, name: number, length: number, at: number, size: number) =>
         this.#owner.globals?.listed(() => this.bytes, kind, fromBytes(this.#read(name, length)), at, size),

@@ -4,19 +4,20 @@
  */
 import type { NodeId } from '@lockstep/api';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
-import type { Wait } from '../../trace/record.ts';
+import type { Stamp, Wait } from '../../trace/record.ts';
 import { factsOf } from '../facts.ts';
-import { outagesOf } from '../outages.ts';
 import { say } from '../words.ts';
-
-/** Correct code holds a lock, or waits while it boots, for far less than this, in ms. */
-const STUCK_MS = 1_000;
+import { beganAt, deadlockIn, isStuck, jamsIn, type Jam } from './lock-chains.ts';
+import { describeJam } from './lock-holders.ts';
 
 /** How many of a booting node's `await`s a report lists. */
 const MAX_AWAITS = 3;
 
-/** Finds the first server that has answered nothing since one of its goroutines began to wait for a lock. */
+/** Finds a deadlock, or else the first server that has answered nothing since a goroutine began to wait for a lock. */
 export function lockedUp(run: FailedRun<unknown>): Finding[] {
+  const deadlock = deadlockIn(run);
+  if (deadlock !== undefined) return [describeLockUp(run, beganAt(deadlock), deadlock)];
+
   const { violation, waits = [] } = run;
   const lastAnsweredMs = new Map<NodeId, number>();
   for (const { node, received } of factsOf(run, 'replied')) lastAnsweredMs.set(node, received.atMs);
@@ -28,8 +29,9 @@ export function lockedUp(run: FailedRun<unknown>): Finding[] {
     if (hasAnsweredSince) continue;
     // A stuck server can't make another one break a safety rule.
     if (violation.kind !== 'liveness' && violation.node !== node) continue;
-    const count = countUnanswered(run, node, atMs);
-    if (count > 0) return [describeLockUp(run, wait, count)];
+    if (countUnanswered(run, node, atMs) === 0) continue;
+    const jam = jamsIn(run).find((one) => one.node === node);
+    return [describeLockUp(run, wait, jam)];
   }
   return [];
 }
@@ -39,15 +41,20 @@ function countUnanswered(run: FailedRun<unknown>, server: NodeId, sinceMs: numbe
   return requests.filter(({ call }) => call.reply === undefined).length;
 }
 
-function describeLockUp({ violation, waits = [] }: FailedRun<unknown>, lock: Wait, count: number): Finding {
+function describeLockUp(run: FailedRun<unknown>, lock: Stamp, jam: Jam | undefined): Finding {
+  const { violation, waits = [] } = run;
   const { node, atMs } = lock;
+  const count = countUnanswered(run, node, atMs);
+  const { summary, evidence } = jam
+    ? describeJam(run, jam)
+    : { summary: say('stuck', { node }), evidence: [] };
   const title = violation.property === 'no deadlock' ? violation.property : 'stuck on a lock';
   // A nil channel is a proven cause, so it opens the report instead.
   const hasNilChannel = waits.some((wait) => wait.node === node && wait.isNil === true);
   return {
-    summary: say('stuck', { node }),
-    evidence: [say('unanswered', { node, count })],
-    wrong: hasNilChannel ? undefined : { title, at: lock },
+    summary,
+    evidence: [...evidence, count > 0 && say('unanswered', { node, count })],
+    wrong: hasNilChannel && jam?.kind !== 'cycle' ? undefined : { title, at: lock },
     stall: { kind: 'stall', sinceMs: atMs, waiting: [node] },
   };
 }
@@ -71,13 +78,4 @@ function isOutermostAwait({ kind, lines }: Wait): boolean {
 
 function describeAwait({ node, atMs, lines }: Wait): Evidence {
   return { at: { atMs }, line: lines[0], sentence: say('waiting/await', { node }) };
-}
-
-/** True if an open wait has lasted too long. On a node that the test paused, correct code waits that long too. */
-function isStuck(run: FailedRun<unknown>, wait: Wait): boolean {
-  if (run.endMs - wait.atMs < STUCK_MS) return false;
-  const wasPaused = outagesOf(run).some(
-    ({ kind, node, toMs }) => kind === 'paused' && node === wait.node && toMs > wait.atMs,
-  );
-  return !wasPaused;
 }

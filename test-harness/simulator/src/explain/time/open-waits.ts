@@ -13,6 +13,7 @@ import { outageOf } from '../calls.ts';
 import { say } from '../words.ts';
 import { delayingWaits, isHarmlessTimer, SLOW_CALL_MS, type Period } from './delaying-waits.ts';
 import { byEnd, describeShare, kindOfWait, type EndedBy, type Share } from './describe.ts';
+import { deadlockIn } from './lock-chains.ts';
 import { mostTelling } from './wait-ranks.ts';
 
 /** How far back we look if the test doesn't say when it began to wait, in ms. */
@@ -33,7 +34,8 @@ export function longestWaits(
   isExplained: boolean,
 ): Finding[] {
   const period = periodOfStall(run);
-  if (period === undefined) return [];
+  // A deadlock has its own rows. The waits that pile up behind it would only hide them.
+  if (period === undefined || deadlockIn(run) !== undefined) return [];
   const endedBy = byEnd(run.waits ?? []);
   const waits = ofUnansweredRequest(run, delayingWaits(run, period, layers, isExplained), endedBy);
   const shares = mostTelling(run, longShares(run, period, waits), isExplained);

@@ -92,7 +92,7 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   return isAwaited || isMidWork || isInHandler(run, share) ? RANK.suspect : RANK.idle;
 }
 
-/** Go doesn't record who holds a lock. But the holder's own wait covers a wait for that lock, and ends with it. */
+/** We know holders only at the end of a run. But a holder's own wait covers a wait for its lock, and ends with it. */
 function mayHoldLock({ waits }: Share, locks: readonly Wait[]): boolean {
   const covers = (wait: Wait, lock: Wait): boolean =>
     wait.node === lock.node && wait.atMs <= lock.atMs && wait.ended?.atMs === lock.ended?.atMs;
