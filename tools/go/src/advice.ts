@@ -38,6 +38,11 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'ErrMaybe without a retry':
       'Put returned ErrMaybe after a single RPC. If the first RPC gets ErrVersion, return ErrVersion.',
   },
+  '(?:raft|kv|shardkv)/': {
+    'global state':
+      'Several machines change a global map, list or pointer. Each has a copy here, but go test shares it, ' +
+      "and may fail. Keep a server's state in its own struct.",
+  },
   'shardkv/A/minimal-transfers$': {
     configurations:
       'Move fewer shards in Join and Leave: let the groups that have the most keep the spare ones.',

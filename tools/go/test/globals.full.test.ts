@@ -3,6 +3,7 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { adviceFor } from '../src/advice.ts';
 import { RSM } from './earlier-years.ts';
 import { needGo, PACKAGE, rowsIn, type Edit } from './example.ts';
 
@@ -49,6 +50,11 @@ it('flags, loggers, a start time, a random source and constants leave a failure 
   expect(verdict).not.toHaveProperty('doubt');
 });
 
-it('a pass has no doubt', async () => {
-  expect(await verdictsWith('a global that is right anyway', 'R/restart')).toEqual([{ status: 'pass' }]);
+it('a pass with a global map has no doubt, but gets advice', async () => {
+  const [row] = await rowsIn('kv', ['R/restart'], EDITS, undefined, {}, [
+    'IDS=a global that is right anyway',
+  ]);
+  expect(row?.verdict).toEqual({ status: 'pass' });
+  const advice = row?.bounds.map(({ name }) => adviceFor(row.test, name.slice('remark: '.length)));
+  expect(advice).toContainEqual(expect.stringContaining('global map'));
 });

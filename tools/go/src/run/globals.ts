@@ -50,15 +50,19 @@ export class SharedGlobals {
     return boot;
   }
 
+  /** Returns the name of a variable whose state several boots have changed, each in its own copy. */
+  splitVariable(): string | undefined {
+    const names = this.#boots.flatMap((boot) => [...boot.changes().state]);
+    return names.find((name, i) => names.indexOf(name) < i);
+  }
+
   /** In one process, the writer might have had to wait for a lock that another machine holds. */
   #checkLocks(writer: BootGlobals): void {
     for (const boot of this.#latest.values()) if (boot !== writer) this.#contestedLock ??= boot.heldLock();
   }
 
   #doubt({ kind, node, message }: Violation): Sentence | undefined {
-    const changes = this.#boots.map((boot) => boot.changes());
-    const states = changes.flatMap(({ state }) => [...state]);
-    const name = states.find((one, i) => states.indexOf(one) < i);
+    const name = this.splitVariable();
     if (name !== undefined) return say('globals/changed', { name });
     const [channel] = this.#boots.flatMap(({ channels }) => channels);
     if (channel !== undefined) return say('globals/channel', { name: channel });
@@ -66,7 +70,9 @@ export class SharedGlobals {
     // One server may set up a logger for all.
     const isNilPanic = kind === 'crash' && /nil (?:pointer|map)/.test(message);
     const own = isNilPanic && node !== undefined ? this.#latest.get(node)?.changes() : undefined;
-    const unset = changes.flatMap(({ filled }) => [...filled]).find((one) => own?.filled.has(one) === false);
+    const unset = this.#boots
+      .flatMap((boot) => [...boot.changes().filled])
+      .find((one) => own?.filled.has(one) === false);
     return unset === undefined ? undefined : say('globals/unset', { name: unset });
   }
 }

@@ -89,7 +89,8 @@ export function advise(world: ScriptWorld, error: unknown): void {
 }
 
 /** Records a run's remarks at the end of its script. They change neither its trace nor its points. */
-export function recordRemarks(world: ScriptWorld, { remarks }: GoRun): void {
+export function recordRemarks(world: ScriptWorld, { remarks, shared }: GoRun): void {
+  if (shared.globals.splitVariable() !== undefined) remarks.add('global state');
   for (const demand of remarks) world.bound(`remark: ${demand}`, 1, {});
 }
 
