@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sizeInGob } from '../src/run/gob-size.ts';
+import { GobSizes, sizeInGob } from '../src/run/gob-size.ts';
 
 const COMMAND = 'round 7#0123456789abcdef';
 const saved = (value: unknown): string => `term int=2\nvalue any=${JSON.stringify(value)}\n`;
@@ -26,4 +26,26 @@ it("a snapshot inside Raft's state counts with all its commands", () => {
 
 it("a solution's own format gets a low estimate", () => {
   expect([sizeInGob(''), sizeInGob('12345678'), sizeInGob('log=a bc\n')]).toEqual([0, 2, 2]);
+});
+
+it('only empty data has size 0, because solutions test for that at boot', () => {
+  expect([sizeInGob('x'), sizeInGob('term=0,\n')]).toEqual([1, 1]);
+});
+
+it('a log has the same size whichever states were measured before it', () => {
+  const sizes = new GobSizes();
+  for (const [from, to] of [
+    [0, 1],
+    [0, 3],
+    [0, 3],
+    [0, 200],
+    [0, 150],
+    [140, 160],
+    [140, 161],
+  ] as const) {
+    const entries = Array.from({ length: to - from }, (_, i) => ({ Term: 2, Command: put(from + i) }));
+    const list = `[\t${entries.map((entry) => JSON.stringify(entry)).join(',\t')}\r]`;
+    const marked = `term int=2\nvalue any={"Base":${from},"Log":${list}}\n`;
+    expect(sizes.of(Buffer.from(marked))).toBe(sizeInGob(saved({ Base: from, Log: entries })));
+  }
 });

@@ -93,6 +93,14 @@ func Save(state, snapshot []byte) {
 	emitWithCallers(OutSave, 0, 0, unsafe.String(unsafe.SliceData(snapshot), len(snapshot)), state)
 }
 
+//go:wasmimport lockstep sizeInGob
+func sizeInGob(data unsafe.Pointer, size uint32) uint32
+
+// SizeInGob returns the host's estimate of the length that a saved state would have in the course's tests.
+func SizeInGob(state []byte) int {
+	return int(sizeInGob(unsafe.Pointer(unsafe.SliceData(state)), uint32(len(state))))
+}
+
 // Bit converts a truth value for Emit.
 func Bit(is bool) int {
 	if is {

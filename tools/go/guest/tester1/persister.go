@@ -43,10 +43,10 @@ func (p *Persister) ReadRaftState() []byte { return append(lockstepEmpty, p.raft
 // ReadSnapshot returns a copy of the saved snapshot.
 func (p *Persister) ReadSnapshot() []byte { return append(lockstepEmpty, p.snapshot...) }
 
-// RaftStateSize returns the length of the saved state.
-func (p *Persister) RaftStateSize() int { return len(p.raftstate) }
+// RaftStateSize returns the size that the tests' limits count: the saved state's length if gob had encoded it.
+func (p *Persister) RaftStateSize() int { return lockstepBridge.SizeInGob(p.raftstate) }
 
-// SnapshotSize returns the length of the saved snapshot.
+// SnapshotSize returns the length of the saved snapshot. Code that sends a snapshot in chunks uses it as an offset.
 func (p *Persister) SnapshotSize() int { return len(p.snapshot) }
 
 // Save replaces the state and the snapshot atomically.

@@ -16,23 +16,70 @@ const TYPE_NAME = /^(?:\*?[a-z]\w*\.[A-Za-z]\w*|(?:\[\])?(?:u?int\d*|bool|float\
 
 /** Returns the size that a server's state or snapshot would have in MIT's tests. */
 export function savedBytes(server: GoServer | undefined, what: keyof GoServer['saved']): number {
-  return server === undefined ? 0 : Math.round(sizeInGob(server.saved[what]));
+  return server === undefined ? 0 : sizeInGob(server.saved[what]);
 }
 
-/** Returns the size of the values that one encoder has written. */
+/** Returns the size of the values that one encoder has written. Only empty data has size 0. */
 export function sizeInGob(text: string): number {
-  if (!isLines(text)) return lowEstimate(text);
-  const described = new Map<string, number>();
-  const values = sum(text.split('\n').slice(0, -1), (line) => {
-    if (/^\w+ gob=/.test(line)) return lowEstimate(`${line}\n`);
-    try {
-      return BYTES.message + sizeOf(JSON.parse(line.slice(line.indexOf('=') + 1)), described);
-    } catch {
-      // A solution's own format can look like ours.
-      return lowEstimate(line);
+  return new GobSizes().of(Buffer.from(text, 'latin1'));
+}
+
+/** The entries of a log, each with a tab before it and a comma after it, and what they add up to. */
+class Entries {
+  text = '';
+  count = 0;
+  bytes = 0;
+  readonly described = new Map<string, number>();
+}
+
+/**
+ * Measures the successive states of one server, for its `RaftStateSize`. Solutions call that after each command or in a
+ * loop, so this measures only the entries that are new. The result never depends on earlier calls.
+ */
+export class GobSizes {
+  #latest = { data: Buffer.alloc(0), bytes: 0 };
+  readonly #logs: (Entries | undefined)[] = [];
+
+  /** See {@link sizeInGob}. */
+  of(data: Buffer): number {
+    if (!data.equals(this.#latest.data)) {
+      const bytes = Math.ceil(this.#measure(data.toString('latin1')));
+      this.#latest = { data: Buffer.from(data), bytes: Math.max(bytes, Math.sign(data.length)) };
     }
-  });
-  return values + sum([...described.values()], (bytes) => bytes);
+    return this.#latest.bytes;
+  }
+
+  #measure(text: string): number {
+    if (!isLines(text)) return lowEstimate(text);
+    const described = new Map<string, number>();
+    const values = sum([...text.split('\n').slice(0, -1).entries()], ([number, line]) => {
+      if (/^\w+ gob=/.test(line)) return lowEstimate(`${line}\n`);
+      try {
+        return BYTES.message + this.#valueSize(number, line.slice(line.indexOf('=') + 1), described);
+      } catch {
+        // A solution's own format can look like ours.
+        return lowEstimate(line);
+      }
+    });
+    return values + sum([...described.values()], (bytes) => bytes);
+  }
+
+  #valueSize(line: number, json: string, described: Map<string, number>): number {
+    const [open, close] = [json.indexOf('\t'), json.indexOf('\r')];
+    if (open < 0 || close < open) return sizeOf(JSON.parse(json), described);
+    const text = `${json.slice(open, close)},`;
+    const known = this.#logs[line];
+    const log = known !== undefined && text.startsWith(known.text) ? known : new Entries();
+    const added = JSON.parse(`[${text.slice(log.text.length, -1)}]`) as unknown[];
+    log.bytes += sum(added, (entry) => sizeOf(entry, log.described));
+    log.count += added.length;
+    log.text = text;
+    this.#logs[line] = log;
+    for (const [type, bytes] of log.described) described.set(type, bytes);
+    // A list of one small number keeps the log's place. It takes two bytes.
+    const around = sizeOf(JSON.parse(`${json.slice(0, open)}0${json.slice(close)}`), described) - 2;
+    return around + integerSize(log.count) + log.bytes;
+  }
 }
 
 /** @param described gets the size of each type's description, which an encoder writes only once. */

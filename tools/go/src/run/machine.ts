@@ -4,6 +4,7 @@ import { ERRNO, type FileSystem } from '../files/file-system.ts';
 import type { Gate } from '../files/gate.ts';
 import { fileCalls } from '../files/wasi.ts';
 import type { LockEvent } from './locks.ts';
+import { GobSizes } from './gob-size.ts';
 import { SITES, unpackProgram, type Program, type Site } from './program.ts';
 import { decodeOutput, fromBytes, type Output, type Packet } from './protocol.ts';
 
@@ -85,6 +86,16 @@ export interface Owner {
 /** The program has ended by a panic, a fatal error or `os.Exit`. */
 export class Exit extends Error {}
 
+/** The host has ended the program where Go's runtime would have, and knows the lines to report. */
+export class Fatal extends Exit {
+  readonly frames: string[];
+
+  constructor(error: string, frames: string[]) {
+    super(error);
+    this.frames = frames;
+  }
+}
+
 /** The message of an {@link Exit} when a step has used up its budget. */
 export const ENDLESS = 'endless loop: the code kept running without ever blocking';
 
@@ -134,6 +145,7 @@ export class Machine {
   readonly inputs: Packet[] = [];
   readonly sites: readonly Site[];
   readonly #go: Exports;
+  readonly #sizes = new GobSizes();
   #owner: Owner;
   #descriptors: Descriptors | undefined;
   /** The address at which the program counts what this step has spent. */
@@ -280,6 +292,7 @@ export class Machine {
       global: (kind: number, name: number, length: number, at: number, size: number) =>
         this.#owner.globals?.listed(() => this.bytes, kind, fromBytes(this.#read(name, length)), at, size),
       unsupported: (name: number, size: number) => this.#owner.unsupported?.(this.#read(name, size)),
+      sizeInGob: (at: number, size: number) => this.#sizes.of(this.bytes.subarray(at, at + size)),
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
       callsOvertake: () => Number(this.#owner.callsOvertake === true),
       wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
