@@ -50,6 +50,9 @@ const (
 	OutReturn
 )
 
+// OutConcurrentMap ends the program; see maps.go.
+const OutConcurrentMap = 30
+
 // Input is one message from the host.
 type Input struct {
 	Kind, A, B int

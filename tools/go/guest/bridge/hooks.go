@@ -96,12 +96,17 @@ func Gap(place int) {
 	pauseFor(rand.N(longestPauses[rand.IntN(len(longestPauses))]))
 }
 
-func pauseFor(pause time.Duration) {
-	// A goroutine may hold another lock while it pauses. So the pauses must not add up to a timeout.
+// A goroutine may hold another lock while it pauses. So the pauses must not add up to a timeout.
+func hasTimeFor(pause time.Duration) bool {
 	if now := time.Since(booted); now-pausesSince > pauseWindow {
 		pausesSince, paused = now, 0
 	}
-	if paused += pause; paused <= mostPaused {
+	return paused+pause <= mostPaused
+}
+
+func pauseFor(pause time.Duration) {
+	isAllowed := hasTimeFor(pause)
+	if paused += pause; isAllowed {
 		time.Sleep(pause)
 		resumedStep = steps
 	}

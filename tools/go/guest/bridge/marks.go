@@ -16,6 +16,7 @@ func clerk(address, typ uint32)
 // Followed lets a recorded run follow the fields of a clerk, and returns that clerk. It isn't an output, because an output
 // would change the run.
 func Followed[Clerk any](made Clerk) Clerk {
+	hasClerks = true
 	address, typ := Addresses(made)
 	clerk(uint32(address), uint32(typ))
 	return made

@@ -8,6 +8,7 @@ import { withoutDirectives } from './directives.ts';
 import { hasNativeOrder, OTHER_ORDER } from './goroutine-order.ts';
 import { instrument } from './instrument.ts';
 import { KeptProgram } from './kept.ts';
+import { withMapHooks } from './map-hooks.ts';
 import { withMarkCalls, withMemoryLimit } from './wasm.ts';
 import { withOverlay } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
@@ -55,7 +56,7 @@ export async function buildProgram(
 
 async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
   const { marked, sites } = await instrument(workspace, go);
-  const wasm = await compile(marked, go).catch(async (error: unknown) => {
+  const wasm = await compile(await withMapHooks(marked, go), go).catch(async (error: unknown) => {
     if (!(error instanceof Unbuildable)) throw error;
     // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.
     await compile(workspace, go);

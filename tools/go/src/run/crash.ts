@@ -1,4 +1,4 @@
-import { Exit, type Machine } from './machine.ts';
+import { Exit, Fatal, type Machine } from './machine.ts';
 import { fromBytes, MEMORY_MIB } from './protocol.ts';
 import { ownFrames } from './stacks.ts';
 
@@ -10,6 +10,7 @@ const [MOST_LINES, MOST_CHARACTERS] = [100, 2000];
  * @param trace the stack trace that a hook reported last.
  */
 export function crashOf(error: unknown, machine: Machine, trace: string): [error: string, frames: string[]] {
+  if (error instanceof Fatal) return [error.message, error.frames];
   const printed = fromBytes(machine.printed);
   const share = machine.size / (MEMORY_MIB * 2 ** 20);
   // Below its limit, an instance can run out of memory only if this machine does.

@@ -2,6 +2,7 @@ import type { Host, Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { watchRaces } from '../races/check.ts';
+import { concurrentMapCrash } from '../races/concurrent-map.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
 import { crashOf, lastPrintsOf } from './crash.ts';
 import { raiseDoubt } from './doubts.ts';
@@ -9,6 +10,7 @@ import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { Locks } from './locks.ts';
 import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
+import { ENDLESS, Exit, Fatal, Machine, type Owner } from './machine.ts';
 import { Marks } from './marks.ts';
 import { addOwnFiles, startVariables } from './own-files.ts';
 import { Polls } from './polls.ts';
@@ -240,6 +242,7 @@ export class Instance {
     if (!this.isStopped) this.#print();
     if ('trace' in output) this.#exitTrace = output.trace;
     if (output.kind === 'endless') throw new Exit(ENDLESS);
+    if (output.kind === 'concurrent map') throw new Fatal(...concurrentMapCrash(output));
     if (output.kind === 'flood')
       throw new Exit(`fatal error: out of memory, with ${output.goroutines} goroutines that haven't ended`);
     if (this.isStopped) return this.#onDetachedOutput?.(output);

@@ -86,6 +86,10 @@ const OUTPUTS = {
     ({ kind: 'result', clerk, result: { Value: fromBytes(data), Version, Err } }) as const,
   14: ({ a: goroutines, data: trace }) => ({ kind: 'flood', goroutines, trace }) as const,
   15: ({ a: id, data }) => ({ kind: 'return', id, json: fromBytes(data) }) as const,
+  30({ a: first, b: second, name, data }) {
+    const traces = fromBytes(data).split('\0');
+    return { kind: 'concurrent map', name: fromBytes(name), kinds: [first, second], traces } as const;
+  },
   100({ a: id, c: callers, name, data }) {
     const topic = name.slice(0, name.indexOf('\t'));
     return { kind: 'question', id, topic, subject: name.slice(topic.length + 1), data, callers } as const;

@@ -10,7 +10,8 @@ import (
 
 func main() {}
 
-// rewriteAll expects a workspace's packages in the current folder.
+// rewriteAll expects a workspace's packages in the current folder. If the file "maps" names a version of the language,
+// it adds only the hooks for maps.
 //
 //go:wasmexport step
 func rewriteAll() {
@@ -23,7 +24,14 @@ func rewriteAll() {
 		}
 		return err
 	}))
-	for path, text := range rewrite(sources) {
+	language, isForMaps := sources["maps"]
+	delete(sources, "maps")
+	if isForMaps {
+		sources = hookMaps(sources, language)
+	} else {
+		sources = rewrite(sources)
+	}
+	for path, text := range sources {
 		must(os.WriteFile(path, []byte(text), 0o644))
 	}
 }

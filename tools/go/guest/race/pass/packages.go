@@ -1,4 +1,4 @@
-// Command pass inserts the calls of package race into a solution. It runs as WebAssembly, like package instrument.
+// Command pass inserts the calls of package race into a solution, or only the hooks for maps. It runs as WebAssembly, like package instrument.
 //
 // It knows the types of the solution, but not those of other packages, because loading them would take seconds. Where a
 // type is unknown, it reports no more than is certain.
@@ -25,12 +25,15 @@ type program struct {
 	positions *token.FileSet
 	folders   map[string][]*ast.File
 	packages  map[string]*types.Package
+	// A version such as go1.15, and whether the code uses a feature that it lacks.
+	language           string
+	needsLaterLanguage *bool
 	*types.Info
 }
 
-// rewrite returns the solution's files with their hooks, on the same lines. Libraries get only our sync and atomic.
-func rewrite(sources map[string]string) map[string]string {
-	p := program{token.NewFileSet(), map[string][]*ast.File{}, map[string]*types.Package{}, &types.Info{
+// parse reads the files that have no syntax error. An empty language allows all that Go has.
+func parse(sources map[string]string, language string) (program, map[string]*ast.File) {
+	p := program{token.NewFileSet(), map[string][]*ast.File{}, map[string]*types.Package{}, language, new(bool), &types.Info{
 		Types:      map[ast.Expr]types.TypeAndValue{},
 		Defs:       map[*ast.Ident]types.Object{},
 		Uses:       map[*ast.Ident]types.Object{},
@@ -43,6 +46,12 @@ func rewrite(sources map[string]string) map[string]string {
 			p.folders[path.Dir(name)] = append(p.folders[path.Dir(name)], file)
 		}
 	}
+	return p, files
+}
+
+// rewrite returns the solution's files with their hooks, on the same lines. Libraries get only our sync and atomic.
+func rewrite(sources map[string]string) map[string]string {
+	p, files := parse(sources, "")
 	rewritten := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if !strings.HasPrefix(name, "solution/") {
@@ -69,7 +78,9 @@ func (p program) Import(imported string) (*types.Package, error) {
 		return nil, errors.ErrUnsupported
 	}
 	if p.packages[folder] == nil {
-		config := types.Config{Importer: p, Error: func(error) {}}
+		config := types.Config{Importer: p, GoVersion: p.language, Error: func(err error) {
+			*p.needsLaterLanguage = *p.needsLaterLanguage || strings.Contains(err.Error(), "requires go1.")
+		}}
 		p.packages[folder] = types.NewPackage(imported, "")
 		types.NewChecker(&config, p.positions, p.packages[folder], p.Info).Files(p.folders[folder])
 	}
@@ -114,6 +125,10 @@ func (r *rewriter) result() string {
 	if slices.ContainsFunc(r.edits, func(e edit) bool { return strings.Contains(e.text, hooks) }) {
 		r.insert(r.file.Name.End(), `; import %s "lockstep/race"`, hooks)
 	}
+	return r.edited()
+}
+
+func (r *rewriter) edited() string {
 	slices.SortStableFunc(r.edits, func(a, b edit) int { return int(a.from - b.from) })
 	var result strings.Builder
 	done := r.file.FileStart

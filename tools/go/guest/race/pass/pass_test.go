@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -19,6 +20,10 @@ func Map[M any](_ int, _ string, m M) M { return m }; type Range struct{}; func 
 func Over[S ~[]E, E any](*Range, S) S { return nil }; type Target[S ~[]E, E any] struct{}
 func Onto[S ~[]E, E any](string, string, S) (t Target[S, E]) { return }
 func (Target[S, E]) Append(...E) S { return nil }; func (Target[S, E]) Copy([]E) int { return 0 }`
+
+const mapDeclarations = `package bridge; func ReadsMap[M any](_ string, m M) M { return m }
+func WritesMap[M any](_ string, m M) M { return m }; func IteratesMap[M any](_ string, m M) M { return m }
+func AfterLock(uint64) {}`
 
 const skeleton = `package p
 import "foreign"
@@ -68,10 +73,47 @@ func TestAnyProgramStillCompilesAndKeepsItsLines(t *testing.T) {
 			source = strings.Replace(source, symbol, choice, 1)
 		}
 		source = strings.NewReplacer("@", "", "$", "i", "#", "t.n").Replace(source)
-		got := rewrite(map[string]string{"solution/p.go": source})["solution/p.go"]
-		_, err := checker{"p": got, "foreign": foreign, "lockstep/race": hookDeclarations}.Import("p")
-		if err != nil || strings.Count(got, "\n") != strings.Count(source, "\n") {
-			t.Fatalf("%v in\n%s", err, got)
+		sources := map[string]string{"solution/p.go": source}
+		for _, rewritten := range []map[string]string{rewrite(sources), hookMaps(sources, "")} {
+			got := cmp.Or(rewritten["solution/p.go"], source)
+			known := checker{"p": got, "foreign": foreign, "lockstep/race": hookDeclarations, "lockstep/bridge": mapDeclarations}
+			if _, err := known.Import("p"); err != nil || strings.Count(got, "\n") != strings.Count(source, "\n") {
+				t.Fatalf("%v in\n%s", err, got)
+			}
 		}
+	}
+}
+
+func withMapHooks(statement, language string) string {
+	const start = "package p; func lock() int; func f(m map[int]int, all map[int]map[int]int, c chan int) { "
+	got := hookMaps(map[string]string{"solution/p.go": start + statement + " }"}, language)["solution/p.go"]
+	_, body, _ := strings.Cut(strings.ReplaceAll(got, mapHooks+".", ""), "chan int) { ")
+	return strings.TrimSuffix(body, " }")
+}
+
+func TestNothingCanSynchronizeBetweenAMapsHookAndItsAccess(t *testing.T) {
+	for statement, want := range map[string]string{
+		"m[0] = m[1]":            `WritesMap("m", m)[0] = ReadsMap("m", m)[1]`,
+		"all[0][1]++":            `WritesMap("all[...]", ReadsMap("all", all)[0])[1]++`,
+		"delete(m, 0)":           `delete(WritesMap("m", m), 0)`,
+		"for range m {}":         `for range IteratesMap("m", m) {}`,
+		"m[0] = lock()":          `m[0] = lock(); WritesMap("m", m)`,
+		"m[<-c] = 0":             `m[<-c] = 0; WritesMap("m", m)`,
+		"_ = m[lock()]":          "",
+		"_ = m[0] + <-c":         "",
+		"delete(m, lock())":      "",
+		"defer delete(m, 0)":     "",
+		"_ = len(m)":             "",
+		"if m[0] = <-c; true {}": "",
+	} {
+		if got := withMapHooks(statement, ""); got != want {
+			t.Errorf("%s became %s", statement, got)
+		}
+	}
+}
+
+func TestCodeThatItsOwnLanguageRejectsGetsNoMapHooks(t *testing.T) {
+	if withMapHooks("var _ any = m[0]", "go1.15") != "" || withMapHooks("_ = m[0]", "go1.15") == "" {
+		t.Fail()
 	}
 }
