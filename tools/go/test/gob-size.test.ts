@@ -29,7 +29,7 @@ it("a solution's own format gets a low estimate", () => {
 });
 
 it('only empty data has size 0, because solutions test for that at boot', () => {
-  expect([sizeInGob('x'), sizeInGob('term=0,\n')]).toEqual([1, 1]);
+  expect([sizeInGob('x'), sizeInGob('term gob=\n')]).toEqual([1, 1]);
 });
 
 it('a log has the same size whichever states were measured before it', () => {

@@ -66,6 +66,14 @@ describe('the check for data races', () => {
     );
   });
 
+  it.each([
+    ['racy: two keys of a map', true],
+    ['racy: encoding a map', true],
+    ['racy: two different locks', false],
+  ])('says for %s whether Go may crash', async (name, isFatal) => {
+    expect((await racesIn(name))[0]?.includes('Go may crash')).toBe(isFatal);
+  });
+
   it('names the field, both lines with their callers, and the locks', async () => {
     const [message] = await racesIn('racy: two different locks');
     const [write, read, locked, shared] = ['write', 'read', 'locked', 'shared'].map(

@@ -1,8 +1,16 @@
-import { checkRaces, oneRunEach, otherLanguage, sampleForRaces, testsOf } from '@lockstep/runs';
+import {
+  checkRaces,
+  missedMapRace,
+  oneRunEach,
+  otherLanguage,
+  sampleForRaces,
+  testsOf,
+} from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
 import { isShown } from './config/grading.ts';
 import { refuseFault, type LabTask } from './grade-lab.ts';
+import { hold } from './formats/holds.ts';
 import { withRaceCheck } from './points/apply-ceiling.ts';
 import type { LabResult } from './formats/results.ts';
 
@@ -12,7 +20,7 @@ import type { LabResult } from './formats/results.ts';
  */
 export async function withRaces(
   result: LabResult,
-  { engine, loaded, plan, grading, signal }: LabTask,
+  { engine, loaded, plan, grading, signal, onHold }: LabTask,
   sources: Sources,
   rows: readonly Row[],
 ): Promise<LabResult> {
@@ -29,5 +37,8 @@ export async function withRaces(
   const races = check.races.map(({ seed, ...race }) =>
     seed !== undefined && isShown(race.test, plan, grading) ? { ...race, seed } : race,
   );
+  // With a ceiling, the teacher has already decided what a race costs.
+  const missed = raceCeiling === undefined ? missedMapRace(check, rows) : undefined;
+  if (missed !== undefined) onHold?.(hold('unlike-go', missed.message));
   return withRaceCheck(result, { ...check, races }, raceCeiling);
 }

@@ -1,6 +1,6 @@
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { describe, expect, it } from 'vitest';
-import { PRONE_TO_RACES, raceCheckOf, sampleForRaces } from '../src/running/races.ts';
+import { missedMapRace, PRONE_TO_RACES, raceCheckOf, sampleForRaces } from '../src/running/races.ts';
 
 function runs(part: string, count: number, events: number, more: object = {}): Row[] {
   const run = (_: unknown, i: number): object => ({
@@ -87,4 +87,15 @@ describe('the sample of runs that is checked for data races', () => {
   it.each([{ kind: 'hang' }, { kind: 'crash', notImplemented: true }])('leaves out %j', (facts) => {
     expect(idsOf(runs('A', 1, 10, failing(facts)))).toEqual([]);
   });
+});
+
+it('a race on a map is missed if only the check finds it, and no run has crashed', () => {
+  const found = (id: string) =>
+    raceCheckOf(
+      runs('A', 1, 10, failing({ property: 'data race', message: 'm', phrase: { id, values: {} } })),
+    );
+  const [passed, crashed] = [runs('A', 1, 10), runs('A', 1, 10, failing({ property: 'no crash' }))];
+  expect(missedMapRace(found('go-races/data race/map'), passed)).toMatchObject({ message: 'm' });
+  expect(missedMapRace(found('go-races/data race/map'), crashed)).toBeUndefined();
+  expect(missedMapRace(found('go-races/data race/found'), passed)).toBeUndefined();
 });

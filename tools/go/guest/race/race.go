@@ -19,6 +19,9 @@ const (
 	Decodes
 	Loads
 	Stores
+	// The accesses to a map that Go's runtime checks. The two kinds before them are a channel's.
+	ReadsMap  Kind = 8
+	WritesMap Kind = 9
 )
 
 // Event is a step of a synchronization. The values match EVENT in watcher.ts.

@@ -23,7 +23,10 @@ export function concurrentMapCrash({
     const own = ownFrames(traces[i] ?? '');
     const who = i === 0 ? 'one goroutine' : 'meanwhile, another';
     // Only a reply is encoded without any of the solution's code on the stack.
-    return [`${who} ${verb} ${name}${own.length === 0 ? ', which the reply of a handler refers to' : ''}`, ...own];
+    return [
+      `${who} ${verb} ${name}${own.length === 0 ? ', which the reply of a handler refers to' : ''}`,
+      ...own,
+    ];
   });
   return [`fatal error: ${error}`, frames];
 }

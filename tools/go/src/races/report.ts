@@ -24,6 +24,8 @@ export interface ShownAccess {
     | 'closes';
   /** The variable. For an encoding or a decoding, it's the type of the whole value. An atomic or a channel has none. */
   readonly name: string;
+  /** It uses a map's entries. `len` doesn't. */
+  readonly isOnMap?: boolean;
   readonly stack: readonly SourcePlace[];
   readonly locks: readonly HeldLock[];
 }
@@ -41,7 +43,10 @@ export function describeRace(node: NodeId, earlier: ShownAccess, later: ShownAcc
   const variable = named[0]?.name ?? (earlier.name || later.name || say('a channel', {}));
   const [first = earlier, second = later] = both.toSorted((a, b) => a.locks.length - b.locks.length);
   const values = { variable, first: describeAccess(first), second: describeAccess(second) };
-  return broken('data race/found', values, { kind: 'safety', node });
+  const isFatal = both.every(
+    ({ isOnMap, kind }) => isOnMap === true || kind === 'encodes' || kind === 'replies',
+  );
+  return broken(isFatal ? 'data race/map' : 'data race/found', values, { kind: 'safety', node });
 }
 
 function describeAccess({ kind, name, stack, locks }: ShownAccess): Sentence {

@@ -12,7 +12,7 @@ import { stackAt } from './stack.ts';
 
 const EVENT = { acquires: 0, releases: 1, fires: 2, runs: 3, ends: 4, locks: 5, rLocks: 6, unlocks: 7 };
 const LIBRARY_EVENT = { enters: 8, leaves: 9 };
-/** Each kind of read is followed by its kind of write. */
+/** Each kind of read is followed by its kind of write. The kinds after these are a map's read and write. */
 const KINDS = ['reads', 'writes', 'encodes', 'decodes', 'loads', 'stores', 'sends', 'closes'] as const;
 /** A line gets a pause the first few times that it's suspect, and then ever more rarely. */
 const PAUSE = { ms: 25, first: 8, every: 16, last: 512 };
@@ -169,7 +169,8 @@ export class RaceWatcher implements RaceHooks {
     const isReply = stack.length === 0 && KINDS[kind] === 'encodes';
     if (!isReply) goroutine.stack = stack;
     const access: Recorded = {
-      kind: isReply ? 'replies' : (KINDS[kind] ?? 'reads'),
+      kind: isReply ? 'replies' : (KINDS[kind % KINDS.length] ?? 'reads'),
+      isOnMap: kind >= KINDS.length,
       from,
       to: from + size,
       isWrite: kind % 2 === 1,

@@ -5,6 +5,8 @@ export const GO_RACES = violations(
   'go-races',
   {
     'data race/found': 'Data race on {variable}: {first}, and {second}',
+    'data race/map':
+      'Data race on {variable}: {first}, and {second}. Go may crash at a race on a map, even without -race',
     'access/reads': '{place} reads it {held}',
     'access/writes': '{place} writes it {held}',
     'access/loads': '{place} reads it atomically {held}',

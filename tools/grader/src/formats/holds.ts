@@ -76,10 +76,10 @@ export const HOLD_REASONS = {
     advice: 'List the test under `award` in grading.yaml.',
   },
   'unlike-go': {
-    title: 'A failure may not happen in `go test`',
+    title: '`go test` may give another verdict',
     advice:
-      "Run MIT's tests on the work. If they fail too, accept the points, or override a total of 0 with 0. " +
-      'If they pass, override the total.',
+      "Run MIT's tests on the work. If they agree, accept the points, or override a total of 0 with 0. " +
+      'Otherwise, override the total.',
   },
   draft: {
     title: 'The work was never submitted',

@@ -1,6 +1,6 @@
 /*
  * The check for data races repeats runs with a second build of the code. It looks only at the races in those runs, so
- * it can't change a verdict.
+ * it can't change a verdict. A race on a map crashes the first build by itself; see tools/go/guest/bridge/maps.go.
  */
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import { worded, type Sentence } from '@lockstep/test-harness/trace';
@@ -126,6 +126,15 @@ function lineOf(access: unknown): string {
   if (typeof access === 'string') return access;
   const { values } = (access ?? {}) as Partial<Sentence>;
   return values === undefined ? '' : lineOf(values['place'] ?? values['line']);
+}
+
+/** Returns a race on a map that only the check has found. `go test` may crash there, although no run has. */
+export function missedMapRace(
+  { races }: RaceCheck,
+  rows: readonly Row[],
+): RaceCheck['races'][number] | undefined {
+  const hasCrashed = rows.some(({ verdict }) => verdict.status === 'fail' && verdict.property === 'no crash');
+  return hasCrashed ? undefined : races.find(({ phrase }) => phrase?.id === 'go-races/data race/map');
 }
 
 /** Says whether races were checked, and how many were found. */

@@ -17,7 +17,7 @@ func (r *rewriter) value(e ast.Expr) {
 // target reports the accesses of an expression that is assigned to.
 func (r *rewriter) target(e ast.Expr) {
 	if table := r.mapOf(e); table != nil {
-		r.table("Writes", table)
+		r.table("WritesMap", table)
 		r.value(ast.Unparen(e).(*ast.IndexExpr).Index)
 	} else {
 		r.variable("Writes", e)
@@ -68,7 +68,7 @@ func (r *rewriter) operands(e ast.Expr) {
 		r.selector(e)
 	case *ast.IndexExpr:
 		if r.mapOf(e) != nil {
-			r.table("Reads", e.X)
+			r.table("ReadsMap", e.X)
 		} else {
 			r.header(e.X)
 		}
@@ -134,7 +134,7 @@ func (r *rewriter) call(e *ast.CallExpr) {
 	case isMap && name == "len":
 		r.table("Reads", first)
 	case isMap && (name == "delete" || name == "clear"):
-		r.table("Writes", first)
+		r.table("WritesMap", first)
 	case name == "len" || name == "cap":
 		r.header(first)
 	case isSlice && len(e.Args) > 1 && (name == "append" || name == "copy") && !r.mayCopyString(e, slice):

@@ -14,7 +14,7 @@ import (
 // The pass can't see the types of this package.
 const foreign = `package foreign; type Box struct{ N int }; func (*Box) Lock() {}; func Make() *Box; type ID [2]int`
 
-const hookDeclarations = `package race; const Reads, Writes = 0, 1; func NameLock(string)
+const hookDeclarations = `package race; const Reads, Writes, ReadsMap, WritesMap = 0, 1, 8, 9; func NameLock(string)
 func Variable[T any](int, string, *T) *T { return nil }; func Operand[T any](string, *T) *T { return nil }
 func Map[M any](_ int, _ string, m M) M { return m }; type Range struct{}; func (*Range) Next(string) {}
 func Over[S ~[]E, E any](*Range, S) S { return nil }; type Target[S ~[]E, E any] struct{}

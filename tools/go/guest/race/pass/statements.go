@@ -124,7 +124,7 @@ func (r *rewriter) mentions(whole, part ast.Expr) bool {
 func (r *rewriter) written(target ast.Expr) string {
 	evaluated, format := target, "; %s.Variable(%[1]s.Writes, %q, &%s)"
 	if table := r.mapOf(target); table != nil {
-		evaluated, format = table, "; %s.Map(%[1]s.Writes, %q, %s)"
+		evaluated, format = table, "; %s.Map(%[1]s.WritesMap, %q, %s)"
 	} else if !r.isShared(target) {
 		return ""
 	}
@@ -139,7 +139,7 @@ func (r *rewriter) loop(s *ast.RangeStmt) {
 	start := s.Body.Lbrace + 1
 	switch t := r.typeOf(s.X); {
 	case is[*types.Map](t):
-		r.table("Reads", s.X)
+		r.table("ReadsMap", s.X)
 	case is[*types.Slice](t) && readsElements:
 		state := fmt.Sprintf("lockstepRange%d", len(r.edits))
 		r.edits[r.ranges].text += fmt.Sprintf("var %s %s.Range; ", state, hooks)
