@@ -1,6 +1,8 @@
+import type { Sentence } from '@lockstep/sentences';
 import { Exit, Fatal, type Machine } from './machine.ts';
 import { fromBytes, MEMORY_MIB } from './protocol.ts';
 import { ownFrames } from './stacks.ts';
+import { say } from './words.ts';
 
 const [MOST_LINES, MOST_CHARACTERS] = [100, 2000];
 
@@ -27,6 +29,16 @@ export function crashOf(error: unknown, machine: Machine, trace: string): [error
   // Go's runtime may lack the memory to print its report.
   if ((error as Error).name === 'RuntimeError' && share > 0.9) return ['fatal error: out of memory', []];
   throw error;
+}
+
+/** Says why `go test` might not have crashed with an error, if one of our limits or guesses can cause it. */
+export function doubtOnCrash(error: string): Sentence | undefined {
+  if (/^fatal error: .*out of memory/.test(error)) return say('memory limit', { mib: MEMORY_MIB });
+  if (error.startsWith('fatal error: stack overflow')) return say('stack limit', {});
+  // Only a decoder has these messages. So the sender had registered the type.
+  if (/name not registered for interface|a type that isn't registered/.test(error))
+    return say('late Register', {});
+  return undefined;
 }
 
 /** Returns the lines that a program printed just before it ended, without the report of Go's runtime. */

@@ -4,12 +4,11 @@ import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { watchRaces } from '../races/check.ts';
 import { concurrentMapCrash } from '../races/concurrent-map.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
-import { crashOf, lastPrintsOf } from './crash.ts';
+import { crashOf, doubtOnCrash, lastPrintsOf } from './crash.ts';
 import { raiseDoubt } from './doubts.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { Locks } from './locks.ts';
-import { ENDLESS, Exit, Machine, type Owner } from './machine.ts';
 import { ENDLESS, Exit, Fatal, Machine, type Owner } from './machine.ts';
 import { Marks } from './marks.ts';
 import { addOwnFiles, startVariables } from './own-files.ts';
@@ -220,6 +219,7 @@ export class Instance {
       const crash = crashOf(error, this.machine, this.#exitTrace);
       if (this.isStopped) return;
       for (const line of lastPrintsOf(this.machine)) this.#recording.showPrint?.(line);
+      raiseDoubt(() => doubtOnCrash(crash[0]));
       this.#owner.crashed(...crash);
       this.isStopped = true;
     }

@@ -54,6 +54,11 @@ const ENGLISH = {
   'file outside':
     "The code looked for {path}, which is outside the solution. Move that file into the package's folder.",
   doubt: 'go test might not fail here. {reason}',
+  'memory limit': 'A server has only {mib} MiB of memory in Lockstep.',
+  'stack limit':
+    "A goroutine's stack has only 256 KiB in Lockstep. An endless recursion crashes go test too.",
+  'late Register':
+    'Servers that share a process also share their registered types. Call Register in an init function.',
   'globals/changed':
     "Several machines changed the global variable {name}. They share it in MIT's tester, but here each has a copy.",
   'globals/channel':
