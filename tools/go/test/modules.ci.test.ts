@@ -85,19 +85,21 @@ describe("the user's module cache", () => {
     const ring = { 'go.mod': 'module ring\n', 'ring.go': 'package ring\n', 'notes.txt': 'private' };
     for (const place of ['repository/third', 'third']) writeFiles(join(folder, place), Object.entries(ring));
     writeFiles(folder, [['repository/.git', '']]);
-    const from = (path: string): [string, string][] => {
+    const from = (path: string): object => {
       const own = sourcesOf({
         'go.mod': `module example\ngo 1.22\nrequire ring v0.0.0\nreplace ring => ${path}\n`,
         'raft1/user.go': 'package raft\nimport _ "ring"\n',
       });
       const root = join(realpathSync(folder), 'repository/labs');
-      return [...withCachedModules({ ...own, root }, findToolchain()).files].slice(own.files.size).sort();
+      return Object.fromEntries(
+        [...withCachedModules({ ...own, root }, findToolchain()).files].slice(own.files.size),
+      );
     };
-    expect(from('../third')).toEqual([
-      ['vendor/modules.txt', expect.not.stringContaining(folder)],
-      ['vendor/ring/ring.go', 'package ring\n'],
-    ]);
-    expect(from('../../third')).toEqual([]);
+    expect(from('../third')).toEqual({
+      'vendor/modules.txt': expect.not.stringContaining(folder),
+      'vendor/ring/ring.go': 'package ring\n',
+    });
+    expect(from('../../third')).toEqual({});
   });
 
   it.each(['1.15', '1.22'])('gives a folder that Go builds without any cache, under go %s', (version) => {
