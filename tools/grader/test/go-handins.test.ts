@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { makeTar } from '../../../test-harness/runner/test/submission/make-archive.ts';
+import { mergeCorrection } from '../src/class/merge-correction.ts';
 import { findSubmissions } from '../src/class/submissions.ts';
 
 /** A value that isn't text becomes a tarball. */
@@ -120,4 +121,17 @@ test('a raft.go that is named alone brings the rest of its package', async () =>
 test("logs in JSON don't count against a repository in Go", { tags: 'ci' }, async () => {
   const logs = Array.from({ length: 17 }, (_, i) => [`logs/${i}.json`, ' '.repeat(1 << 20)] as const);
   expect(await graded({ ...REPOSITORY, ...Object.fromEntries(logs) })).toEqual(REPOSITORY);
+});
+
+test('a correction of one file keeps the files that the earlier code reads', () => {
+  const sources = (files: object) => ({
+    name: 'ann',
+    root: '/',
+    files: new Map(Object.entries(files)),
+    unread: new Map(),
+  });
+  const others = new Map([['raft1/peers', { bytes: Buffer.from('a b') }]]);
+  expect(mergeCorrection({ ...sources(REPOSITORY), others }, sources({ 'raft.go': NEW }), [])).toMatchObject({
+    sources: { others },
+  });
 });

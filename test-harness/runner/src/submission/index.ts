@@ -7,5 +7,5 @@ export { applyBug, parseBug, PatchError } from './patch.ts';
 export type { Bug } from './patch.ts';
 export { ARCHIVE_NAME, INGEST_LIMITS, isIgnored, Refusal, show, SOURCE_OR_TEST } from './sources.ts';
 export type { Sources } from './sources.ts';
-export { namesInCode } from './other-files.ts';
+export { filesToCopy, namesInCode, othersAfter } from './other-files.ts';
 export { placedOver } from './packages.ts';

@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { basename, join, posix, resolve } from 'node:path';
 import { readArchive } from './archive.ts';
-import { filterFor, type OtherFilter } from './other-files.ts';
+import { filterFor, othersAfter, type OtherFilter } from './other-files.ts';
 import { placedOver, sortedIntoPackages } from './packages.ts';
 import {
   describeBytes,
@@ -281,13 +281,10 @@ function refuseUnread({ unread: [first] }: Sources): void {
 
 function corrected(earlier: Sources, later: Sources): Sources {
   refuseUnread(later);
-  const others = [...(earlier.others ?? [])].map(
-    ([path, file]) => [path, later.others?.get(posix.basename(path)) ?? file] as const,
-  );
   return {
     ...later,
     unread: earlier.unread,
-    others: new Map(others),
+    others: othersAfter(earlier, later),
     files: placedOver(earlier.files, later.files),
   };
 }

@@ -3,6 +3,8 @@
  * and private notes. So we read a file only if the code has its name in a string.
  */
 import { posix } from 'node:path';
+import { LANGUAGE_FILES } from '../language-files.ts';
+import type { Sources } from './sources.ts';
 
 /** A file of a submission in Go that isn't a source. */
 export interface OtherFile {
@@ -78,4 +80,25 @@ export function filterFor(
   const most = sizes.findLast((size) => size < (tooLarge ?? Infinity));
   if (most === undefined) return undefined;
   return (path, size) => size <= most && isNamed(posix.basename(path).normalize('NFC'));
+}
+
+/** Returns the files to write for a copy of a submission, so that its runs find and miss the same other files. */
+export function filesToCopy({ files, others = new Map() }: Sources): Map<string, string | Uint8Array> {
+  const copy = new Map<string, string | Uint8Array>(files);
+  const leftOut: string[] = [...(files.get(LANGUAGE_FILES.leftOut)?.match(/.+/g) ?? [])];
+  for (const [path, { bytes }] of others) {
+    if (bytes === undefined) leftOut.push(path);
+    else copy.set(path, bytes);
+  }
+  return leftOut.length === 0 ? copy : copy.set(LANGUAGE_FILES.leftOut, leftOut.join('\n'));
+}
+
+/** Returns the other files of a submission after a later upload of single files, which replace their namesakes. */
+export function othersAfter(earlier: Sources, later: Sources): Map<string, OtherFile> {
+  return new Map(
+    [...(earlier.others ?? [])].map(([path, file]) => [
+      path,
+      later.others?.get(posix.basename(path)) ?? file,
+    ]),
+  );
 }

@@ -2,7 +2,7 @@ import { linkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readSubmission } from '../../src/submission/ingest.ts';
-import { namesInCode } from '../../src/submission/other-files.ts';
+import { filesToCopy, namesInCode } from '../../src/submission/other-files.ts';
 import { folderOf } from '../run/echo.ts';
 import { makeTgz, makeZip } from './make-archive.ts';
 
@@ -67,6 +67,15 @@ describe('the other files of a submission in Go', () => {
       'raft/4.log': 1_000_004,
       'raft/5.log': null,
     });
+  });
+
+  it('go into a copy, which lists those that it lacks', async () => {
+    const path = folderOf({ ...opening('peers'), 'src/raft/peers': 'abc', 'src/raft/notes': 'private' });
+    const read = await readSubmission({ name: 'work', path });
+    expect(read.ok && [...filesToCopy(read.sources)].slice(2)).toEqual([
+      ['raft/peers', new TextEncoder().encode('abc')],
+      ['lockstep-left-out.txt', 'raft/notes'],
+    ]);
   });
 
   it("aren't read through a link", async () => {

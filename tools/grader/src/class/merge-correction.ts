@@ -1,6 +1,6 @@
 import { isInOtherLanguage, locateEntry, ownLayersOf } from '@lockstep/runs';
 import { basename, posix } from 'node:path';
-import { placedOver, Refusal, show, type Sources } from '@lockstep/test-harness/load';
+import { othersAfter, placedOver, Refusal, show, type Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, type Handin, type LabInfo } from '@lockstep/test-harness/runner';
 import type { LabPlan } from '../config/plan.ts';
 import { followImports } from './plain-code.ts';
@@ -51,10 +51,10 @@ function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readon
   );
   if (isWhole || earlier === undefined || !isInOtherLanguage(earlier)) return { sources: correction };
   const known = new Set([...earlier.files.keys()].map((path) => posix.basename(path)));
-  if (!paths.some((path) => known.has(posix.basename(path))))
-    return replaceHelpers(earlier, correction, labs);
+  const later = { ...correction, others: othersAfter(earlier, correction) };
+  if (!paths.some((path) => known.has(posix.basename(path)))) return replaceHelpers(earlier, later, labs);
   try {
-    return { sources: { ...correction, files: placedOver(earlier.files, correction.files) } };
+    return { sources: { ...later, files: placedOver(earlier.files, correction.files) } };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     return { problem: error.message };

@@ -2,7 +2,7 @@ import { writeFolder, writeWhole } from '@lockstep/files';
 import { isInOtherLanguage, locateEntry, safeFolderName, toJson, type Engine } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
-import { ARCHIVE_NAME, show, type Sources } from '@lockstep/test-harness/load';
+import { ARCHIVE_NAME, filesToCopy, show, type Sources } from '@lockstep/test-harness/load';
 import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
 import { replacedCode } from '../migrations/corrections.ts';
@@ -310,11 +310,12 @@ export class Replacements {
     );
   }
 
-  #keep(record: Replacement, { files }: Sources): void {
+  #keep(record: Replacement, kept: Sources): void {
     const { folder, ...stored } = record;
     const fill = (empty: string): void => {
       const sources = join(empty, basename(this.#sourcesOf(record)));
-      for (const [path, text] of files) writeWhole(join(sources, path), text, { isPrivate: true });
+      for (const [path, text] of filesToCopy(kept))
+        writeWhole(join(sources, path), text, { isPrivate: true });
       writeWhole(join(empty, RECORD), toJson(stored), { isPrivate: true });
     };
     writeFolder(join(this.#folder, folder), fill, { isPrivate: true, replaces: true });
