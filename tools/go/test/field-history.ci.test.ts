@@ -30,7 +30,7 @@ const EDITS: Edit[] = [
 
 beforeEach(needGo);
 
-it("a Go field's history has every change of an old element, with the caller of its setter", async () => {
+it("a Go field's history has every change of an old element, with its nearest and outermost callers", async () => {
   const historyQuery = { field: 'rf.Marks[0]', limit: 1000 };
   const runs = [{ test: 'raft/A/initial-election', seed: '1', historyQuery }];
   const [row] = await rowsIn('raft', ['A/initial-election'], EDITS, undefined, {
@@ -42,9 +42,9 @@ it("a Go field's history has every change of an old element, with the caller of 
   const index = new LineIndex({ files, steps: [], events: [] });
   const first = entries.filter(({ node }) => node === entries[0]?.node).slice(1, 6);
   expect(first.map(({ after, stack }) => [after, ...stack.map((id) => index.textOf(id).trim())])).toEqual([
-    ['1', 'r.marks[0] = n', 'r.set(1)'],
-    ['2', 'r.marks[0] = n', 'r.set(2)'],
-    ['5', 'r.marks[0] += n', 'r.add(3)'],
+    ['1', 'r.marks[0] = n', 'r.set(1)', 'r.campaign()'],
+    ['2', 'r.marks[0] = n', 'r.set(2)', 'r.campaign()'],
+    ['5', 'r.marks[0] += n', 'r.add(3)', 'r.campaign()'],
     ['6', expect.stringMatching(/^if r\.marks/), expect.any(String)],
     // No mark follows a deferred call.
     ['0'],

@@ -15,7 +15,7 @@ export const historySchema: z.ZodType<History> = z.strictObject({
       name: text,
       before: text.optional(),
       after: text.optional(),
-      stack: z.array(z.int().min(0)).max(2),
+      stack: z.array(z.int().min(0)).max(3),
     }),
   ),
   total: z.int().min(0),

@@ -43,7 +43,7 @@ export interface HistoryEntry {
   /** A value is missing if it didn't exist. */
   readonly before?: string | undefined;
   readonly after?: string | undefined;
-  /** The ids of the line and of its caller, as far as we know them. */
+  /** The ids of the line and of its caller, as far as we know them. In Go, the outermost caller follows. */
   readonly stack: readonly number[];
 }
 

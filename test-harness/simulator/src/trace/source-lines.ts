@@ -105,13 +105,16 @@ export function lineBeside(index: LineIndex, sequence: number): number | undefin
   return isBorrowed ? undefined : index.lineOf(sequence);
 }
 
-/** Names a line and its caller, as in `raft.ts:36 ← :120`. The caller's file is left out if it's the same. */
-export function placeOfStack(index: LineIndex, [line, caller]: readonly number[]): string | undefined {
-  if (line === undefined) return undefined;
-  if (caller === undefined || caller === line) return visibleText(index.nameOf(line));
-  const from = index.placeOf(caller);
-  const file = from.file === index.placeOf(line).file ? '' : from.file;
-  return visibleText(`${index.nameOf(line)} ← ${file}:${from.line}`);
+/** Names a line and its callers, as in `raft.ts:36 ← :120`. A caller's file is left out if it's the same. */
+export function placeOfStack(index: LineIndex, stack: readonly number[]): string | undefined {
+  const names: string[] = [];
+  let previousFile: string | undefined;
+  for (const id of new Set(stack)) {
+    const { file, line } = index.placeOf(id);
+    names.push(names.length === 0 ? index.nameOf(id) : `${file === previousFile ? '' : file}:${line}`);
+    previousFile = file;
+  }
+  return names.length === 0 ? undefined : visibleText(names.join(' ← '));
 }
 
 /** Looks up the code behind events. A failure file may contain anything, so unknown indexes find nothing. */

@@ -181,7 +181,7 @@ export function renderSteps(
   const senderOf = ({ sequence, from }: Row): string | undefined => {
     const send = from === undefined ? undefined : sends.get(messages.get(sequence));
     const stack = send && lines.actionOf(send.sequence)?.stack;
-    return stack && placeOfStack(lines, stack);
+    return stack && placeOfStack(lines, stack.slice(0, 2));
   };
   const rows: (Row & { readonly place: string | undefined })[] = [
     ...unfoldedRows(events, news, phrases).map((row) => ({ ...row, place: senderOf(row) })),

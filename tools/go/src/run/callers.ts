@@ -1,8 +1,9 @@
 /*
- * Finds the caller of the function that has passed a mark. The compiler doesn't see a mark as a call, so the stack has
+ * Finds the callers of the function that has passed a mark. The compiler doesn't see a mark as a call, so the stack has
  * no address for it. But the build knows which compiled function holds each mark, and Go's tables know the rest.
  */
 import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { isDeepStrictEqual } from 'node:util';
 import { stackAt } from '../races/stack.ts';
 import type { Frame } from './goroutines.ts';
 import type { CompiledWrite } from './program.ts';
@@ -12,12 +13,19 @@ import { ownPlace, symbolsOf } from './symbols.ts';
 const FIRST_FUNCTION = 0x1000;
 const BLOCKS = 0x10000;
 
-/** Either the function has a frame of this size, or it was inlined at this place, if we can tell which. */
-type Call = { readonly frameSize: number } | { readonly inlinedAt: readonly SourcePlace[] };
+/** The compiled function that holds a write. */
+interface Call {
+  readonly frameSize: number;
+  /** The calls that the compiler has inlined on the way to the write, innermost first. Absent if we can't tell. */
+  readonly inlinedAt: readonly SourcePlace[] | undefined;
+}
 
 const calls = new WeakMap<CompiledWrite, Call>();
 
-/** Returns a write's line, followed by the line that called its function, if that is in the solution. */
+/**
+ * Returns a write's line, its caller and its outermost caller, as far as they are in the solution. A setter's caller is
+ * often a helper too, and the bug is in the handler that called that.
+ */
 export function stackOfWrite(
   program: string,
   memory: Buffer,
@@ -27,8 +35,9 @@ export function stackOfWrite(
   try {
     let call = calls.get(site);
     if (call === undefined) calls.set(site, (call = callOf(program, site)));
-    if ('inlinedAt' in call) return [...site.stack, ...call.inlinedAt];
-    return [...site.stack, ...stackAt(program, memory, stackPointer + call.frameSize + 8).slice(0, 1)];
+    if (call.inlinedAt === undefined) return [...site.stack];
+    const callers = [...call.inlinedAt, ...stackAt(program, memory, stackPointer + call.frameSize + 8)];
+    return [...site.stack, ...callers.filter((_, i) => i === 0 || i === callers.length - 1)];
   } catch {
     // A solution that uses `unsafe` can mislead us. That must not change its run.
     return [...site.stack];
@@ -43,18 +52,19 @@ function callOf(program: string, { stack: [own], within, compiled }: CompiledWri
 
   const entry = frameAt(0);
   const start = placesIn(entry).at(-1);
-  if (start?.file === own.file && start.line === first) return { frameSize: entry.Size };
+  if (start?.file === own.file && start.line === first) return { frameSize: entry.Size, inlinedAt: [] };
 
   // Each inlined call has its own blocks. Their first ones are in the same order as the copies of the mark.
-  const callers: SourcePlace[] = [];
+  const chains: SourcePlace[][] = [];
   for (let block = 1; block < BLOCKS && frameAt(block).Places?.[0]?.endsWith(':0') === false; block++) {
-    const [inner, caller] = placesIn(frameAt(block));
+    const [inner, ...chain] = placesIn(frameAt(block));
     const isInside = inner?.file === own.file && inner.line >= first && inner.line <= last;
-    if (isInside && caller !== undefined && !callers.some(({ line }) => line === caller.line))
-      callers.push(caller);
+    if (isInside && chain.length > 0 && !chains.some((known) => isDeepStrictEqual(known, chain)))
+      chains.push(chain);
   }
-  if (callers.length === 1) return { inlinedAt: callers };
+  if (chains.length === 1) return { frameSize: entry.Size, inlinedAt: chains[0] };
   return {
-    inlinedAt: callers.length === compiled.copies ? callers.slice(compiled.copy, compiled.copy + 1) : [],
+    frameSize: entry.Size,
+    inlinedAt: chains.length === compiled.copies ? chains[compiled.copy] : undefined,
   };
 }
