@@ -1,8 +1,9 @@
-import type { Fact } from '@lockstep/test-harness/explain';
+import type { Fact, Finding } from '@lockstep/test-harness/explain';
+import type { Violation } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
 import { explainJob } from '../src/labs/mapreduce/explain.ts';
 import type { Deed, Details, Seen } from '../src/labs/mapreduce/steps.ts';
-import { say } from '../src/labs/mapreduce/words.ts';
+import { broken, say } from '../src/labs/mapreduce/words.ts';
 
 type Step = Partial<Omit<Deed, 'kind'>> & Details & { readonly step: Deed['kind']; readonly pid?: number };
 
@@ -19,8 +20,8 @@ const read = (path: string): Step => ({ step: 'open', path, isRead: true });
 const truncate: Step = { step: 'truncate', path: 'mr-a', isSuspect: true };
 const MAPS: Story = [map('a'), ...write('mr-a'), map('b'), ...write('mr-b')];
 
-/** Returns the summaries and rows for a job whose inputs a and b both have the key k, and whose output lacks it. */
-function reportOn(story: Story): string {
+/** Explains a job whose inputs a and b both have the key k, and whose output lacks it. */
+function findingsOn(story: Story, failure: Partial<Violation> = {}): Finding[] {
   const all: Seen[] = [{ kind: 'job', inputs: { a: 'k', b: 'k' } }];
   let task = -1;
   for (const one of story) {
@@ -33,9 +34,14 @@ function reportOn(story: Story): string {
   const facts = all.map((seen, i): Fact<Seen> => ({ kind: 'seen', node: 'w1', atMs: i, event: i, seen }));
   const group = ['a', 'b'].map((input) => ({ input, value: input }));
   const lead = { kind: 'key', key: 'k', paths: [], group };
-  const violation = { kind: 'safety', property: 'output', message: '', lead } as const;
+  const violation = { kind: 'safety', property: 'output', message: '', lead, ...failure } as const;
   const rest = { endMs: all.length, timers: [], disks: new Map(), servers: [], settings: {} };
-  return explainJob({ facts, violation, ...rest })
+  return explainJob({ facts, violation, ...rest });
+}
+
+/** Returns the summaries and rows. */
+function reportOn(story: Story): string {
+  return findingsOn(story)
     .flatMap(({ summary, evidence = [] }) => [summary, ...evidence])
     .flatMap((row) => (row ? String('sentence' in row ? row.sentence : row) : []))
     .join('\n');
@@ -152,4 +158,11 @@ it("shows the idle worker's last call if a MapReduce in Go has no parallelism", 
     at: facts[0],
     sentence: say('call held', { node: 'w2', method: 'Ask' }),
   });
+});
+
+it('a late job is a stall, whose report keeps its waits, unless one of its steps was wrong', () => {
+  const late = broken('job completion/late', { when: '', what: '' }, { kind: 'liveness' });
+  const opening = (story: Story) => findingsOn(story, late).find(({ summary }) => summary !== undefined);
+  expect(opening(MAPS)?.stall).toMatchObject({ kind: 'stall' });
+  expect(opening([...MAPS, { step: 'exit', isSuspect: true }])).not.toHaveProperty('stall');
 });

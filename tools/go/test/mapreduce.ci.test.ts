@@ -100,7 +100,7 @@ describe('the report about a MapReduce', () => {
     ],
     ['removes first', 'B/late-reduce-crash', /removes mr-out-\d, and is killed/, 'has("removes first")'],
     ['removes input', 'B/file-crashes', /w\d removes mr-0-\d, and is killed/, 'has("removes input")'],
-    ['deadlock', 'B/slow-only-worker', /sync.Mutex.Lock/, 'has("deadlock")'],
+    ['deadlock', 'B/slow-only-worker', /never unlocked it, so it waits for itself/, 'has("deadlock")'],
     ['panics', 'A/indexer', /coordinator ends with panic: runtime error: index out/, 'has("panics")'],
     ['reused reply', 'A/indexer', /Task.Number kept its old value/, '"Coordinator.Assign"'],
     ['full disk', 'A/indexer', /disk was full when w\d wrote to log/, 'has("full disk")'],

@@ -5,6 +5,16 @@ import { needGo, rowsIn, type Edit } from './example.ts';
 
 beforeEach(needGo);
 
+/** Only some seeds pause at the fatal moment, and each change to the program's code decides anew which ones. */
+async function firstFailureOf(edits: readonly Edit[]) {
+  const recorded = { record: true, recordLines: true, inspect: true };
+  for (let seed = 1; seed <= 10; seed++) {
+    const [row] = await rowsIn('raft', [`C/unreliable-agree ${seed}`], edits, undefined, recorded);
+    if (row?.verdict.status === 'fail') return row;
+  }
+  return undefined;
+}
+
 it('a handler that never returns stalls its clerk, and the report quotes the line that waits', async () => {
   const stuck: Edit[] = [
     ['waiting sync.Map', 'waiting sync.Map\nanswers int', RSM],
@@ -38,8 +48,7 @@ it('if Start unlocks before it reads the index, the report names our pause and q
     'return r.last(), r.cur',
     'r.mu.Unlock()\nr.mu.Lock() // again\nreturn r.last(), r.cur',
   ];
-  const recorded = { record: true, recordLines: true, inspect: true };
-  const [row] = await rowsIn('raft', ['C/unreliable-agree'], [edit], undefined, recorded);
+  const row = await firstFailureOf([edit]);
   if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
   const { rows } = describeFailure({ verdict: row.verdict });
   const pause = rows.find(({ text }) => text.startsWith('Lockstep paused'));
@@ -56,8 +65,7 @@ it('if two goroutines take two locks in opposite orders, the report names our pa
     ],
     ['r.log = append(r.log, E', 'other.Lock() // second\nother.Unlock()\nr.log = append(r.log, E'],
   ];
-  const recorded = { record: true, recordLines: true, inspect: true };
-  const [row] = await rowsIn('raft', ['C/unreliable-agree 2'], edits, undefined, recorded);
+  const row = await firstFailureOf(edits);
   if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
   const { summary, rows } = describeFailure({ verdict: row.verdict });
   expect(summary).toContain('2 goroutines wait for each other');

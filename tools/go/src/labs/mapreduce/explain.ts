@@ -65,7 +65,11 @@ function explainOutcome(run: Run): Finding[] {
   // Many workers fail harmlessly once they run out of tasks, so a step that damaged the key comes first.
   let exit = earlyExit(run, key);
   if (isProven) exit = exit.map(({ evidence = [] }) => ({ evidence }));
-  return [...exit, ...cause, ...stuck, describeEnd(run), warnings];
+  const findings = [...exit, ...cause, ...stuck, describeEnd(run), warnings];
+  if (!isUnfinished || findings.some(({ wrong }) => wrong !== undefined)) return findings;
+  // No step was wrong, so the job may only have been slow. The terminal shows all rows of a stall, with its waits.
+  const stall = { kind: 'stall', sinceMs: halfwayMs(run) } as const;
+  return findings.map((finding) => ({ stall, ...finding }));
 }
 
 /** Takes the earliest stage of the job that went wrong, because the later ones only pass its mistake on. */
