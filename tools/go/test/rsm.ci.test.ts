@@ -19,15 +19,20 @@ it("the example's rsm passes without a store and with ids from a global struct, 
   expect(outcomes(rows)).toEqual(TESTS.map(() => 'pass'));
 });
 
-it('the report on a Submit that waits too long shows where it waits', async () => {
+it('the report on a Submit that waits too long shows where it waits, and names a global map', async () => {
   const rows = await rowsIn(
     'kv',
     ['R/leader-partition', 'R/restart-submit'],
-    [IGNORES_KILL, ['100 * time.Millisecond', '4 * time.Second', RSM]],
+    [
+      IGNORES_KILL,
+      ['100 * time.Millisecond', '4 * time.Second', RSM],
+      ['type RSM struct', 'var booted = map[int]bool{}\ntype RSM struct', RSM],
+      ['labgob.Register(Op{})', 'labgob.Register(Op{}); booted[me] = true', RSM],
+    ],
   );
   const stack = expect.stringContaining('rsm.(*RSM).Submit (kvraft1/rsm/rsm.go:');
   expect(rows.map(({ verdict }) => verdict)).toMatchObject([
-    { property: 'progress', stack },
+    { property: 'progress', stack, doubt: { message: expect.stringContaining('rsm.booted') } },
     { property: 'shutdown', stack },
   ]);
 });

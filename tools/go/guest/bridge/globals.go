@@ -169,8 +169,10 @@ func holdsState(t reflect.Type, seen map[reflect.Type]bool) bool {
 		return holdsState(element, seen) || !isForeign(element) && element.Kind() != reflect.Uint8
 	case reflect.Func:
 		return t.NumOut() > 0
+	case reflect.Chan:
+		return isInteger(t.Elem())
 	}
-	return isInteger(t) && t.Size() > 1 || t.Kind() == reflect.Interface || t.Kind() == reflect.Chan && isInteger(t.Elem())
+	return isInteger(t) && t.Size() > 1 || t.Kind() == reflect.Interface
 }
 
 func isInteger(t reflect.Type) bool {
@@ -179,7 +181,8 @@ func isInteger(t reflect.Type) bool {
 
 // The build for races has its own package of this name.
 func isAtomicInteger(t reflect.Type) bool {
-	return path.Base(t.PkgPath()) == "atomic" && (strings.HasPrefix(t.Name(), "Int") || strings.HasPrefix(t.Name(), "Uint"))
+	isNumber := strings.HasPrefix(t.Name(), "Int") || strings.HasPrefix(t.Name(), "Uint")
+	return isNumber && path.Base(t.PkgPath()) == "atomic"
 }
 
 // isForeign reports whether a package outside the solution declares a type.
