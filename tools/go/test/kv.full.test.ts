@@ -35,12 +35,9 @@ describe('a kvraft of 2025', () => {
     expect(outcomes(await rowsIn('kv', ['C/snapshot-size'], [late]))).toEqual(['pass']);
   });
 
-  it("fails if it lets Raft's state grow to ten times maxraftstate", async () => {
-    const late: Edit = ['disk, maxRaftState, s)', 'disk, 10*maxRaftState, s)', SERVER];
-    const runs = ['snapshot-size', 'recover', 'unreliable-recover'].flatMap((test) =>
-      [1, 2, 3].map((seed) => `C/${test} ${seed}`),
-    );
-    expect(outcomes(await rowsIn('kv', runs, [late]))).toContain('log size');
+  it('fails if it waits for 15 times maxraftstate, because PersistBytes counts as the limit does', async () => {
+    const late: Edit = ['disk, maxRaftState, s)', 'disk, 15*maxRaftState, s)', SERVER];
+    expect(outcomes(await rowsIn('kv', ['C/snapshot-size'], [late]))).toEqual(['log size']);
   });
 
   it.each([

@@ -14,7 +14,7 @@ function guardedBy(guard: string, runs = RUNS): Promise<readonly Row[]> {
 }
 
 function placeOf(piece: string): string {
-  return `(${SERVER}:${STORE.slice(0, STORE.indexOf(piece)).split('\n').length})`;
+  return `${SERVER}:${STORE.slice(0, STORE.indexOf(piece)).split('\n').length}`;
 }
 
 function failuresOf(rows: readonly Row[]): string {
@@ -30,7 +30,7 @@ describe('a race on a map', () => {
     ['nothing', 'read and map write|writes', 'one goroutine'],
     ['a read lock', 'read and map write|writes', 'meanwhile, another'],
     ['a lock only for writes', 'read and map write', placeOf('if found, ok')],
-    ['another lock for reads', 'read and map write', 'reads KVServer.entries'],
+    ['another lock for reads', 'read and map write', 'KVServer.entries'],
     ['no lock for its loop', 'iteration and map write', placeOf('for range shared')],
     ['no lock for Encode', 'iteration and map write', placeOf('labgob.NewEncoder')],
   ])('crashes a store that has %s, and the report has both lines', async (guard, error, detail) => {
@@ -62,7 +62,11 @@ describe('a race on a map', () => {
       ['sync.Mutex', 'counting', file],
       ['type ', counted, file],
     ];
-    const rows = await rowsIn('mapreduce', ['A/word-count 1', 'A/word-count 2', 'A/crash 1'], edits);
+    const rows = await rowsIn(
+      'mapreduce',
+      [1, 2, 3, 4, 5].map((seed) => `A/word-count ${seed}`),
+      edits,
+    );
     expect(failuresOf(rows)).toContain('fatal error: concurrent map writes');
   });
 });

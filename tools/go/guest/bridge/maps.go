@@ -15,7 +15,8 @@ import (
 // file just chooses when to pause. The calls come from race/pass/maps.go.
 
 const (
-	mapPause = 3 * time.Millisecond
+	// Nearly all of mostPaused, because a coordinator gets only a few calls.
+	mapPause = 9 * time.Millisecond
 	// A map that is only handed from one goroutine to the next has fewer writes that look like races.
 	leastSuspectWrites = 2
 )
@@ -106,7 +107,7 @@ func mayPauseOnMap() bool {
 	return pausedOnMap == nil && steps > 0 && serviceCalls == 0 && !hasClerks && hasTimeFor(mapPause)
 }
 
-// isSuspect records an access, and reports whether it looks like a race. With a common lock or a single goroutine, none does.
+// isSuspect records an access, and reports whether it looks like a race.
 func isSuspect(isWrite bool, table unsafe.Pointer) bool {
 	history, user := historyOf(table), *currentMapUser()
 	if history.address != uintptr(table) {

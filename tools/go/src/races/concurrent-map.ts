@@ -10,6 +10,8 @@ const ACCESSES = [
   { error: 'concurrent map iteration and map write', verb: 'encodes' },
 ] as const;
 const WRITE = ACCESSES[1];
+/** Only a reply is encoded without any of the solution's code on the stack. */
+const IN_REPLY = " as part of a handler's reply";
 
 /** Describes the crash of a program in which two goroutines have used a map at once. */
 export function concurrentMapCrash({
@@ -19,14 +21,14 @@ export function concurrentMapCrash({
 }: OutputOf<'concurrent map'>): [error: string, frames: string[]] {
   const accesses = kinds.map((kind) => ACCESSES[kind] ?? WRITE);
   const { error } = accesses.find((access) => access !== WRITE) ?? WRITE;
-  const frames = accesses.flatMap(({ verb }, i) => {
-    const own = ownFrames(traces[i] ?? '');
-    const who = i === 0 ? 'one goroutine' : 'meanwhile, another';
-    // Only a reply is encoded without any of the solution's code on the stack.
-    return [
-      `${who} ${verb} ${name}${own.length === 0 ? ', which the reply of a handler refers to' : ''}`,
-      ...own,
-    ];
-  });
+  const [first = WRITE, second = WRITE] = accesses;
+  const [own = [], other = []] = traces.map((trace) => ownFrames(trace));
+  // A report takes a frame for the caller of the one before it. So the other goroutine gets a single line.
+  const places = other.map((frame) => frame.slice(frame.lastIndexOf('(') + 1, -1)).join(' ← ');
+  const frames = [
+    `one goroutine ${first.verb} ${name}${own.length === 0 ? IN_REPLY : ''}`,
+    ...own,
+    `meanwhile, another ${second.verb} it${other.length === 0 ? IN_REPLY : ` on line ${places}`}`,
+  ];
   return [`fatal error: ${error}`, frames];
 }

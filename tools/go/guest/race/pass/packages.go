@@ -1,4 +1,5 @@
-// Command pass inserts the calls of package race into a solution, or only the hooks for maps. It runs as WebAssembly, like package instrument.
+// Command pass inserts the calls of package race into a solution, or only the hooks for maps. It runs as
+// WebAssembly, like package instrument.
 //
 // It knows the types of the solution, but not those of other packages, because loading them would take seconds. Where a
 // type is unknown, it reports no more than is certain.
@@ -33,7 +34,8 @@ type program struct {
 
 // parse reads the files that have no syntax error. An empty language allows all that Go has.
 func parse(sources map[string]string, language string) (program, map[string]*ast.File) {
-	p := program{token.NewFileSet(), map[string][]*ast.File{}, map[string]*types.Package{}, language, new(bool), &types.Info{
+	folders, packages := map[string][]*ast.File{}, map[string]*types.Package{}
+	p := program{token.NewFileSet(), folders, packages, language, new(bool), &types.Info{
 		Types:      map[ast.Expr]types.TypeAndValue{},
 		Defs:       map[*ast.Ident]types.Object{},
 		Uses:       map[*ast.Ident]types.Object{},
