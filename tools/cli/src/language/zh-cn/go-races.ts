@@ -4,6 +4,8 @@ import type { Translation } from '@lockstep/sentences';
 /** The sentences about data races. */
 export const GO_RACES: Translation<typeof ENGLISH> = {
   'data race/found': '{variable} 上有数据竞争：{first}；{second}',
+  'data race/map':
+    '{variable} 上有数据竞争：{first}；{second}。即使不加 -race，map 上的竞争也可能让 Go 程序崩溃',
   'access/reads': '{place} {held}读取它',
   'access/writes': '{place} {held}写入它',
   'access/loads': '{place} {held}以原子操作读取它',

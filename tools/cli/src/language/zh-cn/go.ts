@@ -16,6 +16,24 @@ export const GO: Translation<typeof ENGLISH> = {
   'progress/healed': '分区恢复后的 {seconds} s 内，少数派一侧没有任何 clerk 得到回复',
   'progress/time limit': '测试没有在 {seconds} s 内结束',
   'snapshot kept/never': '又提交了 200 条命令，{node} 仍未保存快照。',
+  'unsupported call': '代码调用了 {name}，只有 MIT 的测试程序支持它。请删除这个调用。',
+  'file not named':
+    '代码查找过 {path}，但只有路径写在代码的字符串中，Lockstep 才会提供该文件。' +
+    '请写出完整的路径，例如 os.Open("data/peers.json")。',
+  'file not packed':
+    '代码读取了 {path}，但 Lockstep 不提供隐藏文件和链接，而且每个文件最多 1 MiB，总共最多 4 MiB。' +
+    '请把代码需要的内容放进一个较小的普通文件。',
+  'file outside': '代码查找过 {path}，但它在解答的文件夹之外。请把这个文件移到包所在的文件夹。',
+  doubt: 'go test 在这里未必会失败。{reason}',
+  'memory limit': '在 Lockstep 中，每台服务器只有 {mib} MiB 内存。',
+  'stack limit': '在 Lockstep 中，goroutine 的栈只有 256 KiB。无限递归在 go test 中同样会崩溃。',
+  'late Register': '共用一个进程的服务器也共用已注册的类型。请在 init 函数中调用 Register。',
+  'globals/changed':
+    '多台机器修改了全局变量 {name}。在 MIT 的测试程序中它们共用这个变量，而在这里各有一份副本。',
+  'globals/channel': '在 MIT 的测试程序中，所有机器共用全局 channel {name}，而在这里每台机器各有一个。',
+  'globals/lock': '一台机器修改全局整数时，另一台正持有全局锁 {name}，而这把锁在这里不是共用的。',
+  'globals/unset':
+    '只有其他机器给全局变量 {name} 赋过值。在 MIT 的测试程序中它们共用这个变量，而在这里各有一份副本。',
   basics: '测试停止注入故障，检查代码在没有故障时能否工作。',
   'no deadlock/GetState': '{node} 的 GetState() 已经阻塞了 {seconds} s',
   'no deadlock/Start': '{node} 的 Start() 已经阻塞了 {seconds} s',
