@@ -58,4 +58,9 @@ describe("MIT's tests", () => {
       ['TestMine2A'],
     ]);
   });
+
+  test("stay listed if the student's test files have none of them", () => {
+    const files = new Map([['mr/task_test.go', 'package mr\nfunc TestMine(t *testing.T) {}\n']]);
+    expect(namesIn('mapreduce', 2023, files)).toEqual([...namesIn('mapreduce', 2023), 'TestMine']);
+  });
 });

@@ -159,13 +159,12 @@ export function courseTests(lab: string, { name, calendarYears }: Year, files: F
   return PACKAGES.filter((one) => one.lab === lab).flatMap((one) => {
     const declared = declaredIn(files, one);
     const listed = own.flatMap((year) => testsOf(one, year));
-    if (declared.length === 0) return listed.filter((test, i) => listed.findIndex(named(test.name)) === i);
     // The two sharded stores share no test, but other labs only change their numbers.
     const others = [2017, 2022, 2023, 2024, 2026].filter(
       (year) => lab !== 'shardkv' || year >= 2025 === calendarYears.some((y) => y >= 2025),
     );
     const known = [...listed, ...others.flatMap((year) => testsOf(one, year))];
-    return declared.map((test) => {
+    const inFiles = declared.map((test) => {
       const found = known.find(named(test)) ?? known.find(({ name: long, part }) => long === test + part);
       return {
         package: one.name,
@@ -175,6 +174,9 @@ export function courseTests(lab: string, { name, calendarYears }: Year, files: F
         name: test,
       };
     });
+    if (inFiles.some(({ tests }) => tests.length > 0)) return inFiles;
+    // These are the student's own files. Up to 2025, MIT tests MapReduce with a script.
+    return [...listed.filter((test, i) => listed.findIndex(named(test.name)) === i), ...inFiles];
   });
 }
 
