@@ -181,6 +181,8 @@ export class Workload {
     let writes = 0;
     // The first new snapshot may have been taken before this call.
     while (snapshots.add(savedOn(run, node).snapshot).size < 3 && writes < SNAPSHOT_WRITES) {
+      // A later snapshot would hide that this one was erased.
+      if (snapshots.size > 1 && savedOn(run, node).snapshot === '') break;
       await this.write([key]);
       if (++writes > SNAPSHOT_WRITES / 2) await world.sleep(30);
     }
