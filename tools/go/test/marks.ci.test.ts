@@ -91,6 +91,9 @@ describe('a recorded run of a Go solution', () => {
       ['votes := 1', 'votes := 1; fmt.Println("one"); time.Sleep(1e6); log.Print("two"); r.nextIndex[0]++'],
     ];
     const [row] = await rowsIn('raft', ['A/re-election'], edits, undefined, { record: true });
-    expect(printsIn(row?.trace ?? []).map(({ text }) => text)).toEqual(['[raft] one', 'two']);
+    const prints = printsIn(row?.trace ?? []);
+    // Another server may have begun an election in the same millisecond.
+    const own = prints.filter(({ node }) => node === prints.at(-1)?.node);
+    expect(own.map(({ text }) => text)).toEqual(['[raft] one', 'two']);
   });
 });
