@@ -146,7 +146,7 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
       runAs({ script: ({ name, test }) => (name === 'bo' && test === 'toy/A/two' ? 'doubtful' : 'pass') });
     },
     wouldGet: 10,
-    advice: ['If they pass, override the total', () => overrides('bo,total,15,passes go test')],
+    advice: ['Otherwise, override the total', () => overrides('bo,total,15,passes go test')],
     gets: 15,
   },
   draft: {
