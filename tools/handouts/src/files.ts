@@ -20,8 +20,12 @@ export function isOwnTestFile(path: string): boolean {
  * @param code wins where both have a file. Our own code never has one in that folder.
  */
 export function withOwnTests(code: Files, current: Files): Files {
-  const tests = Object.entries(current).filter(([path]) => isOwnTestFile(path) || path.startsWith('tests/'));
+  const tests = Object.entries(current).filter(([path]) => belongsToOwnTests(path));
   return { ...Object.fromEntries(tests), ...code };
+}
+
+function belongsToOwnTests(path: string): boolean {
+  return isOwnTestFile(path) || path.startsWith('tests/');
 }
 
 /** True if two sets of files have the same names and contents. */
@@ -33,13 +37,28 @@ export function isSame(a: Files, b: Files): boolean {
 
 const fingerprints = new WeakMap<Files, string>();
 
-/** Tells versions of the code apart, so that a result doesn't have to keep a copy. */
+/**
+ * Tells versions of the code apart, so that a result doesn't have to keep a copy. It's the hash of the solution, and
+ * if there are own tests, also a `+` and the hash of all files.
+ */
 export function fingerprint(files: Files): string {
   const known = fingerprints.get(files);
   if (known !== undefined) return known;
-  const text = JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1)));
+  const all = Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1));
+  const solution = all.filter(([path]) => !belongsToOwnTests(path));
+  const code = solution.length === all.length ? hashOf(all) : `${hashOf(solution)}+${hashOf(all)}`;
+  fingerprints.set(files, code);
+  return code;
+}
+
+/** Returns the part of a {@link fingerprint} that own tests don't change. A graded test's result rests only on that. */
+export function solutionOf(code: string): string {
+  return code.split('+')[0] ?? code;
+}
+
+function hashOf(files: readonly (readonly [path: string, text: string])[]): string {
+  const text = JSON.stringify(files);
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  fingerprints.set(files, `${text.length}-${hash >>> 0}`);
-  return fingerprint(files);
+  return `${text.length}-${hash >>> 0}`;
 }

@@ -22,7 +22,7 @@ import {
   type Ticks,
 } from './stored-runs.ts';
 
-export { COUNTING_SEEDS, counts, keyOf, runsThatMatter } from './stored-runs.ts';
+export { COUNTING_SEEDS, counts, keyOf, runsThatMatter, runsToRenew } from './stored-runs.ts';
 export type { StoredRun, Tested, Ticks } from './stored-runs.ts';
 
 /** A step, as far as progress depends on it. */
@@ -105,7 +105,9 @@ export interface Progress<Run extends StoredRun = StoredRun> extends Score {
   /** The steps and parts to show with a tick: they have passed, and aren't known to fail since. */
   readonly done: Omit<Ticks, 'tests'>;
   readonly deductions: readonly Deduction[];
-  /** The step to continue with: the first that fails or follows all done ones, and at last those left out. */
+  /** True if some of the points are for a test that is known to fail since. */
+  readonly hasOutdatedPoints: boolean;
+  /** The step to continue with: the first that fails or follows all passed ones, and at last those left out. */
   readonly next: string | undefined;
 }
 
@@ -133,7 +135,13 @@ export function progressOf<Run extends StoredRun>(
   const passed = everPassed(plan, [...evidence.values()], runs);
   const steps = new Map(plan.steps.map((step) => [step.id, stepProgress(plan, step, tests, passed, now)]));
   const done = doneOf(plan, steps, tests, passed);
-  return { ...scoresOf(plan, tests, passed), tests, steps, passed, done, next: nextOf(steps, done) };
+  const hasOutdatedPoints = plan.parts
+    .flatMap((part) => part.tests)
+    .some(
+      ({ id, points }) => points > 0 && passed.tests.includes(id) && tests.get(id)?.verdict.status === 'fail',
+    );
+  const next = nextOf(steps, passed, done);
+  return { ...scoresOf(plan, tests, passed), tests, steps, passed, done, hasOutdatedPoints, next };
 }
 
 /** Lists the earlier steps that a step builds on, each with the tests that the course grades. */
@@ -259,9 +267,9 @@ function doneOf(plan: Plan, states: Progress['steps'], tests: Tests, passed: Tic
   return { steps: idsOf(plan.steps.filter(isDone)), parts: idsOf(parts) };
 }
 
-function nextOf(states: Progress['steps'], done: Progress['done']): string | undefined {
+function nextOf(states: Progress['steps'], passed: Ticks, done: Progress['done']): string | undefined {
   const ids = [...states.keys()];
-  const reached = ids.findLastIndex((id) => done.steps.includes(id));
+  const reached = ids.findLastIndex((id) => passed.steps.includes(id));
   const left = ids.filter((id) => !done.steps.includes(id));
   return left.find((id) => ids.indexOf(id) > reached || states.get(id)?.state !== 'open') ?? left[0];
 }

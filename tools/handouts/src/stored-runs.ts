@@ -1,5 +1,6 @@
 /* What a list of stored runs says about each version of the code. Nothing here knows a lab's steps. */
 import type { UnsafeRun } from '@lockstep/runs/points/deductions';
+import { solutionOf } from './files.ts';
 
 /** A test counts toward a step once it passes this many seeds, as many as `lockstep test` runs. */
 export const COUNTING_SEEDS = 5;
@@ -64,9 +65,9 @@ export function factOf(kind: 'passed' | 'checked' | 'unbegun', test: string, for
   return `${kind} ${test} ${forStep}`;
 }
 
-/** Tells versions of the code apart, with their layers. */
+/** Tells solutions apart, with their layers. The student's own tests aren't part of a solution. */
 export function keyOf({ code, layers = '' }: Tested): string {
-  return `${code}/${layers}`;
+  return `${solutionOf(code)}/${layers}`;
 }
 
 /** True if a run has passed with enough seeds to earn points. */
@@ -91,6 +92,23 @@ export function evidenceOf<Run extends StoredRun>(runs: readonly Run[]): Map<str
 /** Returns, for each test, the {@link keyOf} the code that it last ran on. */
 export function lastTested(runs: readonly StoredRun[]): Map<string, string> {
   return new Map(runs.filter(hasVerdict).map((run) => [run.test, keyOf(run)]));
+}
+
+/**
+ * Returns the runs to store again because the student has gone back to their code. Otherwise the next edit would bring
+ * back the results of the code that was abandoned, since that ran last.
+ */
+export function runsToRenew<Run extends StoredRun>(
+  runs: readonly Run[],
+  current: Tested,
+  now: number,
+): Run[] {
+  const last = lastTested(runs);
+  const at = Math.max(now, (runs.at(-1)?.at ?? 0) + 1);
+  const findings = [...(evidenceOf(runs).get(keyOf(current))?.findings ?? [])];
+  return findings.flatMap(([test, { verdict }]) =>
+    last.get(test) === keyOf(current) ? [] : { ...verdict, at },
+  );
 }
 
 /**

@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest';
 import type { CourseTerms } from '@lockstep/runner';
-import { progressOf, testsToCheck, type Plan, type Progress, type StoredRun } from '../src/progress.ts';
+import { fingerprint } from '../src/files.ts';
+import {
+  progressOf,
+  runsToRenew,
+  testsToCheck,
+  type Plan,
+  type Progress,
+  type StoredRun,
+} from '../src/progress.ts';
 import { PLAN, ran, T1, T2A, T2B, T3, T5, T6 } from './plans.ts';
 
 const FAILS = { status: 'fail' } as const;
@@ -137,4 +145,34 @@ test('ticks without their runs count for whole parts and split steps, until a te
     points: 7,
   });
   expect(on('a', ticks, ran('a', [T2A], FAILS)).done.steps).toEqual([]);
+});
+
+test("a test of the student's own doesn't make the solution other code", () => {
+  const passing = { 'x.ts': 'right' };
+  const runs = [...ran(fingerprint(passing), [T1]), ...ran('broken', [T1], FAILS)];
+  const others = [{ 'tests/mine.lockstep.ts': '' }, { 'tests/helper.ts': '' }, { 'helper.ts': '' }];
+  const codes = others.map((other) => fingerprint({ ...passing, ...other }));
+  expect(codes.map((code) => states(on(code, runs))[0])).toEqual(['passed', 'passed', 'failing']);
+  expect(new Set([...codes, fingerprint(passing)]).size).toBe(4);
+});
+
+test("after going back to earlier code, an edit doesn't bring back the abandoned code's results", () => {
+  const runs = [...ran('a', [T1, T2A]), ...ran('b', [T1], { ...FAILS, at: 9 })];
+  const renewed = runsToRenew(runs, { code: 'a' }, 5);
+  expect(renewed).toEqual(ran('a', [T1], { at: 10 }));
+  expect(states(on('a, edited', runs, renewed))[0]).toBe('passed-earlier');
+  expect(runsToRenew([...runs, ...renewed], { code: 'a' }, 5)).toEqual([]);
+});
+
+test('a student who has skipped steps continues with the step that has broken', () => {
+  expect(on('b', ran('a', [T1, T2A, T2B, T5]), ran('b', [T5], FAILS)).next).toBe('5');
+});
+
+test('points are outdated while a test that has earned some is known to fail', () => {
+  const later = [ran('b', [T2A], FAILS), ran('b', [T2B, T5], FAILS), ran('b', [T2A])];
+  expect(later.map((runs) => on('b', ran('a', [T2A, T2B]), runs).hasOutdatedPoints)).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });

@@ -1,4 +1,5 @@
 /* Up to 1.9.0, a lab had one note with each test's latest result, and another with its ticks. Both become runs. */
+import { fingerprint, type Files } from '@lockstep/handouts/files';
 import type { StoredRun, Ticks } from '@lockstep/handouts/progress';
 import { unbegunIn } from '@lockstep/simulator/failure';
 import { withReport, type OldFailure } from './failure-without-report.ts';
@@ -16,6 +17,11 @@ export function resultsIn(notes: OldNotes, workspace: string): Map<string, OldRe
   return new Map(results as [string, OldResult][]);
 }
 
+/** Returns what a result called these files: one hash of them all, including the own tests. */
+export function oldFingerprint(files: Files): string {
+  return fingerprint(files).replace(/^.*\+/, '');
+}
+
 /** Returns a workspace's ticks. */
 export function ticksIn(notes: OldNotes, workspace: string): Ticks | undefined {
   const note = notes.get(`achieved/${workspace}`);
@@ -29,13 +35,19 @@ export function runOfTicks(ticks: Ticks, at: number): StoredRun {
 }
 
 /** Each result is a record of its own, because an old tab that adds one writes all the others again. */
-export function recordsOfResults(notes: OldNotes, timeOf: (workspace: string) => number): OldRecord[] {
+export function recordsOfResults(
+  notes: OldNotes,
+  versions: readonly Files[],
+  timeOf: (workspace: string) => number,
+): OldRecord[] {
+  const codes = new Map(versions.map((files) => [oldFingerprint(files), fingerprint(files)]));
+  const withCode = (run: StoredRun): StoredRun => ({ ...run, code: codes.get(run.code) ?? run.code });
   return [...notes.keys()].flatMap((name): OldRecord[] => {
     const [kind, workspace = ''] = name.split('/');
     const recordOf = (content: unknown, run: (at: number) => StoredRun): OldRecord => ({
       writer: writerOf(name, content),
       at: 0,
-      actions: () => [{ kind: 'runs', workspace, runs: [run(timeOf(workspace))] }],
+      actions: () => [{ kind: 'runs', workspace, runs: [withCode(run(timeOf(workspace)))] }],
     });
     if (kind === 'results')
       return [...resultsIn(notes, workspace)].map((one) => recordOf(one, (at) => runOf(...one, at)));

@@ -2,7 +2,7 @@ import { fingerprint, type Files } from '@lockstep/handouts/files';
 import { counts } from '@lockstep/handouts/progress';
 import type { Action } from '../workspaces/changes.ts';
 import { isObject, writerOf, type ContentOf, type OldNotes, type OldRecord } from './old-record.ts';
-import { resultsIn, runOfTicks, ticksIn } from './results.ts';
+import { oldFingerprint, resultsIn, runOfTicks, ticksIn } from './results.ts';
 
 /** A version as the sites up to 1.9.0 saved it. */
 export interface OldVersion {
@@ -67,7 +67,7 @@ async function stepsPassedBy(
 ): Promise<string[]> {
   const results = resultsIn(notes, lab);
   const hasPassed = (test: string): boolean =>
-    counts(results.get(test)) && results.get(test)?.code === fingerprint(files);
+    counts(results.get(test)) && results.get(test)?.code === oldFingerprint(files);
   const steps = (await contentOf(lab))?.pages.flatMap(({ step }) => step ?? []) ?? [];
   return steps
     .filter(({ part, tests }) => passed.includes(part) || (tests.length > 0 && tests.every(hasPassed)))

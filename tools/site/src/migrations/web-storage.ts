@@ -41,7 +41,11 @@ export async function migrateWebStorage(
   const notes = new Map(noteItems.map((item) => [item.key.slice(notePrefix.length), valueOf(item)]));
   const records = [
     ...recordsOfVersions(own, ofHost, notes, contentOf),
-    ...recordsOfResults(notes, (workspace) => timeOfResults(workspaces, own, workspace)),
+    ...recordsOfResults(
+      notes,
+      [...own, ...ofHost].map(({ files }) => files),
+      (workspace) => timeOfResults(workspaces, own, workspace),
+    ),
     ...movedStops(own, notes, contentOf),
     ...recordsOfNotes(notes),
   ];

@@ -1,4 +1,5 @@
 /* Applies `@lockstep/handouts/progress` to the saved workspaces, also for pages that haven't loaded a lab's content. */
+import { solutionOf } from '@lockstep/handouts/files';
 import {
   progressOf,
   stepsNeededBy,
@@ -93,7 +94,7 @@ export function ownLayers(lab: LabSummary, isOnOwn: boolean): { id: string; work
 /** Returns the fingerprint of the student's own lower layers, as they are now. */
 export function layersNow(lab: LabSummary, isOnOwn: boolean): Tested['layers'] {
   const codes = ownLayers(lab, isOnOwn).map(({ workspace }) => WORKSPACES.head(workspace)?.code ?? 'starter');
-  return codes.length === 0 ? undefined : codes.join();
+  return codes.length === 0 ? undefined : codes.map(solutionOf).join();
 }
 
 /** Returns the page of a lab that the student last had open. */

@@ -1,6 +1,6 @@
 /* The layout of a course's database, and how a tab reads it. */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import type { Files } from '@lockstep/handouts/files';
+import { solutionOf, type Files } from '@lockstep/handouts/files';
 import type { RunRecord } from './changes.ts';
 import type { Version } from './history.ts';
 
@@ -69,6 +69,11 @@ export function openDatabase(name: string, onClosed: () => void): Promise<Databa
   });
 }
 
+/** Returns the keys in a `code` index that differ from this code at most in the student's own tests. */
+export function sameSolution(workspace: string, code: string): IDBKeyRange {
+  return IDBKeyRange.bound([workspace, solutionOf(code)], [workspace, `${solutionOf(code)}+\uffff`]);
+}
+
 /** A piece of what a tab mirrors. After a write, all tabs read the pieces that it has changed. */
 export type Piece =
   | readonly [kind: 'head' | 'summary', workspace: string]
@@ -96,7 +101,10 @@ export async function readPieces(database: Database, pieces: readonly Piece[] | 
       transaction.objectStore('files').get(id),
     ]);
     if (version === undefined || files === undefined) return [];
-    const runs = await transaction.objectStore('runs').index('code').getAll([workspace, version.code]);
+    const runs = await transaction
+      .objectStore('runs')
+      .index('code')
+      .getAll(sameSolution(workspace, version.code));
     return [[workspace, { files, code: version.code, at: version.at, runs }]];
   };
   const readSummary = async (workspace: string): Promise<[string, readonly RunRecord[]]> => [

@@ -1,5 +1,5 @@
 /* History's rules: what it keeps for good, when typing starts a new version, and how it thins the drafts. */
-import type { Files } from '@lockstep/handouts/files';
+import { solutionOf, type Files } from '@lockstep/handouts/files';
 import { idOf, type Cause, type Change, type Edit, type Freeze, type Reason, type Stamp } from './changes.ts';
 
 const MINUTE_MS = 60_000;
@@ -93,12 +93,14 @@ export function historyOf(stored: readonly Version[], waiting: readonly Change[]
     const version = same ? frozen(same, change) : versionOf(change);
     versions.set(version.id, version);
   }
-  // A restored version has passed whatever its code has.
+  // A restored version has passed whatever its solution has, with any own tests.
   const passedBy = new Map<string, string[]>();
   for (const { code, passed } of versions.values())
-    passedBy.set(code, [...new Set([...(passedBy.get(code) ?? []), ...passed])]);
+    passedBy.set(solutionOf(code), [...new Set([...(passedBy.get(solutionOf(code)) ?? []), ...passed])]);
   return newestFirst([...versions.values()]).map(({ id, at, code, cause, keptFor, lines }) => {
-    const passed = (passedBy.get(code) ?? []).toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    const passed = (passedBy.get(solutionOf(code)) ?? []).toSorted((a, b) =>
+      a.localeCompare(b, 'en', { numeric: true }),
+    );
     return { id, at, code, cause, keptFor, passed, lines };
   });
 }

@@ -12,7 +12,7 @@ import {
   type SetField,
   type Stamp,
 } from './changes.ts';
-import { STORES, type Database, type Piece, type Schema } from './database.ts';
+import { sameSolution, STORES, type Database, type Piece, type Schema } from './database.ts';
 import { continues, frozen, isDraft, thinnedOut, versionOf, type Version } from './history.ts';
 
 type Transaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
@@ -92,7 +92,9 @@ async function addRuns(transaction: Transaction, change: AddRuns & Stamp): Promi
   for (const record of added) await runs.put(record);
   // What code has achieved may rest on its earlier runs too, even on those that didn't matter until now.
   const codes = [...new Set(change.runs.map(({ code }) => code))];
-  const ofCodes = await Promise.all(codes.map((code) => runs.index('code').getAll([change.workspace, code])));
+  const ofCodes = await Promise.all(
+    codes.map((code) => runs.index('code').getAll(sameSolution(change.workspace, code))),
+  );
   const summaries = transaction.objectStore('summaries');
   const records = inOrder([...((await summaries.get(change.workspace)) ?? []), ...ofCodes.flat()]);
   const mattering = new Set(runsThatMatter(records.map(({ run }) => run)));

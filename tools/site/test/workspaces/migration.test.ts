@@ -163,6 +163,19 @@ test('what had room only in the session of a tab is migrated too, with its known
   expect([tab.workspaces.fields('known/raft/own'), session.length]).toEqual([{ a: { seed: '77' } }, 0]);
 });
 
+test('a result on code with own tests is still about that code', async () => {
+  const profile = new Profile();
+  const files = { 'raft.ts': 'mine', 'tests/mine.lockstep.ts': 'test' };
+  const result = { code: '54-179336335', status: 'pass', seeds: 5, seed: '1' };
+  saveAsOldSite(profile.local, {
+    '1-2': { ...oldVersion('mine', 1), files },
+    'note/results/raft': { 'raft/0/one-server': result },
+  });
+  const tab = await profile.open();
+  await migrate(tab);
+  expect(tab.workspaces.runs('raft').map(({ code }) => code)).toEqual([tab.workspaces.head('raft')?.code]);
+});
+
 test('an old tab that goes on saving loses nothing, and takes nothing from the new one', async () => {
   const profile = new Profile();
   const failed = { code: fingerprint({ 'raft.ts': 'first' }), status: 'fail', seeds: 5, seed: '1' };

@@ -245,3 +245,16 @@ test('opening a lab and typing read no more records with 100 tested versions tha
   };
   expect(await recordsReadWith(100)).toBe(await recordsReadWith(1));
 });
+
+test("a solution keeps its runs and its passed steps when the student's own tests change", async () => {
+  const profile = new Profile();
+  const { workspaces } = await profile.open();
+  for (const [at, text] of ['first', 'second'].entries()) {
+    await type(workspaces, text);
+    workspaces.addRuns('raft', code(text), [runOn(text, 'pass', at)], ['1']);
+  }
+  workspaces.save('raft', { ...code('first'), 'tests/mine.lockstep.ts': '' }, 'restore');
+  await workspaces.sync();
+  expect((await profile.open()).workspaces.runs('raft')).toContainEqual(runOn('first', 'pass', 0));
+  expect((await historyIn(workspaces))[0]).toBe('first 1');
+});

@@ -104,7 +104,10 @@ export function ProgressBar({ headway: { lab, progress, isStarted } }: { readonl
         ))}
       </div>
       <span>{say('{1} steps', isStarted ? `${done.length} / ${steps.length}` : steps.length)}</span>
-      <span>{isStarted ? say('{1} points', points) : say('Not started')}</span>
+      <span>
+        {isStarted ? say('{1} points', points) : say('Not started')}
+        {progress.hasOutdatedPoints && ` ${say('on earlier code')}`}
+      </span>
     </div>
   );
 }

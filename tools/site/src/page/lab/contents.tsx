@@ -59,6 +59,7 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
         })}
         <span class="score" hidden={content.stop !== undefined}>
           <b key={points}>{points}</b> / {sayPoints(trials.progress.maxPoints)}
+          {trials.progress.hasOutdatedPoints && <small>{say('on earlier code')}</small>}
         </span>
       </div>
       <div class="segments" aria-hidden="true">

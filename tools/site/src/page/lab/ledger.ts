@@ -1,8 +1,9 @@
 /* Stores a workspace's runs, and reads its progress from them. */
-import { useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import {
   counts,
   progressOf,
+  runsToRenew,
   testsToCheck,
   type Progress,
   type StoredRun,
@@ -37,6 +38,12 @@ export function useLedger(workspace: string, content: LabContent, current: Teste
   const stored = (): readonly Result[] => WORKSPACES.runs(workspace) as readonly Result[];
   const [runs] = useStored(() => [stored()] as const);
   const progress = useMemo(() => progressOf(plan, runs, current), [plan, runs, current.code, current.layers]);
+  useLayoutEffect(() => {
+    const head = WORKSPACES.head(workspace);
+    if (head?.code !== current.code) return;
+    const renewed = runsToRenew(stored(), current, Date.now());
+    if (renewed.length > 0) WORKSPACES.addRuns(workspace, head.files, renewed, []);
+  }, [progress]);
   const progressOn: Ledger['progressOn'] = (tested) => progressOf(plan, stored(), tested);
   const store = (run: TestRun, tested: Tested, forStep?: string): void => {
     const results = resultsOf(run, { ...tested, at: Date.now(), forStep });

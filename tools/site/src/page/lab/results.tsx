@@ -1,6 +1,7 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { isSame } from '@lockstep/handouts/files';
 import { COUNTING_SEEDS, type StepProgress } from '@lockstep/handouts/progress';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { loadTranslator, useLoaded, useSite } from '../context.ts';
@@ -119,12 +120,15 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   if (run?.isRunning === true) return <Running run={run} />;
   const isStale = tests.some(({ id }) => trials.isStale(id));
   // The rows keep their earlier results, but the headline is about the run that the student has just asked for.
-  if (run?.error !== undefined && run.outcomes.size === 0) return <NoTestRan hasResults={isStale} />;
-  const results = tests.flatMap(({ id }) => trials.results[id] ?? []);
+  if (run?.error !== undefined && run.outcomes.size === 0)
+    return <NoTestRan run={run} hasResults={isStale} />;
+  const isLast = isRunOf(run, tests);
+  // A stopped run has no result for the tests that it didn't reach.
+  const counted = tests.filter(({ id }) => !isLast || run?.outcomes.has(id) === true);
+  const hasChanged = counted.some(({ id }) => trials.isStale(id));
+  const results = counted.flatMap(({ id }) => trials.results[id] ?? []);
   const count = (status: State): number => results.filter((result) => result.status === status).length;
   const [passed, failed] = [count('pass'), count('fail')];
-  const isLast =
-    run?.outcomes.size !== 0 && testsIn(run?.parts ?? []).join() === tests.map(({ id }) => id).join();
   const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
   const left = tests.length - passed - failed;
   const broken = stepOfTest(content, tests.find(({ id }) => trials.results[id]?.status === 'fail')?.id ?? '');
@@ -154,7 +158,7 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
         <span class="bad">{say('With this code, {1} fails with seed {2}.', test, seed)}</span>
       ))}
       <MissingTick hasPassed={passed === tests.length} />
-      {isStale && <span class="some">{say('The code has changed since.')}</span>}
+      {hasChanged && <span class="some">{say('The code has changed since.')}</span>}
       {watched !== undefined && (
         <button
           type="button"
@@ -179,10 +183,17 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
   );
 }
 
-function NoTestRan({ hasResults }: { readonly hasResults: boolean }): VNode {
+/** True if a run was about exactly these tests, and has reached one of them. */
+function isRunOf(run: TestRun | undefined, tests: readonly TestSummary[]): boolean {
+  return run?.outcomes.size !== 0 && testsIn(run?.parts ?? []).join() === tests.map(({ id }) => id).join();
+}
+
+function NoTestRan({ run, hasResults }: { readonly run: TestRun; readonly hasResults: boolean }): VNode {
+  const hasChanged = !isSame(run.subject.files ?? {}, useBench().trials.subject().files ?? {});
   return (
     <p class="summary" role="status">
       <b class="bad">{say('No test ran.')}</b>
+      {hasChanged && <span class="some">{say('The code has changed since.')}</span>}
       {hasResults && <span class="some">{say('The results below are about earlier code.')}</span>}
     </p>
   );

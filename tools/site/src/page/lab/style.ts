@@ -46,6 +46,7 @@ const LAYOUT = `
 .lab-tabs > .to-code { display: none; }
 .sides .lab-tabs { box-shadow: inset 0 -1px var(--line); }
 .score { margin: 0 .7rem 0 auto; color: var(--soft); font-size: 13px; white-space: nowrap; }
+.score small { display: block; line-height: 1; text-align: right; }
 .score b { display: inline-block; color: var(--ink); font-size: 15px; animation: lab-pop .5s; }
 .segments { display: flex; gap: 3px; padding: .35rem 1.75rem 0; }
 .segments a { flex: 1; height: 1.05rem; padding: .35rem 0; }

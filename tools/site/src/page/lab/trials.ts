@@ -72,7 +72,7 @@ export function useTrials(
   const [isConfirming, setConfirming] = useState(false);
   const subject = (files = work.files()): Subject => subjectWith(lab, files, below, choice.get());
   const testedNow = (): Tested => testedIn(lab, work, choice.get());
-  useStored(() => [keyOf(testedNow())]);
+  useStored(() => [versionKey(testedNow())]);
   const current = testedNow();
   const { progress, checking, progressOn, enter } = useLedger(work.lab, content, current);
   const own = useOwnTests(content, work.files(), subject);
@@ -91,7 +91,7 @@ export function useTrials(
     const [code, tested] = [subject(), testedNow()];
     const { passed: before } = progressOn(tested);
     lastTested.current = tested;
-    subjects.set(keyOf(tested), code);
+    subjects.set(versionKey(tested), code);
     setConfirming(false);
     checking.stop();
     let run = await runOnce(code, tested, step);
@@ -112,12 +112,12 @@ export function useTrials(
     const isLive = testing.run?.isRunning === true && testing.run.outcomes.has(test);
     const tested = isLive ? lastTested.current : progressOn(testedNow()).tests.get(test)?.verdict;
     if (tested === undefined) return subject();
-    return subjects.get(keyOf(tested)) ?? subject(await WORKSPACES.filesOf(work.lab, tested.code));
+    return subjects.get(versionKey(tested)) ?? subject(await WORKSPACES.filesOf(work.lab, tested.code));
   };
   return {
     choice: choice.get(),
     run: isChecking ? checking.run : testing.run,
-    ...resultsOn(current, progress, shownResults(progress, testing.run, lastTested.current)),
+    ...resultsOn(content, current, progress, shownResults(progress, testing.run, lastTested.current)),
     progress,
     own,
     isConfirming,
@@ -133,6 +133,11 @@ export function useTrials(
 
 function testedIn(lab: LabSummary, work: Work, { isOnOwn }: Choice): Tested {
   return { code: fingerprint(work.files()), layers: layersNow(lab, isOnOwn) };
+}
+
+/** Unlike `keyOf`, it changes with the student's own tests. */
+function versionKey({ code, layers = '' }: Tested): string {
+  return `${code}/${layers}`;
 }
 
 function wantedOf(asked: AskedRun, subject: Subject): Wanted {
@@ -153,13 +158,18 @@ function doneSince(before: Progress['passed'], { done }: Progress): Progress['do
 
 /** Adds which of the results are about the current code. */
 function resultsOn(
+  { parts }: LabContent,
   current: Tested,
   { tests }: Progress,
   results: Results,
 ): Pick<Trials, 'results' | 'isStale' | 'passesNow'> {
+  const isStale = (test: string): boolean => {
+    const key = parts.some((part) => part.tests.some(({ id }) => id === test)) ? keyOf : versionKey;
+    return results[test] !== undefined && key(results[test]) !== key(current);
+  };
   return {
     results,
-    isStale: (test) => results[test] !== undefined && keyOf(results[test]) !== keyOf(current),
+    isStale,
     passesNow: (test) => tests.get(test)?.isCurrent === true && tests.get(test)?.verdict.status === 'pass',
   };
 }
