@@ -16,7 +16,7 @@ describe('a compile error', () => {
     [at('rf.wipe undefined (type *Raft has no field or method wipe)'), 'wipe is in "raft/persister.go"'],
     [at('undefined: Timeout'), 'Timeout is in "raft/raft_test.go"'],
     [at('undefined: tester.Daemons'), 'Daemons is in "tester1/next.go"'],
-    [at('undefined: syscall.Flock'), "Lockstep's version"],
+    [at('undefined: syscall.Flock'), 'WebAssembly (GOOS=wasip1), which has no syscall.Flock'],
     ['tester: m.CommandIndex undefined', "Lockstep's version"],
     [at('Persister redeclared\n\traft/lockstep_persister.go:9:6: other declaration'), "Lockstep's version"],
   ])('is in doubt if it says %s', (errors, reason) => {

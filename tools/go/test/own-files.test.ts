@@ -60,6 +60,7 @@ const READS = [
   ['notes', 'ENOENT, not named'],
   ['big.log', 'EIO, not packed'],
   ['.config/key', 'ENOENT, not packed'],
+  ['solution@v0.0.0/raft/peers', 'ENOENT, from caller'],
   ['../../README', 'ENOENT, outside'],
 ];
 

@@ -8,7 +8,7 @@ beforeEach(needGo);
 const TESTS = RSM_TESTS.map(({ id }) => id.slice('kv/'.length));
 const IGNORES_KILL: Edit = ['defer close(r.killed)', '', RSM];
 
-it("the example's rsm passes without a store and with ids from a global struct, and only its Raft is killed", async () => {
+it("the example's rsm passes without a store and with global ids, and only its Raft is killed", async () => {
   const rows = await rowsIn('kv', TESTS, [
     ['func StartKVServer', 'func unused', 'kvraft1/server.go'],
     ['func MakeRSM', 'func (r *RSM) Kill() { panic(1) }\nfunc MakeRSM', RSM],

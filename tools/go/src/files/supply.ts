@@ -15,7 +15,7 @@ export interface Supply {
 }
 
 /** Why a program didn't get a file that it may get under `go test`. */
-export type Limit = 'not named' | 'not packed' | 'outside';
+export type Limit = 'not named' | 'not packed' | 'outside' | 'from caller';
 
 /** A program has met a {@link Limit}. */
 export interface Miss {
@@ -25,9 +25,12 @@ export interface Miss {
   matters(): boolean;
 }
 
+const MAY_BE_CREATED: readonly Limit[] = ['outside', 'from caller'];
 const MOST_WATCHED = 10_000;
 /** These are as empty, or as plain, on any machine. */
 const OF_THE_SYSTEM = /^\/(?:tmp|var\/tmp|etc)\//;
+/** We compile with `-trimpath`, so `runtime.Caller` names the module in place of its folder. */
+const OF_THE_COMPILER = /\/solution@v0\.0\.0(?:\/|$)/;
 
 /** Copies a solution's files into a file system, which then reports each use of a file that it lacks. */
 export function supplyTo(files: FileSystem, supply: Supply, report: (miss: Miss) => void): void {
@@ -49,7 +52,11 @@ export function supplyTo(files: FileSystem, supply: Supply, report: (miss: Miss)
     const path = Buffer.from(given, 'latin1').toString();
     const limit = use === 'withheld' ? 'not packed' : limitAt(supply, use, path);
     if (limit !== undefined)
-      report({ limit, path, matters: () => limit !== 'outside' || !unlessFailing(() => files.find(given)) });
+      report({
+        limit,
+        path,
+        matters: () => !MAY_BE_CREATED.includes(limit) || !unlessFailing(() => files.find(given)),
+      });
   };
 }
 
@@ -58,6 +65,7 @@ function limitAt(
   use: 'missing' | 'listed',
   path: string,
 ): Limit | undefined {
+  if (use === 'missing' && OF_THE_COMPILER.test(path)) return 'from caller';
   if (leftOut.some((one) => isWithin(one, path))) return 'not named';
   if (use === 'listed') return undefined;
   // We don't know what is in a hidden folder, or behind a link.

@@ -53,6 +53,10 @@ const ENGLISH = {
   ],
   'file outside':
     "The code looked for {path}, which is outside the solution. Move that file into the package's folder.",
+  'file from caller':
+    "The code looked for {path}, but runtime.Caller gives no real folder here. Use a path from the package's folder.",
+  'not in WebAssembly':
+    "Lockstep runs Go as WebAssembly, which lacks this system call. Don't rely on its result.",
   doubt: 'go test might not fail here. {reason}',
   'memory limit': 'A server has only {mib} MiB of memory in Lockstep.',
   'stack limit':

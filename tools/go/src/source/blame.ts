@@ -7,9 +7,9 @@ import { placeOf } from './workspace.ts';
 
 /** An error in the glue, or in a file that we add to one of the student's packages. */
 const IN_OURS = /^tester:|\blockstep_\w+\.go:\d/m;
-/** Our versions of these have only what solutions usually need, and WebAssembly lacks some system calls. */
+/** Our versions of these have only what solutions usually need. */
 const OF_OURS =
-  /undefined: (?:tester1?|kvtest1?|labrpc|labgob|syscall|unix)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
+  /undefined: (?:tester1?|kvtest1?|labrpc|labgob)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
 /** The same goes for the packages in guest/net. */
 const OF_NETWORK = /\b(?:net|http)"?\.[A-Z]|\brpc"?\.(?:Client|Serve|NewClient|Request|Response)/;
 /** The names in those files of the course that a student may leave unchanged, and so not upload. */
@@ -29,6 +29,9 @@ export function doubtAbout(errors: string, files: Files): string | undefined {
       `${name} is in ${show(path)}, but Lockstep doesn't compile that file. ` +
       'Move it into a file of your own, in the package that uses it.'
     );
+  const [, call] = /undefined: ((?:syscall|unix)\.\w+)/.exec(errors) ?? [];
+  if (call !== undefined)
+    return `Lockstep compiles to WebAssembly (GOOS=wasip1), which has no ${call}. Delete the code that uses it.`;
   if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors))
     return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
   const isWhole = [...files.keys()].some((one) => posix.basename(one) === 'go.mod');
