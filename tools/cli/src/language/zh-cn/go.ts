@@ -24,6 +24,9 @@ export const GO: Translation<typeof ENGLISH> = {
     '代码读取了 {path}，但 Lockstep 不提供隐藏文件和链接，而且每个文件最多 1 MiB，总共最多 4 MiB。' +
     '请把代码需要的内容放进一个较小的普通文件。',
   'file outside': '代码查找过 {path}，但它在解答的文件夹之外。请把这个文件移到包所在的文件夹。',
+  'file from caller':
+    '代码查找过 {path}，但在这里 runtime.Caller 给出的不是真实的文件夹。请使用相对于包所在文件夹的路径。',
+  'not in WebAssembly': 'Lockstep 以 WebAssembly 运行 Go，其中没有这个系统调用。请不要依赖它的结果。',
   doubt: 'go test 在这里未必会失败。{reason}',
   'memory limit': '在 Lockstep 中，每台服务器只有 {mib} MiB 内存。',
   'stack limit': '在 Lockstep 中，goroutine 的栈只有 256 KiB。无限递归在 go test 中同样会崩溃。',
