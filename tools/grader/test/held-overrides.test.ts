@@ -38,6 +38,22 @@ describe('an override', () => {
     expect(ofBo(await grade())).toEqual(outcome);
   });
 
+  test('that was removed after an award is held when an old list brings it back', async () => {
+    runAs({ script: failsTwo });
+    overrides('bo,total,12,appeal');
+    await grade();
+    set({ labs: { toy: { award: ['toy/A/two'] } } });
+    overrides();
+    expect([ofBo(await grade()), ofBo(await grade())]).toEqual([15, 15]);
+    overrides('bo,total,12,appeal');
+    expect([ofBo(await grade()), ofBo(await grade())]).toEqual([
+      ['outdated-override'],
+      ['outdated-override'],
+    ]);
+    overrides('bo,total,11,a new decision');
+    expect(ofBo(await grade())).toBe(11);
+  });
+
   test('of the total answers a doubt about the time only until the penalty changes', async () => {
     underPenalty();
     overrides('bo,total,12.5,two days late and a complaint');

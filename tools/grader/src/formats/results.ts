@@ -244,11 +244,19 @@ const score = z.strictObject({
     .exactOptional(),
   override: override.exactOptional(),
   givenFor: z
-    .record(z.string(), z.strictObject({ earnedPercent: z.number(), work: z.string(), terms: z.string() }))
+    .record(
+      z.string(),
+      z.strictObject({
+        earnedPercent: z.number(),
+        work: z.string(),
+        terms: z.string(),
+        removedPercent: z.number().exactOptional(),
+      }),
+    )
     .exactOptional()
     .describe(
       'For each override of a lab or of `total`: what the work earned when the override was given, and ' +
-        'fingerprints of that work and those terms.',
+        'fingerprints of that work and those terms. A removed override keeps its record, with the share that it gave.',
     ),
   accepted: z
     .record(z.string(), z.string())

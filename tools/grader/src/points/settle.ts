@@ -24,7 +24,7 @@ import { misfitOverrides, outdatedOverrides, unansweredBy, unscopedOverrides } f
 import { doubtOnEarlyDownload, doubtsOnDownload } from './download-doubts.ts';
 import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
-import { isUnchanged, standingsOf, type Standing } from './situation.ts';
+import { isUnchanged, situationsOf, standingsOf, type Standing } from './situation.ts';
 
 /** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
@@ -150,7 +150,7 @@ class Settlement {
     const standings = standingsOf(targets, scored, this.#earlier, this.#grading);
     const doubts = this.#doubts(scored, result, standings);
     const { open, settled, marks } = answerDoubts(doubts, this.#handin.accepted ?? [], scored, this.#earlier);
-    const givenFor = Object.fromEntries(standings.map(({ target, given }) => [target, given]));
+    const givenFor = situationsOf(standings, this.#earlier);
     const notes = [
       ...new Set([
         ...this.#notes(result),
@@ -162,7 +162,7 @@ class Settlement {
     return {
       ...scored,
       ...(open.length > 0 && { status: 'not-graded', holds: [...open] }),
-      ...(standings.length > 0 && { givenFor }),
+      ...(Object.keys(givenFor).length > 0 && { givenFor }),
       ...(Object.keys(marks).length > 0 && { accepted: marks }),
       ...(notes.length > 0 && { notes }),
       labs: scored.labs.map((lab) => this.#reviewed(lab, result, standings, settled)),

@@ -44,11 +44,31 @@ export function standingsOf(
       work: workOf({ ...row, labs }),
       terms: termsOf({ ...row, labs }, target, grading),
     };
+    const recorded = earlier?.givenFor?.[target];
+    if (recorded?.removedPercent === percentGiven(scored)) {
+      const { removedPercent: _, ...given } = recorded;
+      return { target, scored, given, now };
+    }
     if (before?.override === undefined || percentGiven(before) !== percentGiven(scored))
       return { target, scored, given: now, now };
     const last = { ...now, earnedPercent: percentOf(before.override.earned, before) };
-    return { target, scored, given: earlier?.givenFor?.[target] ?? last, now };
+    return { target, scored, given: recorded ?? last, now };
   });
+}
+
+/** Returns what a row records. It remembers a removed override, because an old copy of the list may bring it back. */
+export function situationsOf(
+  standings: readonly Standing[],
+  earlier: SubmissionResult | undefined,
+): Record<string, Situation> {
+  const situations: Record<string, Situation> = {};
+  for (const [target, given] of Object.entries(earlier?.givenFor ?? {})) {
+    const before = earlier && scoredIn(earlier, target);
+    situations[target] =
+      before?.override === undefined ? given : { ...given, removedPercent: percentGiven(before) };
+  }
+  for (const { target, given } of standings) situations[target] = given;
+  return situations;
 }
 
 /** True if nothing that decides the points has changed since the override was given. */
