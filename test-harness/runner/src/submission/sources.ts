@@ -221,7 +221,8 @@ export class SourceCollector {
    * a string, and a syntax error anywhere else.
    */
   take(path: string, bytes: Uint8Array): void {
-    if (!this.wants(path)) return void this.#others.set(path.normalize('NFC'), { size: bytes.length, bytes });
+    const isOther = !this.wants(path) && this.#others.has(path.normalize('NFC'));
+    if (isOther) return void this.#others.set(path.normalize('NFC'), { size: bytes.length, bytes });
     this.#spellings.add(path);
     const text = decodeLossy(bytes);
     // In UTF-16 without a byte order mark, the compiler would only complain about an invisible character.
