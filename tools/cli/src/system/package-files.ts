@@ -1,4 +1,5 @@
 /* The files that make up Lockstep's package, in a checkout or in an installation. */
+import { isTemporaryName } from '@lockstep/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -39,7 +40,8 @@ function filesBelow(root: string, folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((item) => {
     const path = `${folder}/${item.name}`;
     if (item.isDirectory()) return item.name === 'node_modules' ? [] : filesBelow(root, path);
-    return item.isFile() ? [path] : [];
+    // Another command may be building the programs right now.
+    return item.isFile() && !isTemporaryName(item.name) ? [path] : [];
   });
 }
 
