@@ -2,10 +2,19 @@
 import { go } from '@lockstep/go';
 import { discoverLabs, readSubmission, REPO_ROOT, type CourseTest } from '@lockstep/test-harness/runner';
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import PQueue from 'p-queue';
 import { print, quoted } from './measure.ts';
-import { buildTests, copySources, filesIn, hasScript, inside, runToEnd, scriptCommand } from './mit-tests.ts';
+import {
+  buildTests,
+  copySources,
+  filesIn,
+  hasScript,
+  inside,
+  runInCopy,
+  runToEnd,
+  scriptCommand,
+} from './mit-tests.ts';
 
 /** What {@link compareWithMit} runs. */
 export interface AgreementOptions {
@@ -178,14 +187,14 @@ async function ourFailures(
 
 type Runner = (test: string, attempt: number) => Promise<Failure>;
 
-/** Each test gets its own process, because a panic would end the others. */
-function testRunner({ path }: Suite): Runner {
+/** Each run gets its own process, because a panic would end the others, and its own copy of the files. */
+export function testRunner({ src, path }: Pick<Suite, 'src' | 'path'>): Runner {
   if (filesIn(path).every((name) => !name.endsWith('_test.go')))
     return () => Promise.reject(new Error("The folder lacks MIT's tests."));
   return async (test) => {
     const limited = `ulimit -t ${CPU_SECONDS} && ./tests -test.run ${quoted(`^${test}$`)}`;
-    const command = inside(path, `${limited} || { echo "exit status $?"; false; }`);
-    const { isOk, output } = await sleeping.add(() => runToEnd(command, SECONDS.test));
+    const command = inside(relative(src, path), `${limited} || { echo "exit status $?"; false; }`);
+    const { isOk, output } = await sleeping.add(() => runInCopy(src, command, SECONDS.test));
     if (output.includes('no tests to run')) throw new Error("MIT's package lacks this test.");
     const reason = /(?:panic:|[Ff]atal|apply error|DATA RACE|(?<=^ +)\w+\.go:\d+: ).{0,100}/m.exec(
       output,

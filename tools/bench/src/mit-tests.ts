@@ -1,6 +1,6 @@
 /* Builds and runs MIT's own tests, in a copy of a solution. They run without a sandbox, as `go test` does. */
 import { spawn } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { copyFolder } from './copy-folder.ts';
 import { quoted, timed } from './measure.ts';
@@ -44,6 +44,21 @@ export async function buildTests(src: string, lab: string, path: string, flags: 
   for (const file of filesIn(main).filter((one) => programs?.test(one) ?? one === `${name}1d.go`))
     await timed(inside(main, `go build ${flags} ${quoted(file)}`));
   if (!hasScript(src, lab)) await timed(inside(path, `go test ${flags} -vet=off -c -o tests`));
+}
+
+/** Like {@link runToEnd}, in a copy of a folder that no other command sees. */
+export async function runInCopy(
+  folder: string,
+  command: string,
+  seconds: number,
+): ReturnType<typeof runToEnd> {
+  const copy = mkdtempSync(`${folder}-`);
+  try {
+    await timed(quoted('cp', '-Rp', `${folder}/.`, copy));
+    return await runToEnd(inside(copy, command), seconds);
+  } finally {
+    rmSync(copy, { recursive: true, force: true });
+  }
 }
 
 /** Runs a command, and ends the processes that it leaves behind. Returns the end of its output. */

@@ -1,5 +1,8 @@
-import { expect, it } from 'vitest';
-import { compare } from '../src/go-agreement.ts';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { compare, testRunner } from '../src/go-agreement.ts';
 
 it.each([
   ['pass', 'pass', 1, 'both pass'],
@@ -18,3 +21,15 @@ it.each([
     expect([outcome, runs]).toEqual([expected, left.length]);
   },
 );
+
+it("hides the files that one of MIT's tests writes from the others", async () => {
+  const scratch = mkdtempSync(join(tmpdir(), 'agreement-'));
+  onTestFinished(() => rmSync(scratch, { recursive: true }));
+  const [src, path] = [join(scratch, 'src'), join(scratch, 'src', 'raft')];
+  mkdirSync(path, { recursive: true });
+  writeFileSync(join(path, 'raft_test.go'), '');
+  writeFileSync(join(path, 'tests'), '#!/bin/sh\nmkdir logs ../state\n', { mode: 0o755 });
+  const run = testRunner({ src, path });
+  expect(await Promise.all([run('TestA', 0), run('TestB', 0)])).toEqual([undefined, undefined]);
+  expect(readdirSync(scratch)).toEqual(['src']);
+});
