@@ -60,3 +60,24 @@ it.each([
   );
   expect(typeof found === 'string' ? found : found.years[0]?.name).toBe(year);
 });
+
+it('names the cause if the code is for the MapReduce lab of 2018', () => {
+  const files = new Map([['src/mapreduce/common_map.go', 'package mapreduce\nfunc doMap(job string) {}']]);
+  expect(findMapReduce(files)).toContain('MapReduce lab of 2018 or earlier');
+});
+
+it.each([
+  ['1.15', '2023-2024'],
+  ['1.22', '2025'],
+])('takes a MapReduce without a Raft and with Go %s for that of %s', (version, year) => {
+  const found = findMapReduce(
+    new Map([
+      ['go.mod', `module 6.5840\ngo ${version}\n`],
+      [
+        'mr/coordinator.go',
+        'package mr\nfunc MakeCoordinator(files []string) { listen("/var/tmp/5840-mr-") }',
+      ],
+    ]),
+  );
+  expect(typeof found === 'string' ? found : found.years[0]?.name).toBe(year);
+});

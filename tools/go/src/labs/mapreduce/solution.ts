@@ -1,15 +1,28 @@
 import { posix } from 'node:path';
 import { YEARS, type Year } from '../../years.ts';
-import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../source/solution.ts';
+import {
+  languageVersion,
+  ownTexts,
+  packagesWith,
+  usualFolders,
+  type Files,
+  type Solution,
+} from '../../source/solution.ts';
 import { edited, importsOf, tokensOf } from '../../source/tokens.ts';
 import { findRaft } from '../raft/solution.ts';
 
 const MAKE = /^func (MakeCoordinator|MakeMaster)\(\s*(\w+ string\b)?/m;
+const OF_2018 = /^func do(?:Map|Reduce)\(/im;
 
 /** Finds the package `mr`. Returns a sentence if there is none, or more than one. */
 export function findMapReduce(files: Files): Solution | string {
   const folders = packagesWith(files, /^package mr\b/m, MAKE);
   const [folder, ...others] = usualFolders(folders, /^(?:mr|\.)$/);
+  if (folder === undefined && packagesWith(files, /^package mapreduce\b/m, OF_2018).length > 0)
+    return (
+      "This is MIT's MapReduce lab of 2018 or earlier, with doMap and doReduce. Lockstep runs only the lab " +
+      'that replaced it in 2020, in package mr. Test this one with "go test".'
+    );
   if (folder === undefined)
     return 'There are Go files, but no package mr with a function MakeCoordinator or MakeMaster.';
   if (others.length > 0)
@@ -28,7 +41,7 @@ export function findMapReduce(files: Files): Solution | string {
         ? { program: posix.join(folder, 'mr-tmp-job'), coordinator: folder }
         : { program: posix.join(folder, '../main/mr-tmp') },
     buildable,
-    years: likeliestFirst(fitting, files, own),
+    years: likeliestFirst(fitting, files, folder, own),
     assemble(bench) {
       for (const [path, text] of bench.files)
         if (path.startsWith('solution/') && !path.includes('/vendored/'))
@@ -40,13 +53,14 @@ export function findMapReduce(files: Files): Solution | string {
   };
 }
 
-/** The interface is the same from 2021 to 2025. Only the socket's name and the Raft beside it show the year. */
-function likeliestFirst(years: readonly Year[], files: Files, own: string): Year[] {
+/** The interface is the same from 2021 to 2025. Only the socket's name, the Raft and go.mod show the year. */
+function likeliestFirst(years: readonly Year[], files: Files, folder: string, own: string): Year[] {
   const raft = findRaft(files);
   const socket = /\d+-mr-/.exec(own)?.[0] ?? '';
   const evidence = (year: Year): number =>
-    2 * Number(year.mapReduce?.course.test(socket)) +
-    Number(typeof raft !== 'string' && raft.years[0] === year);
+    4 * Number(year.mapReduce?.course.test(socket)) +
+    2 * Number(typeof raft !== 'string' && raft.years[0] === year) +
+    Number(languageVersion(files, folder, year) === year.goMinor);
   return years.toSorted((a, b) => evidence(b) - evidence(a));
 }
 
