@@ -16,7 +16,9 @@ describe('a compile error', () => {
     [at('rf.wipe undefined (type *Raft has no field or method wipe)'), 'wipe is in "raft/persister.go"'],
     [at('undefined: Timeout'), 'Timeout is in "raft/raft_test.go"'],
     [at('undefined: tester.Daemons'), 'Daemons is in "tester1/next.go"'],
-    [at('undefined: syscall.Flock'), 'WebAssembly (GOOS=wasip1), which has no syscall.Flock'],
+    [at('undefined: syscall.Flock'), 'WebAssembly (GOOS=wasip1), where syscall.Flock is missing'],
+    [at('unknown field Setpgid in struct literal of type "syscall".SysProcAttr'), 'syscall.SysProcAttr'],
+    [at('st.Mtim undefined (type *syscall.Stat_t has no field or method Mtim)'), 'stub_wasip1.go'],
     ['tester: m.CommandIndex undefined', "Lockstep's version"],
     [at('Persister redeclared\n\traft/lockstep_persister.go:9:6: other declaration'), "Lockstep's version"],
   ])('is in doubt if it says %s', (errors, reason) => {

@@ -12,6 +12,8 @@ const OF_OURS =
   /undefined: (?:tester1?|kvtest1?|labrpc|labgob)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
 /** The same goes for the packages in guest/net. */
 const OF_NETWORK = /\b(?:net|http)"?\.[A-Z]|\brpc"?\.(?:Client|Serve|NewClient|Request|Response)/;
+/** A name of the operating system. Go sometimes quotes the package of a type. */
+const OF_THE_SYSTEM = /\b(?:syscall|unix)"?\.[A-Z]\w*/;
 /** The names in those files of the course that a student may leave unchanged, and so not upload. */
 const OF_SKELETON = new RegExp(
   String.raw`undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|(?:rpc|raftapi)\.\w+|` +
@@ -29,9 +31,13 @@ export function doubtAbout(errors: string, files: Files): string | undefined {
       `${name} is in ${show(path)}, but Lockstep doesn't compile that file. ` +
       'Move it into a file of your own, in the package that uses it.'
     );
-  const [, call] = /undefined: ((?:syscall|unix)\.\w+)/.exec(errors) ?? [];
+  const call = OF_THE_SYSTEM.exec(errors)?.[0].replace('"', '');
   if (call !== undefined)
-    return `Lockstep compiles to WebAssembly (GOOS=wasip1), which has no ${call}. Delete the code that uses it.`;
+    return (
+      `Lockstep compiles to WebAssembly (GOOS=wasip1), where ${call} is missing or differs from Linux's. ` +
+      'Move the functions that use it into a file that starts with "//go:build !wasip1". ' +
+      'Then write versions without it in a file such as stub_wasip1.go.'
+    );
   if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors))
     return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
   const isWhole = [...files.keys()].some((one) => posix.basename(one) === 'go.mod');
