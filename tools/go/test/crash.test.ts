@@ -4,7 +4,6 @@ import { doubtOnCrash } from '../src/run/crash.ts';
 it.each([
   ['fatal error: out of memory', '128 MiB'],
   ['fatal error: stack overflow', '256 KiB'],
-  ['panic: Executable not implemented for wasip1', 'WebAssembly'],
   [`panic: can't read the reply of KV.Get: gob: name not registered for interface: "kv.Op"`, 'Register'],
 ])('the crash "%s" may come from a difference to go test', (error, reason) => {
   expect(String(doubtOnCrash(error))).toContain(reason);

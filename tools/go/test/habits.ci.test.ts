@@ -37,6 +37,8 @@ describe('a program in Go', () => {
   it.each([
     'uses files',
     'reads its own files',
+    'finds a file beside its source',
+    'asks about its process',
     'reads a reply into another type',
     'sends a recursive type',
     'mixes gob and labgob',
@@ -71,6 +73,12 @@ describe('a program in Go', () => {
 
   it.each([
     ['computes the name of its file', 'The code looked for notes, but'],
+    ['runs a program', 'The code used os/exec'],
+    ['makes a symbolic link', 'The code used os.Symlink'],
+    ['changes an owner', 'The code used syscall.Chown'],
+    ['sends a signal', 'The code used syscall.Kill'],
+    ["reads a file's time", 'The code used FileInfo.ModTime'],
+    ['fills the disk', 'Lockstep has room for only 64 MiB'],
     ['makes its own network', 'The code calls labrpc.MakeNetwork'],
   ])('fails with a doubt if it %s', async (habit, doubt) => {
     expect(JSON.stringify(await verdictOf(habit))).toContain(`go test might not fail here. ${doubt}`);
@@ -79,6 +87,12 @@ describe('a program in Go', () => {
   it("fails without a doubt if it misses a file that it doesn't have", async () => {
     const verdict = await verdictOf("misses a file that it doesn't have");
     expect(verdict).toMatchObject({ message: expect.stringContaining('open absent') });
+    expect(verdict).not.toHaveProperty('doubt');
+  });
+
+  it('fails without a doubt if it has a bug after ordinary system calls', async () => {
+    const verdict = await verdictOf('has a bug after ordinary system calls');
+    expect(verdict).toMatchObject({ message: expect.stringContaining('done: ') });
     expect(verdict).not.toHaveProperty('doubt');
   });
 

@@ -107,6 +107,23 @@ describe("a solution's own files", () => {
     expect(supplyFor('raft', graded)).toEqual(supplyFor('raft', SOURCES));
   });
 
+  it('include those that code reaches from its own source file', () => {
+    const code =
+      'package mr\nfunc MakeCoordinator() { runtime.Caller(0); os.Open("words"); os.Open("conf/a") }';
+    const others = new Map(
+      ['my lab/mr/words', 'my lab/conf/a'].map((path) => [path, { bytes: Buffer.from('') }]),
+    );
+    expect(
+      supplyFor('mapreduce', { ...sourcesOf({ 'my lab/mr/coordinator.go': code }), others }),
+    ).toMatchObject({
+      sources: ['solution@v0.0.0/my_lab/', '/home/user/src/'],
+      files: [
+        ['/home/user/src/conf/a', ''],
+        ['/home/user/src/mr/words', ''],
+      ],
+    });
+  });
+
   it("aren't in the bundle of code that reads none", async () => {
     expect(supplyFor('raft', { ...(await planted([])), others: SOURCES.others })).toBeUndefined();
   });

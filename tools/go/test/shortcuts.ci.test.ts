@@ -1,5 +1,6 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { OTHER_ORDER } from '../src/build/goroutine-order.ts';
+import { AS_ON_LINUX } from '../src/build/linux.ts';
 import { overlaid, withOverlay, type Patch } from '../src/build/overlay.ts';
 import { withShortcuts } from '../src/build/shortcuts.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
@@ -37,6 +38,11 @@ function marksIn(workspace: Workspace, go = findToolchain()): string[] {
 
 test('the installed Go has the text of every shortcut', () => {
   expect(marksIn(new Map())).toEqual(MARKS);
+});
+
+test('the installed Go has the text of every edit that makes it act as on Linux', () => {
+  for (const edits of AS_ON_LINUX)
+    expect(() => overlaid(new Map(), findToolchain(), edits, 'run this test')).not.toThrow();
 });
 
 test('if Go lacks the text of one edit, its whole shortcut is left out, and the others stay', () => {

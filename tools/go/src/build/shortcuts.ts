@@ -2,6 +2,7 @@
 import { MissingCompiler } from '@lockstep/test-harness/runner';
 import { glue } from '../source/workspace.ts';
 import { GOROUTINE_ORDER } from './goroutine-order.ts';
+import { AS_ON_LINUX } from './linux.ts';
 import { LOCK_HOLDERS } from './lock-holders.ts';
 import { before, first, overlaid, type Patch } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
@@ -33,12 +34,12 @@ const SHORTCUTS: readonly Readonly<Record<string, readonly Patch[]>>[] = [
   { 'runtime/mem_wasm.go': [[/if bl\+n > blocMax \{/, before(GROW)]] },
 ];
 
-/** Adds the shortcuts, the native order of goroutines and the holders of locks, as far as this Go has their text. */
+/** Adds the shortcuts and our other optional edits of Go's library, as far as this Go has their text. */
 export function withShortcuts(
   workspace: ReadonlyMap<string, string>,
   go: Toolchain,
 ): ReadonlyMap<string, string> {
-  return [...SHORTCUTS, GOROUTINE_ORDER, LOCK_HOLDERS].reduce((edited, shortcut) => {
+  return [...SHORTCUTS, GOROUTINE_ORDER, LOCK_HOLDERS, ...AS_ON_LINUX].reduce((edited, shortcut) => {
     try {
       return overlaid(edited, go, shortcut, 'take a shortcut');
     } catch (error) {

@@ -7,6 +7,8 @@ export const [ROOT, IDLE] = [3, 100];
 export const [HOME, START] = ['/home/user', '/home/user/src/lab'];
 /** The file that discards what is written to it. */
 export const NULL = '/dev/null';
+/** What `os.Executable` returns. Like the program of `go test`, it's outside the solution. */
+export const EXECUTABLE = '/opt/solution';
 const MOST_OPEN = 100_000;
 
 /** The flags of `open`. */
@@ -29,10 +31,11 @@ export interface Opened {
 /** Returns a file system with what Go's standard library expects to find. */
 export function standardFiles(): FileSystem {
   const files = new FileSystem();
-  for (const folder of [START, '/tmp', '/var/tmp', '/dev', '/etc']) files.createFolders(folder);
+  for (const folder of [START, '/tmp', '/var/tmp', '/dev', '/etc', '/opt']) files.createFolders(folder);
   files.create(NULL, 'file');
   // A solution may start a profiling server on localhost. Go's network is only simulated in WebAssembly.
   files.write(files.create('/etc/hosts', 'file'), 0, Buffer.from('127.0.0.1 localhost\n'));
+  files.write(files.create('/etc/passwd', 'file'), 0, Buffer.from(`user:x:1:1::${HOME}:/bin/sh\n`));
   return files;
 }
 

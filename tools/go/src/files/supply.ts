@@ -7,6 +7,8 @@ export interface Supply {
   readonly root: string;
   /** The folders in which the tests run, by the name of their package's role. */
   readonly starts: Readonly<Record<string, string>>;
+  /** A folder of sources as the compiler names it, and where it is here. Both end with a slash. */
+  readonly sources: readonly [compiled: string, supplied: string];
   readonly folders: readonly string[];
   /** Contents in base64. Without them, a program can open the file and append to it, but not read it. */
   readonly files: readonly (readonly [path: string, contents: string | null])[];
@@ -29,7 +31,7 @@ const MAY_BE_CREATED: readonly Limit[] = ['outside', 'from caller'];
 const MOST_WATCHED = 10_000;
 /** These are as empty, or as plain, on any machine. */
 const OF_THE_SYSTEM = /^\/(?:tmp|var\/tmp|etc)\//;
-/** We compile with `-trimpath`, so `runtime.Caller` names the module in place of its folder. */
+/** We compile with `-trimpath`, so a stack frame names the module. Only `runtime.Caller` corrects that. */
 const OF_THE_COMPILER = /\/solution@v0\.0\.0(?:\/|$)/;
 
 /** Copies a solution's files into a file system, which then reports each use of a file that it lacks. */

@@ -10,6 +10,8 @@ export interface Caller {
   /** Charges for one call that moves this many bytes. */
   charge(bytes: number): void;
   gate(): Gate | undefined;
+  /** A call has failed because the file system is full. */
+  diskFull(): void;
 }
 
 /** It returns the number of bytes that it has moved, if any. */
@@ -29,6 +31,7 @@ export function fileCalls(caller: Caller): Record<string, (...given: (number | b
         return 0;
       } catch (error) {
         if (!(error instanceof FileError)) throw error;
+        if (error.code === 'ENOSPC') caller.diskFull();
         caller.charge(0);
         return ERRNO[error.code];
       }

@@ -35,7 +35,6 @@ export function crashOf(error: unknown, machine: Machine, trace: string): [error
 export function doubtOnCrash(error: string): Sentence | undefined {
   if (/^fatal error: .*out of memory/.test(error)) return say('memory limit', { mib: MEMORY_MIB });
   if (error.startsWith('fatal error: stack overflow')) return say('stack limit', {});
-  if (/not implemented (?:for|on) wasip1/i.test(error)) return say('not in WebAssembly', {});
   // Only a decoder has these messages. So the sender had registered the type.
   if (/name not registered for interface|a type that isn't registered/.test(error))
     return say('late Register', {});

@@ -1,6 +1,7 @@
 import type { Host, Timer } from '@lockstep/api';
-import type { BootContext } from '@lockstep/test-harness/suite';
+import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { CAPACITY } from '../files/file-system.ts';
 import { watchRaces } from '../races/check.ts';
 import { concurrentMapCrash } from '../races/concurrent-map.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
@@ -81,10 +82,12 @@ export class Instance {
     this.#polls = recording.onRepeat && new Polls(program, host.id, recording.onRepeat);
     this.races = watchRaces(program, host.id, () => this.isStopped || this.#sendLast(INPUT.kill()));
     this.machine = Machine.for(program, host.id, {
-      env: startVariables(),
       ...owner,
+      env: [...(owner.env ?? []), ...startVariables()],
       prepareFiles: addOwnFiles,
-      unsupported: (name) => this.#unsupported(name),
+      unsupported: (name) => this.#doubt(say('unsupported call', { name })),
+      lacks: (call) => this.#doubt(say('not in WebAssembly', { call })),
+      diskFull: () => this.#doubt(say('disk limit', { mib: CAPACITY >> 20 })),
       races: this.races,
       passed:
         this.marks &&
@@ -225,8 +228,8 @@ export class Instance {
     }
   }
 
-  #unsupported(name: string): void {
-    if (!this.#hasDoubt) raiseDoubt(() => say('unsupported call', { name }));
+  #doubt(reason: Sentence): void {
+    if (!this.#hasDoubt) raiseDoubt(() => reason);
     this.#hasDoubt = true;
   }
 

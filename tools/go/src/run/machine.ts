@@ -75,6 +75,12 @@ export interface Owner {
   readonly prepareFiles?: (files: FileSystem) => void;
   /** The program has called something of the course's tester that ours lacks; see guest/bridge/unsupported.go. */
   readonly unsupported?: (name: string) => void;
+  /** The program has called something that works on Linux, but not here; see build/linux.ts. */
+  readonly lacks?: (call: string) => void;
+  /** The program has reached our limit on written files. */
+  readonly diskFull?: () => void;
+  /** At MIT, this code runs in the process of `go test`. */
+  readonly isInTester?: boolean | undefined;
   readonly gate?: Gate;
   readonly races?: RaceHooks;
   readonly globals?: GlobalHooks | undefined;
@@ -182,7 +188,7 @@ export class Machine {
   private constructor({ module, sites, env }: Compiled, owner: Owner) {
     this.sites = sites;
     this.#owner = owner;
-    const missing = Module.imports(module).map(({ name }) => [name, () => ERRNO.ENOSYS] as const);
+    const missing = Module.imports(module).map(({ name }) => [name, () => this.#lacks(name)] as const);
     const wasi = { ...Object.fromEntries(missing), ...this.#runtime(env), ...this.#files() };
     this.#go = new Instance(module, {
       wasi_snapshot_preview1: wasi,
@@ -248,6 +254,12 @@ export class Machine {
     this.#put(this.#meter, spent);
   }
 
+  /** Answers a WASI call that we don't implement. */
+  #lacks(name: string): number {
+    this.#owner.lacks?.(name === 'path_symlink' ? 'os.Symlink' : name);
+    return ERRNO.ENOSYS;
+  }
+
   #bridge(): object {
     return {
       meter: (at: number) => void (this.#meter = at),
@@ -292,6 +304,8 @@ export class Machine {
       global: (kind: number, name: number, length: number, at: number, size: number) =>
         this.#owner.globals?.listed(() => this.bytes, kind, fromBytes(this.#read(name, length)), at, size),
       unsupported: (name: number, size: number) => this.#owner.unsupported?.(this.#read(name, size)),
+      lacks: (call: number, size: number) => this.#owner.lacks?.(this.#read(call, size)),
+      isInTester: () => Number(this.#owner.isInTester === true),
       sizeInGob: (at: number, size: number) => this.#sizes.of(this.bytes.subarray(at, at + size)),
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
       callsOvertake: () => Number(this.#owner.callsOvertake === true),
@@ -385,6 +399,7 @@ export class Machine {
       descriptors: () =>
         (this.#descriptors ??= new Descriptors(print, this.#owner.files, this.#owner.prepareFiles)),
       gate: () => this.#owner.gate,
+      diskFull: () => this.#owner.diskFull?.(),
       charge: (bytes) => this.#charge(COST.call + bytes * COST.fileByte),
     });
   }

@@ -41,9 +41,11 @@ export function withOwnFiles<Driver, Script, Seen extends Observation>(
   };
 }
 
-/** Returns the variable that sets a program's current folder, if it has files of the solution. */
+/** Returns the variables that tell a program where it starts and where its sources are, if it has their files. */
 export function startVariables(): string[] {
-  return current === undefined ? [] : [`PWD=${current.start}`];
+  if (current === undefined) return [];
+  const [compiled, supplied] = current.supply.sources;
+  return [`PWD=${current.start}`, `LOCKSTEP_COMPILED=${compiled}`, `LOCKSTEP_SUPPLIED=${supplied}`];
 }
 
 /** Adds the solution's files to a new file system. */

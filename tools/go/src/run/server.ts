@@ -123,6 +123,7 @@ export class GoServer {
     this.#go = new Instance(program, host, listener.recording, this.#seed, {
       newestFirstPercent: listener.shared.newestFirstPercent,
       callsOvertake: listener.callsOvertake,
+      isInTester: listener.isInTester,
       globals: listener.isInTester ? listener.shared.globals.join(host.id) : undefined,
       output: (output) => this.#output(output),
       wantsLook: () => this.#wantsLook(),

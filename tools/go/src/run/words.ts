@@ -54,9 +54,11 @@ const ENGLISH = {
   'file outside':
     "The code looked for {path}, which is outside the solution. Move that file into the package's folder.",
   'file from caller':
-    "The code looked for {path}, but runtime.Caller gives no real folder here. Use a path from the package's folder.",
+    "The code looked for {path}, but that source folder has another path here. Use a path from the package's folder.",
   'not in WebAssembly':
-    "Lockstep runs Go as WebAssembly, which lacks this system call. Don't rely on its result.",
+    "The code used {call}, which works on Linux, but not in Lockstep's WebAssembly. Do without it.",
+  'disk limit': 'Lockstep has room for only {mib} MiB of files. Write less, or remove old files.',
+  'file limit': 'Lockstep lets a job create only {count} files.',
   doubt: 'go test might not fail here. {reason}',
   'memory limit': 'A server has only {mib} MiB of memory in Lockstep.',
   'stack limit':

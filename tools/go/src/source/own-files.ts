@@ -6,7 +6,7 @@ import { HOME } from '../files/descriptors.ts';
 import type { Supply } from '../files/supply.ts';
 import type { Year } from '../years.ts';
 import { filesIn, ownTexts, programsOf, type Solution } from './solution.ts';
-import { importedFolders } from './workspace.ts';
+import { importedFolders, placeOf } from './workspace.ts';
 
 /** The files of a solution that reads some, by their paths in the submission. */
 export interface OwnFiles {
@@ -41,10 +41,16 @@ export function ownFilesOf(sources: Sources, whole: Solution, year: Year): OwnFi
   const emptied = Object.values(starts).filter((folder) => filesIn(files, folder).length === 0);
   const all = allFiles(sources).filter(([path]) => !emptied.some((folder) => path.startsWith(`${folder}/`)));
   const root = rootFor(whole);
+  // Code can also start from its own source file, and `filepath.Dir` climbs without any "..".
+  const callers = [...packages]
+    .filter((folder) => !isVendored(`${folder}/`))
+    .filter((folder) => ownTexts(files, folder).some((text) => text.includes('runtime.Caller(')));
+  const origins = [
+    ...Object.values(starts),
+    ...callers.flatMap((folder) => ['.', ...foldersAbove(`${folder}/`)]),
+  ];
   const isReached = (path: string): boolean =>
-    Object.values(starts).some((start) =>
-      posix.relative(`${root}/${start}`, `${root}/${path}`).split('/').every(isNamed),
-    );
+    origins.some((start) => posix.relative(`${root}/${start}`, `${root}/${path}`).split('/').every(isNamed));
   return {
     starts,
     named: new Map(all.filter(([path]) => isReached(path))),
@@ -58,8 +64,11 @@ export function supplyOf({ starts, named, folders, leftOut }: OwnFiles, solution
   const [root, { folder }] = [rootFor(solution), solution];
   const place = (path: string): string =>
     posix.join(HOME, 'src', posix.relative(`${root}/${folder}/..`, `${root}/${path}`));
+  // The compiler knows a folder with unusual characters by another name.
+  const base = placeOf(folder).endsWith(`/${posix.basename(folder)}`) ? posix.dirname(folder) : folder;
   return {
     root: place('.'),
+    sources: [`${placeOf(base).replace('solution', 'solution@v0.0.0')}/`, `${place(base)}/`],
     starts: Object.fromEntries(Object.entries(starts).map(([name, start]) => [name, place(start)])),
     folders: folders.map(place),
     files: [...named].map(([path, bytes]) => [

@@ -1,6 +1,8 @@
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { CAPACITY, ERRNO, type Inode } from '../../files/file-system.ts';
 import { NOT_YET, type FileOperation } from '../../files/gate.ts';
+import { raiseDoubt } from '../../run/doubts.ts';
+import { say as sayOfGo } from '../../run/words.ts';
 import type { Fault } from './job.ts';
 import type { Step } from './steps.ts';
 import type { Process, Question } from './process.ts';
@@ -84,7 +86,8 @@ export class FileAccess {
       });
     if (errno === ERRNO.ENOSPC)
       job.abort(broken('full disk/bytes', { node, name: file, mib: CAPACITY >> 20 }, { kind: 'budget' }));
-    if (errno === 0 && oldSize === undefined && kind !== 'rename' && ++job.created > MOST_FILES)
+    if (errno === 0 && oldSize === undefined && kind !== 'rename' && ++job.created > MOST_FILES) {
+      raiseDoubt(() => sayOfGo('file limit', { count: MOST_FILES }));
       job.abort(
         broken(
           'full disk/files',
@@ -92,6 +95,7 @@ export class FileAccess {
           { kind: 'budget' },
         ),
       );
+    }
     return errno;
   }
 
