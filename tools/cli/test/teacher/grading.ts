@@ -41,6 +41,7 @@ export class Grading {
       expect([seen.status ?? EXIT.usage, after], seen.text).toEqual([EXIT.usage, before]);
       return;
     }
+    expect(seen.status, seen.text).not.toBe(EXIT.usage);
     if (stop === undefined)
       expect([EXIT.ok, ...(student ? [EXIT.fault] : [])], seen.text).toContain(seen.status);
     if (after === undefined) {
@@ -103,9 +104,8 @@ export class Grading {
     if (status === undefined) expect([before, undefined]).toContain(desk.read(file));
     else if (status !== EXIT.ok) expect(desk.read(file)).toBeUndefined();
     if (results === undefined || status === undefined || !this.#canGrade(lab)) return;
-    const { days = 0, extra = [] } = results.termLateDays ?? {};
     const right = STUDENTS.map((name) =>
-      this.#rightGrade(lab, name, days + (extra.find(({ id }) => id === name)?.days ?? 0)),
+      this.#rightGrade(lab, name, this.#allowanceIn(`results/${lab}`, name)),
     );
     const isRight = STUDENTS.every((name, i) =>
       isDeepStrictEqual(this.#gradeIn(`results/${lab}`, name), right[i]),
@@ -181,10 +181,12 @@ export class Grading {
     this.#wasStopped ||= stop !== undefined;
     this.#writeLists(lab);
     const graded = options.out.startsWith('try') ? this.#tried : desk.model.graded;
+    const hasChanged =
+      graded.has(lab) && (!this.#isFresh(lab, graded) || this.#hasOtherAllowance(options.out));
     const all = {
       ...options,
       // This teacher means every change.
-      ...(graded.has(lab) && !this.#isFresh(lab, graded) && { confirmChanges: true as const }),
+      ...(hasChanged && { confirmChanges: true as const }),
       ...(desk.model.hasAssignments ? { assignment: lab } : { lab: [lab] }),
       jobs: 1,
       config: desk.in('grading.yaml'),
@@ -226,6 +228,17 @@ export class Grading {
   #isFresh(lab: Lab, graded = this.#desk.model.graded): boolean {
     const { model } = this.#desk;
     return STUDENTS.every((name) => isDeepStrictEqual(graded.get(lab)?.get(name), model.factsOf(lab, name)));
+  }
+
+  /** True if a student's late days for the term differ from those that a folder was graded with. */
+  #hasOtherAllowance(out: string): boolean {
+    const { days, extra } = this.#desk.model;
+    return STUDENTS.some((name) => this.#allowanceIn(out, name) !== days + (extra.get(name) ?? 0));
+  }
+
+  #allowanceIn(out: string, name: Student): number {
+    const { days = 0, extra = [] } = this.#resultsIn(out)?.termLateDays ?? {};
+    return days + (extra.find(({ id }) => id === name)?.days ?? 0);
   }
 
   #hasFinished({ status, text }: Seen, out: string): boolean {
