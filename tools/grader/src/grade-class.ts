@@ -35,9 +35,10 @@ export async function gradeClass(
     options.buildWorked && new SeedCheck(engine, references, options.buildWorked, options.signal);
   const everybody = matchClass(submissions, grading.roster);
   checkClass(everybody, grading, options);
-  const settler = new ClassSettler(everybody, grading, options);
   const { identities, absent } = options.select?.(everybody) ?? everybody;
   const { kept = [] } = options;
+  const isClass = identities.size + absent.length > 1 || kept.length > 1;
+  const settler = new ClassSettler(everybody, grading, options, isClass ? started.getTime() : undefined);
   const editionOf = classEditions({ engine, submissions, kept, setting: grading.goEdition });
   const queue = new PQueue({ concurrency: options.jobs });
   options.watchJobs?.((jobs) => {

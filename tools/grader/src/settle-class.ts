@@ -30,9 +30,19 @@ export class ClassSettler {
   readonly #hasLateMarks: boolean;
   readonly #hasTimes: boolean;
   readonly #downloadedMs: number | undefined;
+  readonly #classGradedMs: number | undefined;
 
-  /** @throws `BadGrading` if `accept` names a student who isn't in the class. */
-  constructor(everybody: MatchedClass, grading: Grading, { earlier = [], hasUnknownOthers }: GradeOptions) {
+  /**
+   * @param classGradedMs when the grading began, unless its results have only one row.
+   * @throws `BadGrading` if `accept` names a student who isn't in the class.
+   */
+  constructor(
+    everybody: MatchedClass,
+    grading: Grading,
+    { earlier = [], hasUnknownOthers }: GradeOptions,
+    classGradedMs: number | undefined,
+  ) {
+    this.#classGradedMs = classGradedMs;
     this.#everybody = everybody;
     this.#grading = grading;
     this.#earlier = earlier;
@@ -92,6 +102,7 @@ export class ClassSettler {
     const context = {
       accepted: this.#acceptedFor(result.name),
       downloadedMs: this.#downloadedMs,
+      classGradedMs: this.#classGradedMs,
       earlier: this.#earlierRow(result.name, identity),
     };
     const row = settle(result, identity, { ...handin, ...context }, this.#grading);

@@ -97,6 +97,12 @@ export class Term {
     return lateDays > LAST_DAY ? 0 : (points * (100 - penalty * lateDays)) / 100;
   }
 
+  /** True if the student lacks points at the end of a day, and can still earn them on time. */
+  canEarnMore(student: Student, assignment: Assignment, day: number): boolean {
+    const hasTime = day < this.teamOf(student).extraDays[assignment];
+    return hasTime && this.earned(student, assignment, day) !== MAXIMUM;
+  }
+
   /** An upheld complaint never leaves a student worse off than their classmates. */
   deserved(student: Student, assignment: Assignment, day: number): number | undefined {
     const earned = this.earned(student, assignment, day);

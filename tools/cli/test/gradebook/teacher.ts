@@ -199,6 +199,7 @@ export class Teacher {
   rightCell(student: Student, assignment: Assignment): number | undefined {
     const desk = this.desks[assignment];
     if (desk.editedByHand.has(student)) return desk.cells.get(student);
+    if (this.#hasOnlyWorkSoFar(student, assignment)) return undefined;
     // A gradebook with times shows the export what was handed in since the download.
     const day = this.#platform.showsTimes ? this.term.today : desk.downloadedOn;
     const points = this.term.deserved(student, assignment, day);
@@ -207,6 +208,17 @@ export class Teacher {
 
   clear(): void {
     rmSync(this.#folder, { recursive: true });
+  }
+
+  /** True if the grader's files show that the student could still earn more after the download. */
+  #hasOnlyWorkSoFar(student: Student, assignment: Assignment): boolean {
+    const { downloadedOn, overrides, typedExtensions } = this.desks[assignment];
+    const { members } = this.term.teamOf(student);
+    // Gradescope's files show an extension only once the student uses it.
+    const isHidden =
+      this.#name === 'gradescope' && downloadedOn >= 0 && !members.some((one) => typedExtensions.has(one));
+    const hasOverride = members.some((one) => overrides.has(one));
+    return !isHidden && !hasOverride && this.term.canEarnMore(student, assignment, downloadedOn);
   }
 
   /** True if the grader's files leave a student's points open, or the teacher's lists do. */
@@ -222,12 +234,7 @@ export class Teacher {
     // Brightspace's files have only names. If half of them fit no single student, the list may be another class's.
     const isListOdd = senders.filter((one) => term.hasNamesake(one)).length * 2 >= senders.length;
     const isAmbiguous = this.#name === 'brightspace' && (term.hasNamesake(student) || isListOdd);
-    return (
-      hasUnclearTime ||
-      hasOverride ||
-      isAmbiguous ||
-      term.earned(student, assignment, term.today) === undefined
-    );
+    return hasUnclearTime || hasOverride || isAmbiguous || term.canEarnMore(student, assignment, term.today);
   }
 
   #heldIn(assignment: Assignment): Map<Student, Hold[]> {

@@ -60,7 +60,7 @@ function lostExtension(
   return now.plans.flatMap(({ lab, late: policy = now.late }) => {
     if (policy === undefined) return [];
     const dueMs = deadlineOf(entries, policy);
-    const wasNotDue = row.holds?.some(({ reason }) => reason === 'not-due') === true;
+    const wasNotDue = row.holds?.some((one) => one.reason === 'not-due' && one.lab === lab.id) === true;
     if (wasNotDue) return dueMs < gradedMs ? `${subject}: not due yet → overdue` : [];
     if (row.handedInAt === undefined || row.status !== 'graded') return [];
     const before = row.labs.find((one) => one.lab === lab.id)?.late ?? row.late;

@@ -134,20 +134,26 @@ export function doubtOnAbsences(absent: readonly RosterEntry[], classSize: numbe
   return hold('partial-download', 'Over a third of the students have no work in the download.');
 }
 
+/**
+ * Holds a grade until the student's own deadline has passed.
+ *
+ * @param policy has the class's deadline.
+ */
+export function doubtUntil(untilMs: number, policy: LatePolicy, nowMs: number): Hold | undefined {
+  if (untilMs + policy.graceMinutes * 60_000 < nowMs) return undefined;
+  const until = formatUtc(untilMs);
+  const text =
+    untilMs > policy.dueMs ? `The student has an extension until ${until}.` : `The deadline is ${until}.`;
+  return hold('not-due', text);
+}
+
 /** Holds missing work if the class's deadline or the student's extension hasn't passed yet. */
 export function doubtOnDeadline(
   entries: readonly RosterEntry[],
   policy: LatePolicy | undefined,
   nowMs: number,
 ): Hold | undefined {
-  if (policy !== undefined) {
-    const untilMs = deadlineOf(entries, policy);
-    if (untilMs + policy.graceMinutes * 60_000 < nowMs) return undefined;
-    const until = formatUtc(untilMs);
-    const text =
-      untilMs > policy.dueMs ? `The student has an extension until ${until}.` : `The deadline is ${until}.`;
-    return hold('not-due', text);
-  }
+  if (policy !== undefined) return doubtUntil(deadlineOf(entries, policy), policy, nowMs);
   const hasDays = entries.some(({ extraDays }) => extraDays !== undefined);
   if (!hasDays && entries.every(({ extendedTo }) => extendedTo === undefined)) return undefined;
   // Allow two extra days, because without a due date we know neither the time zone nor the time of day.

@@ -95,7 +95,7 @@ function acceptLine(
 
 /** True if accepting the doubt would settle the grade, and would give no 0 to a student who may have earned more. */
 function mayBeRight({ reason, lab: id, row }: RowDoubt, submissions: readonly SubmissionResult[]): boolean {
-  if (!isAcceptable(reason)) return false;
+  if (!isAcceptable(reason) || reason === 'not-due') return false;
   const hasTwoRows = submissions.some((other) => other.name !== row.name && isSameRow(other, row));
   if (reason === 'several-submissions' && hasTwoRows) return false;
   const lab = row.labs.find((one) => one.lab === id);

@@ -1,6 +1,6 @@
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
-import { doubtOnDraft } from '../class/evidence.ts';
+import { doubtOnDraft, doubtUntil } from '../class/evidence.ts';
 import { handedInMs } from '../class/handed-in.ts';
 import type { Identity } from '../class/match.ts';
 import type { Person, Submission } from '../class/submissions.ts';
@@ -46,6 +46,8 @@ export interface HandedIn extends Pick<
   readonly committedMs?: number | undefined;
   /** The class's download is from this time or earlier, in ms since 1970. */
   readonly downloadedMs?: number | undefined;
+  /** When the grading of the class began, in ms since 1970. Absent if one submission is graded by itself. */
+  readonly classGradedMs?: number | undefined;
   /** The students' row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
   /** The doubts that the teacher has settled under `accept`. */
@@ -206,7 +208,7 @@ class Settlement {
     const hasPoints = row.labs.some(({ points }) => points > 0);
     const total = standings.find(({ target }) => target === 'total');
     const ofWork = [
-      ...this.#found(result).filter(
+      ...[...this.#found(result), ...this.#doubtsOnWorkSoFar(row)].filter(
         (doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings),
       ),
       ...doubtOnOthers(this.#handin.others),
@@ -229,6 +231,21 @@ class Settlement {
   /** The doubts of the earlier stages. */
   #found({ holds = [] }: SubmissionResult): Hold[] {
     return [...holds, ...(this.#identity.holds ?? []), ...(this.#handin.holds ?? [])];
+  }
+
+  /**
+   * Until the deadline, a student who lacks points can still earn them. An autograder is exempt, because the platform
+   * runs it again for each upload.
+   */
+  #doubtsOnWorkSoFar({ labs }: SubmissionResult): Hold[] {
+    const { classGradedMs } = this.#handin;
+    if (classGradedMs === undefined) return [];
+    return labs.flatMap((lab) => {
+      const policy = this.#policyOf(lab) ?? this.#grading.late;
+      if (policy === undefined || !hasScore(lab) || lab.points >= lab.possible) return [];
+      const doubt = doubtUntil(this.#ownPolicy(policy).dueMs, policy, classGradedMs);
+      return doubt === undefined ? [] : { ...doubt, lab: lab.lab };
+    });
   }
 
   /** These students' row in the last grading, in which a group's members may have had their own points. */
