@@ -43,6 +43,8 @@ const CONTROLLER: CoursePackage = { id: 'shardkv', name: 'shardctrler', part: 'A
 /** MIT's packages, by the names of their folders and of their targets in the Makefile. */
 export const PACKAGE_LABS: ReadonlyMap<string, CoursePackage> = new Map<string, CoursePackage>([
   ['mr', { id: 'mapreduce', name: 'mr' }],
+  // The lab up to 2018. In its folder, the command must say that we can't run it, and not test the other labs.
+  ['mapreduce', { id: 'mapreduce', name: 'mr' }],
   ['kvsrv', KVSRV],
   ['kvsrv1', KVSRV],
   ['lock', LOCK],
