@@ -40,7 +40,7 @@ const ADVICE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   '(?:raft|kv|shardkv)/': {
     'global state':
-      'Several machines change a global map, list or pointer. Each has a copy here, but go test shares it, ' +
+      'One machine changes a global variable that another uses. Each has a copy here, but go test shares it, ' +
       "and may fail. Keep a server's state in its own struct.",
   },
   'shardkv/A/minimal-transfers$': {

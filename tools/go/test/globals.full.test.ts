@@ -9,9 +9,11 @@ import { needGo, PACKAGE, rowsIn, type Edit } from './example.ts';
 
 beforeEach(needGo);
 
+const FIXTURE = readFileSync(join(PACKAGE, 'test/fixtures/globals/globals.go'), 'utf8');
+
 /** One build has all kinds of global variables, and sets the harmless ones in every run. */
 const EDITS: Edit[] = [
-  ['', readFileSync(join(PACKAGE, 'test/fixtures/globals/globals.go'), 'utf8'), 'kvraft1/rsm/globals.go'],
+  ['', FIXTURE, 'kvraft1/rsm/globals.go'],
   ['func StartKVServer', 'func unused', 'kvraft1/server.go'],
   ['"math/rand"', '', RSM],
   ['rand.Int63()', 'nextID()', RSM],
@@ -36,6 +38,14 @@ it.each([
   ["a map's entry", 'changed the global variable rsm.named'],
   ['a sync.Map', 'changed the global variable rsm.syncMap'],
   ['a struct that is made later', 'changed the global variable rsm.lazy'],
+  ['an array of flags', 'changed the global variable rsm.taken'],
+  ['a string', 'changed the global variable rsm.text'],
+  ['a float', 'changed the global variable rsm.fraction'],
+  ["a library's type", 'changed the global variable rsm.large'],
+  ['a channel', 'changed the global variable rsm.generated'],
+  ['the environment', 'changed the environment'],
+  ['a printed address', "used a pointer's address"],
+  ['a converted address', "used a pointer's address"],
   ['a logger that s0 makes', 'had set the global variable rsm.oneLogger'],
   ['a counter whose lock is held for long', 'held the global lock rsm.locked'],
 ])('the report on a failure with %s says that go test might differ', async (ids, text) => {
@@ -44,10 +54,24 @@ it.each([
   expect(rows.at(-1)?.text).toMatch(new RegExp(`^go test might not fail here\\. .*${text}`));
 });
 
-it('flags, loggers, a start time, a random source and constants leave a failure certain', async () => {
+it('a debug logger, a random source, constants and an unused channel leave a failure certain', async () => {
   const [verdict] = await verdictsWith('nothing', 'R/restart');
   expect(verdict?.status).toBe('fail');
   expect(verdict).not.toHaveProperty('doubt');
+});
+
+it('servers that write a global map without a common lock crash, with its name, the line and a doubt', async () => {
+  const [verdict] = await verdictsWith('an unlocked map', 'R/restart');
+  const line = FIXTURE.slice(0, FIXTURE.indexOf('stats[me]++')).split('\n').length;
+  expect(verdict).toMatchObject({
+    message: expect.stringContaining('concurrent map writes'),
+    stack: expect.stringMatching(`writes the global map rsm.stats[^]*on line kvraft1/rsm/globals.go:${line}`),
+    doubt: { message: expect.stringContaining('global map rsm.stats') },
+  });
+});
+
+it('servers that write a global map under a global lock pass', async () => {
+  expect(await verdictsWith('a locked map', 'R/restart')).toEqual([{ status: 'pass' }]);
 });
 
 it('a pass with a global map has no doubt, but gets advice', async () => {
@@ -56,5 +80,5 @@ it('a pass with a global map has no doubt, but gets advice', async () => {
   ]);
   expect(row?.verdict).toEqual({ status: 'pass' });
   const advice = row?.bounds.map(({ name }) => adviceFor(row.test, name.slice('remark: '.length)));
-  expect(advice).toContainEqual(expect.stringContaining('global map'));
+  expect(advice).toContainEqual(expect.stringContaining('global variable'));
 });

@@ -27,7 +27,11 @@ it('the report on a Submit that waits too long shows where it waits, and names a
       IGNORES_KILL,
       ['100 * time.Millisecond', '4 * time.Second', RSM],
       ['type RSM struct', 'var booted = map[int]bool{}\ntype RSM struct', RSM],
-      ['labgob.Register(Op{})', 'labgob.Register(Op{}); booted[me] = true', RSM],
+      [
+        'labgob.Register(Op{})',
+        'labgob.Register(Op{}); booted[me] = true; if len(booted) > 9 { return nil }',
+        RSM,
+      ],
     ],
   );
   const stack = expect.stringContaining('rsm.(*RSM).Submit (kvraft1/rsm/rsm.go:');

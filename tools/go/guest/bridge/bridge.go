@@ -116,10 +116,10 @@ func Bit(is bool) int {
 //
 //go:wasmexport step
 func step() float64 {
+	locks = 0
 	if steps++; steps == 1 {
 		listGlobals()
 	}
-	locks = 0
 	resetBudget()
 	Receive()
 	due := waitUntilIdle()

@@ -72,6 +72,7 @@ var (
 
 // Spawning comes before a go statement.
 func Spawning() {
+	hasEarlyGoroutines = hasEarlyGoroutines || steps == 0
 	spent += goroutineCost
 	Turn()
 	if spawned++; spawned%512 == 0 && runtime.NumGoroutine() >= manyGoroutines {

@@ -4,6 +4,7 @@ import (
 	"path"
 	"reflect"
 	"strings"
+	"syscall"
 	"unsafe"
 
 	"lockstep/codec"
@@ -15,14 +16,14 @@ import (
 // The kinds of memory. They match KINDS in globals.ts.
 const (
 	integerMemory = iota
-	stateMemory
-	settingMemory
+	privateMemory
 	lockMemory
 	channelMemory
+	lockPointerMemory
 )
 
 const (
-	// The host compares the shared integers after every step, so a larger table counts as state.
+	// The host compares the shared integers after every step, so a larger table isn't shared.
 	mostSharedElements = 64
 	// Of a very large table, we look only at the elements' own bytes.
 	mostVisitedElements = 1024
@@ -36,18 +37,30 @@ type global struct {
 }
 
 type place struct {
-	at  unsafe.Pointer
-	typ reflect.Type
+	name string
+	at   unsafe.Pointer
+	typ  reflect.Type
 }
 
 var (
 	globals []global
 	// The host keeps these addresses, so the garbage collector must never free them.
 	listed = map[place]bool{}
+	// Two variables may lead to the same integer.
+	isShared = map[unsafe.Pointer]bool{}
+	// By the numbers that Uses gets.
+	isUsed                            []bool
+	isInitialized, hasEarlyGoroutines bool
 )
 
 //go:wasmimport lockstep global
 func listMemory(kind int32, name string, at unsafe.Pointer, size uint32)
+
+//go:wasmimport lockstep usesGlobal
+func usesGlobal(name string)
+
+//go:linkname environment syscall.envs
+var environment []string
 
 //go:linkname mapaccess reflect.mapaccess
 func mapaccess(mapType uintptr, m, key unsafe.Pointer) unsafe.Pointer
@@ -59,62 +72,74 @@ func Global(name string, pointer any) {
 	}
 }
 
+// Uses comes before a statement that reads a global variable for more than a print.
+func Uses(number int, name string) {
+	if !isInitialized || number < len(isUsed) && isUsed[number] {
+		return
+	}
+	isUsed = append(isUsed, make([]bool, max(0, number+1-len(isUsed)))...)
+	isUsed[number] = true
+	usesGlobal(name)
+}
+
 func listGlobals() {
-	for _, g := range globals {
+	// A goroutine that init has started is part of the initialization until it blocks.
+	if hasEarlyGoroutines {
+		waitUntilIdle()
+	}
+	isInitialized = true
+	// The first lookup removes duplicates from the environment.
+	syscall.Getenv("HOME")
+	for _, g := range append(globals, global{"(environment)", &environment}) {
 		pointer := reflect.ValueOf(g.pointer)
 		g.visit(pointer.UnsafePointer(), pointer.Type().Elem(), true)
 	}
 }
 
-// visit lists a value and what it points to. Unless mayShare is true, its integers count as state.
+// visit lists a value and what it points to. Unless mayShare is true, each machine keeps its own integers.
 func (g global) visit(at unsafe.Pointer, t reflect.Type, mayShare bool) {
-	if at == nil || t.Size() == 0 || listed[place{at, t}] {
+	if at == nil || t.Size() == 0 || listed[place{g.name, at, t}] || isShared[at] && isInteger(t) || isAsIfShared(t) {
 		return
 	}
-	listed[place{at, t}] = true
-	value, kind := reflect.NewAt(t, at).Elem(), settingMemory
-	if holdsState(t, map[reflect.Type]bool{}) {
-		kind = stateMemory
-	}
+	listed[place{g.name, at, t}] = true
+	value, kind := reflect.NewAt(t, at).Elem(), privateMemory
+	// A library's type may break if only a part of it is shared.
+	mayShareParts := mayShare && (!isForeign(t) || isAtomicInteger(t))
 	switch {
 	case isInteger(t) && t.Size() >= 4 && mayShare:
-		kind = integerMemory
-	case t.PkgPath() == "sync" && strings.HasSuffix(t.Name(), "Mutex"):
+		kind, isShared[at] = integerMemory, true
+	case isMutex(t):
 		kind = lockMemory
-	case isForeign(t) && !isAtomicInteger(t):
-		// The insides of a logger or a random source tell nothing, and no part of them can be shared alone.
+	case isAtomic(t) && strings.HasPrefix(t.Name(), "Pointer[") && t.Field(0).Type.Kind() == reflect.Array:
+		g.visit(*(*unsafe.Pointer)(at), t.Field(0).Type.Elem().Elem(), false)
 	case t.Kind() == reflect.Struct:
 		for i := range t.NumField() {
-			g.visit(unsafe.Add(at, t.Field(i).Offset), t.Field(i).Type, mayShare)
+			g.visit(unsafe.Add(at, t.Field(i).Offset), t.Field(i).Type, mayShareParts)
 		}
 		return
 	case t.Kind() == reflect.Array:
-		g.visitElements(at, t.Elem(), t.Len(), mayShare)
+		g.visitElements(at, t.Elem(), t.Len(), mayShareParts)
 		return
 	case t.Kind() == reflect.Slice:
-		g.visitElements(value.UnsafePointer(), t.Elem(), value.Len(), mayShare)
+		g.visitElements(value.UnsafePointer(), t.Elem(), value.Len(), mayShareParts)
+	case t.Kind() == reflect.Pointer && value.IsNil() && isMutex(t.Elem()):
+		kind = lockPointerMemory
 	case t.Kind() == reflect.Pointer:
-		g.visit(value.UnsafePointer(), t.Elem(), mayShare)
+		g.visit(value.UnsafePointer(), t.Elem(), mayShareParts)
 	case t.Kind() == reflect.Interface && value.Elem().Kind() == reflect.Pointer:
-		g.visit(value.Elem().UnsafePointer(), value.Elem().Type().Elem(), mayShare)
-	case t.Kind() == reflect.Map && !value.IsNil():
-		g.list(kind, value.UnsafePointer(), mapHeaderSize)
-		g.visitEntries(value)
-	case t.Kind() == reflect.Chan && isInteger(t.Elem()) && !value.IsNil():
+		g.visit(value.Elem().UnsafePointer(), value.Elem().Type().Elem(), mayShareParts)
+	case t.Kind() == reflect.Map:
+		g.visitMap(value, (*unsafe.Pointer)(at))
+	case t.Kind() == reflect.Chan && !value.IsNil():
 		kind = channelMemory
 	}
 	g.list(kind, at, t.Size())
 }
 
 func (g global) visitElements(first unsafe.Pointer, t reflect.Type, length int, mayShare bool) {
-	if length == 0 || t.Size() <= 1 {
-		return
-	}
-	if length > mostVisitedElements {
-		listed[place{first, t}] = true
-		if holdsState(t, map[reflect.Type]bool{}) {
-			g.list(stateMemory, first, uintptr(length)*t.Size())
-		}
+	if length > mostVisitedElements || length > 0 && t.Size() == 1 {
+		listed[place{g.name, first, t}] = true
+		g.list(privateMemory, first, uintptr(length)*t.Size())
 		return
 	}
 	for i := range length {
@@ -123,10 +148,19 @@ func (g global) visitElements(first unsafe.Pointer, t reflect.Type, length int, 
 }
 
 // A map moves its entries when it grows, so they can't be shared.
-func (g global) visitEntries(m reflect.Value) {
-	if m.Len() > mostVisitedElements || !holdsState(m.Type().Elem(), map[reflect.Type]bool{}) {
+func (g global) visitMap(m reflect.Value, slot *unsafe.Pointer) {
+	if len(globalMaps) < mostGlobalMaps {
+		globalMaps = append(globalMaps, globalMap{g.name, slot})
+	}
+	if m.IsNil() {
 		return
 	}
+	g.list(privateMemory, m.UnsafePointer(), mapHeaderSize)
+	if m.Len() > mostVisitedElements {
+		return
+	}
+	// The order of a map's entries differs between machines, and the numbers of the global maps must not.
+	defer func(count int) { globalMaps = globalMaps[:count] }(len(globalMaps))
 	key := reflect.New(m.Type().Key())
 	for entries := m.MapRange(); entries.Next(); {
 		key.Elem().SetIterKey(entries)
@@ -139,40 +173,20 @@ func (g global) list(kind int, at unsafe.Pointer, size uintptr) {
 	listMemory(int32(kind), g.name, at, uint32(size))
 }
 
-// holdsState reports whether a type can count or collect. A flag, a text, a logger or a time can't.
-func holdsState(t reflect.Type, seen map[reflect.Type]bool) bool {
-	if seen[t] {
-		return false
+// isAsIfShared reports whether copies of a type behave like a single value. Random generators get different seeds; see
+// Seed. The other types change only their caches, or belong to the system.
+func isAsIfShared(t reflect.Type) bool {
+	switch t.PkgPath() {
+	case "math/rand", "math/rand/v2", "os", "reflect", "runtime", "internal/abi":
+		return true
+	case "sync", "time":
+		return t.Name() == "Pool" || t.Name() == "Location"
 	}
-	seen[t] = true
-	if isForeign(t) {
-		isCollection := strings.HasPrefix(t.PkgPath(), "container/") || t.String() == "sync.Map"
-		isAtomic := path.Base(t.PkgPath()) == "atomic" && t.Name() != "Bool"
-		return isCollection || isAtomic || t.String() == "big.Int"
-	}
-	switch t.Kind() {
-	case reflect.Struct:
-		for i := range t.NumField() {
-			if holdsState(t.Field(i).Type, seen) {
-				return true
-			}
-		}
-		return false
-	case reflect.Pointer, reflect.Array:
-		return holdsState(t.Elem(), seen)
-	case reflect.Map, reflect.Slice:
-		// A collection counts by its length, unless it has bytes or something like a logger for each server.
-		element := t.Elem()
-		if element.Kind() == reflect.Pointer {
-			element = element.Elem()
-		}
-		return holdsState(element, seen) || !isForeign(element) && element.Kind() != reflect.Uint8
-	case reflect.Func:
-		return t.NumOut() > 0
-	case reflect.Chan:
-		return isInteger(t.Elem())
-	}
-	return isInteger(t) && t.Size() > 1 || t.Kind() == reflect.Interface
+	return false
+}
+
+func isMutex(t reflect.Type) bool {
+	return t.PkgPath() == "sync" && strings.HasSuffix(t.Name(), "Mutex")
 }
 
 func isInteger(t reflect.Type) bool {
@@ -180,9 +194,12 @@ func isInteger(t reflect.Type) bool {
 }
 
 // The build for races has its own package of this name.
+func isAtomic(t reflect.Type) bool {
+	return path.Base(t.PkgPath()) == "atomic"
+}
+
 func isAtomicInteger(t reflect.Type) bool {
-	isNumber := strings.HasPrefix(t.Name(), "Int") || strings.HasPrefix(t.Name(), "Uint")
-	return isNumber && path.Base(t.PkgPath()) == "atomic"
+	return isAtomic(t) && (strings.HasPrefix(t.Name(), "Int") || strings.HasPrefix(t.Name(), "Uint"))
 }
 
 // isForeign reports whether a package outside the solution declares a type.

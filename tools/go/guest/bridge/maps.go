@@ -86,6 +86,7 @@ func useMap(kind int, name string, table unsafe.Pointer) {
 	if table == nil {
 		return
 	}
+	useGlobalMap(kind == mapWrites, table)
 	if other := pausedOnMap; other != nil && other.table == table && (kind == mapWrites || other.kind == mapWrites) {
 		if name == "" {
 			name = other.name

@@ -43,6 +43,7 @@ func (p *pass) registerCaptured(statement ast.Stmt, before token.Pos) {
 			isLocal := ok && name.Obj != nil && name.Obj.Kind == ast.Var && !p.isGlobal(name)
 			if isLocal && name.Obj.Pos() < before && !slices.Contains(names, name.Name) {
 				names = append(names, name.Name)
+				p.captured[name.Obj] = true
 				p.insert(before, "%s", p.registration(name.Name))
 			}
 		}

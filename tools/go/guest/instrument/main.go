@@ -5,6 +5,9 @@
 package main
 
 import (
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"os"
 	"strings"
 )
@@ -20,6 +23,7 @@ func rewriteAll() {
 	must(err)
 	var p pass
 	var m marker
+	p.survey(parseOwn(entries))
 	for _, entry := range entries {
 		name := entry.Name()
 		source, err := os.ReadFile(name)
@@ -32,6 +36,19 @@ func rewriteAll() {
 		must(os.WriteFile(name+".marked", []byte(text), 0o644))
 	}
 	must(os.WriteFile("sites", []byte(strings.Join(m.sites, "\n")), 0o644))
+}
+
+// parseOwn leaves out libraries, and files with a syntax error.
+func parseOwn(entries []os.DirEntry) (files []*ast.File) {
+	for _, entry := range entries {
+		if entry.Name()[0] == 'v' {
+			continue
+		}
+		if file, err := parser.ParseFile(token.NewFileSet(), entry.Name(), nil, 0); err == nil {
+			files = append(files, file)
+		}
+	}
+	return files
 }
 
 func must(err error) {

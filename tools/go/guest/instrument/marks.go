@@ -193,7 +193,7 @@ func isAddressOfField(expression ast.Expr) bool {
 
 func isAction(node ast.Node) bool {
 	if s, ok := node.(*ast.ExprStmt); ok {
-		return !slices.Contains([]string{"panic", "Turn", "Enter", "Gap", "Lock", "RLock"}, calledName(s.X))
+		return !slices.Contains([]string{"panic", "Turn", "Enter", "Gap", "Uses", "Lock", "RLock"}, calledName(s.X))
 	}
 	return is[*ast.SendStmt](node) || mayWrite(node)
 }

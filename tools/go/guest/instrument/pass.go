@@ -20,6 +20,13 @@ type pass struct {
 	// The paths of the file's imports, by their names.
 	imports map[string]string
 	edits   []edit
+	// By their names in any package: the global variables, and whether a function does more than print and return.
+	variables, hasEffect map[string]bool
+	// The local variables that registerCaptured has found.
+	captured map[*ast.Object]bool
+	quiet    map[ast.Stmt]bool
+	// Numbers the names that bridge.Uses gets.
+	used []string
 }
 
 type edit struct {
@@ -35,11 +42,11 @@ func (p *pass) rewrite(source string, isLibrary bool) string {
 	if err != nil {
 		return source
 	}
-	p.file, p.imports, p.edits = file, map[string]string{}, nil
-	p.readImports()
+	p.open(file)
 	before := len(p.edits)
 	if !isLibrary {
 		p.walk(file, nil)
+		p.reportUses()
 		p.registerGlobals()
 	}
 	if len(p.edits) > before {
@@ -49,6 +56,12 @@ func (p *pass) rewrite(source string, isLibrary bool) string {
 		p.insert(file.Name.End(), `; import _ "time/tzdata"`)
 	}
 	return p.edited(source)
+}
+
+func (p *pass) open(file *ast.File) {
+	p.file, p.imports, p.edits = file, map[string]string{}, nil
+	p.captured, p.quiet = map[*ast.Object]bool{}, map[ast.Stmt]bool{}
+	p.readImports()
 }
 
 func (p *pass) edited(source string) string {
@@ -190,5 +203,5 @@ func (p *pass) seed(call *ast.CallExpr, isGlobal bool) {
 // isGlobal reports whether an expression is a name that no function declares.
 func (p *pass) isGlobal(expression ast.Expr) bool {
 	name, ok := expression.(*ast.Ident)
-	return ok && name.Name != "_" && (name.Obj == nil || name.Obj == p.file.Scope.Lookup(name.Name))
+	return ok && name != nil && name.Name != "_" && (name.Obj == nil || name.Obj == p.file.Scope.Lookup(name.Name))
 }

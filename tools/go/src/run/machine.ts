@@ -48,6 +48,11 @@ export interface RaceHooks {
 export interface GlobalHooks {
   /** The program's first step lists the memory that its global variables lead to. */
   listed(memory: () => Buffer, kind: number, name: string, at: number, size: number): void;
+  /** The program is about to read a global variable, for more than a print. */
+  uses(name: string): void;
+  /** See guest/bridge/global_maps.go. */
+  meetsOnMap(map: number, isWrite: boolean, mayPause: boolean): boolean;
+  pausesOnMap(map: number, isWrite: boolean, name: string, trace: string, ms: number): void;
   beforeStep(memory: DataView): void;
   afterStep(memory: DataView): void;
 }
@@ -242,6 +247,10 @@ export class Machine {
     return size === 0 ? '' : this.bytes.toString('latin1', at, at + size);
   }
 
+  #text(at: number, size: number): string {
+    return fromBytes(this.#read(at, size));
+  }
+
   #put(at: number, value: number): 0 {
     this.words.setUint32(at, value, true);
     return 0;
@@ -302,7 +311,26 @@ export class Machine {
         this.#owner.usedLock?.([event, lock, id, goroutine, stack]),
       clerk: (address: number, type: number) => this.#owner.clerkMade?.(address, type),
       global: (kind: number, name: number, length: number, at: number, size: number) =>
-        this.#owner.globals?.listed(() => this.bytes, kind, fromBytes(this.#read(name, length)), at, size),
+        this.#owner.globals?.listed(() => this.bytes, kind, this.#text(name, length), at, size),
+      usesGlobal: (name: number, size: number) => this.#owner.globals?.uses(this.#text(name, size)),
+      meetsOnMap: (map: number, isWrite: number, mayPause: number) =>
+        Number(this.#owner.globals?.meetsOnMap(map, isWrite === 1, mayPause === 1) === true),
+      pausesOnMap: (
+        map: number,
+        isWrite: number,
+        name: number,
+        length: number,
+        trace: number,
+        size: number,
+        ms: number,
+      ) =>
+        this.#owner.globals?.pausesOnMap(
+          map,
+          isWrite === 1,
+          this.#text(name, length),
+          this.#text(trace, size),
+          ms,
+        ),
       unsupported: (name: number, size: number) => this.#owner.unsupported?.(this.#read(name, size)),
       lacks: (call: number, size: number) => this.#owner.lacks?.(this.#read(call, size)),
       isInTester: () => Number(this.#owner.isInTester === true),

@@ -124,7 +124,7 @@ export class GoServer {
       newestFirstPercent: listener.shared.newestFirstPercent,
       callsOvertake: listener.callsOvertake,
       isInTester: listener.isInTester,
-      globals: listener.isInTester ? listener.shared.globals.join(host.id) : undefined,
+      globals: listener.isInTester ? listener.shared.globals.join(host) : undefined,
       output: (output) => this.#output(output),
       wantsLook: () => this.#wantsLook(),
       crashed: (error, frames) => listener.crashed(error, frames),

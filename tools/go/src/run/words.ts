@@ -65,10 +65,22 @@ const ENGLISH = {
     "A goroutine's stack has only 256 KiB in Lockstep. An endless recursion crashes go test too.",
   'late Register':
     'Servers that share a process also share their registered types. Call Register in an init function.',
-  'globals/changed':
-    "Several machines changed the global variable {name}. They share it in MIT's tester, but here each has a copy.",
-  'globals/channel':
-    "In MIT's tester, all machines share the global channel {name}, but here each has its own.",
+  'globals/changed': [
+    "One machine changed the global variable {name}, and another used it. They share it in MIT's tester, ",
+    'but here each has a copy.',
+  ],
+  'globals/environment': [
+    "One machine changed the environment, and another read it. They share it in MIT's tester, ",
+    'but here each has a copy.',
+  ],
+  'globals/addresses': [
+    "Several machines used a pointer's address as a value. In MIT's tester, different objects have different ",
+    'addresses, but here each machine has its own memory.',
+  ],
+  'globals/map': [
+    "The servers share the global map {name} in MIT's tester, and Go crashes only if two use it at the same ",
+    "instant. Guard it with a global mutex, or move it into the server's struct.",
+  ],
   'globals/lock':
     "One machine changed a global integer while another held the global lock {name}, which isn't shared here.",
   'globals/unset':
