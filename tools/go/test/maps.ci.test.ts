@@ -33,6 +33,12 @@ describe('a race on a map', () => {
     ['another lock for reads', 'read and map write', 'KVServer.entries'],
     ['no lock for its loop', 'iteration and map write', placeOf('for range shared')],
     ['no lock for Encode', 'iteration and map write', placeOf('labgob.NewEncoder')],
+    ['no lock for a computed key', 'read and map write', placeOf('shared[fmt')],
+    ['no lock for Sprintf', 'iteration and map write', placeOf('fmt.Sprintf("%v", shared)')],
+    ['no lock for Marshal', 'iteration and map write', placeOf('json.Marshal')],
+    ['no lock for Clone', 'iteration and map write', placeOf('maps.Clone(s.entries)')],
+    ['no lock for Keys', 'iteration and map write', placeOf('maps.Keys')],
+    ['a copied mutex', 'read and map write|writes', 'each holds a different mutex'],
   ])('crashes a store that has %s, and the report has both lines', async (guard, error, detail) => {
     const failures = failuresOf(await guardedBy(guard));
     expect(failures).toMatch(new RegExp(`s0 crashed: fatal error: concurrent map (?:${error})`));
@@ -40,12 +46,16 @@ describe('a race on a map', () => {
     expect(failures).toContain(detail);
   });
 
-  it.each(['an RWMutex', 'a channel', 'one goroutine', 'a copy for its loop'])(
-    "isn't found in a store that has %s",
-    async (guard) => {
-      expect(outcomes(await guardedBy(guard))).toEqual(['pass', 'pass']);
-    },
-  );
+  it.each([
+    'an RWMutex',
+    'a channel',
+    'one goroutine',
+    'a copy for its loop',
+    'no lock for a silent DPrintf',
+    'a String method that locks',
+  ])("isn't found in a store that has %s", async (guard) => {
+    expect(outcomes(await guardedBy(guard))).toEqual(['pass', 'pass']);
+  });
 
   it('ends a run in the same way each time', async () => {
     const [first, , again] = await guardedBy('nothing', [...RUNS, 'A/one-key 1']);

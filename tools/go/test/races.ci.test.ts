@@ -69,6 +69,7 @@ describe('the check for data races', () => {
   it.each([
     ['racy: two keys of a map', true],
     ['racy: encoding a map', true],
+    ['racy: printing a map', true],
     ['racy: two different locks', false],
   ])('says for %s whether Go may crash', async (name, isFatal) => {
     expect((await racesIn(name))[0]?.includes('Go may crash')).toBe(isFatal);
@@ -84,6 +85,14 @@ describe('the check for data races', () => {
       `writes it while holding s.mu, and raft1/cases.go:${read} (called from :${shared}`,
     );
     expect(message).toMatch(/reads it while holding s.rw \(RLock\)$/);
+  });
+
+  it.each([
+    ['racy: a value receiver', 'while holding another copy of c.mu'],
+    ['racy: printing a map', 'calls a library that reads it without a lock'],
+    ['racy: encoding a map', 'reads it without a lock to encode map[string]int'],
+  ])('explains %s', async (name, explanation) => {
+    expect((await racesIn(name))[0]).toContain(explanation);
   });
 
   it('follows the stack through any helpers to the outermost caller', async () => {

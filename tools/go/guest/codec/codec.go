@@ -10,7 +10,6 @@ import (
 	"encoding/gob"
 	"errors"
 	"reflect"
-	"unsafe"
 )
 
 // opaque is the shape of a value that gob has encoded. Its JSON is a string with gob's bytes.
@@ -21,9 +20,6 @@ var ErrForeign = errors.New("gob: this data wasn't written by Encode, or has a t
 
 // Package race sets these, to learn which memory is read and written.
 var OnEncode, OnDecoded = func(any) {}, func(any) {}
-
-// OnMap is called just before a map is encoded. Package bridge sets it.
-var OnMap = func(unsafe.Pointer) {}
 
 // Append appends the JSON of a value, and returns its shape separately.
 func Append(text []byte, value any) (shape string, _ []byte, _ error) {

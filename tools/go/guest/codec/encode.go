@@ -183,7 +183,6 @@ func (e *encoder) table(m reflect.Value) {
 		e.text = append(e.text, "null"...)
 		return
 	}
-	OnMap(m.UnsafePointer())
 	pairs := make([]string, 0, m.Len())
 	for each := m.MapRange(); each.Next(); {
 		pair := encoder{depth: e.depth}

@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"time"
 	"unsafe"
+
+	"lockstep/bridge"
 )
 
 // Kind is a kind of access. The values match KINDS in watcher.ts.
@@ -22,6 +24,8 @@ const (
 	// The accesses to a map that Go's runtime checks. The two kinds before them are a channel's.
 	ReadsMap  Kind = 8
 	WritesMap Kind = 9
+	// Any code's iteration or clone. It matches LIBRARY_READ in watcher.ts.
+	libraryReadsMap Kind = 10
 )
 
 // Event is a step of a synchronization. The values match EVENT in watcher.ts.
@@ -87,6 +91,10 @@ var plainSource = reflect.TypeOf(rand.NewSource(0))
 func Map[M any](kind Kind, name string, table M) M {
 	pause(Access(kind, *(*unsafe.Pointer)(unsafe.Pointer(&table)), 1, name))
 	return table
+}
+
+func init() {
+	bridge.OnMapRead = func(table unsafe.Pointer) { pause(Access(libraryReadsMap, table, 1, "")) }
 }
 
 func elements[E any](kind Kind, name string, slice []E) {

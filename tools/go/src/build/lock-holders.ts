@@ -16,6 +16,7 @@ const between =
 /** The edits that report to src/run/locks.ts. The writers of an `RWMutex` take the `Mutex` in its field `w`. */
 export const LOCK_HOLDERS: Readonly<Record<string, readonly Patch[]>> = {
   'runtime/lockstep_locks.go': [[/^$/, () => glue('locks-runtime.go')]],
+  'runtime/runtime2.go': [[/^type g struct \{$[^]*?(?=^\})/m, first('lockstepHolder lockstepHolder')]],
   'sync/mutex.go': [
     IMPORT,
     [/(?<=^\t)m\.mu\.Lock\(\)$/m, between('AwaitsWriter', 'Locked', 'm')],

@@ -4,6 +4,7 @@ import { glue } from '../source/workspace.ts';
 import { GOROUTINE_ORDER } from './goroutine-order.ts';
 import { AS_ON_LINUX } from './linux.ts';
 import { LOCK_HOLDERS } from './lock-holders.ts';
+import { MAP_READS } from './map-reads.ts';
 import { before, first, overlaid, type Patch } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -39,12 +40,15 @@ export function withShortcuts(
   workspace: ReadonlyMap<string, string>,
   go: Toolchain,
 ): ReadonlyMap<string, string> {
-  return [...SHORTCUTS, GOROUTINE_ORDER, LOCK_HOLDERS, ...AS_ON_LINUX].reduce((edited, shortcut) => {
-    try {
-      return overlaid(edited, go, shortcut, 'take a shortcut');
-    } catch (error) {
-      if (error instanceof MissingCompiler) return edited;
-      throw error;
-    }
-  }, workspace);
+  return [...SHORTCUTS, GOROUTINE_ORDER, LOCK_HOLDERS, ...MAP_READS, ...AS_ON_LINUX].reduce(
+    (edited, shortcut) => {
+      try {
+        return overlaid(edited, go, shortcut, 'take a shortcut');
+      } catch (error) {
+        if (error instanceof MissingCompiler) return edited;
+        throw error;
+      }
+    },
+    workspace,
+  );
 }

@@ -7,9 +7,10 @@ const ACCESSES = [
   { error: 'concurrent map read and map write', verb: 'reads' },
   { error: 'concurrent map writes', verb: 'writes' },
   { error: 'concurrent map iteration and map write', verb: 'iterates over' },
-  { error: 'concurrent map iteration and map write', verb: 'encodes' },
+  { error: 'concurrent map iteration and map write', verb: 'calls a library that reads' },
 ] as const;
 const WRITE = ACCESSES[1];
+const OTHER_LOCKS = 'each holds a different mutex (a method with a value receiver copies its mutex)';
 /** Only a reply is encoded without any of the solution's code on the stack. */
 const IN_REPLY = " as part of a handler's reply";
 
@@ -18,6 +19,7 @@ export function concurrentMapCrash({
   name,
   kinds,
   traces,
+  hasOtherLocks,
 }: OutputOf<'concurrent map'>): [error: string, frames: string[]] {
   const accesses = kinds.map((kind) => ACCESSES[kind] ?? WRITE);
   const { error } = accesses.find((access) => access !== WRITE) ?? WRITE;
@@ -29,6 +31,7 @@ export function concurrentMapCrash({
     `one goroutine ${first.verb} ${name}${own.length === 0 ? IN_REPLY : ''}`,
     ...own,
     `meanwhile, another ${second.verb} it${other.length === 0 ? IN_REPLY : ` on line ${places}`}`,
+    ...(hasOtherLocks ? [OTHER_LOCKS] : []),
   ];
   return [`fatal error: ${error}`, frames];
 }

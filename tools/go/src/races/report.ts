@@ -18,6 +18,7 @@ export interface ShownAccess {
     | 'encodes'
     | 'decodes'
     | 'replies'
+    | 'passes'
     | 'loads'
     | 'stores'
     | 'sends'
@@ -42,20 +43,38 @@ export function describeRace(node: NodeId, earlier: ShownAccess, later: ShownAcc
   const named = NAMED_FIRST.flatMap((kind) => both.filter((one) => one.kind === kind && one.name !== ''));
   const variable = named[0]?.name ?? (earlier.name || later.name || say('a channel', {}));
   const [first = earlier, second = later] = both.toSorted((a, b) => a.locks.length - b.locks.length);
-  const values = { variable, first: describeAccess(first), second: describeAccess(second) };
-  const isFatal = both.every(
-    ({ isOnMap, kind }) => isOnMap === true || kind === 'encodes' || kind === 'replies',
-  );
+  const values = { variable, first: describeAccess(first), second: describeAccess(second, first.locks) };
+  const isFatal = both.every(usesEntries);
   return broken(isFatal ? 'data race/map' : 'data race/found', values, { kind: 'safety', node });
 }
 
-function describeAccess({ kind, name, stack, locks }: ShownAccess): Sentence {
+/** Reports whether Go's runtime would check an access, if its variable is a map. */
+export function usesEntries({ isOnMap, kind }: Pick<ShownAccess, 'isOnMap' | 'kind'>): boolean {
+  return isOnMap === true || kind === 'encodes' || kind === 'replies';
+}
+
+function describeAccess(
+  { kind, name, stack, locks }: ShownAccess,
+  rivalLocks: readonly HeldLock[] = [],
+): Sentence {
   const [line = '?', ...callers] = stack.map(({ file, line: number }) => `${file}:${number}`);
   const shown = abridged(callers.map((caller) => withoutFileOf(line, caller)));
   const place = shown.length === 0 ? line : say('called from', { line, callers: shown.join(', ') });
+  return say(`access/${kind}`, {
+    place,
+    held: describeLocks(locks, rivalLocks),
+    type: name.replace(/^\*/, ''),
+  });
+}
+
+function describeLocks(locks: readonly HeldLock[], rivalLocks: readonly HeldLock[]): Sentence {
+  if (locks.length === 0) return say('no lock', {});
+  const copied = locks.find(({ name, address }) =>
+    rivalLocks.some((rival) => name !== undefined && rival.name === name && rival.address !== address),
+  );
+  if (copied?.name !== undefined) return say('holding a copy', { lock: copied.name });
   const names = locks.map((lock) => `${lock.name ?? 'sync.Mutex'}${lock.isShared ? ' (RLock)' : ''}`);
-  const held = names.length === 0 ? say('no lock', {}) : say('holding', { locks: names });
-  return say(`access/${kind}`, { place, held, type: name.replace(/^\*/, '') });
+  return say('holding', { locks: names });
 }
 
 /**

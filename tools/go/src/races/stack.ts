@@ -10,12 +10,14 @@ const ownPlaces = new WeakMap<Frame, readonly SourcePlace[]>();
 export function stackAt(program: string, memory: Buffer, stackPointer: number): readonly SourcePlace[] {
   const frameAt = symbolsOf(program).unwind as (address: number) => Frame;
   let stack: readonly SourcePlace[] = [];
-  for (let depth = 0, at = stackPointer; depth < MOST_FRAMES; depth++) {
+  for (let depth = 0, at = stackPointer; depth < MOST_FRAMES;) {
     const frame = frameAt(memory.readUIntLE(at - 8, 6) || 1);
     if (frame.Size === 0) break;
     let own = ownPlaces.get(frame);
     if (own === undefined) ownPlaces.set(frame, (own = ownPlacesIn(frame)));
     if (own.length > 0) stack = stack.length === 0 ? own : [...stack, ...own];
+    // A library may be many calls deep when it reads a map.
+    if (stack.length > 0) depth++;
     at += frame.Size + 8;
   }
   return stack;

@@ -6,7 +6,7 @@ import type { RaceHooks } from '../run/machine.ts';
 import type { Output, Packet } from '../run/protocol.ts';
 import { join, ObjectClocks, START, type Clock, type Thread } from './clocks.ts';
 import { keyOf, MessageOrder, type RunOrder } from './messages.ts';
-import { describeRace, type HeldLock, type ShownAccess } from './report.ts';
+import { describeRace, usesEntries, type HeldLock, type ShownAccess } from './report.ts';
 import { conflict, Shadow, type Access } from './shadow.ts';
 import { stackAt } from './stack.ts';
 
@@ -14,6 +14,8 @@ const EVENT = { acquires: 0, releases: 1, fires: 2, runs: 3, ends: 4, locks: 5, 
 const LIBRARY_EVENT = { enters: 8, leaves: 9 };
 /** Each kind of read is followed by its kind of write. The kinds after these are a map's read and write. */
 const KINDS = ['reads', 'writes', 'encodes', 'decodes', 'loads', 'stores', 'sends', 'closes'] as const;
+/** Go's runtime reports this kind before any code iterates over a map or clones it. */
+const LIBRARY_READ = 10;
 /** A line gets a pause the first few times that it's suspect, and then ever more rarely. */
 const PAUSE = { ms: 25, first: 8, every: 16, last: 512 };
 
@@ -29,6 +31,10 @@ interface Recorded extends Access, Omit<ShownAccess, 'name'> {
   /** The name is a constant in the program's memory. */
   readonly nameAt: number;
   readonly nameSize: number;
+}
+
+function shownKind(kind: number): ShownAccess['kind'] {
+  return kind === LIBRARY_READ ? 'passes' : (KINDS[kind % KINDS.length] ?? 'reads');
 }
 
 /** Looks for a data race in one boot of a program. It does nothing unless the program was built for that. */
@@ -159,17 +165,20 @@ export class RaceWatcher implements RaceHooks {
     const [kind = 0, from = 0, size = 0, nameAt = 0, nameSize = 0, collections = 0, stackPointer = 0] =
       values;
     if (size === 0) return 0;
-    if (KINDS[kind] !== 'encodes' && KINDS[kind] !== 'decodes') this.#useGuards(this.#running);
+    const isByLibrary = kind === LIBRARY_READ || KINDS[kind] === 'encodes' || KINDS[kind] === 'decodes';
+    if (!isByLibrary) this.#useGuards(this.#running);
     // A collection frees memory, which then holds other variables.
     if (collections !== this.#collections) this.#shadow.clear();
     this.#collections = collections;
     const goroutine = this.#running;
     const stack = stackAt(this.#program, memory, stackPointer);
+    // Our own packages read maps too. And the hook of a loop or an encoding has already given a better description.
+    if (kind === LIBRARY_READ && (stack.length === 0 || this.#hasJustRead(goroutine, from))) return 0;
     // A reply is encoded after its handler has returned.
     const isReply = stack.length === 0 && KINDS[kind] === 'encodes';
     if (!isReply) goroutine.stack = stack;
     const access: Recorded = {
-      kind: isReply ? 'replies' : (KINDS[kind % KINDS.length] ?? 'reads'),
+      kind: isReply ? 'replies' : shownKind(kind),
       isOnMap: kind >= KINDS.length,
       from,
       to: from + size,
@@ -207,6 +216,14 @@ export class RaceWatcher implements RaceHooks {
     const count = (this.#suspicions.get(place) ?? 0) + 1;
     this.#suspicions.set(place, count);
     return count <= PAUSE.first || (count % PAUSE.every === 0 && count <= PAUSE.last) ? PAUSE.ms : 0;
+  }
+
+  /** Reports whether a goroutine has read a map's entries since it last synchronized. */
+  #hasJustRead(goroutine: Goroutine, table: number): boolean {
+    const now = this.#run.times.of(goroutine);
+    return this.#shadow
+      .at(table)
+      .some((known) => known.slot === goroutine.slot && known.time === now && usesEntries(known));
   }
 
   #useGuards(goroutine: Goroutine): void {

@@ -14,11 +14,14 @@ export const GO_RACES = violations(
     'access/encodes': '{place} reads it {held} to encode {type}',
     'access/decodes': '{place} writes it {held} to decode {type}',
     'access/replies': 'the reply {type} still refers to it after the handler at {place} has returned',
+    'access/passes': '{place} calls a library that reads it {held}',
     'access/sends': '{place} sends on it {held}',
     'access/closes': '{place} closes it {held}',
     'a channel': 'a channel',
     'called from': '{line} (called from {callers})',
     'no lock': 'without a lock',
+    'holding a copy':
+      'while holding another copy of {lock} (a method with a value receiver copies its mutex)',
     holding: 'while holding {locks and }',
   },
   {

@@ -86,9 +86,15 @@ const OUTPUTS = {
     ({ kind: 'result', clerk, result: { Value: fromBytes(data), Version, Err } }) as const,
   14: ({ a: goroutines, data: trace }) => ({ kind: 'flood', goroutines, trace }) as const,
   15: ({ a: id, data }) => ({ kind: 'return', id, json: fromBytes(data) }) as const,
-  30({ a: first, b: second, name, data }) {
+  30({ a: first, b: second, c: otherLocks, name, data }) {
     const traces = fromBytes(data).split('\0');
-    return { kind: 'concurrent map', name: fromBytes(name), kinds: [first, second], traces } as const;
+    return {
+      kind: 'concurrent map',
+      name: fromBytes(name),
+      kinds: [first, second],
+      traces,
+      hasOtherLocks: otherLocks === 1,
+    } as const;
   },
   100({ a: id, c: callers, name, data }) {
     const topic = name.slice(0, name.indexOf('\t'));

@@ -4,7 +4,6 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
-	"hash/crc32"
 	"path"
 	"slices"
 	"strings"
@@ -19,8 +18,7 @@ const mapHooks = "lockstepMaps"
 // hook, and the compiler reports that error.
 func hookMaps(sources map[string]string, language string) map[string]string {
 	p, files := parse(sources, language)
-	byFolder := map[string]map[string]*mapRewriter{}
-	usesMaps := map[string]bool{}
+	rewritten := map[string]string{}
 	for name, file := range files {
 		folder := path.Dir(name)
 		if !strings.HasPrefix(name, "solution/") || strings.HasPrefix(path.Base(name), "lockstep_") {
@@ -30,29 +28,18 @@ func hookMaps(sources map[string]string, language string) map[string]string {
 			continue
 		}
 		r := &mapRewriter{rewriter: rewriter{Info: p.Info, file: file, source: sources[name]}}
-		r.statements()
-		if byFolder[folder] == nil {
-			byFolder[folder] = map[string]*mapRewriter{}
+		if r.statements(); len(r.edits) > 0 {
+			r.insert(r.file.Name.End(), `; import %s "lockstep/bridge"`, mapHooks)
+			rewritten[name] = r.edited()
 		}
-		byFolder[folder][name] = r
-		usesMaps[folder] = usesMaps[folder] || r.usesMaps
 	}
-	rewritten := map[string]string{}
-	for folder, rewriters := range byFolder {
-		for name, r := range rewriters {
-			if usesMaps[folder] && len(r.edits) > 0 && !*p.needsLaterLanguage {
-				r.insert(r.file.Name.End(), `; import %s "lockstep/bridge"`, mapHooks)
-				rewritten[name] = r.edited()
-			}
-		}
+	if *p.needsLaterLanguage {
+		return nil
 	}
 	return rewritten
 }
 
-type mapRewriter struct {
-	rewriter
-	usesMaps bool
-}
+type mapRewriter struct{ rewriter }
 
 func (r *mapRewriter) statements() {
 	// The statements that may be followed by another one.
@@ -76,9 +63,6 @@ func (r *mapRewriter) statements() {
 			return false
 		case ast.Expr, *ast.ValueSpec, *ast.AssignStmt, *ast.IncDecStmt, *ast.ExprStmt, *ast.SendStmt, *ast.ReturnStmt,
 			*ast.GoStmt, *ast.DeferStmt:
-			if listed[n] {
-				r.lock(n)
-			}
 			r.accesses(n, listed[n], visit)
 			return false
 		}
@@ -122,8 +106,10 @@ func (r *mapRewriter) accesses(whole ast.Node, isListed bool, visit func(ast.Nod
 				r.before("WritesMap", table)
 			case isImmediate(table):
 				r.before("ReadsMap", table)
+			case !isWrite && r.lastWait(whole) < n.End() && r.isCall(n.Index) && r.isRepeatable(table):
+				r.insert(n.Index.Pos(), "%s.ReadsMapAt(", mapHooks)
+				r.insert(n.Index.End(), ", %q, %s)", r.nameOf(table), r.text(table))
 			case isWrite && isListed && len(targets) == 1 && r.isRepeatable(table):
-				r.usesMaps = true
 				r.insert(whole.End(), "; %s.WritesMap(%q, %s)", mapHooks, r.nameOf(table), r.text(table))
 			}
 		}
@@ -132,9 +118,14 @@ func (r *mapRewriter) accesses(whole ast.Node, isListed bool, visit func(ast.Nod
 }
 
 func (r *mapRewriter) before(hook string, table ast.Expr) {
-	r.usesMaps = true
 	r.insert(table.Pos(), "%s.%s(%q, ", mapHooks, hook, r.nameOf(table))
 	r.insert(table.End(), ")")
+}
+
+// isCall reports whether an expression is a call with a typed result, which a generic hook can pass on.
+func (r *mapRewriter) isCall(e ast.Expr) bool {
+	call, ok := e.(*ast.CallExpr)
+	return ok && r.builtin(call) == ""
 }
 
 // isRepeatable reports whether a second evaluation adds neither a side effect nor a line.
@@ -158,29 +149,4 @@ func (r *mapRewriter) lastWait(root ast.Node) (at token.Pos) {
 		return !is[*ast.FuncLit](node)
 	})
 	return at
-}
-
-// lock reports a statement that looks like the use of a mutex. A wrong guess only adds or saves a pause.
-func (r *mapRewriter) lock(statement ast.Node) {
-	var call *ast.CallExpr
-	format := "; %s.After%s(1 << %d)"
-	switch s := statement.(type) {
-	case *ast.ExprStmt:
-		call, _ = s.X.(*ast.CallExpr)
-	case *ast.DeferStmt:
-		call, format = s.Call, "; defer %s.After%s(1 << %d)"
-	}
-	if call == nil {
-		return
-	}
-	method, ok := call.Fun.(*ast.SelectorExpr)
-	if !ok || !slices.Contains([]string{"Lock", "Unlock", "RLock", "RUnlock"}, method.Sel.Name) {
-		return
-	}
-	// The receivers of a struct that embeds its mutex may have different names.
-	name := r.nameOf(method.X)
-	if t := r.TypeOf(method.X); t != nil && is[*ast.Ident](method.X) {
-		name = t.String()
-	}
-	r.insert(statement.End(), format, mapHooks, method.Sel.Name, crc32.ChecksumIEEE([]byte(name))%64)
 }

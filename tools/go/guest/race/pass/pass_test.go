@@ -23,7 +23,7 @@ func (Target[S, E]) Append(...E) S { return nil }; func (Target[S, E]) Copy([]E)
 
 const mapDeclarations = `package bridge; func ReadsMap[M any](_ string, m M) M { return m }
 func WritesMap[M any](_ string, m M) M { return m }; func IteratesMap[M any](_ string, m M) M { return m }
-func AfterLock(uint64) {}`
+func ReadsMapAt[K, M any](k K, _ string, _ M) K { return k }`
 
 const skeleton = `package p
 import "foreign"
@@ -99,7 +99,8 @@ func TestNothingCanSynchronizeBetweenAMapsHookAndItsAccess(t *testing.T) {
 		"for range m {}":         `for range IteratesMap("m", m) {}`,
 		"m[0] = lock()":          `m[0] = lock(); WritesMap("m", m)`,
 		"m[<-c] = 0":             `m[<-c] = 0; WritesMap("m", m)`,
-		"_ = m[lock()]":          "",
+		"_ = m[lock()]":          `_ = m[ReadsMapAt(lock(), "m", m)]`,
+		"_ = m[lock()] + lock()": "",
 		"_ = m[0] + <-c":         "",
 		"delete(m, lock())":      "",
 		"defer delete(m, 0)":     "",
