@@ -26,6 +26,29 @@ test('a race is found even in one short test. It is advice, and its command repl
   });
 });
 
+test(
+  'a race on a map that crashes no run fails the command, as it holds the grade',
+  { tags: 'full' },
+  async () => {
+    // A single write never gets a pause, so only the check can find this race.
+    const once: Edit = [
+      'go r.tick()',
+      'm := map[int]int{}; go func() { m[0]++ }(); go func() { _ = m[0] }(); go r.tick()',
+    ];
+    const cwd = makeFolder({
+      'class/own/raft.go': await raft(once),
+      'grading.yaml':
+        'version: lockstep-grading/1\nseeds: 1\nsecret: none\nlabs: { raft: { tests: [raft/A/initial-election] } }\n',
+    });
+    const { status, out } = await lockstep(TEST, { cwd: join(cwd, 'class') });
+    expect(out).toContain("A race on a map can crash Go, so this code doesn't pass.");
+    expect(out).not.toContain('crashed');
+    expect(status).toBe(1);
+    await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
+    expect(readFileSync(join(cwd, 'out/results.json'), 'utf8')).toContain('unlike-go');
+  },
+);
+
 test('--fail-on-race exits with 1 for a race, and with 0 after the fix', async () => {
   const run = async (code: string, ...flags: string[]) =>
     lockstep([...TEST, '--fail-on-race', ...flags], { cwd: makeFolder({ 'own/raft.go': code }) });

@@ -99,3 +99,13 @@ it('a race on a map is missed if only the check finds it, and no run has crashed
   expect(missedMapRace(found('go-races/data race/map'), crashed)).toBeUndefined();
   expect(missedMapRace(found('go-races/data race/found'), passed)).toBeUndefined();
 });
+
+it("a race on a map's entries isn't hidden by one on its length in a shorter run", () => {
+  const racing = (id: string) =>
+    failing({ property: 'data race', message: id, phrase: { id, values: { variable: 'm[...]' } } });
+  const rows = [
+    ...runs('A', 1, 10, racing('go-races/data race/found')),
+    ...runs('B', 1, 20, racing('go-races/data race/map')),
+  ];
+  expect(raceCheckOf(rows).races).toMatchObject([{ message: 'go-races/data race/map' }]);
+});

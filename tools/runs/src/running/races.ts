@@ -1,6 +1,7 @@
 /*
  * The check for data races repeats runs with a second build of the code. It looks only at the races in those runs, so
- * it can't change a verdict. A race on a map crashes the first build by itself; see tools/go/guest/bridge/maps.go.
+ * it can't change a verdict. A race on a map usually crashes the first build by itself; see
+ * tools/go/guest/bridge/maps.go. If only this check finds one, `test` fails and the grader holds the grade.
  */
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import { worded, type Sentence } from '@lockstep/test-harness/trace';
@@ -109,7 +110,9 @@ export function raceCheckOf(rows: readonly Row[], error?: string): RaceCheck {
     const { variable: name, first, second } = phrase?.values ?? {};
     // A channel has no name, so the lines of its two accesses stand for it. They may come in either order.
     const variable = typeof name === 'string' ? name : [lineOf(first), lineOf(second)].sort().join();
-    if (!races.has(variable)) races.set(variable, { message, ...(phrase && { phrase }), test, seed });
+    const [race, known] = [{ message, ...(phrase && { phrase }), test, seed }, races.get(variable)];
+    // A race on a map's length must not hide one on its entries.
+    if (known === undefined || (isMapRace(race) && !isMapRace(known))) races.set(variable, race);
   }
   // A program that ends as it starts has checked nothing.
   const checked = rows.filter(
@@ -128,13 +131,18 @@ function lineOf(access: unknown): string {
   return values === undefined ? '' : lineOf(values['place'] ?? values['line']);
 }
 
+/** Reports whether a race is on a map's entries, where Go's runtime may end the program. */
+export function isMapRace({ phrase }: Pick<RaceCheck['races'][number], 'phrase'>): boolean {
+  return phrase?.id === 'go-races/data race/map';
+}
+
 /** Returns a race on a map that only the check has found. `go test` may crash there, although no run has. */
 export function missedMapRace(
   { races }: RaceCheck,
   rows: readonly Row[],
 ): RaceCheck['races'][number] | undefined {
   const hasCrashed = rows.some(({ verdict }) => verdict.status === 'fail' && verdict.property === 'no crash');
-  return hasCrashed ? undefined : races.find(({ phrase }) => phrase?.id === 'go-races/data race/map');
+  return hasCrashed ? undefined : races.find(isMapRace);
 }
 
 /** Says whether races were checked, and how many were found. */

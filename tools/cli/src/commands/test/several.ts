@@ -1,4 +1,4 @@
-import { engine } from '@lockstep/runs';
+import { engine, isMapRace } from '@lockstep/runs';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { join, parse } from 'node:path';
 import { isInGo, type Chosen } from '../../code/choose-code.ts';
@@ -77,7 +77,8 @@ export async function testSeveral(
       for (const queue of queues) queue.stop();
       await running;
     }
-    await showLast(io, own, results, options.range, signal);
+    const checked = await showLast(io, own, results, options.range, signal);
+    for (const { status } of checked) worst = worseOf(worst, status);
     return signal.aborted ? EXIT.interrupted : worst;
   });
 }
@@ -113,14 +114,14 @@ export async function lookAtEach(
   });
 }
 
-/** Explains the first failure, checks for races, and sums up all labs. */
+/** Explains the first failure, checks for races, and sums up all labs. A race may fail a lab that has passed. */
 async function showLast(
   io: Io,
   labs: ReadonlyMap<LabInfo, TestRequest>,
   ran: readonly Tested[],
   range: SeedRange,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<readonly Tested[]> {
   const start = ran.find(({ failures }) => failures.length > 0);
   if (start !== undefined) await explainFirst(io, start, signal);
   const results: Tested[] = [];
@@ -129,6 +130,7 @@ async function showLast(
   await showEnd(io, results, range, signal, start);
   const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
   showIfOurs(io, ours, {});
+  return results;
 }
 
 /** A failure matters more than a test that wasn't run. */
@@ -205,7 +207,11 @@ function showAll(io: Io, labs: readonly LabInfo[], results: readonly Tested[]): 
       tested.isPartial || points.possible === 0
         ? ''
         : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),
-      tested.failing[0]?.test ?? first?.id ?? tested.report.knownFailures?.[0]?.test ?? '',
+      tested.failing[0]?.test ??
+        first?.id ??
+        tested.report.knownFailures?.[0]?.test ??
+        tested.report.raceCheck?.races.find(isMapRace)?.test ??
+        '',
     ];
   });
   io.out(`\n${renderTable(io, columns, rows)}\n`);

@@ -2,6 +2,7 @@ import {
   checkRaces,
   describeRaceCheck,
   engine,
+  isMapRace,
   oneRunEach,
   raceCheckOf,
   sampleForRaces,
@@ -104,6 +105,7 @@ function nextStep(
   { race, failOnRace, env = [] }: TestRequest,
 ): string[] {
   if (problem !== undefined) return ['Run "go test -race" too.'];
+  if (races.some(isMapRace)) return ["A race on a map can crash Go, so this code doesn't pass."];
   // With -race, go test would have failed.
   const hint = race === true && failOnRace !== true ? ['To exit with 1, add --fail-on-race.'] : [];
   if (races.length > 0) return ['A run stops at its first race, so check again after a fix.', ...hint];

@@ -1,4 +1,4 @@
-import { toJson } from '@lockstep/runs';
+import { isMapRace, toJson } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { notesOnChecks } from '../../code/hidden-checks.ts';
@@ -116,7 +116,8 @@ export async function withRaces(
   writeReports(report, suite.options);
   showRaces(io, suite, check);
   // A check that examined nothing is no pass.
-  const fails = suite.options.failOnRace === true && (check.races.length > 0 || check.runs === 0);
+  const isClean = check.races.length === 0 && check.runs > 0;
+  const fails = check.races.some(isMapRace) || (suite.options.failOnRace === true && !isClean);
   return { ...tested, report, status: fails ? EXIT.failed : tested.status };
 }
 
