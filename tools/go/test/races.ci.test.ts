@@ -88,7 +88,7 @@ describe('the check for data races', () => {
   });
 
   it.each([
-    ['racy: a value receiver', 'while holding another copy of c.mu'],
+    ['racy: a copied mutex', 'while holding another copy of c.mu'],
     ['racy: printing a map', 'calls a library that reads it without a lock'],
     ['racy: encoding a map', 'reads it without a lock to encode map[string]int'],
   ])('explains %s', async (name, explanation) => {
