@@ -67,6 +67,11 @@ test('an error in a helper is quoted with the line that called the helper', () =
 });
 
 test.each([
+  [
+    "is another goroutine's",
+    'one reads m\nat must (a.ts:2)\nmeanwhile, another writes it on line a.ts:4',
+    'crash',
+  ],
   ['is the same line', 'at must (a.ts:2:15)\nat a.ts:2:3', 'crash'],
   ["isn't in the student's code", 'at must (a.ts:2:15)\nat apply (raft.ts:4:1)', 'crash'],
   ['may belong to another goroutine', 'at must (a.ts:2)\n1 × [select]\nat tick (a.ts:4)', 'hang'],

@@ -141,7 +141,9 @@ function throwingLine({ verdict }: Failure, index: LineIndex): Culprit | undefin
   // A result that breaks the contract wasn't thrown. The lines in its evidence only passed it on, and may be right.
   const isThrown = mistake !== undefined || (hasStack && verdict.property !== 'contract');
   const stack = own ?? (isThrown ? framesIn(verdict.explanation?.phrase ?? []).at(0) : '') ?? '';
-  const [line, caller] = [...stack.matchAll(/([^\s():]{1,200}):(\d+)/g)].map(([, file = '', number]) =>
+  // A line that isn't a frame ends the calls. It may name another goroutine's place.
+  const calls = stack.split(/\n(?!\s*at )/).find((part) => /:\d/.test(part)) ?? '';
+  const [line, caller] = [...calls.matchAll(/([^\s():]{1,200}):(\d+)/g)].map(([, file = '', number]) =>
     index.idOf({ file, line: Number(number) }),
   );
   if (line === undefined || index.textOf(line) === '') return undefined;

@@ -83,6 +83,9 @@ func Uses(number int, name string) {
 }
 
 func listGlobals() {
+	// Our own reading of the solution's maps is no race.
+	defer func(hook func(unsafe.Pointer)) { OnMapRead = hook }(OnMapRead)
+	OnMapRead = nil
 	// A goroutine that init has started is part of the initialization until it blocks.
 	if hasEarlyGoroutines {
 		waitUntilIdle()

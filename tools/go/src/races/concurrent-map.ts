@@ -25,7 +25,7 @@ export function concurrentMapCrash({
   const { error } = accesses.find((access) => access !== WRITE) ?? WRITE;
   const [first = WRITE, second = WRITE] = accesses;
   const [own = [], other = []] = traces.map((trace) => ownFrames(trace));
-  // A report takes a frame for the caller of the one before it. So the other goroutine gets a single line.
+  // A report takes a frame for the caller of the one before it. So the other goroutine's places aren't frames.
   const places = other.map((frame) => frame.slice(frame.lastIndexOf('(') + 1, -1)).join(' ← ');
   const frames = [
     `one goroutine ${first.verb} ${name}${own.length === 0 ? IN_REPLY : ''}`,
