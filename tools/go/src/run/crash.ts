@@ -35,6 +35,11 @@ export function crashOf(error: unknown, machine: Machine, trace: string): [error
 export function doubtOnCrash(error: string): Sentence | undefined {
   if (/^fatal error: .*out of memory/.test(error)) return say('memory limit', { mib: MEMORY_MIB });
   if (error.startsWith('fatal error: stack overflow')) return say('stack limit', {});
+  return doubtOnDecode(error);
+}
+
+/** Says why `go test` might not have got an error, if a decoder lacked a type that another machine had registered. */
+export function doubtOnDecode(error: string): Sentence | undefined {
   // Only a decoder has these messages. So the sender had registered the type.
   if (/name not registered for interface|a type that isn't registered/.test(error))
     return say('late Register', {});

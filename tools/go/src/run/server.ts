@@ -1,5 +1,7 @@
 import type { Host, NodeId, RaftStatus, RpcError } from '@lockstep/api';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
+import { doubtOnDecode } from './crash.ts';
+import { raiseDoubt } from './doubts.ts';
 import { SharedGlobals } from './globals.ts';
 import { fromPayload, toAscii, toPayload, type Handlers, type Service, type Signature } from './handlers.ts';
 import { Instance, type DetachedStep, type Recording } from './instance.ts';
@@ -49,7 +51,7 @@ export interface Listener extends Pick<Owner, 'callsOvertake'> {
  * `Call` waits for a handler without a limit; see `Lab.waitsForHandlers`. But some of our networks lose messages
  * silently, and labrpc reports a loss within seven seconds.
  */
-const CALL = { timeoutMs: 7000 };
+export const CALL = { timeoutMs: 7000 };
 /** A handler that has run for this long is listed as blocked, whatever it waits for. */
 export const STUCK_MS = 5000;
 /** How long a call to an unknown name takes to fail. */
@@ -83,6 +85,8 @@ export class GoServer {
   hasBooted = false;
   /** The ids of the calls for which the program is waiting. */
   readonly openCalls = new Set<number>();
+  /** When its Raft last sent an RPC, by the server's clock. */
+  latestRaftCallMs = -Infinity;
   #onBooted: (() => void) | undefined;
   /** Resolves once the solution's constructor has returned. */
   readonly booted = new Promise<void>((resolve) => (this.#onBooted = resolve));
@@ -202,6 +206,8 @@ export class GoServer {
     switch (output.kind) {
       case 'call': {
         this.openCalls.add(output.id);
+        if (output.method.startsWith(this.#listener.shared.raftPrefix))
+          this.latestRaftCallMs = this.#host.clock.now();
         const lines = this.#go.linesOf(output, CALLERS);
         return this.hold(() => this.#call(output, lines));
       }
@@ -221,6 +227,7 @@ export class GoServer {
         return this.#save(output);
       case 'warning': {
         const warning = this.#listener.shared.warnings.add(output.warning, output.subject);
+        if (warning && this.#listener.isInTester) raiseDoubt(() => doubtOnDecode(output.subject));
         return warning && this.#host.log.warn(String(warning));
       }
       case 'booted':

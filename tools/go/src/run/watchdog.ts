@@ -1,7 +1,9 @@
 import type { Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
+import { raiseDoubt } from './doubts.ts';
 import { endRun, savedOn, withStack, type GoFailed, type GoRun } from './judging.ts';
-import { broken } from './words.ts';
+import { CALL } from './server.ts';
+import { broken, say } from './words.ts';
 
 type Context = Pick<BootContext<GoFailed>, 'host' | 'observe' | 'worldMs'>;
 
@@ -58,6 +60,9 @@ export class Watchdog {
         timer = this.expect(id);
         return;
       }
+      // MIT's tester would go on waiting, and a goroutine that holds the lock over a series of calls may yet finish.
+      const quietMs = clock.now() - (this.#run.servers.get(node)?.latestRaftCallMs ?? -Infinity);
+      if (quietMs <= CALL.timeoutMs) raiseDoubt(() => say('still calling', {}));
       const violation = broken(id, { node, seconds: DEADLOCK_MS / 1000 }, { kind: 'liveness', lead });
       void endRun(
         this.#run,

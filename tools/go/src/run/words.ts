@@ -40,6 +40,8 @@ const ENGLISH = {
     '{node} crashed after a clerk had waited for {seconds} s: {error}. A clerk should keep retrying.',
   'progress/healed':
     'No clerk of the minority got an answer within {seconds} s after the partition had healed',
+  'progress/slow':
+    "An operation took {ms} ms on average. MIT's test has 800 of them and 120 s, so the limit is {limit} ms.",
   'progress/time limit': "The test didn't finish within {seconds} s",
   'snapshot kept/never': '{node} saved no snapshot, although 200 more commands were committed.',
   'unsupported call': "The code calls {name}, which only MIT's tester supports. Delete that call.",
@@ -60,6 +62,9 @@ const ENGLISH = {
   'disk limit': 'Lockstep has room for only {mib} MiB of files. Write less, or remove old files.',
   'file limit': 'Lockstep lets a job create only {count} files.',
   doubt: 'go test might not fail here. {reason}',
+  'other operations': "The store was still answering, and MIT's test may need fewer operations than ours.",
+  'still calling':
+    "Raft was still sending RPCs, so the call may have returned later. Don't hold a lock during a Call.",
   'memory limit': 'A server has only {mib} MiB of memory in Lockstep.',
   'stack limit':
     "A goroutine's stack has only 256 KiB in Lockstep. An endless recursion crashes go test too.",
@@ -99,6 +104,7 @@ const ENGLISH = {
     "This may be harmless: {field} kept its old value in a Decode, because gob doesn't send a zero field.",
   'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
   'contract/ErrMaybe': '{operation} on {node} returned ErrMaybe, but the next Get found version {found}',
+  'contract/Leader': "A clerk's Leader() returned {leader}, which isn't the index of a server",
   'contract/not OK':
     "A Put of the current version didn't return OK, although there were no faults and no other clerks",
   'contract/needless ErrMaybe':
