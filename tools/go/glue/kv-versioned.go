@@ -18,6 +18,6 @@ func init() {
 		return service.Services(kv.StartKVServer(boot.Ends, tester.GRP0, boot.Me, persister, maxRaftState))
 	}, func(ends []*labrpc.ClientEnd) service.Clerk {
 		clerk := bridge.Followed(kv.MakeClerk(tester.LockstepClient(ends)))
-		return service.Versioned(clerk.Get, clerk.Put)
+		return service.WithLeader(clerk, service.Versioned(clerk.Get, clerk.Put))
 	})
 }

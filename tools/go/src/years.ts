@@ -87,6 +87,8 @@ export interface Year {
   readonly forbidsUnwantedSnapshots: boolean;
   /** The shard controller's tests let the last group leave. Before, they repeat a Join and a Leave instead. */
   readonly removesLastGroup: boolean;
+  /** They also check that no shard moves needlessly among three groups. Before, only among ten and more. */
+  readonly checksMovesOfFew: boolean;
   /** Missing before 2020, when that lab had another design. */
   readonly mapReduce?: MapReduceTester;
   /** The course has `kvsrv`, which may keep this many bytes for a clerk that has written once. */
@@ -123,6 +125,7 @@ const Y2016: Year = {
   logFactor: 2,
   forbidsUnwantedSnapshots: false,
   removesLastGroup: false,
+  checksMovesOfFew: false,
   hasProcesses: false,
   hasNamedLocks: false,
 };
@@ -194,6 +197,7 @@ const Y2024: Year = {
   calendarYears: [2024],
   isTester: () => false,
   fits: () => false,
+  checksMovesOfFew: true,
   bytesPerClerk: 200,
 };
 

@@ -126,3 +126,16 @@ func Versioned[V ~uint64, E ~string](get func(string) (string, V, E), put func(s
 		return Result{value, string(err), int(version)}
 	}
 }
+
+// WithLeader adds the operation "Leader", whose result is in Version. Only a clerk of 2026 has that method.
+func WithLeader(clerk any, operate Clerk) Clerk {
+	return func(op Operation) Result {
+		if op.Method != "Leader" {
+			return operate(op)
+		}
+		if own, ok := clerk.(interface{ Leader() int }); ok {
+			return Result{Err: "OK", Version: own.Leader()}
+		}
+		return Result{}
+	}
+}

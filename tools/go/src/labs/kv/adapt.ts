@@ -8,7 +8,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import type { BootContext, DrawnWorld, Test, Violation } from '@lockstep/test-harness/suite';
 import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
-import { withDoubts } from '../../run/doubts.ts';
+import { raiseDoubt, withDoubts } from '../../run/doubts.ts';
 import { withOwnFiles } from '../../run/own-files.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { yearNamed } from '../../years.ts';
@@ -16,19 +16,13 @@ import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
 import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
 import { loseMessagesAsInYear, underRule } from '../../run/under-rule.ts';
+import { say } from '../../run/words.ts';
 import { checkBasics, checkFirstPuts } from './basics.ts';
 import { Clerks } from './clerks.ts';
-import { CourseCluster, MinorityCluster, withoutCopies } from './cluster.ts';
+import { CourseCluster, MinorityCluster, SLOW_MS, withoutCopies } from './cluster.ts';
 import { rejectedRetry, savedEntries, twoLeaders } from './explain.ts';
 import { linearizability } from './history.ts';
-import {
-  checkSizes,
-  checkSpeed,
-  LAGGING,
-  sendLargeSnapshot,
-  MAX_RAFT_STATE,
-  SNAPSHOT_SIZE_MS,
-} from './limits.ts';
+import { checkSizes, checkSpeed, LAGGING, sendLargeSnapshot, MAX_RAFT_STATE, useOneKey } from './limits.ts';
 import { startServer } from './machines.ts';
 import { rejections } from './remarks.ts';
 import { Group } from './rsm/group.ts';
@@ -36,7 +30,7 @@ import { lastCalls, Replica, Tally } from './rsm/replica.ts';
 import { isOfRsm, RSM_PART, RSM_TESTS, type RsmTest } from './rsm/tests.ts';
 import { RSM } from './rsm/words.ts';
 import { rules } from './rules.ts';
-import { freshRun } from './run.ts';
+import { freshRun, type StoreRun } from './run.ts';
 import { singleLab, singleTest } from './single/adapt.ts';
 import { isSingle } from './single/rules.ts';
 import { broken } from './single/words.ts';
@@ -45,6 +39,13 @@ type KvLab = typeof original;
 
 /** The counterparts of MIT's `GenericTest`. */
 const STORMS = /^kv\/[BC]\/(?:basic|unreliable|partitions|power-failure|recover|everything)/;
+
+/** Our scripts for the tests that time each operation, as MIT's do. */
+const TIMED: Readonly<Record<string, (cluster: Cluster, run: StoreRun) => Promise<void>>> = {
+  'kv/B/speed': checkSpeed,
+  'kv/C/speed': checkSpeed,
+  'kv/C/snapshot-size': useOneKey,
+};
 
 /** The state of the current run. A child executes one run at a time. */
 let run = freshRun();
@@ -152,22 +153,26 @@ function implementationOn(context: BootContext): KvImplementation {
 }
 
 function adaptTest(test: Test<Cluster>): Test<Cluster> {
-  const isTimed = test.id.endsWith('/speed');
+  const timed = TIMED[test.id];
   const ours: Test<Cluster> = {
     ...test,
-    ...adaptWorld({ ...test, settings: { ...test.settings, isTimed } }),
+    ...adaptWorld({ ...test, settings: { ...test.settings, isTimed: timed !== undefined } }),
     world: (plan) => adaptWorld(test.world?.(plan) ?? {}),
   };
   return underRule<Driver, Cluster>(ours, {
     rules,
     current: () => run,
-    limitMs: test.id === 'kv/C/snapshot-size' ? SNAPSHOT_SIZE_MS : undefined,
     checkBasics: (world, needs) => checkBasics(new CourseCluster(world, run, true), run, needs),
     async play(world, plan) {
       const isMinority = test.id === 'kv/B/minority';
       if (isMinority) await loseMessagesAsInYear(world, run, false);
       const cluster = new (isMinority ? MinorityCluster : CourseCluster)(world, run, test.general === true);
-      await (isTimed ? checkSpeed(cluster, run) : test.run(cluster, plan));
+      run.checksLeader = isMinority && run.year.hasProcesses;
+      if (timed === undefined)
+        raiseDoubt((violation) =>
+          isCutShort(violation, world.now) ? say('other operations', {}) : undefined,
+        );
+      await (timed?.(cluster, run) ?? test.run(cluster, plan));
       if (test.id.endsWith(LAGGING)) await sendLargeSnapshot(cluster);
       await checkSizes(cluster, run, test.id);
       if (!run.year.hasVersions) return;
@@ -175,6 +180,11 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
       run.checksRejections = STORMS.test(test.id);
     },
   });
+}
+
+/** True if the test's time ran out while the store was answering. MIT's clerks stop after a time, and ours may not. */
+function isCutShort({ phrase }: Violation, nowMs: number): boolean {
+  return phrase?.id === 'go/progress/time limit' && nowMs - run.latestAnswerMs < SLOW_MS;
 }
 
 function rsmTest({ script, maxLogBytes, ...described }: RsmTest): Test<Cluster> {

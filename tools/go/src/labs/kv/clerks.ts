@@ -4,7 +4,7 @@ import type { Sentence } from '@lockstep/sentences';
 import { Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { endRun, NOT_IMPLEMENTED } from '../../run/judging.ts';
-import { INPUT } from '../../run/protocol.ts';
+import { INPUT, type Packet } from '../../run/protocol.ts';
 import type { GoServer } from '../../run/server.ts';
 import { broken } from '../../run/words.ts';
 import { programOn } from './machines.ts';
@@ -125,6 +125,7 @@ export class Clerks {
     const input = { op: 'put-if', key, value, version } as const;
     const outcome = await this.#call(clerk, input);
     if (typeof outcome === 'number') this.#saw(key, outcome);
+    if (this.#run.checksLeader === true) await this.#checkLeader(clerk);
     if (outcome !== MAYBE || version === NEVER) return outcome;
     // ErrMaybe stands for ErrVersion in the reply to a retry, so the key must have moved on.
     const { version: found } = await this.#get(clerk, key);
@@ -133,19 +134,35 @@ export class Clerks {
     return outcome;
   }
 
+  /** MIT's tester uses the result as an index, but any server will do. */
+  async #checkLeader(clerk: number): Promise<void> {
+    this.#run.checksLeader = false;
+    const { Err, Version: leader } = await this.#send(clerk, INPUT.operation(clerk, 'Leader', '', '', 0));
+    if (Err === 'OK' && !(leader in this.#context.servers))
+      await endRun(this.#run, this.#context, broken('contract/Leader', { leader }));
+  }
+
+  #send(clerk: number, operation: Packet): Promise<Result> {
+    return new Promise((resolve) => {
+      this.#waiting.set(clerk, resolve);
+      this.#go.send(operation);
+    });
+  }
+
   #call(clerk: number, input: StoreInput): Promise<Outcome> {
     const { host, boot } = this.#context;
     return this.#recorder.record(`${host.id}.${boot}.${clerk + 1}`, input, async () => {
       const remark = watchErrors(this.#run, input, () => this.#calls);
-      const result = await new Promise<Result>((resolve) => {
-        this.#waiting.set(clerk, resolve);
-        this.#since.set(clerk, host.clock.now());
-        const value = input.op === 'get' ? '' : input.value;
-        const version = input.op === 'put-if' ? input.version : 0;
-        this.#go.send(INPUT.operation(clerk, METHODS[input.op], input.key, value, version));
-      });
+      this.#since.set(clerk, host.clock.now());
+      const value = input.op === 'get' ? '' : input.value;
+      const version = input.op === 'put-if' ? input.version : 0;
+      const result = await this.#send(
+        clerk,
+        INPUT.operation(clerk, METHODS[input.op], input.key, value, version),
+      );
       this.#since.delete(clerk);
       this.#run.answers++;
+      this.#run.latestAnswerMs = host.clock.now();
       remark(result);
       return checkResult(this.#context, this.#run, input, result, this.#calls > 0);
     });

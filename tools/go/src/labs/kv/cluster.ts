@@ -4,12 +4,13 @@ import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { advise, overriding } from '../../run/judging.ts';
+import { timeLeft } from '../../run/time-limit.ts';
 import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
 
 /** The lab's deadline for an operation. */
-const SLOW_MS = 5000;
-/** MIT sets no deadline, but gives 120 s to a test of three rounds. So a longer stall fails there too. */
+export const SLOW_MS = 5000;
+/** How long our own tests wait for any answer. A counterpart of MIT's waits at least as long. */
 const STALL_MS = 35_000;
 /** How long MIT waits for a clerk of the minority once the partition has healed. */
 const HEALED_MS = 4000;
@@ -28,15 +29,17 @@ export class CourseCluster extends Cluster {
 
   /** Waits for as long as operations keep returning. */
   override async ended(tasks: readonly Begun[], _withinMs: number, why: string | Sentence): Promise<void> {
+    const stallMs = (): number =>
+      this.state.isLenient?.() === false ? timeLeft(this.world, STALL_MS) : STALL_MS;
     for (let limitMs = SLOW_MS; ;) {
       const before = this.state.answers;
       try {
         return await super.ended(tasks, limitMs, why);
       } catch (error) {
         const isStalled = this.state.answers === before;
-        if (isStalled && limitMs === STALL_MS) throw error;
+        if (isStalled && limitMs > SLOW_MS) throw error;
         if (isStalled) this.#advise(error);
-        limitMs = isStalled ? STALL_MS : SLOW_MS;
+        limitMs = isStalled ? stallMs() : SLOW_MS;
       }
     }
   }

@@ -5,6 +5,7 @@ import type { KvSettings } from '@lockstep/lab-kv/settings';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { savedOn } from '../../run/judging.ts';
 import { savedBytes } from '../../run/gob-size.ts';
+import { TEST_LIMIT_MS } from '../../run/time-limit.ts';
 import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
 
@@ -14,8 +15,8 @@ export const MAX_RAFT_STATE = 1000;
 export const LAGGING = '/lagging-server';
 /** For a snapshot with one key and one clerk. */
 const SNAPSHOT_BYTES = 500;
-/** MIT allows 120 s for 800 operations. We have 300, an election, and pauses before `Lock`. */
-export const SNAPSHOT_SIZE_MS = 55_000;
+/** MIT's test of a small state has this many operations. We time fewer, which saves CPU time. */
+const [THEIR_OPERATIONS, OUR_OPERATIONS] = [800, 300];
 /** A third of a heartbeat interval. */
 const PUT_MS = 100 / 3;
 /** In 2026, the test's histogram ends here. */
@@ -24,6 +25,7 @@ const PUTS = 300;
 const VALUE_BYTES = 500;
 /** The time that a server gets to catch up and take a snapshot. */
 export const TRIM_MS = 5000;
+const LOOK_MS = 100;
 
 /** Times sequential puts. Unlike the lab's own test, it starts the clock once the clerk has found the leader. */
 export async function checkSpeed(cluster: Cluster, run: StoreRun): Promise<void> {
@@ -56,6 +58,36 @@ export async function checkSpeed(cluster: Cluster, run: StoreRun): Promise<void>
     cluster.world.fail(
       broken('speed/slowest', { ms: Math.round(slowestMs), limit: SLOWEST_PUT_MS }, { kind: 'budget' }),
     );
+}
+
+/**
+ * Writes and reads one key. MIT measures Raft's state wherever a round happens to end, and we have fewer rounds. So
+ * this measures after each operation, and stops at a state that stays too large, for {@link checkSizes} to report.
+ * The clerk waits meanwhile, because it's faster than at MIT, and would outrun a periodic snapshot.
+ */
+export async function useOneKey(cluster: Cluster, run: StoreRun): Promise<void> {
+  const isTooLarge = (): boolean =>
+    cluster.servers.some((node) => savedBytes(run.servers.get(node), 'state') > logLimit(run));
+  let totalMs = 0;
+  await cluster.waitForLeader();
+  await cluster.run(cluster.client(0), 'three hundred operations', async (machine) => {
+    const clerk = machine.makeClerk();
+    await clerk.get('k1');
+    for (let i = 0; i < OUR_OPERATIONS; i++) {
+      const sinceMs = machine.now;
+      await (i % 2 === 0 ? clerk.put('k1', i % 4 === 0 ? '0' : '1') : clerk.get('k1'));
+      totalMs += machine.now - sinceMs;
+      for (const untilMs = machine.now + TRIM_MS; isTooLarge(); await machine.sleep(LOOK_MS))
+        if (machine.now >= untilMs) return;
+    }
+  });
+  const [ms, limit] = [totalMs / OUR_OPERATIONS, TEST_LIMIT_MS / THEIR_OPERATIONS];
+  if (run.year.hasTimeLimit && ms > limit)
+    cluster.world.fail(broken('progress/slow', { ms: ms.toFixed(1), limit }, { kind: 'budget' }));
+}
+
+function logLimit({ year }: StoreRun): number {
+  return year.logFactor * MAX_RAFT_STATE;
 }
 
 /**
@@ -97,7 +129,7 @@ export async function checkLog(
 ): Promise<void> {
   if (!hasSnapshots && savedOn(run, node).snapshot !== '')
     world.fail(broken('snapshot size/unwanted', { node }, { kind: 'budget' }));
-  const limit = run.year.logFactor * MAX_RAFT_STATE;
+  const limit = logLimit(run);
   const bytes = (): number => {
     const { state } = savedOn(run, node);
     return Math.round(
@@ -106,7 +138,8 @@ export async function checkLog(
   };
   const violation = (): Violation =>
     broken('log size/large', { node, bytes: bytes(), limit, max: MAX_RAFT_STATE }, { kind: 'budget' });
-  if (hasSnapshots) await world.until(() => bytes() <= limit, { withinMs: TRIM_MS, everyMs: 100, violation });
+  if (hasSnapshots)
+    await world.until(() => bytes() <= limit, { withinMs: TRIM_MS, everyMs: LOOK_MS, violation });
 }
 
 /**

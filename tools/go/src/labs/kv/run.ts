@@ -19,13 +19,16 @@ export interface StoreRun extends GoRun {
   latestClerkMs: number;
   /** How many calls of a clerk have returned. */
   answers: number;
+  latestAnswerMs: number;
+  /** In 2026, MIT's test of a minority asks a clerk which server leads. */
+  checksLeader?: boolean;
   /** MIT's test fails if a Put of an old version returns ErrNoKey. */
   checksRejections?: boolean;
 }
 
 /** Returns the state at the start of a run. */
 export function freshRun(): StoreRun {
-  const counts = { clerks: 0, latestClerkMs: 0, answers: 0 };
+  const counts = { clerks: 0, latestClerkMs: 0, answers: 0, latestAnswerMs: -Infinity };
   return {
     ...freshGoRun(),
     versions: new Map(),

@@ -2,6 +2,7 @@ import type { Lead } from '@lockstep/test-harness/explain';
 import type { NodeId } from '@lockstep/api';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { advise, NOT_IMPLEMENTED } from '../../run/judging.ts';
+import { timeLeft } from '../../run/time-limit.ts';
 import { GO } from '../../run/words.ts';
 import type { Caller, Client } from './client.ts';
 import { CONFIGURATIONS, serversOf } from './names.ts';
@@ -30,7 +31,7 @@ export function about({ node, atMs }: Pending): { readonly lead: Awaited } {
   return { lead: { kind: 'awaited', node, atMs } };
 }
 
-/** MIT sets no deadline for a call, but gives 120 s to a test with hundreds of them. */
+/** The least time for a call, and the time for a constructor or an election. */
 const STALL_MS = 30_000;
 /** After this long, we check whether a call waits for the skeleton. During an election, replies may be empty too. */
 const SKELETON_MS = 6000;
@@ -130,13 +131,13 @@ export class Cluster {
   }
 
   /** Waits for the result of a call. */
-  async end<Result>(pending: Pending<Result>, withinMs = STALL_MS): Promise<Result> {
+  async end<Result>(pending: Pending<Result>, withinMs?: number): Promise<Result> {
     await this.until(pending, () => false, withinMs);
     return pending.result as Result;
   }
 
   /** Waits until a call returns or a condition holds. */
-  async until(pending: Pending, condition: () => boolean, withinMs = STALL_MS): Promise<void> {
+  async until(pending: Pending, condition: () => boolean, withinMs = this.#stallMs()): Promise<void> {
     const { world } = this;
     const { node, operation, atMs } = pending;
     const fromMs = this.world.now;
@@ -173,6 +174,11 @@ export class Cluster {
     } catch (error) {
       advise(this.world, error);
     }
+  }
+
+  /** Up to 2024, the groups' polls fill the controller's log, so two minutes would take far too long to simulate. */
+  #stallMs(): number {
+    return this.run.year.hasVersions ? timeLeft(this.world, STALL_MS) : STALL_MS;
   }
 
   #server(node: NodeId): Server | undefined {

@@ -17,6 +17,10 @@ const CLERKS = 4;
 const MOST_ATTEMPTS = 25;
 /** How many writes must lead to a snapshot. The second half is slow, because a server may check its log only rarely. */
 const SNAPSHOT_WRITES = 200;
+/** MIT's test of deletion makes this many Gets before it measures. */
+const GETS_AFTER_MOVE = 300;
+/** Up to 2024, MIT waits this long for the next answer from the groups that are up. */
+const OUTAGE_MS = 2000;
 /** How much of a snapshot may remain once half of the data has moved. */
 const MOST_PERCENT = 85;
 
@@ -154,11 +158,15 @@ export class Workload {
   async checkOutage(config: Config, gid: number): Promise<void> {
     const cluster = this.#cluster;
     const own = this.keysIn(config, gid);
+    const others = this.keys.filter((key) => !own.includes(key));
+    const beginReads = (keys: readonly string[]): Promise<Pending<Outcome>[]> =>
+      Promise.all(keys.map((key) => this.begin(cluster.caller('c1'), { op: 'get', key })));
     cluster.stop(gid);
-    await this.read(this.keys.filter((key) => !own.includes(key)));
-    const reads = await Promise.all(
-      own.slice(0, 2).map((key) => this.begin(cluster.caller('c1'), { op: 'get', key })),
-    );
+    // As at MIT, these clerks are new, so none of them first tries an old owner.
+    if (!cluster.run.year.hasVersions)
+      for (const read of await beginReads(others)) await cluster.end(read, OUTAGE_MS);
+    await this.read(others);
+    const reads = await beginReads(own.slice(0, 2));
     await cluster.world.sleep(QUIET_MS / 2);
     for (const read of reads.filter((one) => 'result' in one))
       cluster.world.fail(
@@ -214,10 +222,17 @@ export class Workload {
     const [kept = ''] = this.keysIn(await move(), gid);
     await this.read();
     let percent = Infinity;
-    // MIT's tests take several seconds to get to their measurement.
-    for (const ms of [QUIET_MS, 5 * QUIET_MS]) {
+    // MIT's tests measure after 9 s up to 2024, and then after their Gets. We stop as soon as the snapshot has shrunk.
+    const waits = [
+      () => world.sleep(QUIET_MS),
+      () => world.sleep(8 * QUIET_MS),
+      async () => {
+        for (const _ of upTo(GETS_AFTER_MOVE)) await this.read([kept]);
+      },
+    ];
+    for (const wait of waits) {
       if (percent <= MOST_PERCENT) break;
-      await world.sleep(ms);
+      await wait();
       percent = Math.round((100 * (await this.snapshotSize(gid, kept))) / before);
     }
     if (percent > MOST_PERCENT)

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import { timeLeft } from '../../../run/time-limit.ts';
 import type { StoreRun } from '../run.ts';
 import type { Request, Tally } from './replica.ts';
 import { broken } from './words.ts';
@@ -7,7 +8,7 @@ import { broken } from './words.ts';
 /** MIT's tester tries all servers at this interval, and for this long. */
 const [RETRY_MS, GIVE_UP_MS] = [50, 10_000];
 /** MIT waits this long for the counters. For a call of `Submit`, it has only the limit of the whole test. */
-const STALL_MS = 30_000;
+const STALL_MS = 31_000;
 const LOOK_MS = 10;
 const LIVENESS = { kind: 'liveness' } as const;
 
@@ -37,10 +38,11 @@ export class Group {
   async start(): Promise<void> {
     const { world } = this;
     for (const node of world.servers) if (!world.isUp(node)) world.restart(node);
+    const withinMs = timeLeft(world, STALL_MS);
     for (const node of world.servers)
       await world.until(() => world.driver(node), {
-        withinMs: STALL_MS,
-        violation: () => broken('progress/MakeRSM', { node, seconds: STALL_MS / 1000 }, LIVENESS),
+        withinMs,
+        violation: () => broken('progress/MakeRSM', { node, seconds: withinMs / 1000 }, LIVENESS),
       });
   }
 
@@ -70,10 +72,11 @@ export class Group {
         const lead = { kind: 'stall', sinceMs: world.now, waiting: [node] };
         this.#term = this.run.servers.get(node)?.status.term ?? 0;
         const calls = await this.begin(node, 'Inc', count);
+        const withinMs = timeLeft(world, STALL_MS);
         await world.until(() => calls.every((call) => 'isOK' in call), {
-          withinMs: STALL_MS,
+          withinMs,
           violation: () =>
-            broken(this.#stallOn(node), { node, seconds: STALL_MS / 1000 }, { ...LIVENESS, lead }),
+            broken(this.#stallOn(node), { node, seconds: withinMs / 1000 }, { ...LIVENESS, lead }),
         });
         count = calls.filter(({ isOK }) => isOK === false).length;
         if (count === 0) return void (this.leader = node);

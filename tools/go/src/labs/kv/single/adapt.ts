@@ -10,6 +10,7 @@ import { yearNamed } from '../../../years.ts';
 import { noCrash, unsupported, withStack } from '../../../run/judging.ts';
 import { withKill } from '../../../run/kill.ts';
 import { stuckHandler } from '../../../run/stuck-handler.ts';
+import { timeLeft } from '../../../run/time-limit.ts';
 import { eventually } from '../../../run/under-rule.ts';
 import { rejectedRetry } from '../explain.ts';
 import { linearizability } from '../history.ts';
@@ -39,7 +40,7 @@ const SCRIPTS = new Map<string, Script>([
   ['kv/A/worlds', concurrent],
 ]);
 
-/** MIT gives 120 s to a test with dozens of operations. We limit only the time in which none returns. */
+/** MIT limits the whole test. We limit only the time in which none returns, to at least this. */
 const STALL_MS = 60_000;
 const LOOK_MS = 20;
 
@@ -128,11 +129,11 @@ async function play(cluster: Cluster, script: Script, seed: number): Promise<voi
   };
   const task = await cluster.begin(cluster.client(0), 'the test', () => script(stage));
   while (!cluster.hasEnded(task)) {
-    const before = run.answers;
+    const [before, withinMs] = [run.answers, timeLeft(world, STALL_MS)];
     await world.until(() => cluster.hasEnded(task) || errands.length > 0 || run.answers > before, {
-      withinMs: STALL_MS,
+      withinMs,
       everyMs: LOOK_MS,
-      violation: () => stalled(clients),
+      violation: () => stalled(clients, withinMs),
     });
     await errands.shift()?.();
   }
@@ -150,11 +151,8 @@ async function heapOf({ world }: Cluster): Promise<number> {
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-function stalled({ waiting }: Clients): Violation {
+function stalled({ waiting }: Clients, ms: number): Violation {
   const calls = [...waiting].slice(-3).map(({ what, sinceMs }) => `${what} (${formatMs(sinceMs)})`);
   const stack = [...run.servers.values()].flatMap((go) => go.blocked());
-  return withStack(
-    broken('progress/stalled', { seconds: STALL_MS / 1000, calls }, { kind: 'liveness' }),
-    stack,
-  );
+  return withStack(broken('progress/stalled', { seconds: ms / 1000, calls }, { kind: 'liveness' }), stack);
 }

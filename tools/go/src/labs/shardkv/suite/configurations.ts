@@ -1,7 +1,7 @@
 /* Up to 2024, part A. */
 import { Administrator } from '../administrator.ts';
 import type { Cluster } from '../cluster.ts';
-import { balanced, gidsOf, groupsOf, movedShards, shardsOf, showConfig } from '../config.ts';
+import { balanced, gidsOf, groupsOf, movedShards, shardsOf, showConfig, type Config } from '../config.ts';
 import { CONFIGURATIONS, upTo } from '../names.ts';
 import { broken, say } from '../words.ts';
 import type { ShardTest } from './test.ts';
@@ -18,6 +18,40 @@ export async function setUp(cluster: Cluster, ...gids: readonly number[]): Promi
 /** Queries every configuration again, which must not have changed. */
 export async function queryAll(admin: Administrator): Promise<void> {
   for (const number of admin.cluster.run.configs.keys()) await admin.query(number);
+}
+
+/** Lets groups join or leave. No shard may move between the other groups. */
+async function changeWithFewMoves(admin: Administrator, gids: readonly number[]): Promise<void> {
+  const before = admin.config;
+  const after = await toggle(admin, gids);
+  const isNeedless = (shard: number): boolean =>
+    !gids.some((gid) => before.Shards[shard] === gid || after.Shards[shard] === gid);
+  if (movedShards(before, after).some(isNeedless))
+    admin.cluster.world.fail(broken('configurations/needless moves', movesBetween(before, after)));
+}
+
+/** Lets a group join or leave. It must take as few moves as possible. */
+async function changeWithFewestMoves(admin: Administrator, gid: number): Promise<void> {
+  const before = admin.config;
+  const moves = movesBetween(before, await toggle(admin, [gid]));
+  if (moves.moved > moves.fewest)
+    admin.cluster.world.fail(broken('configurations/needless moves', moves, { kind: 'budget' }));
+}
+
+function toggle(admin: Administrator, gids: readonly number[]): Promise<Config> {
+  return gids.some((gid) => gid in admin.config.Groups) ? admin.leave(...gids) : admin.join(...gids);
+}
+
+function movesBetween(
+  before: Config,
+  after: Config,
+): { moved: number; fewest: number; before: string; after: string } {
+  return {
+    moved: movedShards(before, after).length,
+    fewest: movedShards(before, balanced(before, gidsOf(after))).length,
+    before: showConfig(before),
+    after: showConfig(after),
+  };
 }
 
 /** The tests of the controller that runs on Raft. */
@@ -109,29 +143,18 @@ export const configurations: ShardTest[] = [
     id: 'minimal-transfers',
     title: 'Few moves',
     about:
-      'When a third group joins or leaves, no shard may move between the other two. With more groups, ' +
-      'needless moves are advice.',
+      'When five groups join ten others and leave again, no shard may move between those ten. In 2024, the same ' +
+      'holds for a third group and two others. Other needless moves are advice.',
     points: 4,
     async run(cluster) {
       const admin = await setUp(cluster, 1, 2);
-      const toggle = async (gid: number, isStrict: boolean): Promise<void> => {
-        const before = admin.config;
-        const after = await (gid in before.Groups ? admin.leave(gid) : admin.join(gid));
-        const [moved, fewest] = [
-          movedShards(before, after),
-          movedShards(before, balanced(before, gidsOf(after))).length,
-        ];
-        const isNeedless = (shard: number): boolean =>
-          before.Shards[shard] !== gid && after.Shards[shard] !== gid;
-        const values = { moved: moved.length, fewest, before: showConfig(before), after: showConfig(after) };
-        if (isStrict ? moved.length > fewest : moved.some(isNeedless))
-          cluster.world.fail(
-            broken('configurations/needless moves', values, { kind: isStrict ? 'budget' : 'safety' }),
-          );
-      };
-      for (const gid of [3, 1]) await toggle(gid, false);
+      if (cluster.run.year.checksMovesOfFew) for (const gid of [3, 1]) await changeWithFewMoves(admin, [gid]);
+      const [ten, five] = [upTo(10).map((i) => 1 + i), upTo(5).map((i) => 11 + i)];
+      await admin.join(...ten.filter((gid) => !(gid in admin.config.Groups)));
+      for (const gids of [five, five]) await changeWithFewMoves(admin, gids);
+      await admin.leave(...ten.slice(2));
       await cluster.asAdvice(async () => {
-        for (const gid of [9, 1, 5, 4, 2, 9]) await toggle(gid, true);
+        for (const gid of [3, 1, 9, 1, 5, 4, 2, 9]) await changeWithFewestMoves(admin, gid);
       });
     },
   },
