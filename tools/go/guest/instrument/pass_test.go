@@ -55,7 +55,8 @@ var statements = []string{
 
 const bridge = `package bridge; type Loop struct{}; func (*Loop) Enter() {}; func (*Loop) Turn() {}
 var (Turn, Spawning, Recovering func(); Gap func(int); Encoding func(...string)
-Global func(string, interface{}); Uses func(int, string); Marks [256]uint64); const Mark = 1`
+Global func(string, interface{}); Uses func(int, string)
+Marks [256]uint64); const Mark = 1`
 
 type checker struct{}
 

@@ -15,7 +15,9 @@ func DPrintf(format string, a ...interface{}) (n int, err error) {
 	if !flag { return }; log.Printf(text+format, a...); return
 }
 func (r *R) killed() bool { return atomic.LoadInt32(&r.dead) == 1 }
-func (r *R) debug(s string) { if r.killed() || level() == 0 { return }; since := time.Since(start); DPrintf(s, since, r.me) }
+func (r *R) debug(s string) {
+	if r.killed() || level() == 0 { return }; since := time.Since(start); DPrintf(s, since, r.me)
+}
 func level() int { if bad() { log.Fatal() }; return 1 }
 func (r *R) elect() { r.term++ }
 `
