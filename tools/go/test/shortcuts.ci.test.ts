@@ -29,6 +29,7 @@ const MARKS = [
   'growMemory(half)',
   'lockstepRunsNext',
   'LockstepRLocked',
+  'm *Map) { lockstepReads(m)',
 ];
 
 function marksIn(workspace: Workspace, go = findToolchain()): string[] {
