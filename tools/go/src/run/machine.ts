@@ -310,6 +310,19 @@ export class Machine {
       lock: (event: number, lock: number, id: number, goroutine: number, stack: number) =>
         this.#owner.usedLock?.([event, lock, id, goroutine, stack]),
       clerk: (address: number, type: number) => this.#owner.clerkMade?.(address, type),
+      ...this.#globals(),
+      unsupported: (name: number, size: number) => this.#owner.unsupported?.(this.#read(name, size)),
+      lacks: (call: number, size: number) => this.#owner.lacks?.(this.#read(call, size)),
+      isInTester: () => Number(this.#owner.isInTester === true),
+      sizeInGob: (at: number, size: number) => this.#sizes.of(this.bytes.subarray(at, at + size)),
+      goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
+      callsOvertake: () => Number(this.#owner.callsOvertake === true),
+      wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
+    };
+  }
+
+  #globals(): object {
+    return {
       global: (kind: number, name: number, length: number, at: number, size: number) =>
         this.#owner.globals?.listed(() => this.bytes, kind, this.#text(name, length), at, size),
       usesGlobal: (name: number, size: number) => this.#owner.globals?.uses(this.#text(name, size)),
@@ -331,13 +344,6 @@ export class Machine {
           this.#text(trace, size),
           ms,
         ),
-      unsupported: (name: number, size: number) => this.#owner.unsupported?.(this.#read(name, size)),
-      lacks: (call: number, size: number) => this.#owner.lacks?.(this.#read(call, size)),
-      isInTester: () => Number(this.#owner.isInTester === true),
-      sizeInGob: (at: number, size: number) => this.#sizes.of(this.bytes.subarray(at, at + size)),
-      goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
-      callsOvertake: () => Number(this.#owner.callsOvertake === true),
-      wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
     };
   }
 
