@@ -52,6 +52,12 @@ test.each([
   const [name = ''] = await adviceTo('003', /rename it to "(.*?)"/);
   rename(folder, name);
   expect(await points()).toEqual({ '001': 15, '002': 0, '003': 13.5 });
+
+  // The next download is unpacked over the renamed folder.
+  toy.handIn(`class/${folder}`);
+  expect(await points()).toEqual({ '001': 15, '002': 0, '003': 13.5 });
+  toy.write(`class/${folder}/toy.ts`, '// Other code.');
+  expect(Object.values(await points())).toContain('held');
 });
 
 describe('among clones', () => {

@@ -4,6 +4,7 @@ import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
+import { contentOf } from './file-digests.ts';
 import { parseMoment } from '../time/moments.ts';
 import { exportNameOf, type ExportName } from '../formats/export-names.ts';
 import type { Person } from '../formats/submission.ts';
@@ -38,7 +39,8 @@ export interface Chosen {
 }
 
 /** Chooses among the uploads of one student. If the attempts can't be put in order, it returns all uploads. */
-export function chooseAttempt(all: readonly Upload[]): Chosen {
+export function chooseAttempt(found: readonly Upload[]): Chosen {
+  const all = withoutOriginals(found);
   const times = [...new Set(all.map(({ known }) => known.attempt ?? ''))];
   const msOf = (time: string): number => parseMoment(time, 'Z') ?? NaN;
   const isOrdered = times.every((time) => !Number.isNaN(msOf(time)));
@@ -71,6 +73,16 @@ export function chooseAttempt(all: readonly Upload[]): Chosen {
     ...(withCode.length > 1 && { before: withCode.slice(1).flatMap((attempt) => attempt.items) }),
     notes: attempts.length > 1 ? [note] : [],
   };
+}
+
+/** A teacher adds a student's id to a folder's name. The next download brings the same folder under its old name. */
+function withoutOriginals(uploads: readonly Upload[]): Upload[] {
+  const isRenamed = (copy: Upload, { item, path, known }: Upload): boolean =>
+    copy.known.attempt === known.attempt &&
+    copy.known.file === known.file &&
+    copy.item.name.length > item.name.length &&
+    contentOf(copy.path) === contentOf(path);
+  return uploads.filter((one) => !uploads.some((other) => isRenamed(other, one)));
 }
 
 /** @param attempts the earlier attempts, the latest first. */

@@ -1,13 +1,11 @@
 /* A grading records what the class's folder held, so that an export can notice work that has arrived since. */
 import type { Engine } from '@lockstep/runs';
-import { isIgnored } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { createHash } from 'node:crypto';
-import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join, relative, resolve, sep } from 'node:path';
+import { existsSync } from 'node:fs';
+import { relative, resolve, sep } from 'node:path';
+import { digestOfFiles } from '../class/file-digests.ts';
 import { placeOf } from '../class/replacements.ts';
 import { findSubmissions, NothingToGrade } from '../class/submissions.ts';
-import { digest } from '../formats/digest.ts';
 import type { Times } from '../formats/results.ts';
 import type { ResultsFolder } from '../output/results-folder.ts';
 
@@ -35,7 +33,7 @@ export async function uploadsIn(
       for (const { name, handin, isNamedAlone } of submissions) {
         const files = [...(handin.files?.values() ?? [handin.path])];
         const folder = isNamedAlone === true ? undefined : resolve(path);
-        uploads.push({ name, place: placeOf(handin), folder, digest: digestOf(files) });
+        uploads.push({ name, place: placeOf(handin), folder, digest: digestOfFiles(files) });
       }
     } catch (error) {
       if (!(error instanceof NothingToGrade)) throw error;
@@ -80,30 +78,4 @@ export async function ungradedUploads(
   const paths = folders.map((folder) => resolve(path, folder)).filter(existsSync);
   const uploads = await uploadsIn(engine, paths, labs);
   return uploads.filter((one) => !digests.includes(one.digest)).map(({ place }) => place);
-}
-
-/** Of a larger file, only the size counts. */
-const MOST_BYTES = 20 << 20;
-/** Deeper folders hold no code that we grade. */
-const MOST_DEPTH = 20;
-
-/** Digests names and contents. It leaves out times, which change when a folder is copied. */
-function digestOf(paths: readonly string[], depth = 0): string {
-  return digest(paths.toSorted().map((path) => [basename(path), contentOf(path, depth)])).slice(0, 16);
-}
-
-function contentOf(path: string, depth: number): string | number {
-  try {
-    const stats = lstatSync(path);
-    if (stats.isFile())
-      return stats.size > MOST_BYTES
-        ? stats.size
-        : createHash('sha256').update(readFileSync(path)).digest('hex');
-    const names = stats.isDirectory() && depth < MOST_DEPTH ? readdirSync(path) : [];
-    const inner = names.filter((name) => !isIgnored(name)).map((name) => join(path, name));
-    return digestOf(inner, depth + 1);
-  } catch {
-    // The grading reports what it can't read.
-    return 'unreadable';
-  }
 }
