@@ -102,6 +102,15 @@ describe('--to', () => {
     expect(readFileSync(to, 'utf8')).toContain('okhan');
   });
 
+  test('replaces a copy of an earlier export', async () => {
+    const from = folderWith();
+    const [to, copy] = [join(from, 'import.csv'), join(from, 'copy.csv')];
+    await write('junit', from, to);
+    writeFileSync(copy, readFileSync(to));
+    await write('csv', from, copy);
+    expect(readFileSync(copy, 'utf8')).not.toContain('<testsuite');
+  });
+
   test('never replaces a list that the settings name', async () => {
     const times = {
       version: 'lockstep-times/1',

@@ -1,6 +1,6 @@
 /*
  * One file name often serves all assignments, so no results folder knows whether the file is an export. The cache has a
- * digest of what we last wrote at each path. Without that, we take the file for the teacher's own.
+ * digest of each export that we wrote. We take any other file for the teacher's own.
  */
 import { BadGrading, namedLists, readGradingConfig, ResultsFolder } from '@lockstep/grader';
 import { keepNote, readNote } from '@lockstep/test-harness/programs';
@@ -40,9 +40,7 @@ export class ExportFile {
   }
 
   write(content: string | Uint8Array): void {
-    // If we're killed in between, the file is either export, and must still count as ours.
-    const earlier = this.#isOurs() ? [digestOf(readFileSync(this.path))] : [];
-    keepNote(this.#note(), [...earlier, digestOf(content)]);
+    keepNote(noteOn(content), true);
     writeOutput(this.path, content, { isPrivate: true });
   }
 
@@ -61,19 +59,17 @@ export class ExportFile {
 
   #isOurs(): boolean {
     if (!existsSync(this.path) || !statSync(this.path).isFile()) return false;
-    // A file that we can't read is no export of ours, and `readNote` then returns nothing.
-    const isKnown = (digests: unknown): boolean =>
-      Array.isArray(digests) && digests.includes(digestOf(readFileSync(this.path)));
-    return readNote(this.#note(), isKnown) === true;
-  }
-
-  #note(): string {
-    return join('exported', digestOf(resolve(this.path)));
+    try {
+      return readNote(noteOn(readFileSync(this.path)), Boolean) === true;
+    } catch {
+      // A file that we can't read is no export of ours.
+      return false;
+    }
   }
 }
 
-function digestOf(content: string | Uint8Array): string {
-  return createHash('sha256').update(content).digest('hex');
+function noteOn(content: string | Uint8Array): string {
+  return join('exported', createHash('sha256').update(content).digest('hex'));
 }
 
 /** The settings of a results folder, and the lists that they name. */
