@@ -35,3 +35,12 @@ test('the terminal opens with the held grades, and the line that it offers settl
   expect(settled.out).toMatch(/^submission [^]*^102 .* 25 of 25 [^]*held → 25 +no longer held/m);
   expect(settled.out).not.toContain('is held');
 });
+
+test('the terminal names every student whose time must be looked up', async () => {
+  const ids = Array.from({ length: 10 }, (_, i) => 101 + i);
+  const uploads = ids.map((id) => [`class/student_LATE_${id}_${id}_raft.ts`, idleRaft('')] as const);
+  const cwd = makeFolder({ 'grading.yaml': GRADING, ...Object.fromEntries(uploads) });
+  const args = ['grade', 'class', '--config', 'grading.yaml', '--assignment', 'week1', '--jobs', '1'];
+  const { out } = await lockstep(args, { cwd });
+  expect(out.match(/would get 25 of 25/g), out).toHaveLength(ids.length);
+});

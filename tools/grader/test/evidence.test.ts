@@ -111,8 +111,8 @@ describe('a student without a submission', () => {
     const late = { due: '2026-10-01T23:59:00+02:00' };
     expect(await scores(roster, ['1/toy.ts'], { late, accept: { 'no-time': 'all' } })).toEqual({
       '1': 15,
-      '2': naming('until 2026-10-04 21:59:00 UTC'),
-      '3': naming('until 2026-10-05 21:59:00 UTC'),
+      '2': naming('until 2026-10-04 23:59:00 UTC+02:00'),
+      '3': naming('until 2026-10-05 23:59:00 UTC+02:00'),
       '4': 0,
       '5': 0,
       '6': 0,

@@ -165,6 +165,7 @@ describe('grading.yaml', () => {
     ['secret: { file: nowhere }', 'There is no file'],
     ['secret: { file: grading.yaml, env: X }', 'at "secret": this value has the wrong form;'],
     ['roster: { file: nowhere.csv }', 'There is no file'],
+    ['overrides: nowhere.csv', 'begins with "student,test,points,reason"'],
     ['late: { due: tomorrow }', 'valid due date'],
     ['late: { due: 2026-10-01T23:59:00 }', 'valid due date'],
   ])('refuses %j in a sentence', async (text, message) => {

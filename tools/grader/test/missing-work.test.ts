@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { readClassLists } from '../src/config/class-lists.ts';
 import { gradingSchema } from '../src/index.ts';
+import { groupHeld, howToSettle } from '../src/points/held.ts';
 import {
   config,
   downloadEarly,
@@ -8,6 +9,7 @@ import {
   LATE,
   ofBo,
   onCanvas,
+  remove,
   roster,
   set,
   times,
@@ -69,4 +71,17 @@ test("a time under a submission's own name adds nobody to the class", () => {
     toy.in('.'),
   );
   expect(lists.notes).toEqual([]);
+});
+
+test('a teacher who may have to override a total is told how', async () => {
+  const steps = async () => howToSettle(groupHeld((await grade()).results.submissions), undefined).join();
+  onCanvas('_LATE');
+  expect(await steps()).not.toContain('student,test,points,reason');
+  remove('class/bergbo_LATE_102_7_toy.ts');
+  expect(await steps()).toContain('student,test,points,reason');
+});
+
+test("a list of times that doesn't exist yet stops the grading, and the message has its header", async () => {
+  remove('times.csv');
+  await expect(grade()).rejects.toThrow(/There is no file .*times\.csv\. .*"id,handed in,extra days"/);
 });

@@ -221,6 +221,16 @@ test("one student's export finds her by name in a gradebook that numbers the cla
   expect(changes.map(({ student }) => student)).toEqual(['Eva Lin']);
 });
 
+test("an export's list of changes tells namesakes apart", async () => {
+  const roster = toy.write(
+    'book.csv',
+    'Student,ID,Section,Toy (1)\nEva Lin,101,L1,\nBo Berg,102,L1,\nEva Lin,107,L1,\n',
+  );
+  const { results } = await toy.grade({ config: { roster: { file: 'book.csv' } } });
+  const { changes = [] } = exportResults('canvas', { outOf: 15, results, roster, env: {} });
+  expect(changes.map(({ student }) => student)).toEqual(['Eva Lin (101)', 'Bo Berg', 'Eva Lin (107)']);
+});
+
 test('an extension for a name that two students have asks for an id', async () => {
   toy.write('all.csv', 'id,name\n101,Eva Lin\n102,Bo Berg\n107,Eva Lin\n');
   toy.write('times.csv', 'name,extra days\nEva Lin,3\n');

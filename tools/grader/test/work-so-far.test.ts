@@ -4,10 +4,12 @@ import { groupHeld } from '../src/points/held.ts';
 import {
   failsTwo,
   grade,
+  LATE,
   ofBo,
   overrides,
   PUNCTUAL,
   runAs,
+  set,
   toy,
   underPenalty,
   useNewClass,
@@ -41,6 +43,12 @@ test('the teacher is told to grade again, and is offered no line that accepts th
     undefined,
     [],
   ]);
+});
+
+test("the deadline is shown in the class's time zone", async () => {
+  set({ late: { ...LATE, zone: 'America/New_York' } });
+  const [group] = groupHeld((await grade()).results.submissions);
+  expect(group?.text).toBe('The deadline is 2026-10-01 23:59:00 America/New_York.');
 });
 
 test('full points are settled before the deadline', async () => {

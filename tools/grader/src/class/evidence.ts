@@ -4,7 +4,7 @@ import type { RosterEntry } from '../config/roster.ts';
 import { hold, HOLD_REASONS, type Hold } from '../formats/holds.ts';
 import type { Submission } from '../formats/submission.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
-import { formatUtc, parseExtension } from '../time/moments.ts';
+import { formatTime, parseExtension } from '../time/moments.ts';
 import { DAY_MS } from '../time/zones.ts';
 
 /*
@@ -141,7 +141,7 @@ export function doubtOnAbsences(absent: readonly RosterEntry[], classSize: numbe
  */
 export function doubtUntil(untilMs: number, policy: LatePolicy, nowMs: number): Hold | undefined {
   if (untilMs + policy.graceMinutes * 60_000 < nowMs) return undefined;
-  const until = formatUtc(untilMs);
+  const until = formatTime(untilMs, policy.zone);
   const text =
     untilMs > policy.dueMs ? `The student has an extension until ${until}.` : `The deadline is ${until}.`;
   return hold('not-due', text);

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { knownPersonOf, personFinder } from './find-people.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
@@ -48,6 +49,10 @@ export function readClassLists(
   const names = [config.file].flat();
   const lists = [...names, ...(config.groups === undefined ? [] : [config.groups])].map((name): List => {
     const file = resolve(folder, name);
+    if (names.indexOf(name) >= Math.max(1, shared) && !existsSync(file))
+      throw new BadGrading(
+        `There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra days".`,
+      );
     return { file, table: readRosterTable(file, columns, encoding) };
   });
   refuseUnknownColumns(lists, columns);

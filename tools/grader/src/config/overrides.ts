@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { refuseOtherStudent } from './class-lists.ts';
 import { findInRoster, ownHeader, type Roster } from './roster.ts';
 import { EMAIL, headerFor, ID, NAME } from './roster-columns.ts';
@@ -65,6 +66,10 @@ export function hasOverrides({ headers }: Table): boolean {
 
 /** Reads a file of overrides. Throws {@link BadGrading}. */
 export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
+  if (!existsSync(file))
+    throw new BadGrading(
+      `There is no file ${file}. A new list of overrides begins with "student,test,points,reason".`,
+    );
   const { roster = [], id = [] } = options;
   const known = [...Object.values(COLUMNS), id].flat();
   const table = readTable(file, { known, encoding });

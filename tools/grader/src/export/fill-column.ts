@@ -85,6 +85,8 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     if (result?.status === 'not-graded') doubted.push(entry);
     if (result?.status !== 'graded') continue;
     const [student, before, points] = [entry.name ?? entry.id, textOf(entry), scaled(result, target)];
+    const hasNamesake = book.roster.some((other) => other !== entry && other.name === student);
+    const change = { student: hasNamesake ? `${student} (${entry.id})` : student, before };
     const verdict =
       obstacle(entry, result, before, target) ??
       (hasNewerWork(entry, result, input) ? 'newer-work' : undefined) ??
@@ -96,12 +98,12 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
       if (!history.hasAlready(entry.id, points) || overwritten.has(entry))
         for (const row of entry.rows) filled.set(row, String(points));
       history.record(entry.id, points);
-      changes.push({ student, before, after: String(points) });
-    } else if (verdict === 'same') changes.push({ student, before, after: before });
+      changes.push({ ...change, after: String(points) });
+    } else if (verdict === 'same') changes.push({ ...change, after: before });
     else {
       const label = `${student} (${entry.id}: ${before || '–'}, Lockstep: ${points})`;
       left.set(verdict, [...(left.get(verdict) ?? []), label]);
-      changes.push({ student, before });
+      changes.push(change);
     }
   }
   const without = input.isExcerpt === true ? [] : book.roster.filter((entry) => !byEntry.has(entry));

@@ -3,7 +3,7 @@ import { hold, type Hold } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { LatePolicy } from '../time/late.ts';
-import { formatUtc } from '../time/moments.ts';
+import { formatTime } from '../time/moments.ts';
 import { workOf } from './situation.ts';
 
 /**
@@ -40,12 +40,12 @@ export function doubtsOnDownload(
 export function doubtOnEarlyDownload(
   { points, possible }: SubmissionResult,
   downloadedMs: number | undefined,
-  { dueMs, graceMinutes }: LatePolicy,
+  { dueMs, graceMinutes, zone }: LatePolicy,
   nowMs: number,
 ): Hold[] {
   const endMs = dueMs + graceMinutes * 60_000;
   if (downloadedMs === undefined || downloadedMs >= endMs || nowMs <= endMs || points >= possible) return [];
-  return [hold('early-download', `The student could still hand in until ${formatUtc(endMs)}.`)];
+  return [hold('early-download', `The student could still hand in until ${formatTime(endMs, zone)}.`)];
 }
 
 /** A platform's time moves because of a new upload. A typed time moves because the teacher corrects it. */

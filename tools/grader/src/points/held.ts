@@ -119,6 +119,10 @@ export function describeWouldGet({ points, possible }: SubmissionResult): string
   return `would get ${shortPoints(points)} of ${shortPoints(possible)}`;
 }
 
+const TO_OVERRIDE =
+  'To override a total, add a line such as `jdoe,total,0,no work` to the CSV file that `overrides` names in ' +
+  'grading.yaml. Its header is `student,test,points,reason`.';
+
 /** Tells the teacher how to work through the list. */
 export function howToSettle(groups: readonly HeldGroup[], assignment: string | undefined): string[] {
   const place =
@@ -128,5 +132,6 @@ export function howToSettle(groups: readonly HeldGroup[], assignment: string | u
   return [
     'No export has a held grade. Settle each reason, and grade again.',
     ...(groups.some(({ accept }) => accept !== undefined) ? [place] : []),
+    ...(groups.some(({ advice }) => /override the total/i.test(advice)) ? [TO_OVERRIDE] : []),
   ];
 }

@@ -3,7 +3,7 @@ import type { RunView } from '@lockstep/viewer';
 import { visibleText } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
 import { dueInText } from '../time/late.ts';
-import { toLocal } from '../time/zones.ts';
+import { formatTime } from '../time/moments.ts';
 import type { SubmissionResult, TestResult } from '../formats/results.ts';
 import type { Results } from '../formats/results.ts';
 
@@ -64,14 +64,6 @@ export function formatInterval({ low, high }: TestResult['interval']): string {
 /** A valid HTML anchor for any name. */
 export function anchorOf(name: string): string {
   return `s-${createHash('sha256').update(name).digest('hex').slice(0, 10)}`;
-}
-
-function formatTime(ms: number, zone = 'Z'): string {
-  const time = new Date(toLocal(ms, zone))
-    .toISOString()
-    .replace('T', ' ')
-    .replace(/(\.000)?Z$/, '');
-  return `${time} ${zone.replace(/^Z$|^(?=[+-])/i, 'UTC')}`;
 }
 
 /** Says when the work was handed in, in the course's time zone, if that is known. */

@@ -199,3 +199,12 @@ function plainName(name: string): string {
 export function formatUtc(ms: number): string {
   return `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
+
+/** Formats a time as the clocks in a zone show it, as in `2026-10-01 23:59:00 Europe/Berlin`. */
+export function formatTime(ms: number, zone = 'Z'): string {
+  const time = new Date(toLocal(ms, zone))
+    .toISOString()
+    .replace('T', ' ')
+    .replace(/(\.000)?Z$/, '');
+  return `${time} ${zone.replace(/^Z$|^(?=[+-])/i, 'UTC')}`;
+}

@@ -134,7 +134,7 @@ function addResultOptions(command: Command): Command {
     )
     .option(
       '--confirm-changes',
-      'regrade a class with harsher terms, fewer overrides or extensions, or other work',
+      'regrade a class with harsher terms, changed overrides, fewer extensions, or other work',
     )
     .option(
       '--compare <results.json>',

@@ -13,6 +13,14 @@ import { said, type Io } from '../../terminal/io.ts';
 /** How many students to print for a reason that they all share. The report has the rest. */
 const SHOWN = 8;
 
+/** For these reasons, the teacher looks up each student, and so needs all their names. */
+const ONE_BY_ONE: readonly HeldGroup['reason'][] = [
+  'marked-late',
+  'disputed-lateness',
+  'maybe-handed-in',
+  'draft',
+];
+
 /** Prints the held grades, grouped by reason, each with the step that settles it. */
 export function showHeld(
   io: Io,
@@ -29,8 +37,8 @@ export function showHeld(
   io.out('');
 }
 
-function linesOf(io: Io, { text, grades, advice, accept }: HeldGroup): string[] {
-  const shown = text === undefined ? grades : grades.slice(0, SHOWN);
+function linesOf(io: Io, { reason, text, grades, advice, accept }: HeldGroup): string[] {
+  const shown = text === undefined || ONE_BY_ONE.includes(reason) ? grades : grades.slice(0, SHOWN);
   const more = grades.length - shown.length;
   const linesIn = (one: string): string[] => said(io, one).split('\n');
   return [
