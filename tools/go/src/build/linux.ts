@@ -51,11 +51,13 @@ export const AS_ON_LINUX: readonly Readonly<Record<string, readonly Patch[]>>[] 
   ]),
   reportingCalls('os/exec/lp_wasm.go', /^func [lL]ookPath\(.*\{/m, 'os/exec'),
   reportingCalls('os/pipe_wasm.go', /^func Pipe\(.*\{/m, 'os.Pipe'),
-  reportingCalls(
-    'os/types_unix.go',
-    /^func \(\w+ \*fileStat\) ModTime\(\) time\.Time \{/m,
-    'FileInfo.ModTime',
-  ),
+  // Package net asks for the time of /etc/hosts, which never changes.
+  reporting('os/types_unix.go', (lacks) => [
+    [
+      /^func \(fs \*fileStat\) ModTime\(.*?\{/m,
+      first(`if fs.name != "hosts" { ${lacks('FileInfo.ModTime')} }`),
+    ],
+  ]),
   reportingCalls('plugin/plugin_stubs.go', /^func open\(.*\{/m, 'plugin.Open'),
   {
     'os/executable_wasm.go': [[/^func executable\(.*\{/m, first(`if true { return "${EXECUTABLE}", nil }`)]],
