@@ -28,7 +28,8 @@ const MOST_ERRORS = 12;
 const AT_A_LIMIT =
   /^(?:fatal error|runtime): .*(?:memory|allocate)|^SIGSEGV: |signal: (?:killed|CPU|cpu|file size)|SIG(?:KILL|XCPU)$/m;
 /** Our edits don't compile, the linker misses our part of the runtime, or the `go` command refuses the overlay. */
-const SHORTCUT_REJECTED = /^# (?:runtime|sync|internal\/runtime\/maps)$|runtime\.lockstep|^go: .*overlay/m;
+const SHORTCUT_REJECTED =
+  /^# (?:runtime|sync|syscall|os(?:\/\w+)?|plugin|testing|internal\/runtime\/maps)$|runtime\.lockstep|^go: .*overlay/m;
 
 /** A program that every working installation can build. */
 const CONTROL = new Map([
