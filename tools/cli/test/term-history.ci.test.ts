@@ -1,12 +1,16 @@
 import { readResults } from '@lockstep/grader';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { renderStudentPage } from '../../grader/src/export/student-pages.tsx';
 import { idleRaft, writeFiles } from './run-cli.ts';
 import { cwd, grade, rowsOf, run, TERM, useTerm } from './small-term.ts';
 
 useTerm();
+
+// Many months after the due date, missing work would be held.
+beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-12-01T12:00:00Z') }));
+afterAll(() => void vi.useRealTimers());
 
 async function expectRefusal(name: string, message: string): Promise<void> {
   expect(await grade(name)).toMatchObject({ status: 2, err: expect.stringContaining(message) });
