@@ -64,15 +64,18 @@ export function hasOverrides({ headers }: Table): boolean {
   );
 }
 
-/** Reads a file of overrides. Throws {@link BadGrading}. */
-export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
+function readOverridesTable(file: string, known: string[], encoding: string | undefined): Table {
   if (!existsSync(file))
     throw new BadGrading(
       `There is no file ${file}. A new list of overrides begins with "student,test,points,reason".`,
     );
+  return readTable(file, { known, encoding });
+}
+
+/** Reads a file of overrides. Throws {@link BadGrading}. */
+export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
   const { roster = [], id = [] } = options;
-  const known = [...Object.values(COLUMNS), id].flat();
-  const table = readTable(file, { known, encoding });
+  const table = readOverridesTable(file, [...Object.values(COLUMNS), id].flat(), encoding);
   const { headers, rows, lines } = table;
   const names = new Map(
     Object.entries(COLUMNS).map(([column, usual]) => [column, headerFor(headers, usual)]),

@@ -1,12 +1,11 @@
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
-import { show } from '@lockstep/test-harness/load';
 import { doubtOnDraft, doubtUntil } from '../class/evidence.ts';
 import { handedInMs } from '../class/handed-in.ts';
 import type { Identity } from '../class/match.ts';
 import type { Person, Submission } from '../class/submissions.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
-import { hold, isAboutOwner, isAcceptable, type Hold } from '../formats/holds.ts';
+import { hold, type Hold } from '../formats/holds.ts';
 import { daysLeft, isSamePerson } from '../config/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { answerDoubts, type Accepted } from './accept.ts';
@@ -24,7 +23,8 @@ import { misfitOverrides, outdatedOverrides, unansweredBy, unscopedOverrides } f
 import { doubtOnEarlyDownload, doubtsOnDownload } from './download-doubts.ts';
 import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
-import { isUnchanged, situationsOf, standingsOf, type Standing } from './situation.ts';
+import { situationsOf, standingsOf, type Standing } from './situation.ts';
+import { doubtOnOthers, isMoot, isOverridden } from './work-doubts.ts';
 
 /** What we know about a submission besides its code. */
 export interface HandedIn extends Pick<
@@ -459,35 +459,6 @@ class Settlement {
 /** True if the lab's points may go into a gradebook. */
 export function hasScore({ status, needsReview }: LabResult): boolean {
   return status !== 'not-graded' && needsReview !== true;
-}
-
-/** An override of the lab settles a doubt about its work. An override of one test says nothing about the others. */
-function isOverridden(
-  { reason, lab: id }: Hold,
-  { labs }: SubmissionResult,
-  standings: readonly Standing[],
-): boolean {
-  const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
-  const isAboutWork =
-    id === undefined ? reason === 'unclear-files' : isAcceptable(reason) && !isAboutOwner(reason);
-  const isAnswered = ({ lab }: LabResult): boolean =>
-    standings.some((one) => one.target === lab && isUnchanged(one));
-  return isAboutWork && concerned.every(isAnswered);
-}
-
-/** If the graded files earn all points, no other file could earn more. */
-function isMoot({ reason, lab: id }: Hold, { labs }: SubmissionResult): boolean {
-  const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
-  return (
-    reason === 'unclear-files' &&
-    concerned.every(({ status, points, possible }) => status === 'graded' && points >= possible)
-  );
-}
-
-function doubtOnOthers(others: readonly string[] = []): Hold[] {
-  if (others.length === 0) return [];
-  const names = others.map(show).join(', ');
-  return [hold('several-submissions', `The roster matches this student to other submissions too: ${names}.`)];
 }
 
 function recordOf({ reason, note }: Override, earned: number): NonNullable<SubmissionResult['override']> {
