@@ -16,7 +16,7 @@ export const lag = defineTest<Cluster>({
     "The guest keeps computing, and the backup's machine is slower than the primary's. The primary must " +
     'slow down before the backup falls too far behind, and must leave excess packets on its network card ' +
     "(§2.2, §3.2). The guest must keep running at the backup's pace, without a failover.",
-  points: 2.5,
+  points: 2,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'gauge', maxLag: 200_000 },
@@ -59,7 +59,7 @@ export const lostProgress = defineTest<Cluster>({
   about:
     'The primary waits at the lag limit. The backup catches up, but its messages are lost for 50 ms. The ' +
     'primary must still learn that it may run again (§3.2).',
-  points: 0,
+  points: 0.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'gauge', maxLag: SHORT_LAG },

@@ -35,32 +35,39 @@ export const outputRule = defineTest<Cluster>({
   },
 });
 
-/** The deadlines hold for up to this many waiting packets. */
-const HELD_PACKETS = 200;
+/** More than a backup keeps if it settles for the last 1,000 or 1,024 packets. */
+const HELD_PACKETS = 1_100;
+
+/** About as many as a server can receive. At this rate, the primary crashes before it may suspect its backup. */
+const PACKETS_PER_MS = 8;
 
 export const manyHeld = defineTest<Cluster>({
   id: 'primary-backup/B/many-held',
   title: 'The primary crashes with many held packets',
   about:
-    'The backup gets the entries for 200 answers, but its acknowledgements are lost. The primary crashes ' +
+    'The backup gets the entries for 1,100 answers, but its acknowledgements are lost. The primary crashes ' +
     'while it holds all those answers. The new primary must send every one of them (§2.2).',
   points: 0,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'gauge' },
   async run(cluster) {
-    const { world, gauge } = cluster;
+    const { world, gauge, network } = cluster;
     world.network.block('n2', 'n1');
     for (let number = 1; number <= HELD_PACKETS; number++) {
       gauge.send(number, 0);
-      // The guest's network card can't take all of them at once.
-      if (number % 20 === 0) await world.sleep(2);
+      if (number % PACKETS_PER_MS === 0) await world.sleep(1);
     }
     await world.sleep(world.draw.integer(5, 15));
     world.crash('n1');
     world.network.heal();
     await cluster.nextLive('n1');
-    await cluster.settle();
+    // No deadline covers this many packets, so wait as long as they keep going out.
+    let sentBefore: number;
+    do {
+      sentBefore = network.sent;
+      await cluster.settle();
+    } while (sentBefore < network.sent && network.sent < HELD_PACKETS);
   },
 });
 
@@ -102,7 +109,7 @@ export const heldWrites = defineTest<Cluster>({
   about:
     "The guest writes to the shared disk while the backup's acknowledgements are slow. Nothing fails, but " +
     'each write must still wait until the backup has acknowledged the log up to it (§4.1).',
-  points: 1,
+  points: 0.5,
   servers: 2,
   network: () => compose(labrpc(), slowDirection('n2', 'n1', 10)),
   settings: { guest: 'disk' },

@@ -20,7 +20,7 @@ export const growingLog = defineTest<Cluster>({
   about:
     'A request arrives every 20 ms, and an acknowledgement takes 50 ms. So the newest entries are never ' +
     'acknowledged. An output must wait only for the entries that led to it, and not for later ones (§2.2).',
-  points: 0,
+  points: 0.5,
   servers: 2,
   network: () => compose(labrpc(), slowDirection('n2', 'n1', REPLY_MS)),
   settings: { guest: 'gauge' },
