@@ -60,7 +60,7 @@ export const silentWorker = defineTest<Cluster>({
   about:
     'A worker crashes in its first map task and never returns. Another worker must take over that task. ' +
     'The worker timeout is only 400 ms, and the task takes longer than that (paper §3.3).',
-  points: 0,
+  points: 1,
   servers: 3,
   network: reliable,
   situations: { 'a worker crashed inside of map': 'always' },

@@ -11,7 +11,7 @@ export const jobCount = defineTest<Cluster, Input[]>({
     'Four workers run tasks that take 3 to 5 seconds. Nothing fails and nothing is unusually slow, so ' +
     'every record must be mapped once and every key reduced once. Workers must not flood the coordinator ' +
     'while they wait (paper §3.6: backup tasks are only for stragglers).',
-  points: 4,
+  points: 3,
   servers: 4,
   course: ['job count', 'TestJobCount'],
   network: reliable,

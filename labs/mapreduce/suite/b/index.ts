@@ -8,6 +8,7 @@ import { diskErrors } from './disk-errors.ts';
 import { lostAfterCommit, lostAfterFetch, lostDisk, lostEarly } from './lost-disk.ts';
 import { oneExecution, redoneWhileRead } from './nondeterministic-maps.ts';
 import { hungToTheEnd, returning } from './returning-workers.ts';
+import { slowLinks } from './slow-links.ts';
 import {
   duplicates,
   everythingTwice,
@@ -49,6 +50,7 @@ export const partB = definePart<Cluster>({
     lostAfterCommit,
     lateDuplicates,
     newBoot,
+    slowLinks,
     questionWorlds.duplicate,
     questionWorlds.fetch,
     questionWorlds.loss,

@@ -49,7 +49,7 @@ export const duplicates = defineTest<Cluster, Input[]>({
     'Half of the messages are delivered again up to a second later. A duplicate request for work must ' +
     'not get a second task, and a duplicate report must not mark another task as done. Neither kind of ' +
     'duplicate may reopen a finished task.',
-  points: 2,
+  points: 1,
   servers: 3,
   network: duplicating,
   situations: { 'the job was done': 'always' },
@@ -176,7 +176,7 @@ export const lateDuplicates = defineTest<Cluster>({
     "n1 crashes, so its task becomes idle. n2 restarts once, and goes on to a long task. Then n2's earlier " +
     "requests arrive again, from both of its boots. They must neither get the idle task nor take away n2's own. " +
     'n3 starts last, and must get the idle task.',
-  points: 0,
+  points: 1,
   servers: 3,
   network: reliable,
   situations: { 'old requests arrived again': 'always' },

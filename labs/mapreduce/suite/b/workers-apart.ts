@@ -15,7 +15,7 @@ export const workersApart = defineTest<Cluster, Cut>({
     'After the map phase, the other workers can no longer reach one worker, although the coordinator ' +
     "still can. Reduce workers must report that they can't fetch its output, and its map tasks must run " +
     'again elsewhere (paper §3.3: reduce workers are notified of re-execution).',
-  points: 2,
+  points: 1,
   servers: 3,
   network: reliable,
   situations: { 'map output was out of reach when it was needed': 'always' },
@@ -84,7 +84,7 @@ export const longApart = defineTest<Cluster, number>({
   about:
     'One of three workers reaches only the coordinator, and the map tasks take many worker timeouts in all. ' +
     'If that worker keeps getting tasks, its failed fetches keep the job from finishing.',
-  points: 0,
+  points: 1,
   servers: 3,
   network: reliable,
   situations: { 'the job was done': 'always' },
