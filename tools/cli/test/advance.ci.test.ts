@@ -1,19 +1,22 @@
 import { workedSteps } from '@lockstep/handouts/worked-solution';
+import { discoverLabs } from '@lockstep/test-harness/runner';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { findLab } from '../src/labs/choose.ts';
+import { readSteps } from '../src/labs/handout-order.ts';
 import { readSolution } from '../src/labs/stored.ts';
 import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
 const STEPS = workedSteps(readSolution(join(ROOT, 'labs/kv')));
 
-/** Watches from step 0.1, and saves our solution to one of these steps whenever the watch waits. */
+/** Starts a watch, and saves our solution to one of these steps whenever the watch waits. */
 async function watch(cwd: string, saves: readonly string[], ...flags: string[]): Promise<string> {
   let count = 0;
   const save = (): void =>
     writeFiles(join(cwd, 'impl'), STEPS.find(({ id }) => id === saves[count])?.after ?? {});
   save();
-  const args = 'test kv --impl impl --step 0.1 --watch --seeds 1 --jobs 1'.split(' ');
+  const args = 'test kv --impl impl --watch --jobs 1'.split(' ');
   const { out } = await lockstep([...args, ...flags], {
     cwd,
     onOutput: (text, interrupt) => {
@@ -33,11 +36,43 @@ test('one watch lasts the first evening, stays on a failing step, and finds its 
   expect(awaited(out)).toEqual(['0.2', '2.1', '2.2', '2.3', '3a']);
   expect(out).toMatch(/Moving on to step 1,.*took effect twice.*Your store now executes/s);
   expect(out).toMatch(/Step 0\.2: .*conditional put.*Step 2\.1: .*Your store now executes.*Step 3a: /s);
-  expect(awaited(await watch(cwd, ['2.3'], '--advance'))).toEqual(['3a']);
+  const resumed = await watch(cwd, ['2.3'], '--advance');
+  expect(resumed).toMatch(/^You are at step 3a, .*Step 3a: .*Write your code in impl.kv\.ts/s);
+  expect(awaited(resumed)).toEqual(['3a']);
+});
+
+test('in a fresh clone, the tests find the step, and no report answers its question', async () => {
+  const cwd = makeFolder();
+  const out = await watch(cwd, ['3a'], '--advance');
+  expect(out).toMatch(/Step 3a passes.*You are at step 3b, .*Answer the question before you save/s);
+  expect(out).not.toContain('✗');
+  expect((await lockstep(['labs', 'kv'], { cwd: join(cwd, 'impl') })).out).toMatch(/✓ +3a .*\n→ +3b /);
+});
+
+test('a watch without a lab resumes the latest work, at a step that an edit has broken', async () => {
+  const cwd = makeFolder();
+  await lockstep(['new', 'raft'], { cwd });
+  await lockstep('new kv --step 1'.split(' '), { cwd });
+  writeFiles(join(cwd, 'work/kv'), STEPS[0]?.after ?? {});
+  await lockstep('test kv --impl work/kv --step 0.2 --jobs 1'.split(' '), { cwd });
+  const { out } = await lockstep('test --watch --advance --jobs 1'.split(' '), {
+    cwd,
+    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
+  });
+  expect(out).toMatch(/^You are at step 0\.2, .*✗.*passed before your edits/s);
+});
+
+test('a test of the graded parts ticks the first steps too', async () => {
+  const cwd = makeFolder();
+  const steps = workedSteps(readSolution(join(ROOT, 'labs/raft')));
+  writeFiles(join(cwd, 'work/raft'), steps.find(({ id }) => id === '1')?.after ?? {});
+  const tests = readSteps(findLab(await discoverLabs('raft'), 'raft'))[2]?.tests.join() ?? '';
+  await lockstep(['test', 'raft', '--impl', 'work/raft', '--test', tests, '--jobs', '1'], { cwd });
+  expect((await lockstep(['labs'], { cwd })).out).toMatch(/^raft +3 of \d+ +\d+ of 100 +2 /m);
 });
 
 test('without --advance, a watch keeps testing its step', async () => {
-  const out = await watch(makeFolder(), ['0.1', '0.2']);
+  const out = await watch(makeFolder(), ['0.1', '0.2'], '--step', '0.1');
   expect(out.match(/(?<=✓ )kv\S+/g)).toEqual(['kv/0/put-and-get', 'kv/0/put-and-get']);
 });
 
@@ -85,13 +120,16 @@ async function stopWithDoubleVotes(): Promise<string> {
 
 const AT_STOP = 'test raft --impl short/raft --step 5b --seeds 1 --jobs 1'.split(' ');
 
-test("a pass that breaks an earlier step gets that step's report, and keeps its points and status", async () => {
+test('a pass that breaks an earlier step gets its report, keeps its points, and fails the command', async () => {
   const cwd = await stopWithDoubleVotes();
-  const { out, status } = await lockstep([...AT_STOP, '--json', 'out.json'], { cwd });
+  const { out, status } = await lockstep([...AT_STOP, '--json', 'out.json', '--junit', 'out.xml'], { cwd });
   expect(out).toMatch(/(\d+) of \1 points.*✗.*Replay it.*Step 5b isn't done yet.*passed before/s);
   expect(out).not.toMatch(/One design|next stop/);
-  expect(readFileSync(join(cwd, 'out.json'), 'utf8')).not.toContain('"fail"');
-  expect(status).toBe(0);
+  expect(JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8'))).toMatchObject({
+    heldBy: { verdict: { status: 'fail' } },
+  });
+  expect(readFileSync(join(cwd, 'out.xml'), 'utf8')).toMatch(/raft earlier steps.*<failure/s);
+  expect(status).toBe(1);
 });
 
 test("the first evening doesn't end while the store gets an edge case wrong", async () => {

@@ -58,7 +58,7 @@ describe.each(await discoverLabs())('in $id', (lab) => {
     const inOrder = learnerOf(lab, steps);
     for (const { tests } of steps)
       for (const advise of [inOrder, learnerOf(lab, steps)]) {
-        await advise(failing([]), tests);
+        await advise(failing([]), tests, true);
         for (const id of tests.slice(-1)) {
           expect((await advise(failing([id]), tests)).setback).toMatchObject({
             kind: 'regression',

@@ -132,9 +132,10 @@ describe('a student', () => {
       const ofLab = await run(`${command} raft --step 1`);
       expect(await run(`${command} lab3a --step 1`)).toEqual({ ...ofLab, status: 0 });
     }
-    const { out } = await run('labs lab3a');
+    const { out } = await run('labs lab3a --tests');
     expect(out).toContain('raft/A/');
     expect(out).not.toContain('raft/B/');
+    expect((await run('labs lab3a')).out.match(/Part \w/g)).toEqual(['Part 0', 'Part A']);
   });
 
   test("reads that a failed test isn't graded", async () => {

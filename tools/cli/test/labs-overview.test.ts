@@ -1,23 +1,44 @@
 import { expect, test } from 'vitest';
 import { labs } from '../src/commands/labs/labs.ts';
 import { processIo } from '../src/terminal/io.ts';
+import { lockstep, makeFolder } from './run-cli.ts';
 
-test.each([
-  [true, undefined, false],
-  [true, 'raft', true],
-  [false, undefined, true],
-])('with a terminal (%s) and the lab %s, labs lists single tests: %s', async (isTTY, lab, hasTests) => {
-  let text = '';
-  const screen = { isTTY, write: (more: string) => (text += more) };
-  await labs(processIo({ env: {}, stdout: screen, stderr: screen }), {}, lab);
-  expect([text.includes('Raft'), text.includes('raft/A/initial-election')]).toEqual([true, hasTests]);
+test('the overview fits a screen, also in a pipe', async () => {
+  const { out } = await lockstep(['labs'], { cwd: makeFolder() });
+  expect(out).toContain('Raft');
+  expect(out.split('\n').length).toBeLessThan(24);
+});
+
+test('the overview and the list of steps show the progress in work, and mark the next step', async () => {
+  const cwd = makeFolder();
+  await lockstep('new raft --step 2'.split(' '), { cwd });
+  expect((await lockstep(['labs'], { cwd })).out).toMatch(/^raft +3 of \d+ +\d+ of 100 +2 /m);
+  const { out } = await lockstep(['labs', 'raft'], { cwd });
+  expect(out.match(/^[✓→] +\S+/gm)?.map((row) => row.replace(/ +/, ''))).toEqual([
+    '✓0.1',
+    '✓0.2',
+    '✓1',
+    '→2',
+  ]);
+  expect(out).toMatch(/^✓ +1 +(\d+) of \1 .*\n→ +2 +0 of \d/m);
+  expect(out).toContain('test raft --impl work/raft --watch --advance');
+});
+
+test('work without stored runs gets no ticks, but the command that finds its step', async () => {
+  const { out } = await lockstep(['labs', 'raft'], { cwd: makeFolder({ 'work/raft/raft.ts': '' }) });
+  expect(out).toMatch(/hasn't been tested here yet.*\n.* --watch --advance/);
+  expect(out).not.toMatch(/[✓→]/);
 });
 
 test("a lab's tests fit a terminal of 80 columns, and a pipe gets one line for each", async () => {
   const linesOf = async (isTTY: boolean) => {
     let text = '';
     const screen = { isTTY, columns: 80, write: (more: string) => (text += more) };
-    await labs(processIo({ env: { NO_COLOR: '1' }, stdout: screen, stderr: screen }), {}, 'raft');
+    await labs(
+      processIo({ env: { NO_COLOR: '1' }, stdout: screen, stderr: screen }),
+      { tests: true },
+      'raft',
+    );
     return text.trimEnd().split('\n').slice(2);
   };
   expect((await linesOf(true)).filter((line) => line.length > 80)).toEqual([]);

@@ -63,7 +63,7 @@ test('a new folder has starter and types with Chinese comments, and keeps its na
   const cwd = makeFolder();
   const { out } = await lockstep(['new', 'raft', 'crash', '--lang', 'zh'], { cwd });
   expect(out).toMatch(/\bcrash\b/);
-  expect(out).toMatch(/ --step 0.1 --watch --advance --lang zh-CN$/m);
+  expect(out).toMatch(/ --watch --advance --lang zh-CN$/m);
   expect(readFileSync(join(cwd, 'crash/raft.ts'), 'utf8')).toMatch(/\/\/ .*\p{Script=Han}/u);
   expect(readFileSync(join(cwd, 'crash/.lockstep-api/raft.ts'), 'utf8')).toContain('向复制日志提出一条命令');
   expect(existsSync(join(cwd, 'crash/zh-CN'))).toBe(false);

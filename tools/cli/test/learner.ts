@@ -1,8 +1,15 @@
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
+import {
+  COUNTING_SEEDS,
+  progressOf,
+  runsThatMatter,
+  stepsNeededBy,
+  type StoredRun,
+} from '@lockstep/handouts/progress';
 import type { Step } from '@lockstep/handouts/steps';
+import { planOf } from '../src/code/progress.ts';
 import { allTests } from '../src/labs/choose.ts';
 import { adviseStep, alwaysFailing, earlierTests, type Advice } from '../src/testing/steps/advised-step.ts';
-import { updatePassed } from '../src/testing/steps/finished-steps.ts';
 import { scriptedFirst, shortestFailures } from '../src/testing/report/pick-failure.ts';
 
 /** Returns a test's runs on one version of the code. */
@@ -10,7 +17,18 @@ export type Code = (test: string) => Promise<Row[]>;
 
 /** Returns a function that advises as `lockstep test` does, and remembers its earlier calls. */
 export function learnerOf(lab: LabInfo, steps: readonly Step[]) {
-  let passed: string[] = [];
+  const [plan, versions] = [planOf(lab), [] as Code[]];
+  let stored: StoredRun[] = [];
+  const versionOf = (code: Code) => ({
+    code: String(versions.includes(code) ? versions.indexOf(code) : versions.push(code) - 1),
+  });
+  const store = async (code: Code, tests: readonly string[], seeds: number): Promise<void> => {
+    for (const test of tests) {
+      const failed = (await code(test)).find(({ verdict }) => verdict.status === 'fail');
+      const status = failed === undefined ? 'pass' : 'fail';
+      stored.push({ ...versionOf(code), test, at: 0, status, seeds, seed: failed?.seed ?? '1' });
+    }
+  };
   return async (code: Code, chosen: readonly string[], hasChosenStep = false): Promise<Advice> => {
     const results = [];
     for (const id of chosen) {
@@ -18,17 +36,27 @@ export function learnerOf(lab: LabInfo, steps: readonly Step[]) {
       const status = runs.some(({ verdict }) => verdict.status === 'fail') ? 'fail' : 'pass';
       results.push({ id, part: id.split('/')[1] ?? '', status, runs } as const);
     }
-    passed = updatePassed(steps, passed, results);
+    await store(code, chosen, COUNTING_SEEDS);
+    if (hasChosenStep && results.every(({ status }) => status === 'pass')) {
+      const { id = '' } = steps.find(({ tests }) => tests[0] === chosen[0]) ?? {};
+      await store(
+        code,
+        stepsNeededBy(plan, id).flatMap(({ tests }) => tests),
+        1,
+      );
+    }
+    stored = runsThatMatter(stored);
+    const passed = progressOf(plan, stored, versionOf(code)).passed.steps;
     const [all, runs] = [allTests(lab), results.flatMap((one) => one.runs)];
     const tests = chosen.flatMap((id) => all.filter((one) => one.id === id));
     const [shown] = scriptedFirst(shortestFailures(tests, runs), tests, results);
-    const progress = { lab, steps, results, runs, shown, passed, hasChosenStep };
-    for (const id of earlierTests(progress)) {
+    const findings = { lab, steps, results, runs, shown, passed, hasChosenStep };
+    for (const id of earlierTests(findings)) {
       const own = (await code(id)).slice(0, chosen.includes(id) ? undefined : 1);
       if (!chosen.includes(id)) runs.push(...own);
       if (alwaysFailing([id], own) !== undefined) break;
     }
-    return adviseStep(progress);
+    return adviseStep(findings);
   };
 }
 

@@ -7,7 +7,7 @@ import { extract } from 'tar';
 import { describe, expect, test } from 'vitest';
 import { folderId, knownFailures } from '../src/code/known-failures.ts';
 import { loadImplementation } from '../src/code/load.ts';
-import { passedBy } from '../src/code/passed-tests.ts';
+import { progressInFolder } from '../src/code/progress.ts';
 import { findLab } from '../src/labs/choose.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
@@ -41,9 +41,10 @@ describe('a work folder of 0692f385e', () => {
     // The cache names the list after the folder's id, which differs on each machine.
     const key = createHash('sha256').update(folderId(path)).digest('hex');
     cpSync(join(cwd, 'passed-tests.txt'), join(cacheFolderHere(), 'passed', `raft-${key.slice(0, 16)}`));
-    const passed = passedBy({ lab: raft, source: { path }, layers: {} });
-    expect(passed).toHaveLength(8);
-    expect(passed).toContain('raft/A/initial-election');
+    const { passed, next } = progressInFolder(raft, path);
+    expect(passed.tests).toHaveLength(8);
+    expect(passed.tests).toContain('raft/A/initial-election');
+    expect([passed.steps, next]).toEqual([['0.1', '0.2', '1'], '2']);
   });
 
   test('needs no new settings', async () => {

@@ -49,7 +49,7 @@ describe('lockstep labs', () => {
   test('lists labs, parts and tests with their points, as text and as JSON', async () => {
     const cwd = makeFolder();
     const [forPeople, forPrograms] = [
-      await lockstep(['labs'], { cwd }),
+      await lockstep(['labs', '--tests'], { cwd }),
       await lockstep(['labs', '--json'], { cwd }),
     ];
     expect(forPeople.out).toContain(ELECTION);
@@ -300,7 +300,7 @@ describe('lockstep new', () => {
     const cwd = makeFolder({ 'mine/raft.ts': idleRaft() });
     const fresh = await lockstep(['new', 'raft', 'work'], { cwd });
     expect(fresh.out).toContain('Added to work: raft.ts');
-    expect(fresh.out).toContain('test raft --impl work --step 0.1 --watch');
+    expect(fresh.out).toContain('test raft --impl work --watch --advance');
     const added = await lockstep(['new', 'raft', 'mine'], { cwd });
     expect(added.out).toMatch(/Kept existing files: .*raft\.ts/);
     expect(readFileSync(join(cwd, 'mine/raft.ts'), 'utf8')).toBe(idleRaft());

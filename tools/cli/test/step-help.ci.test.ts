@@ -26,7 +26,8 @@ const STATUS = /^ {2}status\(\).*\{$/m;
 
 test('an edit that breaks a passed step is called that, and the learner stays on their step', async () => {
   const work = await workAt('raft', '1');
-  await work.run('--part 0');
+  // Only a pass with the usual seeds counts.
+  await work.run('--part 0 --seeds 5');
   for (const folder of ['mine', 'ours']) {
     work.edit(STATUS, "$& throw new Error('oops');", folder);
     const out = await work.run('--step 1', folder);

@@ -79,7 +79,7 @@ test("a stop's text comes before its step, when the stop begins and when it's re
 test('a new folder begins with the first step, and the only command is for that folder', async () => {
   const { out } = await run('new kv mine');
   expect(out).toMatch(/First steps.*Step 0\.1: .*Paste this/s);
-  expect(out.match(/--impl .*/g)).toEqual(['--impl mine --step 0.1 --watch --advance']);
+  expect(out.match(/--impl .*/g)).toEqual(['--impl mine --watch --advance']);
 });
 
 test("a part's first step comes with the sections that lead up to it", async () => {
@@ -140,7 +140,19 @@ test("a question's folder doesn't advance to the next step, but a folder for the
   const begin = async (folder: string): Promise<string> =>
     (await lockstep(['new', 'raft', folder, '--step', '5b'], { cwd: makeFolder() })).out;
   expect(await begin('work/raft-step-5b')).toMatch(/--step 5b --watch\n?$/);
-  expect(await begin('work/raft')).toMatch(/--step 5b --watch --advance\n?$/);
+  expect(await begin('work/raft')).toMatch(/work\/raft --watch --advance\n?$/);
+});
+
+test('a step names the files that the learner has, and the entry in place of the others', async () => {
+  const cwd = makeFolder({ 'work/raft/raft.ts': '', 'work/raft/rpc.ts': '' });
+  const read = async (step: string) => (await lockstep(`labs raft --step ${step}`.split(' '), { cwd })).out;
+  expect(await read('5b')).toContain('Write your code in work/raft/raft.ts, work/raft/rpc.ts.');
+  expect(await read('7b')).toContain('Write your code in work/raft/raft.ts.');
+});
+
+test('only a step with a question says to answer before a report does', async () => {
+  expect((await run('labs raft --step 5b')).out).toMatch(/Question:.*Answer the question before you save/s);
+  expect((await run('labs raft --step 2')).out).not.toContain('Answer the question');
 });
 
 test('a message is wrapped for a terminal or for COLUMNS, and stays one line in a pipe', () => {

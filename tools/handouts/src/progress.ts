@@ -22,7 +22,7 @@ import {
   type Ticks,
 } from './stored-runs.ts';
 
-export { COUNTING_SEEDS, counts, keyOf, runsThatMatter, runsToRenew } from './stored-runs.ts';
+export { COUNTING_SEEDS, counts, keyOf, runOfTicks, runsThatMatter, runsToRenew } from './stored-runs.ts';
 export type { StoredRun, Tested, Ticks } from './stored-runs.ts';
 
 /** A step, as far as progress depends on it. */
@@ -34,6 +34,8 @@ export interface PlannedStep {
   readonly tests: readonly string[];
   /** True if a later step passes only while this step's tests still do. */
   readonly isRequired?: boolean | undefined;
+  /** True if a learner may skip it. Once a later step has passed, it waits until the end, even if it fails. */
+  readonly isOptional?: boolean | undefined;
 }
 
 /** A part, with the exact points of its tests. */
@@ -140,7 +142,7 @@ export function progressOf<Run extends StoredRun>(
     .some(
       ({ id, points }) => points > 0 && passed.tests.includes(id) && tests.get(id)?.verdict.status === 'fail',
     );
-  const next = nextOf(steps, passed, done);
+  const next = nextOf(plan, steps, passed, done);
   return { ...scoresOf(plan, tests, passed), tests, steps, passed, done, hasOutdatedPoints, next };
 }
 
@@ -267,11 +269,17 @@ function doneOf(plan: Plan, states: Progress['steps'], tests: Tests, passed: Tic
   return { steps: idsOf(plan.steps.filter(isDone)), parts: idsOf(parts) };
 }
 
-function nextOf(states: Progress['steps'], passed: Ticks, done: Progress['done']): string | undefined {
-  const ids = [...states.keys()];
-  const reached = ids.findLastIndex((id) => passed.steps.includes(id));
-  const left = ids.filter((id) => !done.steps.includes(id));
-  return left.find((id) => ids.indexOf(id) > reached || states.get(id)?.state !== 'open') ?? left[0];
+function nextOf(
+  { steps }: Plan,
+  states: Progress['steps'],
+  passed: Ticks,
+  done: Progress['done'],
+): string | undefined {
+  const reached = steps.findLastIndex(({ id }) => passed.steps.includes(id));
+  const left = steps.filter(({ id }) => !done.steps.includes(id));
+  const isLeftOut = ({ id, isOptional }: PlannedStep): boolean =>
+    states.get(id)?.state === 'open' || (isOptional === true && !passed.steps.includes(id));
+  return (left.find((step) => steps.indexOf(step) > reached || !isLeftOut(step)) ?? left[0])?.id;
 }
 
 function scoresOf(

@@ -85,6 +85,11 @@ export function isRequired({ text, tests }: Step): boolean {
   return tests.length > 0 && !text.includes(HARDER_FAULTS) && !text.includes(OPTIONAL);
 }
 
+/** True if a learner may skip this step. */
+export function isOptional({ text }: Pick<Step, 'text'>): boolean {
+  return text.includes(OPTIONAL);
+}
+
 /** True if a later step passes only while this step's tests still do. */
 export function isRechecked(step: Step): boolean {
   return isRequired(step) || step.text.includes(EDGE_CASES);

@@ -75,6 +75,11 @@ export function counts(run: Pick<StoredRun, 'status' | 'seeds'> | undefined): bo
   return run?.status === 'pass' && run.seeds >= COUNTING_SEEDS;
 }
 
+/** Returns the record that stands for the unknown runs behind these ticks. */
+export function runOfTicks(ticks: Ticks, at: number): StoredRun {
+  return { test: '', code: '', at, status: 'pass', seeds: 0, seed: '', ticks };
+}
+
 /** Groups the runs, which are oldest first, by the {@link keyOf} their code. */
 export function evidenceOf<Run extends StoredRun>(runs: readonly Run[]): Map<string, Evidence<Run>> {
   const all = new Map<string, Evidence<Run>>();

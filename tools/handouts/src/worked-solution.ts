@@ -51,6 +51,12 @@ export function diffOf(before: Files, after: Files): string {
     .join('');
 }
 
+/** Lists the files that a result of {@link diffOf} adds or changes. */
+export function changedFiles(diff: string): string[] {
+  const names = diff.trim() === '' ? [] : parsePatch(diff).flatMap(({ newFileName }) => newFileName ?? []);
+  return names.filter((name) => name !== NO_FILE).map((name) => name.slice('b/'.length));
+}
+
 /** Applies a result of {@link diffOf}. Returns `undefined` if it doesn't fit. */
 function applyDiff(before: Files, diff: string): Files | undefined {
   const after = { ...before };

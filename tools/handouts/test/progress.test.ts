@@ -33,6 +33,13 @@ test('a step has its points at once, and its tick when the steps before it have 
   expect(on('a', own, ran('a', [T1], ONE_SEED)).done.steps).toEqual(['1', '2']);
 });
 
+test('an optional step that fails waits until the end, once a later step has passed', () => {
+  const plan = { ...PLAN, steps: PLAN.steps.map((step) => ({ ...step, isOptional: step.id === '3' })) };
+  const nextAfter = (tests: readonly string[]): string | undefined =>
+    progressOf(plan, [...ran('a', [T1, T2A, T2B, ...tests]), ...ran('a', [T3], FAILS)], { code: 'a' }).next;
+  expect([nextAfter([]), nextAfter([T5]), nextAfter([T5, T6])]).toEqual(['3', '6', '3']);
+});
+
 test('one seed, a void run and a stopped run earn nothing', () => {
   for (const change of [ONE_SEED, { status: 'void' }, { status: 'unfinished' }] as const)
     expect(on('a', ran('a', ALL, change)).passed).toEqual({ tests: [], steps: [], parts: [] });

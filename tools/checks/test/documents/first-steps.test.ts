@@ -80,7 +80,7 @@ function vote(code: string): string {
 test('the first steps of the Raft handout make the first two tests pass', async () => {
   const cwd = makeFolder();
   const made = await lockstep(['new', 'raft', 'work'], { cwd });
-  const next = suggestedAt(/.* test .*(?= --watch)/, made.out);
+  const next = [...suggestedAt(/.* test .*(?= --watch --advance)/, made.out), '--step', '0.1'];
   const untouched = await lockstep([...next, '--seeds', '1'], { cwd, env: { COLUMNS: '80' } });
   expect(untouched.out).toContain('not implemented: Raft part A: status()');
   expect(untouched.out).not.toContain('…');

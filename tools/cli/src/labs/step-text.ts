@@ -1,5 +1,6 @@
 /* Prints a step of a handout: its text, its hints and our answer. Each of them appears only when it's asked for. */
 import { designIn, lineOfDeclaration } from '@lockstep/handouts/design';
+import { questionIn } from '@lockstep/handouts/question';
 import { withoutWatchCommands } from '@lockstep/handouts/site-text';
 import { WHEN_DONE, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -36,6 +37,7 @@ export function printSteps(io: Io, lab: LabInfo, steps: readonly ShownStep[], st
       headingOf(io, said(io, `Step ${step.id}: ${step.title}`)),
       ...noteOnLanguage(io, step),
       ...textOf(step.text),
+      ...adviceToAnswer(io, step),
       ...promiseOfDesign(io, step),
       ...listOfHints(io, lab, step),
     ];
@@ -63,6 +65,14 @@ function headingOf(io: Io, markdown: string): string {
 function noteOnLanguage(io: Io, { isEditedInEnglish }: MaybeEnglish): string[] {
   if (isEditedInEnglish !== true) return [];
   return plainBlocks(io, said(io, 'Your teacher has edited this text only in English.'), '');
+}
+
+/** A report states the rule that a run has broken, and that rule is often the answer. */
+function adviceToAnswer(io: Io, { text }: Step): string[] {
+  if (questionIn(text) === undefined) return [];
+  const advice =
+    "Answer the question before you save or run the tests: a failure's report may give the answer away.";
+  return plainBlocks(io, said(io, advice), '');
 }
 
 /** A step's text may refer to its fold "One design", which the terminal leaves out until a pass. */

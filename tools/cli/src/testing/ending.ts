@@ -3,7 +3,6 @@ import { findSteps } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { unlessAround } from '../code/own-work.ts';
-import { notePassed, passedBy } from '../code/passed-tests.ts';
 import { replayCommand } from '../failures/failure-view.ts';
 import { commandName } from '../labs/assignments.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
@@ -18,7 +17,6 @@ import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
 import { stepAndNext } from './steps/advance.ts';
 import { suggestSearch } from './results/advice.ts';
-import { updatePassed } from './steps/finished-steps.ts';
 import { showNextStep } from './steps/next-step.ts';
 import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './plan/prepare.ts';
 import { showRaceChecks } from './results/races.ts';
@@ -58,11 +56,6 @@ export async function showEnd(
   start: Tested | undefined,
 ): Promise<void> {
   showRaceChecks(io, labs);
-  for (const {
-    suite: { lab, loaded },
-    report,
-  } of labs)
-    notePassed(loaded, updatePassed(readSteps(lab), passedBy(loaded), report.tests));
   if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
   if (signal.aborted && labs.some(({ rows }) => rows.length > 0))
     io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);

@@ -4,6 +4,7 @@ import type { Chosen } from '../code/choose-code.ts';
 import { knownFailures } from '../code/known-failures.ts';
 import { layerFolders } from '../code/layers.ts';
 import { withModule } from '../code/own-work.ts';
+import { storeResults } from '../code/progress.ts';
 import { showIfOurs } from '../code/whose.ts';
 import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
@@ -11,9 +12,10 @@ import { fitted } from '../terminal/fitted.ts';
 import { CODE_CHANGED, interruptible } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
-import { advance, showWatchedStep, takeBackPass } from './steps/advance.ts';
+import { advance, showWatchedStep, takeBackPass, type Move } from './steps/advance.ts';
 import { showCauses } from './explaining/causes.ts';
 import { confirmPass, tryEarlierSteps } from './steps/earlier-steps.ts';
+import { recordTested } from './steps/record.ts';
 import { showEnd, showTotals } from './ending.ts';
 import { explainFirst } from './explaining/failures.ts';
 import { LastFailures } from './explaining/last-failures.ts';
@@ -57,13 +59,18 @@ async function testWith(
   let options = first;
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
-  const doubted = new Set<string>();
-  const once = async (signal: AbortSignal, checked = new Set<string>()): Promise<number> => {
+  const follow = async ({ options: next, isDue }: Move, signal: AbortSignal): Promise<number> => {
+    options = next;
+    return isDue ? once(signal) : EXIT.ok;
+  };
+  const once = async (signal: AbortSignal): Promise<number> => {
     passed = undefined;
-    const suite = await prepareSuite(labs, lab, options).catch((error: unknown) => {
-      // Ctrl-C reaches the compiler too, and its failure says nothing about the code.
-      if (!signal.aborted || signal.reason === CODE_CHANGED) throw error;
-    });
+    if (options.advance === true && options.step === undefined) {
+      const { resume } = await import('./steps/resume.ts');
+      const move = await unlessInterrupted(resume(io, { labs, lab, options, keepers, signal }), signal);
+      return move === undefined ? EXIT.interrupted : follow(move, signal);
+    }
+    const suite = await unlessInterrupted(prepareSuite(labs, lab, options), signal);
     if (suite === undefined) return EXIT.interrupted;
     const run = runsOf(options.watch ? withFailuresFirst(suite, last) : suite, keepers, signal);
     // A step's report takes less time than the check of its types, so the check must not compete with it.
@@ -89,7 +96,8 @@ async function testWith(
     checkTypes();
     showTotals(io, tested);
     const whole = await withKnownFailures(io, tested, signal);
-    const isHeld = whole.status === EXIT.ok && !(await confirmPass(io, whole, { checked, doubted }, signal));
+    await recordTested(whole, signal);
+    const isHeld = whole.status === EXIT.ok && !(await confirmPass(io, whole, signal));
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
     if (whole.status === EXIT.ok && !isHeld && options.seed === undefined) passed = suite;
     const start = tested.failures.length > 1 && tested.isExplained !== true ? tested : undefined;
@@ -98,10 +106,8 @@ async function testWith(
     showIfOurs(io, [lab], options);
     await showTypeErrors(whole.status === EXIT.failed);
     if (signal.aborted) return EXIT.interrupted;
-    if (whole.status !== EXIT.ok || isHeld) return whole.status;
-    const next = await advance(io, suite);
-    options = next.options;
-    return next.isDue ? once(signal, checked) : EXIT.ok;
+    if (isHeld) return EXIT.failed;
+    return whole.status === EXIT.ok ? follow(await advance(io, suite), signal) : whole.status;
   };
   if (!options.watch) return interruptible(once);
   let hasSearched = false;
@@ -110,25 +116,40 @@ async function testWith(
     if (passed === undefined || ms === 0) return EXIT.ok;
     if (!hasSearched) explainSearch(io);
     hasSearched = true;
-    const { status, hasFailed } = await searchFurther(io, passed, { ms, doubted }, signal);
+    const { status, hasFailed } = await searchFurther(io, passed, ms, signal);
     if (hasFailed) takeBackPass(io, (options = passed.options));
     return status;
   });
+}
+
+/** Ctrl-C reaches the compiler too, and its failure says nothing about the code. */
+async function unlessInterrupted<T>(building: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
+  try {
+    return await building;
+  } catch (error) {
+    if (!signal.aborted || signal.reason === CODE_CHANGED) throw error;
+    return undefined;
+  }
 }
 
 /** Tries the earlier steps with all seeds, and then the passed tests with new seeds. */
 async function searchFurther(
   io: Io,
   passed: SuiteRun,
-  { ms, doubted }: { readonly ms: number; readonly doubted: Set<string> },
+  ms: number,
   signal: AbortSignal,
 ): Promise<{ status: number; hasFailed: boolean }> {
-  const known = knownFailures(passed.loaded).length;
-  let status = await tryEarlierSteps(io, passed, doubted, signal);
+  const startedAt = Date.now();
+  let status = await tryEarlierSteps(io, passed, signal);
   if (status === EXIT.ok)
     status = await (await import('./searching/keep-looking.ts')).keepLooking(io, passed, ms, signal);
   // A rare failure counts even if a save has cut the search short.
-  return { status, hasFailed: status === EXIT.failed || knownFailures(passed.loaded).length > known };
+  const found = knownFailures(passed.loaded).filter(({ foundAt }) => foundAt >= startedAt);
+  storeResults(
+    passed,
+    found.map(({ test, seed }) => ({ test, seed, seeds: 1, status: 'fail' })),
+  );
+  return { status, hasFailed: status === EXIT.failed || found.length > 0 };
 }
 
 function explainSearch(io: Io): void {

@@ -1,14 +1,12 @@
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
-import { notePassed, passedBy } from '../code/passed-tests.ts';
 import { CHECK_MS } from '../failures/check-fix.ts';
-import { readSteps } from '../labs/handout-order.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { DEFAULT_SEEDS } from '../terminal/seed-option.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { showLogHint, showTotals } from '../testing/ending.ts';
 import { explainFirst } from '../testing/explaining/failures.ts';
-import { updatePassed } from '../testing/steps/finished-steps.ts';
+import { recordTested } from '../testing/steps/record.ts';
 import { showUnwrittenLayer } from '../testing/steps/next-step.ts';
 import { prepareSuite, type SuiteRun } from '../testing/plan/prepare.ts';
 import { withKnownFailures } from '../testing/searching/repeat-known.ts';
@@ -127,11 +125,13 @@ export class LabRun {
     await Promise.all([...this.#keepers, this.#recorder].map((keeper) => keeper.close()));
     // A cancelled run has no score, and its code may have changed since.
     if (this.#isCancelled || this.#finished.length === 0) return;
-    const { lab, loaded, seeds } = this.#suite;
+    const { loaded, seeds } = this.#suite;
     const tests = this.#finished.flatMap(({ suite }) => suite.tests);
     const rows: Row[] = this.#finished.flatMap((tested) => tested.rows);
     const report = makeReport(loaded, tests, seeds, rows);
-    notePassed(loaded, updatePassed(readSteps(lab), passedBy(loaded), report.tests));
+    const knownFailures = this.#finished.flatMap((tested) => tested.report.knownFailures ?? []);
+    const { signal } = new AbortController();
+    await recordTested({ suite: this.#suite, rows, report: { ...report, knownFailures } }, signal);
 
     const lines: string[] = [];
     const io = ioInto(lines, this.#target);
@@ -139,7 +139,7 @@ export class LabRun {
     const status = hasFailed ? EXIT.failed : EXIT.ok;
     showTotals(io, { suite: this.#suite, status, report, rows, failing: [], failures: [], isPartial: false });
     // vitest doesn't check types itself.
-    await startTypeCheck({ ...io, err: io.out }, this.#suite, new AbortController().signal)(hasFailed);
+    await startTypeCheck({ ...io, err: io.out }, this.#suite, signal)(hasFailed);
     const [first] = this.#finished;
     if (!hasFailed && first !== undefined && loaded.bundle.js.includes('console.'))
       showLogHint(io, first.suite);

@@ -359,7 +359,7 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
     const advice =
       meant.length > 0
         ? `Did you mean ${[...new Set(meant)].join(', ')}?`
-        : '`lockstep labs LAB` lists the tests.';
+        : '`lockstep labs LAB --tests` lists the tests.';
     throw new BadGrading(`${lab.title} has no test "${pattern}". ${advice}`);
   }
 }

@@ -13,6 +13,7 @@ import { changedBy } from '../functions.ts';
 import { DESIGN_FOLD, lineOfDeclaration } from '@lockstep/handouts/design';
 import { questionIn } from '@lockstep/handouts/question';
 import {
+  isOptional,
   isRechecked,
   sectionsOf,
   testsWithoutStep,
@@ -114,6 +115,7 @@ function stepPage(
     whenDone,
     hasHints: /<details(?! class="design")/.test(html),
     isRequired: isRechecked({ ...written, text: english.text }),
+    isOptional: isOptional(english),
     opensAt: worked.filter((one) => one.id === id).map(changedBy)[0],
   };
   return { id: `step-${id}`, title, anchors: [...anchors, ...anchorsIn(text)], html, actions, step };

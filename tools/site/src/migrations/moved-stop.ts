@@ -1,8 +1,9 @@
+import { runOfTicks } from '@lockstep/handouts/progress';
 import { fingerprint, withOwnTests } from '@lockstep/handouts/files';
 import { stopId, type LabContent } from '../formats.ts';
 import type { Action } from '../workspaces/changes.ts';
 import { isObject, writerOf, type ContentOf, type OldNotes, type OldRecord } from './old-record.ts';
-import { runOfTicks, ticksIn } from './results.ts';
+import { ticksIn } from './results.ts';
 import type { OldVersion } from './versions.ts';
 
 /**

@@ -1,6 +1,6 @@
 /* Up to 1.9.0, a lab had one note with each test's latest result, and another with its ticks. Both become runs. */
 import { fingerprint, type Files } from '@lockstep/handouts/files';
-import type { StoredRun, Ticks } from '@lockstep/handouts/progress';
+import { runOfTicks, type StoredRun, type Ticks } from '@lockstep/handouts/progress';
 import { unbegunIn } from '@lockstep/simulator/failure';
 import { withReport, type OldFailure } from './failure-without-report.ts';
 import { isObject, writerOf, type OldNotes, type OldRecord } from './old-record.ts';
@@ -27,11 +27,6 @@ export function ticksIn(notes: OldNotes, workspace: string): Ticks | undefined {
   const note = notes.get(`achieved/${workspace}`);
   const { tests, steps, parts } = isObject(note) ? note : {};
   return [tests, steps, parts].every(Array.isArray) ? ({ tests, steps, parts } as Ticks) : undefined;
-}
-
-/** Returns the run that stands for the forgotten runs behind these ticks. */
-export function runOfTicks(ticks: Ticks, at: number): StoredRun {
-  return { test: '', code: '', at, status: 'pass', seeds: 0, seed: '', ticks };
 }
 
 /** Each result is a record of its own, because an old tab that adds one writes all the others again. */

@@ -1,8 +1,8 @@
 import { fingerprint, type Files } from '@lockstep/handouts/files';
-import { counts } from '@lockstep/handouts/progress';
+import { counts, runOfTicks } from '@lockstep/handouts/progress';
 import type { Action } from '../workspaces/changes.ts';
 import { isObject, writerOf, type ContentOf, type OldNotes, type OldRecord } from './old-record.ts';
-import { oldFingerprint, resultsIn, runOfTicks, ticksIn } from './results.ts';
+import { oldFingerprint, resultsIn, ticksIn } from './results.ts';
 
 /** A version as the sites up to 1.9.0 saved it. */
 export interface OldVersion {

@@ -4,14 +4,15 @@ import type { Io } from '../../terminal/io.ts';
 import { parseCount } from '../../terminal/options.ts';
 import type { StepOptions } from './step.ts';
 
-type LabsOptions = Partial<StepOptions> & { readonly json?: true };
+type LabsOptions = Partial<StepOptions> & { readonly json?: true; readonly tests?: true };
 
 /** Adds `lockstep labs`. */
 export function addLabs(program: Command, io: Io, settle: (status: number) => void): void {
   program
     .command('labs')
-    .description('List the labs with their parts, tests and points, or print one step.')
-    .argument('[lab]', 'list only this lab')
+    .description("Show your progress in the labs, list a lab's steps or tests, or print one step.")
+    .argument('[lab]', "list this lab's steps, with your progress")
+    .addOption(new Option('--tests', 'list the tests and their points').conflicts('step'))
     .option('--json', 'print JSON (lockstep-labs/1, see docs/results-schema.md)')
     .addOption(
       new Option('--step <number>', 'print this step of the handout, without its answer').conflicts('json'),

@@ -2,11 +2,13 @@ import { engine, ownLayersOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/text';
 import * as z from 'zod';
+import { plannedSteps } from '../../code/progress.ts';
 import { findLabOrAssignment, usableLabs } from '../../labs/choose.ts';
+import { isLabInGo } from '../../labs/go-course.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { nextCommand } from '../../terminal/shell.ts';
 import { count, formatPoints, renderTable } from '../../terminal/table.ts';
+import { showOverview, showSteps } from './progress.ts';
 
 /** A narrower column would break most words. */
 const NARROWEST = 12;
@@ -44,14 +46,25 @@ export const labsSchema = z.strictObject({
   ),
 });
 
-/** Lists the labs and their tests. */
-export async function labs(io: Io, { json }: { readonly json?: true }, only?: string): Promise<number> {
-  const all =
-    only === undefined ? await engine.discoverLabs() : [findLabOrAssignment(await usableLabs(), only)];
+/** Lists the labs, or one lab's steps, or their tests. */
+export async function labs(
+  io: Io,
+  { json, tests }: { readonly json?: true; readonly tests?: true },
+  only?: string,
+): Promise<number> {
+  const named = only === undefined ? undefined : findLabOrAssignment(await usableLabs(), only);
+  const all = named === undefined ? await engine.discoverLabs() : [named];
   if (json === true) io.out(JSON.stringify(describe(all), null, 2));
-  else if (only === undefined && io.isTerminal === true) showOverview(io, all);
-  else for (const lab of all) showLab(io, lab);
+  else if (tests === true) for (const lab of all) showTests(io, lab);
+  else if (named === undefined) showOverview(io, all);
+  else if (hasSteps(named)) showSteps(io, named);
+  else showTests(io, named);
   return EXIT.ok;
+}
+
+/** A course in Go follows MIT's handout. */
+function hasSteps(lab: LabInfo): boolean {
+  return plannedSteps(lab).length > 0 && !(lab.course !== undefined && isLabInGo(lab.id, [lab.course]));
 }
 
 function describe(all: readonly LabInfo[]): z.infer<typeof labsSchema> {
@@ -79,24 +92,7 @@ function describe(all: readonly LabInfo[]): z.infer<typeof labsSchema> {
   };
 }
 
-function showOverview(io: Io, all: readonly LabInfo[]): void {
-  const rows = all.map(({ id, title, parts }) => [
-    io.colors.bold(id),
-    String(parts.flatMap(({ tests }) => tests).length),
-    said(io, title),
-  ]);
-  const columns = [
-    { title: said(io, 'lab') },
-    { title: said(io, 'tests'), align: 'right' as const },
-    { title: said(io, 'what') },
-  ];
-  io.out(renderTable(io, columns, rows));
-  io.out(
-    `\n${said(io, "To see a lab's parts, tests and points:")}\n  ${nextCommand(io, `labs ${all[0]?.id}`)}`,
-  );
-}
-
-function showLab(io: Io, lab: LabInfo): void {
+function showTests(io: Io, lab: LabInfo): void {
   const tests = lab.parts.flatMap((part) => part.tests);
   const points = tests.reduce((total, test) => total + test.points, 0);
   const below = lab.layers.length === 0 ? '' : `, on ${ownLayersOf(lab).join(', ')}`;

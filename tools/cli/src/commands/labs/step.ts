@@ -11,8 +11,10 @@ import { findStop, stopFolder } from '../../labs/documents.ts';
 import { isLabInGo } from '../../labs/go-course.ts';
 import { handoutToPrint, readCommand } from '../../labs/handout-order.ts';
 import { questionFolder } from '../../labs/question-path.ts';
+import { filesToEdit } from '../../labs/step-files.ts';
 import { hintsOf, printHint, printSteps } from '../../labs/step-text.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 
@@ -38,7 +40,9 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
     throw new UsageError(`The short course has no stop at step ${id} of ${lab.id}.`);
   printSteps(io, lab, pieces, stop);
   if (!isInGo && pieces.some(({ tests }) => tests.length > 0)) {
-    const folder = shellWord(folderOfStep(lab, id, stop !== undefined));
+    const found = folderOfStep(lab, id, stop !== undefined);
+    const folder = shellWord(found);
+    io.out(fitted(io, said(io, `Write your code in ${filesToEdit(lab, pieces, found)}.`)));
     io.out(said(io, `To test the step: ${nextCommand(io, `test ${lab.id} --impl ${folder} --step ${id}`)}`));
   }
   if (continues && next !== undefined)

@@ -7,12 +7,13 @@ import { join, resolve } from 'node:path';
 import type { Files } from '@lockstep/handouts/files';
 import type { Step } from '@lockstep/handouts/steps';
 import { workAround } from '../../code/own-work.ts';
-import { notePassed } from '../../code/passed-tests.ts';
+import { startProgress } from '../../code/progress.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { withComments } from '../../labs/comments.ts';
 import { findStop } from '../../labs/documents.ts';
 import { handoutToPrint, readSteps } from '../../labs/handout-order.ts';
 import { isOnPath } from '../../labs/question-path.ts';
+import { filesToEdit } from '../../labs/step-files.ts';
 import { printSteps } from '../../labs/step-text.ts';
 import { editedStarter, starterFiles } from '../../labs/starter.ts';
 import { showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
@@ -30,6 +31,7 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
   const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
   refuseFile(target);
   const written = writeWork(io, target, lab);
+  if (written.added.includes(lab.entry)) startProgress(lab, target);
   showWritten(io, target, written);
   // That folder may hold a student's solution, so it can't serve as the starter.
   if (target !== resolve(workFolder(lab)) && editedStarter('.', lab) !== undefined)
@@ -78,10 +80,7 @@ export async function startAtStep(
     0,
     steps.findIndex(({ id }) => id === step.id),
   );
-  notePassed(
-    { lab, source: { path: target }, layers: {} },
-    earlier.flatMap((one) => one.tests),
-  );
+  startProgress(lab, target, earlier);
   if (previous !== undefined) {
     const warning = said(
       io,
@@ -99,12 +98,10 @@ function beginStep(io: Io, lab: LabInfo, step: Step, target: string): void {
   io.out('');
   printSteps(io, lab, [step], stop);
   // A stop or a question leads to another folder, not to the next step.
-  const advance = stop === undefined && !isOnPath(lab, step, target) ? ' --advance' : '';
-  const tests =
-    step.tests.length === 0 ? `--part ${step.part} --watch` : `--step ${step.id} --watch${advance}`;
-  io.out(
-    fitted(io, said(io, `Write your code in ${shortPath(target)}. This command tests it whenever you save:`)),
-  );
+  const isSingle = step.tests.length > 0 && (stop !== undefined || isOnPath(lab, step, target));
+  const tests = isSingle ? `--step ${step.id} --watch` : '--watch --advance';
+  const files = filesToEdit(lab, [step], target);
+  io.out(fitted(io, said(io, `Write your code in ${files}. This command tests it whenever you save:`)));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);
 }
 
@@ -219,9 +216,8 @@ function showWritten(io: Io, target: string, { added, updated, kept }: Written):
 function showNext(io: Io, lab: LabInfo, target: string): void {
   const path = shortPath(target);
   const part = lab.firstSteps?.id ?? lab.parts[0]?.id ?? 'A';
-  const [step] = readSteps(lab);
-  const tests =
-    step?.tests[0] === undefined ? `--part ${part} --watch` : `--step ${step.id} --watch --advance`;
+  const hasSteps = readSteps(lab).some((step) => step.tests.length > 0);
+  const tests = hasSteps ? '--watch --advance' : `--part ${part} --watch`;
   const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
   const handout = join('labs', lab.id, 'README.md');
   // A course keeps its handouts outside the installed package.

@@ -20,7 +20,7 @@ import { looksOnly, requestOf, type TestFlags } from '../../testing/plan/request
 const FOR_ONE = ['patch', 'suite', 'watch', 'step'] as const;
 
 const EXAMPLES = [
-  ['test raft --impl work/raft --step 1 --watch', 'Test one step whenever you save.'],
+  ['test raft --watch --advance', 'Continue at your step, and test it whenever you save.'],
   ['test raft --impl work/raft --part A', 'See the points of one part.'],
   ['test -run 3A', "Test a Go solution of MIT's lab, in its folder."],
 ] as const;
@@ -123,7 +123,10 @@ function withRunOptions(command: Command): Command {
     )
     .option('--bail', 'stop at the first failure')
     .option('--watch', 'run again whenever your code changes')
-    .option('--advance', 'with --step and --watch: move on to the next step when one passes')
+    .option(
+      '--advance',
+      'with --watch: continue at your step, or at --step, and move on whenever a step passes',
+    )
     .optionsGroup('Output:')
     .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
     .option('--junit <file>', 'write the results as JUnit XML')
@@ -170,13 +173,16 @@ async function run(io: Io, given: readonly string[], options: TestRequest): Prom
     const { chooseCode } = await import('../../code/choose-code.ts');
     const { choiceOf } = await import('../../testing/plan/prepare.ts');
     const labs = await labsFor(named, options);
-    const chosen = await chooseCode(labs, given, options, { tests: choiceOf(options) });
+    const isResumed = options.advance === true && given.length === 0 && options.impl === undefined;
+    const names = isResumed ? [(await import('./latest-work.ts')).labToResume(labs)] : given;
+    const code = options.advance === true ? 'own' : 'around';
+    const chosen = await chooseCode(labs, names, options, { code, tests: choiceOf(options) });
     const [[{ isFound = false }], ids] = [chosen, chosen.map(({ lab }) => lab.id)];
     if (isFound) io.err(said(io, `Found work on these labs: ${ids.join(', ')}`));
     const areSeveral = Math.max(given.length, ids.length) > 1 || (isFound && forOne === undefined);
     early ??= start(ids, areSeveral);
-    if (options.step !== undefined)
-      chosen[0] = (await import('./step-option.ts')).withTestsOfStep(io, chosen[0], options.step);
+    if ((options.step ?? options.advance) !== undefined)
+      chosen[0] = (await import('./step-option.ts')).withSteps(io, chosen[0]);
     if (looksOnly(options))
       return await (await import('./several.ts')).lookAtEach(io, labs, chosen, options.minutes ?? 0);
     if (areSeveral) return await (await import('./several.ts')).testSeveral(io, labs, chosen, options, early);

@@ -12,6 +12,7 @@ import { said, type Io } from '../../terminal/io.ts';
 import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
 import { showCauses } from '../../testing/explaining/causes.ts';
 import { showEnd, showTotals } from '../../testing/ending.ts';
+import { recordTested } from '../../testing/steps/record.ts';
 import { explainFirst } from '../../testing/explaining/failures.ts';
 import { keepLooking } from '../../testing/searching/keep-looking.ts';
 import { prepareSuite, type SuiteRun, type TestRequest } from '../../testing/plan/prepare.ts';
@@ -127,6 +128,7 @@ async function showLast(
   const results: Tested[] = [];
   for (const tested of ran) results.push(await withRaces(io, tested, signal));
   showAll(io, [...labs.keys()], results);
+  for (const tested of results) await recordTested(tested, signal);
   await showEnd(io, results, range, signal, start);
   const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
   showIfOurs(io, ours, {});

@@ -40,7 +40,7 @@ export interface TestRequest extends ImplementationOptions, SeedOptions {
   readonly junit?: string;
   readonly bail: boolean;
   readonly watch: boolean;
-  /** The watch moves on when `step` passes. */
+  /** The watch moves on when `step` passes. Without `step`, it finds the learner's step. */
   readonly advance?: true;
   /** Whether to check all runs of code in Go for data races, or none. Default: a sample. */
   readonly race?: boolean;

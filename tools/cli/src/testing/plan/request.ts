@@ -28,8 +28,10 @@ export function requestOf(
     );
   if (flags.failOnRace === true && flags.race === false)
     throw new UsageError("You can't combine --fail-on-race with --no-race.");
-  if (flags.advance === true && (flags.step === undefined || flags.watch !== true))
-    throw new UsageError('--advance needs --step and --watch.');
+  if (flags.advance === true && flags.watch !== true) throw new UsageError('--advance needs --watch.');
+  const choice = (['part', 'test', 'run'] as const).find((name) => flags[name] !== undefined);
+  if (flags.advance === true && choice !== undefined)
+    throw new UsageError(`--advance chooses the tests, so you can't combine it with --${choice}.`);
   const { jobs = defaultJobs(), bail = false, watch = false, seeds, firstSeed } = flags;
   const namesSeeds = ![seeds, firstSeed].includes(RANDOM) && ['seed', 'seeds', 'firstSeed'].some(isTyped);
   const announce = (sentence: string): void => io.err(said(io, sentence));

@@ -16,13 +16,26 @@ export function toJUnit(report: SuiteReport): string {
     outcome: ['skipped', { message: 'no counterpart' }],
   }));
   const unrun = { attributes: { name: `${report.lab} in Go` }, cases };
-  const known = (report.knownFailures ?? []).map(({ test, seed, verdict }): JUnitCase => ({
-    attributes: { classname: test, name: `known failure, seed ${seed}` },
-    outcome: ['failure', { type: `${verdict.kind}: ${verdict.property}`, message: verdict.message }],
-  }));
+  const known = (report.knownFailures ?? []).map((run) => failedCase('known failure', run));
   const attributes = { name: `${report.lab} with other seeds` };
   if (known.length > 0) suites.push({ attributes, cases: known });
+  const { heldBy } = report;
+  if (heldBy !== undefined)
+    suites.push({
+      attributes: { name: `${report.lab} earlier steps` },
+      cases: [failedCase(`step ${heldBy.step}`, heldBy)],
+    });
   return junitXml(cases.length === 0 ? suites : [...suites, unrun]);
+}
+
+function failedCase(
+  what: string,
+  { test, seed, verdict }: NonNullable<SuiteReport['knownFailures']>[number],
+): JUnitCase {
+  return {
+    attributes: { classname: test, name: `${what}, seed ${seed}` },
+    outcome: ['failure', { type: `${verdict.kind}: ${verdict.property}`, message: verdict.message }],
+  };
 }
 
 /** Without these cases, an interrupted run would look like a pass. */

@@ -105,6 +105,10 @@ export const suiteReportSchema = z.strictObject({
     )
     .exactOptional()
     .describe('Failures with other seeds, from repeating or checking earlier ones. They cost no points.'),
+  heldBy: z
+    .strictObject({ step: z.string(), test: z.string(), seed: z.string(), verdict: failureVerdictSchema })
+    .exactOptional()
+    .describe("With `--step`: an earlier step's failure, which fails the command although `tests` pass."),
   raceCheck: raceCheckSchema.exactOptional(),
   unrun: z.array(z.string()).exactOptional().describe("The chosen tests of MIT's that have no counterpart."),
 });

@@ -89,7 +89,7 @@ export async function runSuite(
 }
 
 /** Replaces each void run with the next seed, as the grader does. `--seed` asks for one run, so that run stays. */
-function replacingVoidRuns(
+export function replacingVoidRuns(
   { options, base, requests, tests, range }: SuiteRun,
   awaitRuns: AwaitRuns,
   signal: AbortSignal,

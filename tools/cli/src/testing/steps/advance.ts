@@ -1,42 +1,69 @@
 /* How `--watch --advance` moves through a handout. */
-import { findSteps, isRequired, type Step } from '@lockstep/handouts/steps';
-import { passedBy } from '../../code/passed-tests.ts';
-import { readSteps } from '../../labs/handout-order.ts';
+import { findSteps, HARDER_FAULTS, isOptional, type Step } from '@lockstep/handouts/steps';
+import { plannedSteps, progressOfCode } from '../../code/progress.ts';
+import { filesToEdit } from '../../labs/step-files.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import type { SuiteRun, TestRequest } from '../plan/prepare.ts';
+import { stepCommand, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
 
-/** Returns the step that was tested, and the next one that has tests. Either may be missing. */
-export function stepAndNext(io: Io, { lab, options }: SuiteRun): Step[] {
-  const steps = readSteps(lab, io.page?.tag).filter(({ tests }) => tests.length > 0);
-  const done = findSteps(steps, options.step).at(-1);
-  return done === undefined ? [] : steps.slice(steps.indexOf(done)).slice(0, 2);
+/** What a watch tests next. */
+export interface Move {
+  readonly options: TestRequest;
+  /** False if it waits for a save. */
+  readonly isDue: boolean;
 }
 
 /**
- * Prints the step that follows a pass, and returns its options. A step that needs new code waits for a save, because
- * its failure would push its text off the screen. Any other step is due at once.
+ * Returns the step that was tested, and the next one that has tests. Either may be missing. An advancing watch leaves
+ * out the steps that are done.
  */
-export async function advance(io: Io, passed: SuiteRun): Promise<{ options: TestRequest; isDue: boolean }> {
-  const [done, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
-  if (done === undefined || next === undefined) return { options: passed.options, isDue: false };
-  const options = { ...passed.options, step: next.id, test: next.tests.join() };
-  const hasPassed = next.tests.every((id) => passedBy(passed.loaded).includes(id));
-  const isDue = hasPassed || !isRequired(next);
+export function stepAndNext(io: Io, suite: SuiteRun): Step[] {
+  const { lab, options } = suite;
+  const steps = plannedSteps(lab, io.page?.tag).filter(({ tests }) => tests.length > 0);
+  const tested = findSteps(steps, options.step).at(-1);
+  if (tested === undefined) return [];
+  const done = options.advance === true ? progressOfCode(suite).done.steps : [];
+  const later = steps.slice(steps.indexOf(tested) + 1).filter(({ id }) => !done.includes(id));
+  return [tested, ...later.slice(0, 1)];
+}
+
+/** Returns the options that test one step. */
+export function atStep(options: TestRequest, { id, tests }: Step): TestRequest {
+  return { ...options, step: id, test: tests.join() };
+}
+
+/** Moves to the step that follows a pass. */
+export async function advance(io: Io, passed: SuiteRun): Promise<Move> {
+  const [, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
+  if (next === undefined) return { options: passed.options, isDue: false };
   io.out(`\n${said(io, `Moving on to step ${next.id}, "${next.title}".`)}`);
-  if (!hasPassed) {
-    // A step without tests prepares the next one, so it's printed too.
-    const steps = readSteps(passed.lab, io.page?.tag);
-    const after = (step: Step): number => steps.findIndex(({ id }) => id === step.id) + 1;
-    io.out('');
-    (await import('../../labs/step-text.ts')).printSteps(
-      io,
-      passed.lab,
-      steps.slice(after(done), after(next)),
-    );
+  return beginStep(io, passed, next);
+}
+
+/**
+ * Prints a step, and moves to it. A step that needs new code waits for a save, because its report would push its text
+ * off the screen, and could answer its question. Any other step is due at once.
+ */
+export async function beginStep(io: Io, suite: SuiteRun, step: Step): Promise<Move> {
+  const { lab } = suite;
+  const options = atStep(suite.options, step);
+  // Its code is written, so following its text again would overwrite later work.
+  if (progressOfCode(suite).passed.steps.includes(step.id)) return { options, isDue: true };
+  const steps = plannedSteps(lab, io.page?.tag);
+  const at = steps.findIndex(({ id }) => id === step.id);
+  // A step without tests prepares the next one, so it's printed too.
+  const shown = steps.slice(steps.findLastIndex(({ tests }, i) => i < at && tests.length > 0) + 1, at + 1);
+  io.out('');
+  (await import('../../labs/step-text.ts')).printSteps(io, lab, shown);
+  if (shown.every(({ text }) => text.includes(HARDER_FAULTS))) return { options, isDue: true };
+  const following = steps.slice(at + 1).find(({ tests }) => tests.length > 0);
+  if (isOptional(step) && following !== undefined) {
+    io.out(said(io, 'This step is optional. To skip it, press Ctrl-C and run:'));
+    io.out(`  ${stepCommand(io, suite, following.id)} --watch --advance`);
   }
-  if (!isDue) showWatchedStep(io, options);
-  return { options, isDue };
+  io.out(fitted(io, said(io, `Write your code in ${filesToEdit(lab, shown, options.impl ?? '.')}.`)));
+  showWatchedStep(io, options);
+  return { options, isDue: false };
 }
 
 /** Says which step an advancing watch is at. */

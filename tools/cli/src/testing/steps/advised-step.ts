@@ -3,7 +3,7 @@ import { HARDER_FAULTS, isRequired, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { unbegunIn } from '@lockstep/test-harness/trace';
 import { FIRST_STEPS } from '../../labs/choose.ts';
-import { isFinished, REMEMBERED_SEED } from './finished-steps.ts';
+import { FIRST_SEED } from './record.ts';
 import { isNotImplemented } from '../report/pick-failure.ts';
 import type { TestReport } from '../report/suite-report.ts';
 
@@ -11,7 +11,7 @@ import type { TestReport } from '../report/suite-report.ts';
 export type Run = Pick<Row, 'test' | 'seed' | 'verdict'>;
 
 /** What we know about a solution after one command. */
-export interface Progress {
+export interface Findings {
   readonly lab: Pick<LabInfo, 'parts' | 'costs'>;
   readonly steps: readonly Step[];
   /** The results of the chosen tests. */
@@ -20,7 +20,7 @@ export interface Progress {
   readonly runs: readonly Run[];
   /** The failure whose report was printed. */
   readonly shown: Run | undefined;
-  /** See `updatePassed`. */
+  /** The steps that have ever passed. A single test can pass because the code does too little. */
   readonly passed: readonly string[];
   readonly hasChosenStep: boolean;
 }
@@ -44,15 +44,15 @@ type Result = Pick<TestReport, 'id' | 'status'>;
 type Measured = { readonly id: string; readonly runs: readonly Pick<Row, 'bounds' | 'verdict'>[] };
 
 /** Chooses the step to work on, and says if an earlier or a finished step fails. */
-export function adviseStep(progress: Progress): Advice {
-  const { results, runs, shown, hasChosenStep } = progress;
-  const { own, isShown } = failingStep(progress);
-  const earlier = alwaysFailing(earlierTests(progress), runs);
-  const run = earlier ?? runs.find((one) => one.test === shown?.test && isRegression(progress, one));
+export function adviseStep(findings: Findings): Advice {
+  const { results, runs, shown, hasChosenStep } = findings;
+  const { own, isShown } = failingStep(findings);
+  const earlier = alwaysFailing(earlierTests(findings), runs);
+  const run = earlier ?? runs.find((one) => one.test === shown?.test && isRegression(findings, one));
   const isChosen = (test: string): boolean => results.some(({ id }) => id === test);
   // If an earlier step's code is missing, the learner hasn't reached the step that they chose.
   const isOnStep = hasChosenStep && own?.tests.some(isChosen) !== false;
-  const setback = run && setbackOf(progress, run, isOnStep && !isChosen(run.test));
+  const setback = run && setbackOf(findings, run, isOnStep && !isChosen(run.test));
   if (setback?.kind === 'unfinished') return { setback, step: setback.step, isFirst: true };
   // Nothing shows that the learner has reached the later step, so the simpler test is all the advice.
   if (setback?.kind === 'simpler test' && !hasChosenStep) return { setback, step: undefined, isFirst: false };
@@ -64,18 +64,19 @@ export function adviseStep(progress: Progress): Advice {
 }
 
 /** Lists the tests that can show that a step before the failing one is unfinished. They may be in another part. */
-export function earlierTests(progress: Progress): string[] {
-  const { lab, steps, results, runs, shown, passed } = progress;
-  const { own, first, isShown } = failingStep(progress);
+export function earlierTests(findings: Findings): string[] {
+  const { lab, steps, results, runs, shown, passed } = findings;
+  const { own, first, isShown } = failingStep(findings);
   // If a test passes with some seeds, the steps that it needs are written.
   const isRare =
     isShown && runs.some(({ test, verdict }) => test === shown?.test && verdict.status === 'pass');
   const last = own ?? first;
   if (isRare || last === undefined) return [];
   const before = steps.slice(0, steps.indexOf(last)).filter(isRequired);
-  // A general test is too slow to run for advice. Once it has passed, any later step may break it.
-  const isOpen = (test: string): boolean => results.some(({ id }) => id === test) && !passed.includes(test);
-  return before.flatMap(({ tests }) => tests.filter((id) => isScripted(lab, id) || isOpen(id)));
+  // A general test is too slow to run for advice. Once its step has passed, any later step may break it.
+  const isOpen = (step: Step, test: string): boolean =>
+    results.some(({ id }) => id === test) && !passed.includes(step.id);
+  return before.flatMap((step) => step.tests.filter((id) => isScripted(lab, id) || isOpen(step, id)));
 }
 
 /** Returns a run of the first of these tests that fails with every seed. */
@@ -83,7 +84,7 @@ export function alwaysFailing(tests: readonly string[], runs: readonly Run[]): R
   const failed = tests
     .map((id) => runs.filter(({ test }) => test === id))
     .find((own) => own.length > 0 && own.every(({ verdict }) => verdict.status === 'fail'));
-  return failed?.find(({ seed }) => seed === REMEMBERED_SEED) ?? failed?.[0];
+  return failed?.find(({ seed }) => seed === FIRST_SEED) ?? failed?.[0];
 }
 
 /**
@@ -92,7 +93,7 @@ export function alwaysFailing(tests: readonly string[], runs: readonly Run[]): R
  * @param hasChosenStep whether the learner chose a later step that fails too.
  */
 export function setbackOf(
-  known: Pick<Progress, 'steps' | 'passed'>,
+  known: Pick<Findings, 'steps' | 'passed'>,
   run: Run,
   hasChosenStep = false,
 ): Setback | undefined {
@@ -105,13 +106,13 @@ export function setbackOf(
   return { kind: stays && !isNotImplemented(run) ? 'simpler test' : 'unfinished', run, step };
 }
 
-function isRegression({ steps, passed }: Pick<Progress, 'steps' | 'passed'>, run: Run): boolean {
-  if (run.verdict.status === 'pass' || run.seed !== REMEMBERED_SEED) return false;
-  return steps.some((step) => step.tests.includes(run.test) && isFinished(steps, passed, step));
+function isRegression({ steps, passed }: Pick<Findings, 'steps' | 'passed'>, run: Run): boolean {
+  if (run.verdict.status === 'pass' || run.seed !== FIRST_SEED) return false;
+  return steps.some((step) => step.tests.includes(run.test) && passed.includes(step.id));
 }
 
 /** `first` is the first step with the shown failure or with unwritten code, and `own` is the step to blame for it. */
-function failingStep({ lab, steps, results, shown }: Progress): {
+function failingStep({ lab, steps, results, shown }: Findings): {
   first: Step | undefined;
   own: Step | undefined;
   isShown: boolean;

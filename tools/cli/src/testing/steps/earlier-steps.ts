@@ -1,8 +1,9 @@
 import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
-import { isRechecked, OPTIONAL, type Step } from '@lockstep/handouts/steps';
+import { stepsNeededBy } from '@lockstep/handouts/progress';
+import { findStep, isOptional } from '@lockstep/handouts/steps';
 import type { AskedRun, Row } from '@lockstep/test-harness/runner';
 import { unbegunIn, wrap } from '@lockstep/test-harness/trace';
-import { passedBy } from '../../code/passed-tests.ts';
+import { planOf, progressOfCode } from '../../code/progress.ts';
 import { allTests } from '../../labs/choose.ts';
 import { readCommand, readSteps } from '../../labs/handout-order.ts';
 import { EXIT } from '../../terminal/exit.ts';
@@ -11,12 +12,12 @@ import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { whileSaying } from '../../terminal/progress.ts';
 import { alwaysFailing, setbackOf, type Setback } from './advised-step.ts';
-import { REMEMBERED_SEED } from './finished-steps.ts';
+import { FIRST_SEED, recordRuns } from './record.ts';
 import { explain } from '../explaining/failures.ts';
 import { earlyReport } from '../explaining/last-failures.ts';
 import { isNotImplemented } from '../report/pick-failure.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from '../plan/prepare.ts';
-import type { Tested } from '../results/results.ts';
+import { writeReports, type Tested } from '../results/results.ts';
 
 /** Runs those of these tests that the student didn't choose, with one seed, until one fails. */
 export async function runUnchosen(
@@ -27,7 +28,7 @@ export async function runUnchosen(
   const known = alwaysFailing(tests, rows);
   const requests = tests
     .slice(0, known === undefined ? undefined : tests.indexOf(known.test))
-    .flatMap((test) => (rows.some((row) => row.test === test) ? [] : { test, seed: REMEMBERED_SEED }));
+    .flatMap((test) => (rows.some((row) => row.test === test) ? [] : { test, seed: FIRST_SEED }));
   if (requests.length === 0 || signal.aborted) return [];
   const settings = { parallel: options.jobs, bail: true, keepers, signal };
   return (await runMany(engine, jobBase(loaded), requests, settings)).rows;
@@ -39,7 +40,7 @@ export async function recheckUnbegun({ suite, rows }: Tested, run: Row, signal: 
   const test = unbegunIn(run.verdict);
   if (test === undefined || !allTests(suite.lab).some(({ id }) => id === test)) return run;
   const known = rows.filter((row) => row.test === test);
-  const requests = [{ test, seed: REMEMBERED_SEED }];
+  const requests = [{ test, seed: FIRST_SEED }];
   const settings = { parallel: 1, keepers: suite.keepers ?? [], signal };
   const runs =
     known.length > 0 ? known : (await runMany(engine, jobBase(suite.loaded), requests, settings)).rows;
@@ -49,30 +50,17 @@ export async function recheckUnbegun({ suite, rows }: Tested, run: Row, signal: 
 }
 
 /**
- * Runs the steps that a passed step builds on, with one seed. If one fails, prints its report, and returns false.
- *
- * @param checked the tests that this code is known to pass. This call adds to them.
- * @param doubted the earlier tests that have failed with a later seed. They need all seeds, until they pass.
+ * Runs the steps that a passed step builds on, unless this code is known to pass them. If one fails, prints its report,
+ * adds it to the files of `--json` and `--junit`, and returns false.
  */
-export async function confirmPass(
-  io: Io,
-  { suite, rows }: Tested,
-  { checked, doubted }: { readonly checked: Set<string>; readonly doubted: Set<string> },
-  signal: AbortSignal,
-): Promise<boolean> {
+export async function confirmPass(io: Io, { suite, report }: Tested, signal: AbortSignal): Promise<boolean> {
   const { lab, options } = suite;
   if (options.step === undefined || options.impl === undefined) return true;
-  for (const { test, seed } of rows) if (seed === REMEMBERED_SEED) checked.add(test);
-  const tests = testsBefore(suite, isRechecked).filter((test) => !checked.has(test));
-  const others = tests.filter((test) => !doubted.has(test));
-  const requests = [...runsOf([...doubted], suite.seeds), ...runsOf(others, [REMEMBERED_SEED])];
-  const setback = await findSetback(io, suite, requests, signal);
+  const setback = await findSetback(io, suite, runsToConfirm(suite), signal);
   if (signal.aborted) return false;
-  if (setback === undefined) {
-    for (const test of tests) checked.add(test);
-    doubted.clear();
-    return true;
-  }
+  if (setback?.run.verdict.status !== 'fail') return true;
+  const { test, seed, verdict: failed } = setback.run;
+  writeReports({ ...report, heldBy: { step: setback.step.id, test, seed, verdict: failed } }, options);
   await explain(io, { ...suite, tests: allTests(lab) }, setback.run, signal);
   if (signal.aborted) return false;
   const verdict = `Step ${options.step} isn't done yet: its own tests pass, but step ${setback.step.id} fails.`;
@@ -82,14 +70,27 @@ export async function confirmPass(
   return false;
 }
 
-/** Runs the earlier steps with all seeds, and adds a failing test to `doubted`. Returns the exit status. */
-export async function tryEarlierSteps(
-  io: Io,
-  suite: SuiteRun,
-  doubted: Set<string>,
-  signal: AbortSignal,
-): Promise<number> {
-  const tests = testsBefore(suite, ({ text }) => !text.includes(OPTIONAL));
+/** One seed rechecks a test. If the test last failed with another seed, that seed goes first. */
+function runsToConfirm(suite: SuiteRun): AskedRun[] {
+  const [plan, { tests: known }] = [planOf(suite.lab), progressOfCode(suite)];
+  const needed = stepsNeededBy(plan, findStep(plan.steps, suite.options.step)?.id ?? '');
+  const tests = needed.flatMap((step) => step.tests);
+  const doubted = tests.flatMap((test) => {
+    const { status, seed = FIRST_SEED } = known.get(test)?.verdict ?? {};
+    // An edit can move a rare failure to another seed.
+    return status === 'fail' && seed !== FIRST_SEED
+      ? runsOf([test], [...new Set([seed, ...suite.seeds])])
+      : [];
+  });
+  const isSettled = (test: string): boolean =>
+    known.get(test)?.isCurrent === true && known.get(test)?.verdict.status !== 'fail';
+  const others = tests.filter((test) => !isSettled(test) && !doubted.some((run) => run.test === test));
+  return [...doubted, ...runsOf(others, [FIRST_SEED])];
+}
+
+/** Runs the earlier steps with all seeds. Returns the exit status. */
+export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSignal): Promise<number> {
+  const tests = testsBefore(suite);
   if (tests.length === 0) return EXIT.ok;
   const setback = await findSetback(io, suite, runsOf(tests, suite.seeds), signal);
   if (signal.aborted) return EXIT.interrupted;
@@ -97,7 +98,6 @@ export async function tryEarlierSteps(
     io.out(said(io, 'No test of an earlier step fails.'));
     return EXIT.ok;
   }
-  doubted.add(setback.run.test);
   io.out(`\n${io.colors.red(fitted(io, describeSetback(io, setback)))}`);
   for (const line of earlyReport(io, setback.run)) io.err(line);
   const replay = setback.kind === 'unfinished' ? undefined : replayOfRun(io, suite, setback.run);
@@ -105,13 +105,13 @@ export async function tryEarlierSteps(
   return EXIT.failed;
 }
 
-/** Lists the graded tests of the wanted steps before the chosen tests. */
-function testsBefore({ lab, loaded, tests }: SuiteRun, isWanted: (step: Step) => boolean): string[] {
+/** Lists the graded tests of the steps before the chosen tests, except for optional steps. */
+function testsBefore({ lab, loaded, tests }: SuiteRun): string[] {
   // A student in Go follows MIT's handout.
   const steps = loaded.lab.dialect === undefined ? readSteps(lab) : [];
   const current = steps.findIndex((step) => tests.some(({ id }) => step.tests.includes(id)));
   return steps
-    .filter((step, i) => i < current && isWanted(step))
+    .filter((step, i) => i < current && !isOptional(step))
     .flatMap((step) => step.tests)
     .filter((test) => lab.course?.ungraded?.includes(test) !== true);
 }
@@ -128,7 +128,7 @@ async function findSetback(
   signal: AbortSignal,
 ): Promise<(Setback & { readonly run: Row }) | undefined> {
   const { lab, loaded, options, keepers = [] } = suite;
-  const known = { steps: readSteps(lab), passed: passedBy(loaded) };
+  const known = { steps: readSteps(lab), passed: progressOfCode(suite).passed.steps };
   let requests = runs;
   while (requests.length > 0) {
     const settings = { parallel: options.jobs, bail: true, keepers, signal };
@@ -136,6 +136,7 @@ async function findSetback(
     const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
     if (signal.aborted) return undefined;
     if (internalError !== undefined) throw faultOf(internalError, defects);
+    recordRuns(suite, rows);
     const run = rows.find(({ verdict }) => verdict.status === 'fail');
     const setback = run && setbackOf(known, run);
     if (run?.verdict.status !== 'fail' || setback === undefined) return undefined;

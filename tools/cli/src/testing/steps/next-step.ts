@@ -5,7 +5,7 @@ import { unbegunIn } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { assignedLab, labOfLayer } from '../../code/layers.ts';
-import { passedBy } from '../../code/passed-tests.ts';
+import { progressOfCode } from '../../code/progress.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { findHandout, readSteps, showStep } from '../../labs/handout-order.ts';
 import { findStop } from '../../labs/documents.ts';
@@ -27,15 +27,19 @@ export { nextStep, stepOfFailure } from './advised-step.ts';
  */
 export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<boolean> {
   const { suite, rows, report, failing } = tested;
-  const { lab, loaded, options } = suite;
+  const { lab, options } = suite;
   if (await showUnwrittenLayer(io, tested)) return true;
   const shown = failing[0] && (await recheckUnbegun(tested, failing[0], signal));
-  const [steps, passed, hasChosenStep] = [readSteps(lab), passedBy(loaded), options.step !== undefined];
-  const progress = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
-  const checking = runUnchosen(tested, earlierTests(progress), signal);
+  const [steps, passed, hasChosenStep] = [
+    readSteps(lab),
+    progressOfCode(suite).passed.steps,
+    options.step !== undefined,
+  ];
+  const findings = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
+  const checking = runUnchosen(tested, earlierTests(findings), signal);
   const more = await whileSaying(io, 'checking earlier steps', checking);
   if (signal.aborted) return false;
-  const advice = adviseStep({ ...progress, runs: [...rows, ...more] });
+  const advice = adviseStep({ ...findings, runs: [...rows, ...more] });
   showDirections(io, suite, advice, shown);
   if (!advice.isFirst && shown !== undefined) offerHelp(io, suite, advice.step, shown);
   return advice.isFirst;

@@ -1,0 +1,152 @@
+/* Shows where a learner is. It reads the stored runs, and never runs a test. */
+import type { Progress, Score, StepState } from '@lockstep/handouts/progress';
+import { isOptional, type Step } from '@lockstep/handouts/steps';
+import { sum } from '@lockstep/runs';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { wrap } from '@lockstep/test-harness/text';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { findOwnWork } from '../../code/own-work.ts';
+import { plannedSteps, planOf, progressInFolder, storedRuns } from '../../code/progress.ts';
+import { commandName } from '../../labs/assignments.ts';
+import { allTests } from '../../labs/choose.ts';
+import { readCommand } from '../../labs/handout-order.ts';
+import { fitted } from '../../terminal/fitted.ts';
+import { said, type Io } from '../../terminal/io.ts';
+import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
+import { formatPoints, renderTable } from '../../terminal/table.ts';
+
+/** What the other columns of each table take, at most. */
+const BESIDE_TITLE = { overview: 48, steps: 24 };
+/** A narrower column would break most words. */
+const NARROWEST = 20;
+
+interface Work {
+  readonly folder: string;
+  /** Absent if no run is stored, as in a fresh clone. */
+  readonly progress: Progress | undefined;
+}
+
+/** Lists the labs, each with the progress of its work folder. */
+export function showOverview(io: Io, labs: readonly LabInfo[]): void {
+  const works = labs.map(workOn);
+  const rows = labs.map((lab, i) => {
+    const { folder, progress } = works[i] ?? {};
+    const title = titleOf(io, said(io, lab.title), BESIDE_TITLE.overview);
+    const { length } = plannedSteps(lab);
+    const steps = outOf(io, progress?.done.steps.length, length);
+    const next =
+      progress === undefined ? (folder === undefined ? '' : '?') : (progress.next ?? marksOf(io).done);
+    return [io.colors.bold(lab.id), steps, pointsOf(io, progress, maxPointsOf(lab)), next, title];
+  });
+  const columns = [
+    { title: said(io, 'lab') },
+    { title: said(io, 'steps'), align: 'right' as const },
+    { title: said(io, 'points'), align: 'right' as const },
+    { title: said(io, 'next') },
+    { title: said(io, 'what') },
+  ];
+  io.out(`${renderTable(io, columns, rows)}\n`);
+  if (works.some((work) => work !== undefined && work.progress === undefined))
+    io.out(fitted(io, said(io, "A ? marks work that hasn't been tested here yet.")));
+  const example = labs.find((_, i) => works[i] !== undefined) ?? labs[0];
+  io.out(said(io, `To see a lab's steps: ${nextCommand(io, `labs ${example?.id}`)}`));
+}
+
+/** Lists a lab's steps with their ticks and points, and marks the next one. */
+export function showSteps(io: Io, lab: LabInfo): void {
+  const work = workOn(lab);
+  const { progress } = work ?? {};
+  const steps = plannedSteps(lab, io.page?.tag);
+  const rows = steps.flatMap((step, i) => {
+    const part = step.part === steps[i - 1]?.part ? undefined : partRow(io, lab, step.part);
+    return [...(part === undefined ? [] : [part]), stepRow(io, lab, step, progress)];
+  });
+  const columns = [
+    { title: '' },
+    { title: said(io, 'step') },
+    { title: said(io, 'points'), align: 'right' as const },
+    { title: said(io, 'what') },
+  ];
+  io.out(`${io.colors.bold(lab.id)}  ${said(io, lab.title)}`);
+  for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
+  io.out(`${renderTable(io, columns, rows)}\n`);
+  showWayOn(io, lab, work);
+  io.out(said(io, `To list the tests: ${nextCommand(io, `labs ${commandName(lab)} --tests`)}`));
+}
+
+function showWayOn(io: Io, lab: LabInfo, work: Work | undefined): void {
+  if (work === undefined) return io.out(said(io, `To begin: ${nextCommand(io, `new ${lab.id}`)}`));
+  const { folder, progress } = work;
+  const test = `test ${commandName(lab)} --impl ${shellWord(folder)}`;
+  const resume = nextCommand(io, `${test} --watch --advance`);
+  if (progress === undefined) {
+    io.out(fitted(io, said(io, `${folder} hasn't been tested here yet. This command finds your step:`)));
+    return io.out(`  ${resume}`);
+  }
+  const [points, possible] = [formatPoints(progress.points), formatPoints(progress.maxPoints)];
+  const [done, all] = [progress.done.steps.length, progress.steps.size];
+  io.out(io.colors.bold(said(io, `${folder}: ${done} of ${all} steps, ${points} of ${possible} points`)));
+  if (progress.hasOutdatedPoints)
+    io.out(fitted(io, said(io, 'Some of these points are for tests that passed earlier, but fail now.')));
+  if (progress.next === undefined) return io.out(said(io, `Next: ${nextCommand(io, test)}`));
+  io.out(said(io, `To read step ${progress.next}: ${readCommand(io, lab, progress.next)}`));
+  io.out(said(io, `To continue: ${resume}`));
+}
+
+function partRow(io: Io, lab: LabInfo, id: string): string[] | undefined {
+  const part = [lab.firstSteps, ...lab.parts].find((one) => one?.id === id);
+  if (part === undefined) return undefined;
+  const title = titleOf(io, said(io, `Part ${id}: ${part.title}`), BESIDE_TITLE.steps);
+  return ['', '', '', title.split('\n').map(io.colors.bold).join('\n')];
+}
+
+function stepRow(io: Io, lab: LabInfo, step: Step, progress: Progress | undefined): string[] {
+  const tests = allTests(lab).filter(({ id }) => step.tests.includes(id));
+  const earned = tests.filter(({ id }) => progress?.passed.tests.includes(id));
+  const score = progress && { points: sum(earned.map(({ points }) => points)) };
+  const state = progress?.steps.get(step.id)?.state;
+  const mark = step.id === progress?.next ? marksOf(io).next : markOf(io, state);
+  const title = isOptional(step) ? said(io, `${step.title} (optional)`) : step.title;
+  const possible = sum(tests.map(({ points }) => points));
+  return [mark, step.id, pointsOf(io, score, possible), titleOf(io, title, BESIDE_TITLE.steps)];
+}
+
+function markOf(io: Io, state: StepState | undefined): string {
+  if (state === 'passed' || state === 'passed-earlier') return marksOf(io).done;
+  return state === 'failing' ? marksOf(io).failing : '';
+}
+
+function marksOf({ ascii, colors }: Io): Record<'done' | 'failing' | 'next', string> {
+  return {
+    done: colors.green(ascii ? '+' : '✓'),
+    failing: colors.red(ascii ? 'x' : '✗'),
+    next: colors.bold(ascii ? '>' : '→'),
+  };
+}
+
+function workOn(lab: LabInfo): Work | undefined {
+  const folder = findOwnWork(lab);
+  // Work in Go has no steps.
+  if (folder === undefined || !existsSync(join(folder, lab.entry))) return undefined;
+  const progress = storedRuns(lab, folder).length === 0 ? undefined : progressInFolder(lab, folder);
+  return { folder: shortPath(folder) || '.', progress };
+}
+
+function maxPointsOf(lab: LabInfo): number {
+  return sum(planOf(lab).parts.flatMap(({ tests }) => tests.map(({ points }) => points)));
+}
+
+function pointsOf(io: Io, score: Pick<Score, 'points'> | undefined, possible: number): string {
+  return possible === 0 ? '' : outOf(io, score?.points, possible);
+}
+
+function outOf(io: Io, reached: number | undefined, all: number): string {
+  return reached === undefined
+    ? formatPoints(all)
+    : said(io, `${formatPoints(reached)} of ${formatPoints(all)}`);
+}
+
+function titleOf(io: Io, title: string, beside: number): string {
+  return io.isTerminal === true ? wrap(title, Math.max(io.columns - beside, NARROWEST)).join('\n') : title;
+}
