@@ -90,6 +90,24 @@ test("every package can be linted and type-checked alone, and a lab's tag covers
   expect(tagged.map(({ data }) => data.root).toSorted()).toEqual(['labs/kv', 'libs/kv', 'libs/rsm']);
 });
 
+test('the tag "system" lists the labs, and nothing else', () => {
+  const tagged = Object.values(graph.nodes).filter(({ data }) => data.tags?.includes('system'));
+  expect(tagged.map(({ data }) => data.root).toSorted()).toEqual(
+    packages()
+      .filter((folder) => existsSync(join(REPO_ROOT, folder, 'lab.ts')))
+      .toSorted(),
+  );
+});
+
+test('every cached target has the input that makes it run when it gets arguments', () => {
+  const leadToIt = ['default', 'everything', 'code', 'product'];
+  const targets = Object.values(graph.nodes).flatMap(({ data }) => Object.values(data.targets ?? {}));
+  const lacking = targets.filter(
+    ({ cache, inputs = [] }) => cache === true && !leadToIt.some((name) => inputs.includes(name)),
+  );
+  expect(lacking).toEqual([]);
+});
+
 test("a changed guide reruns the document checks and the tests that read or copy it, but no lab's", () => {
   const readers = [...TAKE_ALL, ...TAKE_PRODUCT].map((folder) => `${folder}:test`).toSorted();
   expect(changed('docs/architecture.md')).toEqual(['.:documents', '.:format', '.:translations', ...readers]);

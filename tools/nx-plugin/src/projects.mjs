@@ -1,5 +1,6 @@
 // @ts-check
 // Nx loads this file for every command, so it's plain JavaScript and needs no compiler.
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { targetArguments } from './command-line.mjs';
@@ -19,13 +20,14 @@ export const createNodesV2 = [
 ];
 
 /**
- * Turns off the cache if the target gets arguments, because they may name any file to read or to write, and a
- * target's inputs can't cover that. Refuses a command line if Nx would drop some of those arguments.
+ * Makes a target run if it gets arguments, because they may name any file to read or to write, and a target's inputs
+ * can't cover that. So the input `arguments` in nx.json gets a new value. If we skipped the cache instead, Nx would
+ * tell the user to drop --skip-nx-cache. Refuses a command line if Nx would drop some of the arguments.
  *
  * @type {import('@nx/devkit').PreTasksExecution}
  */
 export const preTasksExecution = (_options, { argv }) => {
-  if (targetArguments(argv.slice(2)).length > 0) process.env['NX_SKIP_NX_CACHE'] = 'true';
+  if (targetArguments(argv.slice(2)).length > 0) process.env['LOCKSTEP_NX_RUN'] = randomUUID();
 };
 
 /**
@@ -41,7 +43,11 @@ function projectIn(folder, workspaceRoot) {
     inputs: [...TYPES, ...inputs.map((path) => `{workspaceRoot}/${path}`)],
   });
   return {
-    tags: [`floor:${floor}`, ...(isOfLab ? [`lab:${name}`] : [])],
+    tags: [
+      `floor:${floor}`,
+      ...(isOfLab ? [`lab:${name}`] : []),
+      ...(isOfLab && floor === 'labs' ? ['system'] : []),
+    ],
     targets: {
       lint: check(
         'oxlint --type-aware --deny-warnings --report-unused-disable-directives',

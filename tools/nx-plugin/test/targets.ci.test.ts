@@ -27,6 +27,13 @@ test('nx lab tests a step of the code in --impl, and refuses what lockstep test 
   expect(await nx('lab raft --stpe 1')).toEqual([1, expect.stringContaining("unknown option '--stpe'")]);
 });
 
+test('nx test names the command that gives the points of a lab', async () => {
+  expect(await nx('test primary-backup output-rule')).toEqual([
+    0,
+    expect.stringContaining('npx nx lab primary-backup'),
+  ]);
+});
+
 test('nx grade takes a path after any flag, and grades the examples only without one', async () => {
   writeFileSync(inCopy('work/grading.yaml'), 'version: lockstep-grading/1\nlabs: { raft: {} }\n');
   const [status, output] = await nx('grade raft --config work/grading.yaml --dry-run work/class');
@@ -82,7 +89,8 @@ test('a pass is replayed, unless an argument may have named a file outside the i
   const report = inCopy('work/out/report.json');
   for (const _ of ['first', 'again']) {
     writeFileSync(report, '');
-    await nx(`${target} --reporter=json --outputFile=${report}`);
+    const [, output] = await nx(`${target} --reporter=json --outputFile=${report}`);
+    expect(output).not.toContain('skip-nx-cache');
     expect(readFileSync(report, 'utf8')).toContain('"success":true');
   }
 });

@@ -91,7 +91,13 @@ async function runVitest(
     // oxlint-disable-next-line house/whole-writes -- Nx loads this as CommonJS, which can't load @lockstep/files.
     writeFileSync(file, JSON.stringify(counts));
     const notes = isEmpty ? [...skipped, 'No test ran.'] : skipped;
-    const terminalOutput = [...notes, `${counts.passed} passed, ${counts.failed} failed\n`].join('\n');
+    const isLab = projectsConfigurations.projects[name]?.targets?.['lab'] !== undefined;
+    const pointer = isLab
+      ? [`These are the project's own tests. For the lab's points, run: npx nx lab ${name}`]
+      : [];
+    const terminalOutput = [...notes, ...pointer, `${counts.passed} passed, ${counts.failed} failed\n`].join(
+      '\n',
+    );
     return { success: !isEmpty && unsound.length === 0 && counts.failed === 0, terminalOutput };
   };
 }
