@@ -59,7 +59,8 @@ test('a watch without a lab resumes the latest work, at a step that an edit has 
     cwd,
     onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
   });
-  expect(out).toMatch(/^You are at step 0\.2, .*✗.*passed before your edits/s);
+  expect(out).toMatch(/^You are at step 0\.2, .*✗ kv\/0\/versions/s);
+  expect(out).not.toContain('Step 0.2: ');
 });
 
 test('a test of the graded parts ticks the first steps too', async () => {

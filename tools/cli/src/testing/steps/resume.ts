@@ -11,7 +11,6 @@ import { engine, jobBase, runMany } from '@lockstep/runs';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { knownFailures } from '../../code/known-failures.ts';
 import { plannedSteps, planOf, progressOfCode } from '../../code/progress.ts';
-import { readCommand } from '../../labs/handout-order.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { faultOf } from '../../terminal/internal-error.ts';
 import { said, type Io } from '../../terminal/io.ts';
@@ -51,9 +50,9 @@ export async function resume(io: Io, resuming: Resuming): Promise<Move | undefin
   const progress = progressOfCode(suite);
   const [done, all] = [progress.done.steps.length, progress.steps.size];
   io.out(said(io, `You are at step ${step.id}, "${step.title}". Steps done: ${done} of ${all}.`));
-  if (!hasOpenFailure(suite, step)) return beginStep(io, suite, step);
-  io.out(said(io, `To read the step: ${readCommand(io, lab, step.id)}`));
-  return { options: atStep(options, step), isDue: true };
+  return hasOpenFailure(suite, step)
+    ? { options: atStep(options, step), isDue: true }
+    : beginStep(io, suite, step);
 }
 
 /** Tries step after step until one doesn't pass. Returns the last one that did. */
