@@ -34,7 +34,7 @@ export default defineLab<Driver, Cluster, DynamoSeen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
-  traceHints: { picture, unbegun },
+  traceHints: { picture, unbegun, helperFiles: { 'journal.ts': '730160afe0539db1' } },
   explainers,
   script: (world) => new Cluster(world),
 });

@@ -56,7 +56,7 @@ export default defineLab<Driver, Cluster, Seen>({
     ...judges(world.settings['showsProgress'] === true, world.settings['countsEveryJob'] === true),
     watchOf(world),
   ],
-  traceHints: { picture, unbegun },
+  traceHints: { picture, unbegun, helperFiles: { 'files.ts': 'd8395212d42efe8d' } },
   explainers,
   script: (world) => new Cluster(world, watchOf(world)),
 });

@@ -52,7 +52,7 @@ export default defineLab<Driver, Cluster, Seen>({
   boot,
   sample: (driver) => driver.sample(),
   judges,
-  traceHints: { picture, unbegun },
+  traceHints: { picture, unbegun, helperFiles: { 'signal.ts': '8705424da74fd56c' } },
   explainers: [
     divergence,
     wrongPacket,

@@ -130,6 +130,7 @@ function jitterOf(operation: string, jitterMs: number, { draw }: DeviceContext):
 
 /** The shared file system. It reports every change to the judges, except for temporary files. */
 export class SharedFiles implements Device {
+  readonly fileStore = 'shared';
   readonly hopUs = [SHARED_HOP_US, SHARED_HOP_US] as const;
   readonly handlers: Device['handlers'];
   /** The total number of bytes that reads have returned. */
@@ -208,6 +209,7 @@ export class SharedFiles implements Device {
 
 /** The machines' local disks. They survive crashes unless the script wipes them. */
 export class LocalFiles implements Device {
+  readonly fileStore = 'local';
   readonly hopUs = [LOCAL_HOP_US, LOCAL_HOP_US] as const;
   readonly handlers: Device['handlers'];
   /** See {@link SharedFiles.jitterMs}. */

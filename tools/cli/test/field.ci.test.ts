@@ -44,6 +44,9 @@ describe('replay --field', () => {
       fixed(),
     );
     expect(out).toMatch(/n3 {2}crashes\n.*n3 {2}restarts\n/);
+    expect(out.replace(/\s+/g, ' ')).toMatch(
+      /n3 reads "raft\/vote" = .*, written at [\d.]+ ms \(disk-writer/,
+    );
     expect(out).not.toMatch(/ n[12] /);
     expect(out).toMatch(/the last 2 of (\d+) changes\.\n.* --to [\d.]+ms or --last \1\./);
     expect(status).toBe(0);
@@ -92,6 +95,8 @@ test("a range shows each message's sender and each step's changes", async () => 
   const range = out.slice(out.indexOf('From 0 ms')).replace(/[\s│]+/g, ' ');
   expect(range).toMatch(/requestVote \{[^}]*\} raft\.ts:\d+/);
   expect(range).toMatch(/n1 term 0 → 1 state\.ts:\d+ ← raft\.ts:\d+/);
+  expect(range).toMatch(/n1 reads "raft\/vote" from its disk, and finds nothing state\.ts:\d+/);
+  expect(range).toMatch(/n1 writes "raft\/vote" = \[1, "n\d"\] to its disk disk-writer\.ts:\d+/);
   expect(range).not.toMatch(/n2 term|n2→n3/);
 });
 

@@ -28,6 +28,7 @@ test('without a terminal, a slow run is named every five seconds until the end',
 test.each([
   [4000, []],
   [6000, ['compiling (5 s)']],
+  [50_000, ['compiling (5 s)']],
 ])('work that takes %i ms prints %j', async (ms, printed) => {
   const work = whileSaying(io, 'compiling', new Promise((resolve) => setTimeout(resolve, ms)));
   await vi.advanceTimersByTimeAsync(60_000);

@@ -20,11 +20,16 @@ function programOf(body: string): string {
 }
 
 /** Runs steps that a thin trace leaves out, one in each ms. */
-function historyOf(body: string, query: Partial<HistoryQuery>, steps = 1) {
+function historyOf(
+  body: string,
+  query: Partial<HistoryQuery>,
+  steps = 1,
+  isHelper?: (line: number) => boolean,
+) {
   const statements: Statement[] = [];
   const { js, enterName } = instrumentLines(programOf(body), ({ line }) => line, statements);
   const stack = new CallStack({ files: [], statements });
-  const history = new HistoryRecorder({ limit: 5000, ...query }, []);
+  const history = new HistoryRecorder({ limit: 5000, ...query }, [], undefined, isHelper);
   const recorder = new Recorder(stack, undefined, history);
   const step = compileFunction(`return ${js}`, [enterName])(stack.enter) as () => void;
   for (let ms = 0; ms < steps; ms++) {
@@ -177,6 +182,27 @@ describe("a field's history", () => {
   test('tells an unknown field from one that keeps its value', () => {
     expect(historyOf('this.term = 0;', { field: 'term' })).toMatchObject({ isKnown: true, total: 0 });
     expect(historyOf('this.log[0] = 1;', { field: 'lg' })).toMatchObject({ isKnown: false, fields: ['log'] });
+  });
+});
+
+describe('a range', () => {
+  test("has two rows for a loop over a buffer's bytes, and all rows of a short loop", () => {
+    const code = (count: number): string => `for (let i = 0; i < ${count}; i++) this.log.push(i);`;
+    expect(historyOf(code(256), {}).entries.map(({ kind }) => kind)).toEqual(['change', 'repeated']);
+    expect(historyOf(code(7), {}).entries).toHaveLength(7);
+  });
+
+  test('leaves out a list of callbacks', () => {
+    const code = 'this.log[0] = () => 1; this.log.push(() => 2); this.log.splice(0); this.term++;';
+    const names = historyOf(code, {}).entries.map(({ name }) => name);
+    expect(names).toEqual(['term']);
+  });
+
+  test("leaves out a helper's changes, unless their field is asked for", () => {
+    const namesIn = (query: Partial<HistoryQuery>): string[] =>
+      historyOf('this.setTerm(1); count++;', query, 1, (line) => line === 5).entries.map(({ name }) => name);
+    expect(namesIn({})).toEqual(['count']);
+    expect(namesIn({ field: 'term' })).toEqual(['term']);
   });
 });
 

@@ -5,6 +5,8 @@ import { MAX_SOURCE_CHARS } from '../trace/source-lines.ts';
 
 const text = z.string().max(MAX_NAME);
 
+const stack = z.array(z.int().min(0)).max(3);
+
 /** Validates a history that a run child sends. No file stores one. */
 export const historySchema: z.ZodType<History> = z.strictObject({
   entries: z.array(
@@ -15,7 +17,8 @@ export const historySchema: z.ZodType<History> = z.strictObject({
       name: text,
       before: text.optional(),
       after: text.optional(),
-      stack: z.array(z.int().min(0)).max(3),
+      stack,
+      write: z.strictObject({ key: text, atUs: z.number().min(0), stack }).optional(),
     }),
   ),
   total: z.int().min(0),

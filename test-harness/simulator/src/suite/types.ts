@@ -328,6 +328,8 @@ export interface Device {
   readonly label?: string;
   /** Who is behind the device, such as `client`. Timelines draw the answers of `waits` as packets from that lane. */
   readonly farSide?: string;
+  /** Set if the device is a `FileStore`. A field's history then follows its files through a restart. */
+  readonly fileStore?: 'shared' | 'local';
   /** Describes an answer in the lab's terms. By default, a timeline shows the value. */
   describeAnswer?(method: string, value: unknown): Sentence | undefined;
   /** The device's handlers. `context` says who called and when. Arguments and results are copied. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from './bounded.ts';
+import type { HelperTest } from './helper-files.ts';
 import type { HistoryRecorder } from './history.ts';
 import type { LineChange, SourcePlace } from './source-lines.ts';
 
@@ -55,6 +56,12 @@ export class ChangeLog {
   /** The conditions whose branch has run in this step, and those at which it has a `skipped` note. */
   readonly #taken = new Set<number>();
   readonly #skipped = new Set<number>();
+  readonly #isHelper: HelperTest;
+
+  /** @param isHelper the log leaves out these lines. */
+  constructor(isHelper: HelperTest = () => false) {
+    this.#isHelper = isHelper;
+  }
 
   /** A node's step begins. */
   begin(node: NodeId, atMs: number): void {
@@ -80,7 +87,7 @@ export class ChangeLog {
 
   add({ kind, stack, name, before, after }: Omit<CodeNote, 'node' | 'atMs'>): void {
     const [line] = stack;
-    if (this.#step === undefined || line === undefined) return;
+    if (this.#step === undefined || line === undefined || this.#isHelper(line)) return;
     if (kind === 'skipped' && this.#taken.has(line)) return;
     if (kind === 'skipped') this.#skipped.add(line);
     const { node, atMs } = this.#step;

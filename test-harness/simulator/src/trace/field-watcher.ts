@@ -14,7 +14,15 @@ import {
 import type { FieldName } from './field-name.ts';
 import type { HistoryRecorder } from './history.ts';
 import { textOf } from './value-text.ts';
-import { nameWith, OPAQUE, stackAt, type ChangeSite, type Probe, type Watcher } from './watcher.ts';
+import {
+  holdsCallbacks,
+  nameWith,
+  OPAQUE,
+  stackAt,
+  type ChangeSite,
+  type Probe,
+  type Watcher,
+} from './watcher.ts';
 
 /** How many levels of two values we compare. */
 const MAX_DEPTH = 4;
@@ -87,6 +95,7 @@ export class FieldWatcher {
     const values = probe && this.#watcher.quietly(probe);
     if (probe === undefined || values === undefined) return this.#noteUnreadable(frame, line, site);
     const [target] = values;
+    if (this.#field === undefined && this.#watcher.quietly(() => holdsCallbacks(target))) return;
     if (ArrayBuffer.isView(target) && !isAssignment(site)) return this.#noteUnreadable(frame, line, site);
     // The code's own classes report their changes themselves.
     if (site.how !== 'value' && sizeOf(target) === undefined) return;

@@ -13,6 +13,8 @@ export interface TraceHints {
   readonly picture?: Picture<never>;
   /** Recognizes work that isn't begun. */
   readonly unbegun?: UnbegunFinder<never, never>;
+  /** The `fingerprintOf` each of the starter's helper files, by its name. Reports and ranges leave out what they do. */
+  readonly helperFiles?: Readonly<Record<string, string>>;
   /** Set this if the lab uses another lab's sentences, but its handout has other words for the same things. */
   readonly vocabulary?: Vocabulary;
 }

@@ -4,7 +4,9 @@
  */
 import type { NodeId } from '@lockstep/api';
 import { cut, cutFront, withoutSplitCharacters } from './bounded.ts';
+import { DiskHistory } from './disk-history.ts';
 import { FieldName } from './field-name.ts';
+import type { HelperTest } from './helper-files.ts';
 import type { SourceFile } from './source-lines.ts';
 
 /** The changes to record. */
@@ -32,7 +34,27 @@ export const HISTORY_KINDS = [
   'oversized',
   'crash',
   'restart',
+  // An access to the disk. The name is the key. In a field's history, a read is where a value came from.
+  'write',
+  'removal',
+  'read',
+  // The access had this many more keys, up to the named one.
+  'more keys',
+  // What became of the value that the field had before a crash.
+  'never saved',
+  'save lost',
+  'save removed',
+  'save replaced',
+  'never loaded',
+  'loaded',
 ] as const;
+
+const CHANGE_KINDS: ReadonlySet<HistoryEntry['kind']> = new Set([
+  'change',
+  'initial',
+  'unreadable',
+  'repeated',
+]);
 
 /** Something that happened to a field, or to its node. */
 export interface HistoryEntry {
@@ -45,6 +67,10 @@ export interface HistoryEntry {
   readonly after?: string | undefined;
   /** The ids of the line and of its caller, as far as we know them. In Go, the outermost caller follows. */
   readonly stack: readonly number[];
+  /** The write or the removal that a row about a restart refers to. */
+  readonly write?:
+    | { readonly key: string; readonly atUs: number; readonly stack: readonly number[] }
+    | undefined;
 }
 
 /** The answer to a {@link HistoryQuery}. */
@@ -67,7 +93,7 @@ export interface History {
 export type Change = Omit<HistoryEntry, 'atUs' | 'node'>;
 
 /** How many changes one line can add in a step. A loop may make millions. */
-const MAX_REPEATS = { ofField: 1000, ofAll: 12 };
+const MAX_REPEATS = { ofField: 1000, ofAll: 8 };
 
 const MAX_TEXT = 160;
 const MAX_FIELDS = 200;
@@ -86,6 +112,9 @@ export class HistoryRecorder {
   isListening = false;
   /** See {@link History.hasObjects}. */
   hasObjects = false;
+  /** Absent for code without lines. */
+  readonly disks: DiskHistory | undefined;
+  readonly #isHelper: HelperTest;
   readonly #query: HistoryQuery;
   readonly #files: History['files'];
   readonly #fields = new Set<string>();
@@ -104,8 +133,17 @@ export class HistoryRecorder {
   /**
    * @param files absent if the code has no lines.
    * @param shorten returns a key as reports print it.
+   * @param isHelper the changes on these lines are listed only for someone who asks for their field.
    */
-  constructor(query: HistoryQuery, files?: History['files'], shorten?: (key: string) => string) {
+  constructor(
+    query: HistoryQuery,
+    files?: History['files'],
+    shorten?: (key: string) => string,
+    isHelper: HelperTest = () => false,
+  ) {
+    this.#isHelper = isHelper;
+    const list = query.field === undefined ? (entry: HistoryEntry) => this.#listAccess(entry) : undefined;
+    this.disks = files && new DiskHistory(list);
     this.#query = query;
     this.#files = files;
     this.#trimAt = 2 * query.limit;
@@ -133,8 +171,9 @@ export class HistoryRecorder {
     if (isAskedFor) this.#owners.add(node);
   }
 
-  /** True once a line has changed too much in this step. */
+  /** True if we want no more of a line's changes in this step. */
   isFull(line: number | undefined): boolean {
+    if (this.field === undefined && line !== undefined && this.#isHelper(line)) return true;
     return (this.#repeats.get(line) ?? 0) > this.#maxRepeats;
   }
 
@@ -145,7 +184,25 @@ export class HistoryRecorder {
     this.#repeats.set(line, (this.#repeats.get(line) ?? 0) + 1);
     const { name, stack } = change;
     const kept: Change = this.isFull(line) ? { kind: 'repeated', name, stack } : change;
-    this.#keep({ ...kept, atUs: this.#atUs, node: this.#node });
+    const entry = { ...kept, atUs: this.#atUs, node: this.#node };
+    if (this.field !== undefined) this.disks?.recoveries.changed(entry);
+    else if (kept.kind === 'repeated') this.#dropRepeats(line);
+    this.#keep(entry);
+  }
+
+  /** A loop over a buffer's bytes would fill a range. Its first change says enough. */
+  #dropRepeats(line: number | undefined): void {
+    const start = this.#entries.findLastIndex(({ atUs }) => atUs !== this.#atUs) + 1;
+    const step = this.#entries.splice(start);
+    const [, ...repeats] = step.filter(
+      (one) => isChange(one) && one.node === this.#node && one.stack[0] === line,
+    );
+    this.#entries.push(...step.filter((one) => !repeats.includes(one)));
+    this.#total -= repeats.length;
+  }
+
+  #listAccess(entry: HistoryEntry): void {
+    if (this.#isWanted(entry.node)) this.#keep(entry);
   }
 
   /** A state that the lab shows has changed. These stand in for the fields of code without lines. */
@@ -163,15 +220,17 @@ export class HistoryRecorder {
   lifeChanged(kind: 'boot' | 'crash', node: NodeId, atUs: number): void {
     const isFirstBoot = !this.#nodes.has(node);
     this.#nodes.add(node);
+    if (kind === 'boot' && !isFirstBoot && this.field !== undefined)
+      this.disks?.recoveries.restarted(node, atUs);
     // A timeline has its own rows for these.
     if (isFirstBoot || this.field === undefined || !this.#isWanted(node) || !this.#isInRange(atUs)) return;
     this.#entries.push({ kind: kind === 'boot' ? 'restart' : kind, atUs, node, name: '', stack: [] });
   }
 
   get recorded(): History {
-    this.#trim();
+    if (this.field !== undefined) this.#trim();
     return {
-      entries: this.#entries.filter(({ node }) => this.#owners.has(node)),
+      entries: this.#withRecoveries(this.#entries.filter(({ node }) => this.#owners.has(node))),
       total: this.#total,
       isKnown: this.#owners.size > 0,
       ...(this.hasObjects && { hasObjects: true }),
@@ -180,6 +239,12 @@ export class HistoryRecorder {
       nodes: [...this.#nodes],
       ...(this.#files && { files: this.#files }),
     };
+  }
+
+  #withRecoveries(entries: readonly HistoryEntry[]): HistoryEntry[] {
+    const rowsAfter = ({ kind, node, atUs }: HistoryEntry): HistoryEntry[] =>
+      kind === 'restart' ? (this.disks?.recoveries.rowsOf(node, atUs) ?? []).map(shortened) : [];
+    return entries.flatMap((entry) => [entry, ...rowsAfter(entry)]).sort((a, b) => a.atUs - b.atUs);
   }
 
   get #maxRepeats(): number {
@@ -203,8 +268,8 @@ export class HistoryRecorder {
     const isWarning = entry.kind === 'oversized';
     if (!isWarning && !this.#isInRange(entry.atUs)) return;
     if (!isWarning && ++this.#total > this.#query.limit && this.field === undefined) return;
-    this.#entries.push({ ...entry, name: cut(entry.name, MAX_TEXT), ...shortValues(entry) });
-    if (this.#entries.length > this.#trimAt) this.#trim();
+    this.#entries.push(shortened(entry));
+    if (this.field !== undefined && this.#entries.length > this.#trimAt) this.#trim();
   }
 
   /** Drops the changes beyond the limit, and the crashes before the first change that stays. */
@@ -218,9 +283,14 @@ export class HistoryRecorder {
   }
 }
 
-/** True if an entry counts towards `History.total`. */
+/** True if an entry is a change of a field. */
 export function isChange({ kind }: HistoryEntry): boolean {
-  return kind !== 'crash' && kind !== 'restart' && kind !== 'oversized';
+  return CHANGE_KINDS.has(kind);
+}
+
+function shortened(entry: HistoryEntry): HistoryEntry {
+  const write = entry.write && { write: { ...entry.write, key: cut(entry.write.key, MAX_TEXT) } };
+  return { ...entry, name: cut(entry.name, MAX_TEXT), ...shortValues(entry), ...write };
 }
 
 /** Rounds a time in ms like the first column of a timeline. */

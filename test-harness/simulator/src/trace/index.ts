@@ -29,6 +29,7 @@ export type { MessagePart } from './message-event.ts';
 export { printsIn, type Print, type Prints } from './prints.ts';
 export { CallStack, type LineTable, type Statement } from './call-stack.ts';
 export { askableName, FieldName } from './field-name.ts';
+export { fingerprintOf } from './helper-files.ts';
 export { hundredths, isChange, type History, type HistoryEntry, type HistoryQuery } from './history.ts';
 export type { CodeHistory, CodeNote, CodeReporter } from './change-log.ts';
 export type { ChangeSite } from './watcher.ts';

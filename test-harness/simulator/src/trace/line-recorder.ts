@@ -3,6 +3,7 @@ import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-sta
 import { ChangeLog, changesIn, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
 import { FieldWatcher } from './field-watcher.ts';
+import type { HelperTest } from './helper-files.ts';
 import type { HistoryRecorder } from './history.ts';
 import type { Line, Origin, Received, Returned, Wait } from './record.ts';
 import {
@@ -24,6 +25,9 @@ const ACTION_OF: Partial<Readonly<Record<TraceKind, Action['kind']>>> = {
   observe: 'report',
   violation: 'report',
 };
+
+/** A save tends to go through two helpers. */
+const HISTORY_LINES = 3;
 
 /** The most different actions that a step keeps. */
 const MAX_ACTIONS = 40;
@@ -57,13 +61,14 @@ export interface HandledRequest extends Handling {
 
 /** Records which of the student's lines are behind each event. It only watches, so the run doesn't change. */
 export class LineRecorder {
-  readonly changes = new ChangeLog();
+  readonly changes: ChangeLog;
   /** See `BootContext.code`. */
   readonly code: CodeReporter;
   readonly #stack: CallStack;
   /** A field's history needs neither the lines of steps nor the notes for a report. */
   readonly #isOfField: boolean;
   readonly #watcher: Watcher;
+  readonly #isHelper: HelperTest;
   /** Most steps repeat an earlier one, so equal steps are stored once. */
   readonly #known = new Map<string, Step>();
   readonly #suspended = new Map<NodeId, Map<Frame, number>>();
@@ -82,7 +87,9 @@ export class LineRecorder {
   #hasEvents = false;
   #given: readonly number[] | undefined = undefined;
 
-  constructor(stack: CallStack, history?: HistoryRecorder) {
+  constructor(stack: CallStack, history?: HistoryRecorder, isHelper: HelperTest = () => false) {
+    this.#isHelper = isHelper;
+    this.changes = new ChangeLog(isHelper);
     this.#stack = stack;
     this.#watcher = stack.watcher;
     this.#watcher.skimmed = stack.table.statements.map(() => 0);
@@ -166,6 +173,13 @@ export class LineRecorder {
   /** Returns the current line, followed by the lines that call or await it. */
   waiting(): readonly Line[] {
     return this.#name(this.#given ?? this.#stack.top?.asyncLines() ?? []);
+  }
+
+  /** The ids of the current line and of its callers, for a history. They start outside the starter's helpers. */
+  get callers(): number[] {
+    const ids = [...new Set(this.#given ?? this.#stack.top?.asyncLines() ?? [])];
+    const own = ids.filter((id) => !this.#isHelper(id));
+    return (own.length > 0 ? own : ids).slice(0, HISTORY_LINES);
   }
 
   /** The current step handles this message. */

@@ -4,6 +4,7 @@ import { cut, cutPhrase } from './bounded.ts';
 import { ContentTexts } from './content-texts.ts';
 import type { TraceEvent } from './event.ts';
 import type { CallStack } from './call-stack.ts';
+import type { HelperTest } from './helper-files.ts';
 import type { HistoryRecorder } from './history.ts';
 import { LineRecorder } from './line-recorder.ts';
 import { Phrases } from './phrases.ts';
@@ -37,8 +38,8 @@ export class Recorder {
   #events: TraceEvent[] = [];
   #sequence = 0;
 
-  constructor(calls?: CallStack, thinning?: Thinning, history?: HistoryRecorder) {
-    this.lines = calls && new LineRecorder(calls, history);
+  constructor(calls?: CallStack, thinning?: Thinning, history?: HistoryRecorder, isHelper?: HelperTest) {
+    this.lines = calls && new LineRecorder(calls, history, isHelper);
     this.history = history;
     this.thinning = thinning;
   }

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
-import type { TraceEvent, TraceKind, WhyStep } from './event.ts';
+import { isDeviceCall, type TraceEvent, type TraceKind, type WhyStep } from './event.ts';
 import { nodesOf } from './news.ts';
 import { packetOf, type Packet } from './packets.ts';
 import { Phrases } from './phrases.ts';
@@ -163,7 +163,8 @@ export interface ChangeRow {
 }
 
 /**
- * Draws each of the events in `news`, with the line that sent each message and the changes that each step made.
+ * Draws each of the events in `news`, with the line behind each message and each call to a device, and
+ * the changes that each step made.
  *
  * @param events also has the sends of those messages.
  */
@@ -178,7 +179,9 @@ export function renderSteps(
   const { phrases = new Phrases(), lines, changes } = options;
   const sends = new Map(events.filter(({ kind }) => kind === 'send').map((send) => [send.message, send]));
   const messages = new Map(news.map(({ sequence, message }) => [sequence, message]));
+  const calls = new Set(news.filter(isDeviceCall).map(({ sequence }) => sequence));
   const senderOf = ({ sequence, from }: Row): string | undefined => {
+    if (calls.has(sequence)) return placeOfStack(lines, lines.actionOf(sequence)?.stack.slice(0, 3) ?? []);
     const send = from === undefined ? undefined : sends.get(messages.get(sequence));
     const stack = send && lines.actionOf(send.sequence)?.stack;
     return stack && placeOfStack(lines, stack.slice(0, 2));

@@ -109,6 +109,7 @@ export class Watcher {
   #watchParts(site: ChangeSite, probe: Probe, note: Note): void {
     const old = this.quietly(() => {
       const [target, ...keys] = probe();
+      if (holdsCallbacks(target)) return undefined;
       return { target, name: nameWith(site, keys), parts: partsOf(target) };
     });
     if (old === undefined) return;
@@ -140,6 +141,7 @@ export class Watcher {
   #read(site: ChangeSite, probe: Probe, old?: Reading): Reading | undefined {
     return this.quietly(() => {
       const [target, ...keys] = probe();
+      if (holdsCallbacks(target)) return undefined;
       const name = nameWith(site, keys);
       const [suffix, value] = partOf(site.how, target, keys[0], old?.value) ?? [];
       return suffix === undefined ? undefined : readingOf(name + suffix, value);
@@ -176,6 +178,13 @@ function noteDifference(old: Reading, now: Reading, note: Note): void {
   if (now.name !== old.name) note(now.name, undefined, now.text);
   else if (now.text !== old.text) note(now.name, old.text, now.text);
   else if (isAbridged && !Object.is(now.value, old.value)) note(now.name, undefined, now.text);
+}
+
+/** True for a list of waiters or listeners. That it grows or shrinks would tell the reader nothing. */
+export function holdsCallbacks(value: unknown): boolean {
+  const first: unknown =
+    value instanceof Set ? value.values().next().value : Array.isArray(value) && value[0];
+  return typeof first === 'function';
 }
 
 /** Returns a line of the running function, and the line that called that function. */

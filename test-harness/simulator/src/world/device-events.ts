@@ -1,9 +1,13 @@
+import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Device } from '../suite/types.ts';
 import { cut } from '../trace/bounded.ts';
+import { fileStoreOf, type FileRequest } from '../trace/disk-history.ts';
 import { preview } from '../trace/preview.ts';
+import { storedField } from '../trace/value-text.ts';
 import { say } from '../trace/words.ts';
 import type { SimNode } from './node.ts';
+import type { World } from './world.ts';
 
 /** How many characters of an argument, an answer or an error a timeline shows. */
 const MAX_VALUE = 100;
@@ -29,6 +33,7 @@ export function recordDeviceCall(
   const name = `${device.label ?? to.name}.${method}`;
   const isInput = device.waits?.includes(method) === true;
   const action = world.recorder?.lines?.called();
+  const file = followFile(world, node, device, method, args);
   const end = (text: Sentence, error?: string): void => {
     // An input comes from outside. Asking for it didn't cause it.
     world.cause = isInput ? 0 : call.event;
@@ -43,6 +48,7 @@ export function recordDeviceCall(
     event: world.trace('device', node, called),
     passedOn: () => world.recorder?.reword(call.event, say('passed on', { call: called, ...packet })),
     answered: (value) => {
+      file?.answered(value);
       if (fact !== undefined) fact.result = world.facts?.keep(value);
       if (value === undefined) return end(say('call done', { name }));
       end(
@@ -54,6 +60,7 @@ export function recordDeviceCall(
       );
     },
     refused: (error) => {
+      file?.refused(error);
       // A device may reuse an error, and the code under test may have given it a getter since.
       const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
       const text = JSON.stringify(typeof message === 'string' ? cut(message, MAX_VALUE) : '');
@@ -67,4 +74,25 @@ export function recordDeviceCall(
   world.facts?.waits.begin(call, node, { kind: isInput ? 'input' : 'device', name });
   world.cause = cause;
   return call;
+}
+
+/** Passes a call to a file store on to the run's history, if it has one. */
+function followFile(
+  world: World,
+  node: NodeId,
+  { fileStore }: Device,
+  method: string,
+  args: unknown,
+): Pick<DeviceCall, 'answered' | 'refused'> | undefined {
+  const { history, lines } = world.recorder ?? {};
+  if (fileStore === undefined || history?.disks === undefined) return undefined;
+  const { disks } = history;
+  const [disk, request] = [fileStoreOf(fileStore, node), args as FileRequest];
+  const by = { node, atUs: world.nowUs, stack: lines?.callers ?? [] };
+  return {
+    answered: () => disks.usedFile(by, disk, method, request, world.nowUs),
+    refused: (error) => {
+      if (storedField(error, 'code') === 'not-found') disks.missedFile(disk, request.path);
+    },
+  };
 }

@@ -1,12 +1,15 @@
 import { DiskError } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { SITE } from './chooser.ts';
+import type { Accessor } from '../trace/disk-history.ts';
+import type { DiskRead, DiskWrite } from '../trace/disk-log.ts';
 import { preview } from '../trace/preview.ts';
 import type { Wrote } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
 import { copyValue } from './copy.ts';
 import type { Copied } from './copy.ts';
 import { crossing } from './crossing.ts';
+import { keyOf } from './fact-log.ts';
 import type { Past } from './happened-before.ts';
 import type { DiskDraw, DiskModel } from '../faults/disk-model.ts';
 import { hostWork, WORK_STEPS } from './host-work.ts';
@@ -53,6 +56,8 @@ interface PendingWrite {
   readonly past: Past | undefined;
   /** Set only in a run that keeps a record. */
   fact?: Wrote | undefined;
+  /** Set only in a run that records a history. */
+  logged?: DiskWrite[] | undefined;
   readonly resolve: () => void;
   readonly reject: (error: DiskError) => void;
 }
@@ -125,6 +130,10 @@ export class SimDisk {
         world.states?.set(this.#node.id, writingName(write), what);
       }
       write.fact = world.facts?.wrote(this.#node.id, scope, valuesOf(entries), bytes);
+      write.logged = world.recorder?.history?.disks?.wrote(
+        this.#accessor,
+        withScope(scope, valuesOf(entries)),
+      );
       world.facts?.waits.begin(entries, this.#node.id, { kind: 'disk' });
       this.#endAt(endUs, write);
       incarnation.afterEffect();
@@ -147,18 +156,31 @@ export class SimDisk {
   read(incarnation: Incarnation, scope: string, name: string): Promise<unknown> {
     const value = this.#visible.get(scope)?.get(name)?.value;
     this.#node.world.facts?.read(this.#node.id, scope, name, false);
-    return this.#respond(incarnation, name, value);
+    const logged = this.#logRead(scope, name, value === undefined ? [] : [[name, value]]);
+    return this.#respond(incarnation, name, value, logged);
   }
 
   entries(incarnation: Incarnation, scope: string, prefix: string): Promise<unknown> {
     const contents = this.#visible.get(scope) ?? new Map<string, Entry>();
     const names = [...contents.keys()].filter((name) => name.startsWith(prefix)).sort(byCodeUnits);
     this.#node.world.facts?.read(this.#node.id, scope, prefix, true);
+    const found = names.map((name) => [name, contents.get(name)?.value] as const);
     return this.#respond(
       incarnation,
       prefix === '' ? say('all entries', {}) : say('entries that begin', { prefix }),
-      names.map((name) => [name, contents.get(name)?.value]),
+      found,
+      this.#logRead(scope, `${prefix}*`, found),
     );
+  }
+
+  #logRead(scope: string, name: string, found: Wrote['entries']): DiskRead | undefined {
+    const disks = this.#node.world.recorder?.history?.disks;
+    return disks?.read(this.#accessor, keyOf(scope, name), withScope(scope, found));
+  }
+
+  get #accessor(): Accessor {
+    const { nowUs, recorder } = this.#node.world;
+    return { node: this.#node.id, atUs: nowUs, stack: recorder?.lines?.callers ?? [] };
   }
 
   get isWriting(): boolean {
@@ -198,6 +220,7 @@ export class SimDisk {
       world.countFault('writes failed');
       if (write.fact !== undefined) write.fact.rejectedMs = world.nowUs / 1000;
       if (draw.below('rejected-fate', 2) === 0) this.#keep(write);
+      else markLost(write);
       this.#rebuildVisible();
     } else this.#keep(write);
     world.states?.set(this.#node.id, writingName(write), undefined);
@@ -240,6 +263,7 @@ export class SimDisk {
     }
     for (const { fact } of pending) if (fact !== undefined) fact.interrupted = this.#model.order;
     for (const { fact } of lost) if (fact !== undefined) fact.lostMs = this.#node.world.nowUs / 1000;
+    for (const write of lost) markLost(write);
     this.#rebuildVisible();
     const isRecorded = this.#node.world.recorder !== undefined;
     return {
@@ -254,7 +278,12 @@ export class SimDisk {
     for (const write of this.#pending) apply(this.#visible, write);
   }
 
-  #respond(incarnation: Incarnation, what: string | Sentence, value: unknown): Promise<unknown> {
+  #respond(
+    incarnation: Incarnation,
+    what: string | Sentence,
+    value: unknown,
+    logged?: DiskRead,
+  ): Promise<unknown> {
     const { world } = this.#node;
     const operation = ++incarnation.diskOperations;
     const { value: copy, bytes } = copyValue(value, 'the stored value');
@@ -263,7 +292,11 @@ export class SimDisk {
     const latency = Math.max(1, Math.floor(this.#model.readLatencyUs(this.#draw(incarnation, operation))));
     const submit = (resolve: (value: unknown) => void): void => {
       const describe = (): Sentence => say('has read', { what });
-      const done = new DiskDone(this.#node, { incarnation, operation }, [], () => resolve(copy), describe);
+      const settle = (): void => {
+        if (logged !== undefined) logged.answeredUs = world.nowUs;
+        resolve(copy);
+      };
+      const done = new DiskDone(this.#node, { incarnation, operation }, [], settle, describe);
       world.schedule(this.#node.departureUs + latency, this.#node.index, done);
     };
     return new Promise(crossing(world.crossings, submit));
@@ -379,6 +412,14 @@ function toEntries(batch: Copied): PendingWrite['entries'] {
 
 function valuesOf(entries: PendingWrite['entries']): Wrote['entries'] {
   return entries.map(([name, entry]) => [name, entry?.value]);
+}
+
+function withScope(scope: string, entries: Wrote['entries']): Wrote['entries'] {
+  return entries.map(([name, value]) => [keyOf(scope, name), value]);
+}
+
+function markLost({ logged = [] }: PendingWrite): void {
+  for (const write of logged) write.isLost = true;
 }
 
 function apply(disk: Map<string, Contents>, write: PendingWrite): void {

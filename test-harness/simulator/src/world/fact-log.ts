@@ -299,7 +299,8 @@ export class FactLog {
   }
 }
 
-function keyOf(scope: string, name: string): string {
+/** Returns a disk's key with its scope, such as `raft/term`. */
+export function keyOf(scope: string, name: string): string {
   return scope === '' ? name : `${scope}/${name}`;
 }
 

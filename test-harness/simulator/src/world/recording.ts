@@ -129,6 +129,7 @@ function recordingOf(
     vocabulary: _,
     picture: __,
     unbegun: ___,
+    helperFiles: ____,
     ...hints
   } = { replicationScopes: lab.layers, ...lab.traceHints };
   const lines = recorder.lines && { lines: recorder.lines.recorded };

@@ -6,6 +6,7 @@ import { firstStepsOf } from '../suite/define.ts';
 import type { RunOptions } from '../suite/run.ts';
 import type { Lab, NodeSpec, Test } from '../suite/types.ts';
 import { TraceHash } from '../trace/hash.ts';
+import { helperLines } from '../trace/helper-files.ts';
 import { HistoryRecorder } from '../trace/history.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { Thinning } from '../trace/thinning.ts';
@@ -58,16 +59,16 @@ export function buildWorld(
 ): World {
   const { record, inspect, behaviors, implementation, thinUntil, onRepeat } = options;
   const thinning = thinUntil === undefined ? undefined : new Thinning(options);
+  const files = implementation.calls?.table.files;
+  const isHelper = helperLines(files, options.lab.traceHints?.helperFiles);
   const history =
     options.historyQuery &&
-    new HistoryRecorder(options.historyQuery, implementation.calls?.table.files, (key) =>
-      withShortNames(key, options.seed),
-    );
+    new HistoryRecorder(options.historyQuery, files, (key) => withShortNames(key, options.seed), isHelper);
   const needsFacts = record === true && inspect === true && isExplained && history?.field === undefined;
   const world = new World({
     chooser,
     engine,
-    recorder: record === true ? new Recorder(implementation.calls, thinning, history) : undefined,
+    recorder: record === true ? new Recorder(implementation.calls, thinning, history, isHelper) : undefined,
     keepsFacts: behaviors !== undefined || needsFacts,
     limits: limitsOf(test, options),
     vocabulary: options.lab.traceHints?.vocabulary,

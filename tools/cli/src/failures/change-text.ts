@@ -1,4 +1,11 @@
-import { visibleText, withShortNames, type HistoryEntry, type Phrases } from '@lockstep/test-harness/trace';
+import {
+  placeOfStack,
+  visibleText,
+  withShortNames,
+  type HistoryEntry,
+  type LineIndex,
+  type Phrases,
+} from '@lockstep/test-harness/trace';
 import { said, type Io } from '../terminal/io.ts';
 
 /** What the texts of a run's changes depend on. */
@@ -9,7 +16,12 @@ export interface Wording {
 }
 
 /** Says what happened to a field or its node, without the node's name. */
-export function describeEntry(io: Io, entry: HistoryEntry, { seed, phrases }: Wording): string {
+export function describeEntry(
+  io: Io,
+  entry: HistoryEntry,
+  { seed, phrases }: Wording,
+  index: LineIndex,
+): string {
   const show = (text: string): string => withShortNames(visibleText(text), seed);
   const valueOf = (text: string | undefined): string => {
     if (text === undefined) return said(io, '(none)');
@@ -17,6 +29,12 @@ export function describeEntry(io: Io, entry: HistoryEntry, { seed, phrases }: Wo
     return show(typeof value === 'string' ? value : said(io, value));
   };
   const name = show(entry.name);
+  const { key = '', atUs = 0, stack = [] } = entry.write ?? {};
+  const place = placeOfStack(index, stack);
+  const stored = show(JSON.stringify(key));
+  const when = `${(atUs / 1000).toFixed(2)} ms${place === undefined ? '' : ` (${place})`}`;
+  const had = `${name} = ${valueOf(entry.before)}`;
+  const access = `"${name}" = ${valueOf(entry.after)}`;
   switch (entry.kind) {
     case 'change':
       if (name.endsWith('<-')) return `${name} ${valueOf(entry.after)}`;
@@ -33,5 +51,27 @@ export function describeEntry(io: Io, entry: HistoryEntry, { seed, phrases }: Wo
       return said(io, 'crashes');
     case 'restart':
       return said(io, 'restarts');
+    case 'write':
+      return said(io, `writes ${access} to its disk`);
+    case 'removal':
+      return said(io, `removes "${name}" from its disk`);
+    case 'read':
+      if (entry.write !== undefined) return said(io, `reads ${access}, written at ${when}`);
+      if (entry.after === undefined) return said(io, `reads "${name}" from its disk, and finds nothing`);
+      return said(io, `reads ${access} from its disk`);
+    case 'more keys':
+      return said(io, `does the same for ${valueOf(entry.after)} more of its keys, up to "${name}"`);
+    case 'never saved':
+      return said(io, `never saved: it had ${had}, but no write to the disk has that value`);
+    case 'save lost':
+      return said(io, `lost: it wrote ${had} to ${stored} at ${when}, but the disk didn't keep that write`);
+    case 'save removed':
+      return said(io, `removed: it had saved ${had}, but removed ${stored} at ${when}`);
+    case 'save replaced':
+      return said(io, `overwritten: it had saved ${had}, but wrote ${stored} without it at ${when}`);
+    case 'never loaded':
+      return said(io, `never loaded: it saved ${had} in ${stored} at ${when}, but doesn't read that now`);
+    case 'loaded':
+      return said(io, `on disk: it saved ${had} in ${stored} at ${when}, and reads that now`);
   }
 }

@@ -62,7 +62,7 @@ export function showHistory(io: Io, history: History, options: HistoryViewOption
       io.colors.dim,
     );
   }
-  showSources(io, changes, index, options.folders);
+  showSources(io, entries, index, options.folders);
   io.out('');
 }
 
@@ -91,7 +91,7 @@ function showEntries(io: Io, entries: readonly HistoryEntry[], index: LineIndex,
   const room = rowColumns(io) - margin.length;
   const rows = entries.map((entry) => ({
     entry,
-    lines: wrap(describeEntry(io, entry, wording), room),
+    lines: wrap(describeEntry(io, entry, wording, index), room),
     place: placeOfStack(index, entry.stack) ?? '',
   }));
   // The places form a column, as far as the changes leave room for it.
@@ -116,11 +116,13 @@ function showEntries(io: Io, entries: readonly HistoryEntry[], index: LineIndex,
 /** Quotes each line once, under the name of its function. */
 function showSources(
   io: Io,
-  changes: readonly HistoryEntry[],
+  entries: readonly HistoryEntry[],
   index: LineIndex,
   folders: readonly string[],
 ): void {
-  const ids = [...new Set(changes.flatMap(({ stack }) => stack))].sort((a, b) => a - b);
+  const ids = [...new Set(entries.flatMap(({ stack, write }) => [...stack, ...(write?.stack ?? [])]))].sort(
+    (a, b) => a - b,
+  );
   let heading: string | undefined;
   for (const id of ids.filter((one) => index.textOf(one) !== '')) {
     const [name, { file }] = [functionAt(index, id), index.placeOf(id)];

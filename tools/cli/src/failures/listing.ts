@@ -163,10 +163,17 @@ export function showWindow(
   const isDown = down.length === 0 ? '' : said(io, ` (down at first: ${down.join(', ')})`);
   io.out(`  ${said(io, `${stretch}${isDown}: `).trimEnd()}`);
   showLines(io, lines);
-  io.out(`  ${said(io, "Timers, disk operations and repeated messages aren't listed.")}`);
-  if (code === undefined)
-    io.out(`  ${said(io, 'This list has no lines or changes. For changes, add --field NAME.')}`);
-  else io.out(`  ${said(io, 'A message has the line that sent it, and a change the line that made it.')}`);
+  const remarks =
+    code === undefined
+      ? [
+          "Timers, disk operations and repeated messages aren't listed.",
+          'This list has no lines or changes. For changes, add --field NAME.',
+        ]
+      : [
+          "Timers and repeated messages aren't listed.",
+          'A message has the line that sent it, and a change the line that made it.',
+        ];
+  for (const remark of remarks) io.out(`  ${said(io, remark)}`);
   if (lastUs === undefined) return;
   const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
   io.out(io.colors.bold(`  ${said(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`));
@@ -184,7 +191,7 @@ function linesWithCode(
   const changes = entries.map((entry) => ({
     atUs: entry.atUs,
     node: entry.node,
-    text: describeEntry(io, entry, code),
+    text: describeEntry(io, entry, code, lines),
     place: placeOfStack(lines, entry.stack),
   }));
   return renderSteps(events, newsIn(events, entries), { ...options, ...styleFor(io), lines, changes });

@@ -16,8 +16,8 @@ const BAR_COLUMNS = 10;
 const ERASE_LINE = '\r\u001b[2K';
 
 /**
- * Shows a command's progress: a bar on a terminal, and a line every few seconds otherwise. Control characters are made
- * visible, because names and notes may come from submissions.
+ * Shows a command's progress: a bar on a terminal, and otherwise a line every few seconds. Work with nothing to count
+ * gets one line. Control characters are made visible, because names and notes may come from submissions.
  */
 export class Progress {
   readonly #io: Io;
@@ -25,6 +25,7 @@ export class Progress {
   readonly #unit: string;
   #isDrawn = false;
   #isHidden = false;
+  #isNamed = false;
   readonly #timer: NodeJS.Timeout;
   #planned = 0;
   #done = 0;
@@ -98,7 +99,11 @@ export class Progress {
       process.stderr.write(
         `${ERASE_LINE}${fit(this.#text(), (process.stderr.columns || this.#io.columns) - 1)}`,
       );
-    } else if (Date.now() - this.#saidAt >= LINE_EVERY_MS) this.above(this.#text());
+    } else if (Date.now() - this.#saidAt >= LINE_EVERY_MS) {
+      // Without a count, a second line would have no news.
+      if (this.#planned > 0 || !this.#isNamed) this.above(this.#text());
+      this.#isNamed = true;
+    }
   }
 
   #erase(): void {
