@@ -99,7 +99,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     [
       'early-entries-dropped',
       'A/reordered',
-      /^The guest on n2 has only reached[^]*got a later request first/,
+      /^The guest on n2 never got the packet[^]*got a later request first/,
     ],
     ['acknowledged-past-a-gap', 'A/unreliable', /No request that reached n2 contained/],
     ['machine-not-stopped', 'A/busy-guest', /still running without it/],
