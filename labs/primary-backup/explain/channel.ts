@@ -4,6 +4,7 @@ import { describeCall, factsOf, fieldsOf, leadOf, noteAt, quote } from '@lockste
 import type { Evidence, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Recorded } from '../judges/record.ts';
+import type { EarlyOutput } from '../src/seen.ts';
 import { roleOf, row, type Run } from './service.ts';
 import { say } from './words.ts';
 
@@ -13,16 +14,15 @@ const JITTER_MS = 1;
 /** Two requests of the same size count as equal if this much of their text is. */
 const COMPARED_CHARS = 1_000;
 
-/** At `atMs`, a server gave up on a healthy peer, or released an output that depends on what it did at `sinceMs`. */
-export interface Decision extends Lead {
-  readonly kind: 'suspicion' | 'unacknowledged';
+/** At `atMs`, a server gave up on a healthy peer. */
+interface Suspicion extends Lead {
+  readonly kind: 'suspicion';
   readonly node: NodeId;
   readonly atMs: number;
-  readonly sinceMs?: number;
 }
 
 /** At `atMs`, a server released an output that its guest had produced at `sinceMs`. */
-export type Release = Pick<Decision, 'node' | 'atMs' | 'sinceMs'>;
+export type Release = Pick<EarlyOutput, 'node' | 'atMs' | 'sinceMs'>;
 
 /** Shows the first request that could have carried an input to a backup, and a later one that overtook it. */
 export function describeDelivery(run: Run, input: Recorded, to: NodeId): Evidence[] {
@@ -91,7 +91,7 @@ function entriesIn(message: unknown, fromCount: number, toCount: number): string
 
 /** Says how long a server had gone without a message when it gave up on its peer. */
 export function suspicion(run: Run): Finding[] {
-  const lead = leadOf<Decision>(run, 'suspicion');
+  const lead = leadOf<Suspicion>(run, 'suspicion');
   if (lead === undefined) return [];
   const { node, atMs } = lead;
   const peer = peerOf(run, node, atMs);
@@ -122,7 +122,7 @@ function peerOf(run: Run, node: NodeId, atMs: number): NodeId {
 }
 
 /** Shows the last reply that a primary had received when it released an output. */
-export function lastAcknowledgement(run: Run, { node, atMs, sinceMs = 0 }: Release): Evidence[] {
+export function lastAcknowledgement(run: Run, { node, atMs, sinceMs }: Release): Evidence[] {
   // A device sees an output a little later than its server releases it.
   const deviceCall = factsOf(run, 'used').findLast(
     (use) => use.node === node && use.atMs < atMs && use.name !== 'network.receive',
@@ -139,7 +139,7 @@ export function lastAcknowledgement(run: Run, { node, atMs, sinceMs = 0 }: Relea
 }
 
 /** True if a message went to the peer while an output was held, and another one came back. */
-export function hasRoundTrip(run: Run, peer: NodeId, { node, atMs, sinceMs = 0 }: Release): boolean {
+export function hasRoundTrip(run: Run, peer: NodeId, { node, atMs, sinceMs }: Release): boolean {
   const outbound = messagesFrom(run, node, peer, atMs).find((message) => sentMs(message) >= sinceMs);
   if (outbound === undefined) return false;
   return messagesFrom(run, peer, node, atMs).some((message) => sentMs(message) >= outbound.atMs);
@@ -150,7 +150,7 @@ function sentMs(message: Received | Returned): number {
 }
 
 /** Returns the requests and replies that reached `to` by `untilMs`, from one server or from any. */
-function messagesFrom(
+export function messagesFrom(
   { facts }: Run,
   from: NodeId | undefined,
   to: NodeId,

@@ -7,8 +7,10 @@
 import { factsOf, leadOf, observationsOf, type Finding, type Lead } from '@lockstep/test-harness/explain';
 import type { MachineRecord } from '../judges/record.ts';
 import { sectorsOf } from '../judges/shared-disk.ts';
+import type { EarlyOutput } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
-import { hasRoundTrip, lastAcknowledgement, type Decision } from './channel.ts';
+import { hasRoundTrip, lastAcknowledgement } from './channel.ts';
+import { missingClaim } from './missing-claim.ts';
 import {
   describeCopy,
   describeOutput,
@@ -43,9 +45,12 @@ export function wrongPacket(run: Run): Finding[] {
   if (isAbout(violation, 'one primary') && isBackupBeforeFailover(run, node)) {
     return [{ summary: say('backup spoke', { node }), rule: say('rule/mute', {}) }];
   }
-  const early = leadOf<Decision>(run, 'unacknowledged');
+  const early = leadOf<EarlyOutput>(run, 'unacknowledged');
   if (early !== undefined) {
-    const arrival = row({ atMs: early.sinceMs ?? 0 }, say('request arrived', { node: early.node }));
+    const arrival = row({ atMs: early.sinceMs }, say('request arrived', { node: early.node }));
+    const unclaimed = missingClaim(run, early);
+    if (unclaimed !== undefined)
+      return [{ ...unclaimed, evidence: [arrival, ...(unclaimed.evidence ?? [])] }];
     return [{ evidence: [arrival, ...lastAcknowledgement(run, early)] }];
   }
 

@@ -14,7 +14,7 @@ import {
 import type { MachineRecord, Recorded } from '../judges/record.ts';
 import { nameOfInput } from '../src/input-names.ts';
 import { describeDelivery, lostEntry } from './channel.ts';
-import { describeCopy, describeTakeover, machinesOf, row, type Run } from './service.ts';
+import { describeCopy, describeStep, describeTakeover, machinesOf, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** A machine's latest input differs from the next entry of its log. */
@@ -93,7 +93,7 @@ export function lag(run: Run, backup: MachineRecord): Finding {
   const last = inputs.at(-1);
   return {
     summary: say('not run further', { node, count }),
-    evidence: [last && describeInjection(run, last)],
+    evidence: [last && describeInjection(run, last), describeRun(run, node, count)],
   };
 }
 
@@ -116,15 +116,28 @@ function missedInput(
   }
   // A wrong input can end the run before a retry is due, so only a stall shows that an entry is lost for good.
   const lost = run.violation.kind === 'liveness' ? lostEntry(run, due, node, count) : [];
-  const evidence = [injection, ...lost, ...describeDelivery(run, due, node), takeover];
+  const overrun = how === 'ran past' ? describeRun(run, node, due.count) : undefined;
+  const evidence = [injection, overrun, ...lost, ...describeDelivery(run, due, node), takeover];
   return { summary, evidence, rule: how === 'ran past' ? say('rule/whole log', {}) : undefined };
 }
 
 function describeInjection(run: Run, { node, atMs, count, input }: Recorded): Evidence | undefined {
   const injection = observationsOf(run, 'input').find(
-    (fact) => fact.node === node && fact.atMs === atMs && fact.seen.count === count,
+    (fact) => fact.node === node && fact.atMs === atMs && fact.seen.input === input,
   );
-  return row(injection, say('injected', { node, what: nameOfInput(input), count }));
+  return (
+    injection && describeStep(run, injection, say('called inject', { node, what: nameOfInput(input), count }))
+  );
+}
+
+/** Quotes the last call of `machine.run` that began at or before an instruction count. */
+function describeRun(run: Run, node: string, byCount: number): Evidence | undefined {
+  const call = observationsOf(run, 'run-called').findLast(
+    (fact) => fact.node === node && fact.seen.count <= byCount,
+  );
+  if (call === undefined) return undefined;
+  const { count, until = '' } = call.seen;
+  return { ...describeStep(run, call, say('called run', { node, count, until })), line: call.lines?.[0] };
 }
 
 /** A key is the count, a colon and the input. */

@@ -38,6 +38,12 @@ export function row(at: Evidence['at'], sentence: Sentence): Evidence | undefine
   return at && { at, sentence };
 }
 
+/** Makes a row for a call of the machine or of a device, with the line that made it and that line's callers. */
+export function describeStep(run: Run, call: Used | Observed<Seen>, clause: Sentence): Evidence {
+  // The message that the server was handling is beside the point here, so the row leaves it out.
+  return stepOf(run, { ...call, within: [], during: undefined }, clause);
+}
+
 /** Returns the latest epoch that a server has won. */
 export function epochOf(run: Run): number {
   return observationsOf(run, 'won').at(-1)?.seen.epoch ?? 1;
@@ -75,8 +81,8 @@ export function describeCopy(run: Run, { node, copy }: MachineRecord): (Evidence
   const saved = observationsOf(run, 'saved').find(({ atMs }) => atMs === copy.savedMs);
   const restored = observationsOf(run, 'restored').find(({ atMs }) => atMs === copy.restoredMs);
   return [
-    saved && row(saved, say('saved', { node: saved.node, count: saved.seen.count })),
-    row(restored, say('restored', { node })),
+    saved && describeStep(run, saved, say('called snapshot', { node: saved.node, count: saved.seen.count })),
+    restored && describeStep(run, restored, say('called restore', { node })),
   ];
 }
 
@@ -101,8 +107,7 @@ export function lastCall(
 
   const count = calls.length > 1 ? say('last of', { count: calls.length }) : '';
   const sentence = say('called', { node, name, number, count, outcome: outcomeOf(run, last) });
-  // The message that the server was handling is beside the point here, so the row leaves it out.
-  return stepOf(run, { ...last, within: [], during: undefined }, sentence);
+  return describeStep(run, last, sentence);
 }
 
 /** True if `lastCall` found a call. */

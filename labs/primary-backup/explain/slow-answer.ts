@@ -29,7 +29,7 @@ function heldAnswer(run: Run, slow: Finding): Finding[] {
   const halfwayMs = (start.atMs + sent.atMs) / 2;
   if (made === undefined || made.atMs > halfwayMs) return [];
 
-  const evidence = [describeOutput(made), ...lastAcknowledgement(run, { node, atMs: sent.atMs })];
+  const evidence = [describeOutput(made), ...lastAcknowledgement(run, { node, atMs: sent.atMs, sinceMs: 0 })];
   return [{ summary: say('sent late', { node, number, time: formatMs(sent.atMs - made.atMs) }), evidence }];
 }
 

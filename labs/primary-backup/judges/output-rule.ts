@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Mark, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { toHex } from '../src/hex.ts';
-import type { Seen } from '../src/seen.ts';
+import type { EarlyOutput, Seen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken, type Property } from '../src/words.ts';
 
@@ -56,7 +56,15 @@ export function outputRule({
       { node, atMs: cause.atMs },
       { node, atMs, needed: { from: backup, sinceMs: cause.atMs } },
     ];
-    const lead = { kind: 'unacknowledged', node, sinceMs: cause.atMs, atMs } as const;
+    const lead: EarlyOutput = {
+      kind: 'unacknowledged',
+      node,
+      sinceMs: cause.atMs,
+      atMs,
+      output: of,
+      number,
+      backups,
+    };
     return broken(words, { node, number, backup }, { events, lead });
   };
   const bind = (to: Bound | undefined): void => {

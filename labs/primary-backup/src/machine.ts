@@ -127,6 +127,11 @@ export class MachineBoundary {
     if (!Number.isSafeInteger(until) || until < this.count) {
       throw refusal(`machine.run(${String(until)}): the machine is at ${this.count} already`);
     }
+    this.#context.peek?.({
+      kind: 'run-called',
+      count: this.count,
+      ...(until < Number.MAX_SAFE_INTEGER && { until }),
+    });
     this.#isStopWanted = false;
     return new Promise<Exit>((resolve) => {
       this.#finish = resolve;

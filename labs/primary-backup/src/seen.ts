@@ -1,6 +1,7 @@
 import type { GuestName } from '@lockstep/guest-machine';
 import type { DiskCompletion, DiskRequest, Input, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
+import type { Lead } from '@lockstep/test-harness/explain';
 
 /**
  * What this lab's judges observe. Some observations come from the wrapper around each virtual machine, and the rest
@@ -23,6 +24,7 @@ export type MachineSeen =
   | { readonly kind: 'timer-armed'; readonly count: number; readonly delayUs: number }
   | { readonly kind: 'drawn'; readonly word: number }
   | InputRejected
+  | RunCalled
   | { readonly kind: 'ran'; readonly count: number }
   | StateSeen;
 
@@ -51,6 +53,15 @@ export interface InputRejected {
   readonly id: number;
   /** The instruction count at which the guest halted, if it has. */
   readonly haltedAt?: number;
+}
+
+/** The implementation calls `machine.run`. Only the record has this. */
+export interface RunCalled {
+  readonly kind: 'run-called';
+  /** The instruction count at the time of the call. */
+  readonly count: number;
+  /** Absent if the run has no limit. */
+  readonly until?: number;
 }
 
 /** The guest has produced a packet. The hypervisor has the packet, but hasn't sent it yet. */
@@ -190,4 +201,16 @@ export interface TakeoverDelayed {
 export interface Misused {
   readonly kind: 'misused';
   readonly what: string;
+}
+
+/** At `atMs`, a primary released an unacknowledged output. The client's packet behind it arrived at `sinceMs`. */
+export interface EarlyOutput extends Lead {
+  readonly kind: 'unacknowledged';
+  readonly node: NodeId;
+  readonly atMs: number;
+  readonly sinceMs: number;
+  readonly output: 'packet' | 'write';
+  readonly number: number;
+  /** The servers that may be its backup. */
+  readonly backups: readonly NodeId[];
 }

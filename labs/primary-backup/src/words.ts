@@ -7,6 +7,12 @@ const PROPERTIES = {
     headline: 'backup diverges',
     expected: "the backup gets the primary's inputs at the same instructions",
   },
+  // A wrong state shows long after its cause, but a wrong input shows in the call of `inject`.
+  'deterministic replay/other input': {
+    headline: 'backup diverges',
+    expected: "the backup gets the primary's inputs at the same instructions",
+    blame: true,
+  },
   'disk requests': {
     headline: 'disk request stuck',
     expected: "each of the guest's disk requests completes",

@@ -139,6 +139,19 @@ describe('a backup that diverges', () => {
     expect(explain(divergence, diverges('n2'), ...log, ...steps)).toMatch(report);
   });
 
+  it('is shown with the lines of the calls into the machines', () => {
+    const from = (id: number, facts: Facts): Facts =>
+      facts.map((fact) => ({ ...fact, lines: [{ id, name: `replica.ts:${id}` }] }));
+    const steps = [
+      from(7, inject('n1', 10, 100, word(1))),
+      from(20, see('n2', 25, { kind: 'run-called', count: 40, until: 110 })),
+      inject('n2', 30, 110, word(1)),
+    ];
+    expect(explain(divergence, diverges('n2'), ...steps)).toMatch(
+      /n1 injected .* \(replica.ts:7\)[^]*n2 called machine.run\(110\) at instruction 40 \(replica.ts:20\)/,
+    );
+  });
+
   it('is shown with the request that overtook the missing input, or with the lack of any request', () => {
     const steps = [...log, inject('n2', 30, 200, word(2))];
     const calls = [call('n1', 'n2', 10, 50), call('n1', 'n2', 20)];
@@ -184,12 +197,48 @@ describe('a packet that the live machine does not produce', () => {
   });
 });
 
-it('an output that breaks the Output Rule is shown with the last reply before it', () => {
-  const lead = { kind: 'unacknowledged', node: 'n1', sinceMs: 10, atMs: 20 };
+describe('an output that breaks the Output Rule', () => {
+  const lead = {
+    kind: 'unacknowledged',
+    node: 'n1',
+    sinceMs: 10,
+    atMs: 20,
+    output: 'packet',
+    number: 1,
+    backups: ['n2'],
+  };
   const violation = broken('output rule/too early', { node: 'n1', number: 1, backup: 'n2' }, { lead });
-  expect(explain(wrongPacket, violation, call('n1', 'n2', 5), made('n1', 10), sent(20))).toMatch(
-    /got the client's request[^]*its request of 5.0 ms, which is too old/,
-  );
+  const reportAfter = (...steps: Facts[]): string =>
+    explain(wrongPacket, violation, call('n1', 'n2', 5), made('n1', 10), ...steps, sent(20));
+  const failedCall = (atMs: number): Facts =>
+    call('n1', 'n2', 1).flatMap((fact) =>
+      fact.kind === 'sent' ? [{ kind: 'failed', ...stamp('n1', atMs), call: fact }] : [],
+    );
+
+  it('is shown with the last reply before it', () => {
+    expect(reportAfter()).toMatch(/got the client's request[^]*its request of 5.0 ms, which is too old/);
+  });
+
+  it.each<[string, Facts, RegExp]>([
+    [
+      'the backup has crashed',
+      crash('n2', 8),
+      /n2 crashed[^]*n1 never called storage.testAndSet for number 2/,
+    ],
+    ["the backup doesn't answer", failedCall(15), /A call from n1 to n2 failed/],
+    ['the claim has failed', use('n1', 15, 'storage.testAndSet', 2, 'cut'), /number 2, and the call failed/],
+  ])('is a missing claim if %s', (_, step, evidence) => {
+    expect(reportAfter(step)).toMatch(
+      /^n1 released packet 1 .* hadn't won epoch 2[^]*wins the next epoch itself/,
+    );
+    expect(reportAfter(step)).toMatch(evidence);
+  });
+
+  it("isn't a missing claim if the backup has answered or joined since", () => {
+    const joined = see('', 4, { kind: 'has-backup', ...device('n1'), backups: ['n2'] });
+    expect(reportAfter(failedCall(3))).not.toContain('epoch');
+    expect(reportAfter(crash('n2', 2), joined)).not.toContain('epoch');
+  });
 });
 
 describe('a lost packet', () => {
