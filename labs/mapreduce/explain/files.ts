@@ -3,10 +3,10 @@
  *
  * For example, a second attempt at a map task appends to the file of the first, and reduce sees every key twice.
  */
-import { fieldsOf, historyOf, quote, type Finding } from '@lockstep/test-harness/explain';
+import { historyOf, quote, type Finding } from '@lockstep/test-harness/explain';
 import { nameOf, startOf, type Rows } from './attempts.ts';
 import type { File, JobRecord } from './job.ts';
-import { say } from './words.ts';
+import { say, stage } from './words.ts';
 
 /** Shows who wrote and read a file, in up to `most` steps. */
 export function describeFile({ run }: JobRecord, file: File | undefined, most = 3): Rows {
@@ -52,7 +52,7 @@ function twoWriters(job: JobRecord, file: File): Finding | undefined {
   if (second === undefined) return undefined;
   return {
     summary: say('two writers', { name: quote(path), attempt: nameOf(second), other: nameOf(first) }),
-    evidence: describeFile(job, file, 4),
+    evidence: [stageOf(job, file), ...describeFile(job, file, 4)],
     rule: say('rule/own files', {}),
   };
 }
@@ -69,9 +69,15 @@ function unflushed(job: JobRecord, files: readonly File[]): Finding | undefined 
   if (comparable.some(({ bytes }) => bytes.length % size > 0)) return undefined;
   return {
     summary: say('unflushed', { name: quote(truncated.path), size }),
-    evidence: describeFile(job, truncated),
+    evidence: [stageOf(job, truncated), ...describeFile(job, truncated)],
     rule: say('rule/flush', {}),
   };
+}
+
+/** Names the stage that wrote a file. */
+function stageOf({ maps }: JobRecord, { appends }: File): Rows[number] {
+  const task = appends[0]?.attempt?.task;
+  return task && stage(maps.includes(task) ? 'map' : 'reduce');
 }
 
 function storeOf(file: File): 'local' | 'shared' {
@@ -96,17 +102,6 @@ function textOf(bytes: readonly number[]): string {
 /** Returns the local files that contain a key. */
 export function filesWithKey({ files }: JobRecord, key: string): File[] {
   return files.filter((file) => file.node !== undefined && countKey(file.bytes, key) > 0);
-}
-
-/** True if a file contains a key in a place that no worker ever read. */
-export function hasUnreadKey(file: File, key: string): boolean {
-  const bytesRead: number[] = [];
-  for (const { args, result } of file.reads) {
-    if (!(result instanceof Uint8Array)) continue;
-    const { offset } = Object.fromEntries(fieldsOf(args));
-    for (const [i, byte] of result.entries()) bytesRead[Number(offset) + i] = byte;
-  }
-  return countKey(bytesRead, key) < countKey(file.bytes, key);
 }
 
 /** Counts only keys that are words. The file's format is the student's, and a number could just as well be a value. */

@@ -6,14 +6,23 @@
  */
 import { outputPath, type Application, type Job } from '@lockstep/api';
 import { fieldsOf, groupBy, observationsOf, requestBehind } from '@lockstep/test-harness/explain';
-import type { Fact, FailedRun, Received, Returned, Stamp, Used } from '@lockstep/test-harness/explain';
+import type {
+  Fact,
+  FailedRun,
+  Observed,
+  Received,
+  Returned,
+  Sent,
+  Stamp,
+  Used,
+} from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { makeApp } from '../src/apps.ts';
 import { COORDINATOR } from '../src/boot.ts';
 import { BLOCK_BYTES } from '../src/file-stores.ts';
 import type { Posting } from '../src/job-board.ts';
-import { typeOf, type Peeked } from '../src/peeks.ts';
-import type { Seen } from '../src/seen.ts';
+import { textOfValue, type Peeked } from '../src/peeks.ts';
+import type { Combined, ReduceArguments, Seen } from '../src/seen.ts';
 import { partitionOf, splitsOf, type InputLine } from '../src/sequential.ts';
 import { say } from './words.ts';
 
@@ -32,25 +41,37 @@ export interface Task {
 }
 
 /** A call of map for a line of the input `path`, or of reduce for a key. */
-export interface Call extends Stamp {
+export interface Call extends Stamp, Pick<Origin, 'lines'> {
   readonly argument: string;
   readonly path?: string;
+  /** The first line of the input with that text. */
+  line?: Line | undefined;
   hasReturned: boolean;
   returnedMs?: number;
 }
+
+/** A call of combine. */
+export type Combination = Observed<Combined>;
 
 /** What a worker did because of one message from the coordinator. */
 export interface Attempt {
   readonly node: string;
   readonly request: Received | Returned;
   readonly calls: Call[];
+  readonly combinations: Combination[];
+  readonly reductions: Observed<ReduceArguments>[];
+  /** Its calls of other workers. */
+  readonly fetches: Sent[];
   task?: Task | undefined;
 }
 
-/** A line of an input, with the keys that map emits for it. A bad record has no list. */
+/** A line of an input, with the pairs that map emits for it. A bad record has no lists. */
 export interface Line extends InputLine {
   readonly task: Task;
   readonly keys: readonly string[] | undefined;
+  readonly pairs: readonly (readonly [key: string, value: string])[] | undefined;
+  /** How many lines of its input have the same text. */
+  copies: number;
   readonly calls: Call[];
 }
 
@@ -58,9 +79,10 @@ export interface Line extends InputLine {
 export interface File {
   readonly path: string;
   readonly node: string | undefined;
-  readonly appends: (Used & { readonly attempt: Attempt | undefined })[];
+  readonly appends: (Used & { readonly attempt: Attempt | undefined; readonly bytes: Uint8Array })[];
   readonly bytes: number[];
-  readonly reads: Used[];
+  /** A read in the handler of a `fetch` counts for the attempt that sent it. */
+  readonly reads: (Used & { readonly reader: Attempt | undefined; readonly fetch: Sent | undefined })[];
   /** The latest rename that hasn't failed. */
   renamed?: { readonly to: string; readonly use: Used };
 }
@@ -77,8 +99,8 @@ export class JobRecord {
   readonly reduces: Task[];
   readonly attempts: Attempt[] = [];
   readonly files: File[] = [];
-  /** The types of the values that map emits. */
-  readonly types = new Set<string>();
+  readonly #isTagged: boolean;
+  readonly #senders = new Map<Sent, Attempt>();
   /** The files that exist now, by node and path. */
   readonly #existingFiles = new Map<string, File>();
   /** Each worker's latest attempt since it booted. */
@@ -91,6 +113,7 @@ export class JobRecord {
     const postedMs = posted?.atMs ?? 0;
     this.run = { ...wholeRun, facts: wholeRun.facts.filter(({ atMs }) => atMs >= postedMs) };
     this.job = job;
+    this.#isTagged = posted?.seen.isTagged === true;
     this.blockBytes = blockBytes ?? { shared: BLOCK_BYTES, local: BLOCK_BYTES };
     this.app = makeApp(app, { draw: () => 0, failures: 0 });
 
@@ -114,33 +137,63 @@ export class JobRecord {
     return partition === undefined ? undefined : this.reduces[partition];
   }
 
+  /** Returns the values that a call of combine or reduce got. */
+  valuesIn({ seen }: Observed<Combined | ReduceArguments>): string[] {
+    return seen.values === '' ? [] : seen.values.split('\n').map((text) => this.#untagged(text));
+  }
+
+  /** Each execution of a nondeterministic map ends its values with another tag. */
+  #untagged(value: string): string {
+    return this.#isTagged ? value.replace(/,"\d+"\]$/, ']') : value;
+  }
+
   /** Runs map on a line, to learn what a correct worker would emit. */
   #addLine(task: Task, line: InputLine): void {
-    const emitted: string[] = [];
+    const emitted: [string, string][] = [];
     const emit = (key: string, value: unknown): void => {
-      emitted.push(key);
-      this.types.add(typeOf(value));
+      emitted.push([key, this.#untagged(textOfValue(value))]);
     };
-    const keys = unlessThrown(() => {
+    const pairs = unlessThrown(() => {
       void this.app.map(line.text, { path: task.path, count: () => undefined, emit });
       return emitted;
     });
-    this.lines.push({ ...line, task, keys, calls: [] });
+    this.lines.push({ ...line, task, pairs, keys: pairs?.map(([key]) => key), copies: 1, calls: [] });
   }
 
   #track(fact: Fact<Seen | Peeked>): void {
     if (fact.kind === 'crash') this.#latestAttempts.delete(fact.node);
     if (fact.kind === 'used') this.#trackFileUse(fact);
     // A reduce attempt may begin with a fetch, and never get as far as a file or a call of reduce.
-    if (fact.kind === 'sent' && fact.to !== COORDINATOR) this.#attemptBehind(fact);
+    if (fact.kind === 'sent' && fact.to !== COORDINATOR) this.#trackFetch(fact);
     if (fact.kind !== 'seen') return;
 
     const { seen } = fact;
     if (seen.kind === 'disk-lost') this.#forgetFilesOf(seen.node);
-    if (seen.kind === 'reduce-input') return;
+    if (seen.kind === 'reduce-input')
+      return void this.#attemptBehind(fact)?.reductions.push({ ...fact, seen });
+    if (seen.kind === 'combined') return void this.#beneficiaryOf(fact)?.combinations.push({ ...fact, seen });
     const hasReturned = seen.kind === 'mapped' || seen.kind === 'reduced';
     if ('line' in seen) this.#trackCall(fact, { argument: seen.line, path: seen.path, hasReturned });
     else if ('key' in seen) this.#trackCall(fact, { argument: seen.key, hasReturned });
+  }
+
+  #trackFetch(call: Sent): void {
+    const attempt = this.#attemptBehind(call);
+    if (attempt === undefined) return;
+    attempt.fetches.push(call);
+    this.#senders.set(call, attempt);
+  }
+
+  /** Returns the request of another worker that a step serves. */
+  #fetchBehind(step: Origin): Sent | undefined {
+    const request = requestBehind(this.run, step);
+    return request?.kind === 'received' && request.call.node !== COORDINATOR ? request.call : undefined;
+  }
+
+  /** Returns the attempt for which a step works. It runs on another worker if the step serves a fetch. */
+  #beneficiaryOf(step: Stamp & Origin): Attempt | undefined {
+    const fetch = this.#fetchBehind(step);
+    return fetch === undefined ? this.#attemptBehind(step) : this.#senders.get(fetch);
   }
 
   #forgetFilesOf(node: string): void {
@@ -151,7 +204,7 @@ export class JobRecord {
 
   /** Records that a call of map or reduce began or returned. */
   #trackCall(fact: Stamp & Origin, details: Omit<Call, keyof Stamp>): void {
-    const { node, atMs, event } = fact;
+    const { node, atMs, event, lines } = fact;
     const id = `${node} ${details.argument}`;
     if (details.hasReturned) {
       const begun = this.#latestCalls.get(id);
@@ -160,7 +213,7 @@ export class JobRecord {
       begun.returnedMs = atMs;
       return;
     }
-    const call = { node, atMs, event, ...details };
+    const call = { node, atMs, event, lines, ...details };
     this.#latestCalls.set(id, call);
     this.#attemptBehind(fact)?.calls.push(call);
   }
@@ -176,10 +229,11 @@ export class JobRecord {
     const file = this.#existingFiles.get(id) ?? { path, node, appends: [], bytes: [], reads: [] };
     const attempt = this.#attemptBehind(use);
 
-    if (method === 'read') file.reads.push(use);
+    if (method === 'read')
+      file.reads.push({ ...use, reader: this.#beneficiaryOf(use), fetch: this.#fetchBehind(use) });
     if (bytes instanceof Uint8Array) {
       if (file.appends.length === 0) this.files.push(file);
-      file.appends.push({ ...use, attempt });
+      file.appends.push({ ...use, attempt, bytes });
       for (const byte of bytes) file.bytes.push(byte);
       this.#existingFiles.set(id, file);
     }
@@ -207,7 +261,7 @@ export class JobRecord {
 
     const known = this.attempts.findLast((attempt) => attempt.request === request);
     if (known !== undefined) return known;
-    const attempt = { node, request, calls: [] };
+    const attempt = { node, request, calls: [], combinations: [], reductions: [], fetches: [] };
     this.attempts.push(attempt);
     this.#latestAttempts.set(node, attempt);
     return attempt;
@@ -217,7 +271,10 @@ export class JobRecord {
   #matchAttemptsToTasks(): void {
     const idOf = ({ task, text }: Line): string => `${task.path}\n${text}`;
     const linesById = new Map<string, Line[]>();
-    for (const equalLines of groupBy(this.lines, idOf)) linesById.set(idOf(equalLines[0]), equalLines);
+    for (const equalLines of groupBy(this.lines, idOf)) {
+      linesById.set(idOf(equalLines[0]), equalLines);
+      for (const line of equalLines) line.copies = equalLines.length;
+    }
 
     for (const attempt of this.attempts) {
       const tasks: (Task | undefined)[] = [];
@@ -229,6 +286,7 @@ export class JobRecord {
         // We can't tell equal lines apart, so a call counts for all of them.
         const lines = linesById.get(`${call.path}\n${call.argument}`) ?? [];
         for (const line of lines) line.calls.push(call);
+        call.line = lines[0];
         const task = lines[0]?.task;
         if (task !== undefined && lines.every((line) => line.task === task)) tasks.push(task);
       }

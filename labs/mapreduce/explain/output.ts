@@ -2,22 +2,23 @@
  * Goes back from a wrong output through reduce and the intermediate files to map.
  *
  * Suppose the output says "the 41" instead of "the 42". We find the attempt that wrote it, and see that reduce got 41
- * values. Then we look for the missing value: in a line that was never mapped, or in a file that was never read.
+ * values. Then we look for the missing value: in a line that was never mapped, or at a later stage (stages.ts).
  */
-import { groupBy, observationsOf, quote, type Finding } from '@lockstep/test-harness/explain';
+import { observationsOf, quote, type Finding } from '@lockstep/test-harness/explain';
 import type { WrongOutput } from '../src/seen.ts';
-import { assignmentOf, describeAttempt, nameOf, startOf } from './attempts.ts';
-import { damagedFile, describeFile, filesWithKey, hasUnreadKey } from './files.ts';
-import type { Attempt, File, JobRecord, Line } from './job.ts';
+import { nameOf } from './attempts.ts';
+import { damagedFile, describeFile, filesWithKey } from './files.ts';
+import type { File, JobRecord } from './job.ts';
+import { mappedTwice } from './map-stages.ts';
+import type { Account } from './pairs.ts';
 import { unmappedLine } from './records.ts';
-import { say } from './words.ts';
+import { Shuffle } from './shuffle.ts';
+import { deliveryRow, reduceRow, writeRow } from './stage-rows.ts';
+import { unknownStage, wrongStage } from './stages.ts';
+import { say, stage } from './words.ts';
 
-/** Reduce got `count` values for a key, but map emits `expected`. */
-interface Miscount {
-  readonly key: string;
-  readonly count: number;
-  readonly expected: number;
-}
+/** A fault usually hits many keys, so a few are enough to find one whose way the record shows. */
+const MAX_FOLLOWED_KEYS = 20;
 
 /** Explains the first wrong line of an output. */
 export function wrongOutput(job: JobRecord, { path, line, fault }: WrongOutput): Finding | undefined {
@@ -28,27 +29,22 @@ export function wrongOutput(job: JobRecord, { path, line, fault }: WrongOutput):
   if (output === undefined || reducer === undefined) return undefined;
   const damage = damagedFile(job, [output]);
   if (damage !== undefined) return damage;
-  if (fault === 'misplaced') return wrongPartition(job, reducer);
 
   const [key = ''] = line.split(' ');
-  const intermediates = filesWithKey(job, key);
   if (fault === 'mixed') {
+    const intermediates = filesWithKey(job, key);
     const rewritten = intermediates.find((file) => countAttempts(file) > 1);
     return damagedFile(job, intermediates) ?? { evidence: describeFile(job, rewritten, 6) };
   }
-  const cause =
-    wrongOrder(job, reducer) ??
-    wrongType(job, reducer) ??
-    wrongValues(job, reducer, key) ??
-    damagedFile(job, intermediates);
+  const shuffle = new Shuffle(job, reducer);
+  const cause = wrongPartition(shuffle) ?? wrongOrder(shuffle) ?? wrongValues(shuffle, key);
   if (cause !== undefined) return cause;
 
-  // The calls of reduce look right. That leaves the combiner, or the code that writes the output.
-  const values = { attempt: nameOf(reducer) };
-  if (job.app.combine) {
-    return { summary: say('wrong combination', values), evidence: describeFile(job, intermediates[0]) };
-  }
-  return { summary: say('right values', values), evidence: describeFile(job, output) };
+  // The calls of reduce were right. That leaves the code that writes the output.
+  return {
+    summary: say('right arguments', { attempt: nameOf(reducer) }),
+    evidence: [stage('reduce'), reduceRow(shuffle, key), ...describeFile(job, output)],
+  };
 }
 
 /** Returns the temporary file that was renamed to an output. */
@@ -63,18 +59,33 @@ function countAttempts(file: File): number {
   return task?.attempts.length ?? 0;
 }
 
-/** Names a key that belongs to another reduce task. */
-function wrongPartition(job: JobRecord, reducer: Attempt): Finding {
-  const call = reducer.calls.find(({ argument }) => job.taskOf(argument) !== reducer.task);
-  if (call === undefined) return {};
+/** Names a key that belongs to another reduce task, and shows how it got here. */
+function wrongPartition(shuffle: Shuffle): Finding | undefined {
+  const {
+    job,
+    mappers,
+    reducer: { attempt: reducer },
+  } = shuffle;
+  const emitterOf = (key: string): Account | undefined => mappers.find(({ before }) => before.has(key));
+  // A key that map never emitted was damaged on its way, and has no partition.
+  const key = reducer.calls
+    .map(({ argument }) => argument)
+    .find((one) => job.taskOf(one) !== reducer.task && emitterOf(one) !== undefined);
+  const mapper = key === undefined ? undefined : emitterOf(key);
+  if (key === undefined || mapper === undefined) return undefined;
   return {
-    summary: say('foreign key', { attempt: nameOf(reducer), key: quote(call.argument) }),
+    summary: say('foreign key', { attempt: nameOf(reducer), key: quote(key) }),
+    evidence: [writeRow(shuffle, mapper, key), deliveryRow(shuffle, mapper, key), reduceRow(shuffle, key)],
     rule: say(job.app.partition ? 'rule/own partition' : 'rule/default partition', {}),
   };
 }
 
 /** Finds two calls of reduce in a row whose keys are equal or out of order. */
-function wrongOrder(job: JobRecord, reducer: Attempt): Finding | undefined {
+function wrongOrder(shuffle: Shuffle): Finding | undefined {
+  const {
+    job,
+    reducer: { attempt: reducer },
+  } = shuffle;
   const compare = job.app.compare ?? defaultOrder;
   let previous: string | undefined;
   for (const { argument: key, hasReturned } of reducer.calls) {
@@ -86,6 +97,7 @@ function wrongOrder(job: JobRecord, reducer: Attempt): Finding | undefined {
       const values = { attempt: nameOf(reducer), key: quote(key), first: quote(previous) };
       return {
         summary: say(previous === key ? 'reduced twice' : 'out of order', values),
+        evidence: [reduceRow(shuffle, key)],
         rule: job.app.compare && say('rule/own order', {}),
       };
     }
@@ -99,92 +111,33 @@ function defaultOrder(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** Finds a value that changed its type between map and reduce, such as a number that was read back as a string. */
-function wrongType({ run, app, types }: JobRecord, reducer: Attempt): Finding | undefined {
-  // A combiner may change the type on purpose.
-  if (app.combine) return undefined;
-  const isReducersCall = (event: number): boolean => reducer.calls.some((call) => call.event === event);
-  const input = observationsOf(run, 'reduce-input').find(
-    ({ event, seen }) => !types.has(seen.type ?? '') && isReducersCall(event),
-  );
-  if (input?.seen.type === undefined) return undefined;
-  const { key, type } = input.seen;
-  const values = { attempt: nameOf(reducer), key: quote(key), type, types: [...types] };
-  return { summary: say('wrong type', values) };
-}
-
-/** Finds a key for which reduce got too few or too many values, and follows those values from map. */
-function wrongValues(job: JobRecord, reducer: Attempt, keyOfWrongLine: string): Finding | undefined {
+/** Follows the values that reduce got back to map. Returns nothing if the record shows no fault in them. */
+function wrongValues(shuffle: Shuffle, keyOfWrongLine: string): Finding | undefined {
+  const {
+    job,
+    reducer: { attempt: reducer },
+  } = shuffle;
   const toMs = reducer.calls.at(-1)?.atMs ?? job.run.endMs;
-  const miscounts = miscountsOf(job, reducer, toMs);
+  const needed = job.lines.filter(({ keys }) => keys?.some((key) => job.taskOf(key) === reducer.task));
   // The report quotes the wrong line, so that line's key makes the best example.
-  const miscount = miscounts.find(({ key }) => key === keyOfWrongLine) ?? miscounts[0];
-  const key = miscount?.key ?? keyOfWrongLine;
-  const sources = job.lines.filter(({ keys }) => keys?.includes(key));
-
-  const unmapped = unmappedLine(job, sources, toMs, reducer);
+  const ofWrongLine = needed.filter(({ keys }) => keys?.includes(keyOfWrongLine));
+  const unmapped = unmappedLine(job, [...ofWrongLine, ...needed], toMs, reducer);
   if (unmapped !== undefined) return unmapped;
-  if (miscount === undefined) return undefined;
-  return explainMiscount(job, reducer, miscount, sources, toMs);
-}
 
-/** Compares the values that a reduce attempt got by `toMs` with those that map emits for its task. */
-function miscountsOf(job: JobRecord, reducer: Attempt, toMs: number): Miscount[] {
-  const { node, request, task } = reducer;
-  const counts = new Map<string, number>();
-  for (const input of observationsOf(job.run, 'reduce-input')) {
-    const isDuringAttempt = input.atMs >= request.atMs && input.atMs <= toMs;
-    if (input.node === node && isDuringAttempt) counts.set(input.seen.key, input.seen.count);
-  }
-  const calls = task?.attempts.flatMap((attempt) => attempt.calls) ?? [];
-  const badKeys = new Set(calls.filter((call) => !call.hasReturned).map((call) => call.argument));
-  const emitted = job.lines.flatMap(({ keys }) => keys ?? []).filter((key) => job.taskOf(key) === task);
-
-  const miscounts: Miscount[] = [];
-  for (const copies of groupBy(emitted, (key) => key)) {
-    const [key] = copies;
-    const count = counts.get(key) ?? 0;
-    if (count === copies.length) continue;
-    // A key on which reduce threw is rightly left out (§4.6).
-    if (count === 0 && badKeys.has(key)) continue;
-    // A combiner changes the number of values (§4.3).
-    if (count > 0 && job.app.combine) continue;
-    miscounts.push({ key, count, expected: copies.length });
-  }
-  return miscounts;
-}
-
-/** Every line in `sources` was mapped, so the values were lost or duplicated in the intermediate files. */
-function explainMiscount(
-  job: JobRecord,
-  reducer: Attempt,
-  { key, count, expected }: Miscount,
-  sources: readonly Line[],
-  toMs: number,
-): Finding {
-  const intermediates = filesWithKey(job, key);
-  const damage = damagedFile(job, intermediates);
+  const keys = shuffle.wrongKeys.toSorted(
+    (a, b) => Number(b === keyOfWrongLine) - Number(a === keyOfWrongLine),
+  );
+  const [example] = keys;
+  const damage = damagedFile(job, filesWithKey(job, example ?? keyOfWrongLine));
   if (damage !== undefined) return damage;
+  // Without a full set of map attempts, we don't know what reduce should have got.
+  if (!shuffle.coversInput) return {};
+  const repetition = mappedTwice(shuffle);
+  if (repetition !== undefined || example === undefined) return repetition;
 
-  // If a task ran twice, the output of one attempt rightly stays unread.
-  const isWronglyUnread = (file: File): boolean => countAttempts(file) === 1 && hasUnreadKey(file, key);
-  const unread = count < expected ? intermediates.find(isWronglyUnread) : undefined;
-  const values = { attempt: nameOf(reducer), key: quote(key), count, expected, name: quote(unread?.path) };
-  if (unread !== undefined) {
-    const evidence = [...describeFile(job, unread), startOf(reducer)];
-    const beganTooEarly = unread.appends.some(({ atMs }) => atMs >= reducer.request.atMs);
-    if (!beganTooEarly) return { summary: say('never read', values), evidence };
-    return { summary: say('began too early', values), decision: assignmentOf(reducer), evidence };
+  for (const key of keys.slice(0, MAX_FOLLOWED_KEYS)) {
+    const finding = wrongStage(shuffle, key);
+    if (finding !== undefined) return finding;
   }
-
-  const rerunTask = sources.find(({ task }) => task.attempts.length > 1)?.task;
-  const lastAttempts = rerunTask?.attempts.slice(-2) ?? [];
-  return {
-    summary: say(count > 0 ? 'wrong values' : 'never reduced', values),
-    evidence: [
-      ...lastAttempts.flatMap((attempt) => describeAttempt(job, attempt, toMs)),
-      ...describeFile(job, intermediates[0]),
-      startOf(reducer),
-    ],
-  };
+  return unknownStage(shuffle, example);
 }

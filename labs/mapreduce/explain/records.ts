@@ -7,7 +7,7 @@ import { differenceOf, factsOf, hasString, historyOf, type Finding } from '@lock
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { assignmentOf, describeAttempt, startOf } from './attempts.ts';
 import type { Attempt, JobRecord, Line } from './job.ts';
-import { say } from './words.ts';
+import { say, stage } from './words.ts';
 
 /** A damaged line is recognized by this many characters at its start or end. */
 const MATCHED_CHARACTERS = 24;
@@ -49,7 +49,7 @@ function compareWithOriginal(job: JobRecord, node: string, copy: string, line: L
   const place = cut === undefined ? '' : say('cut', { cut });
   return {
     summary: say(isPart ? 'part of a line' : 'wrong line', values),
-    evidence: [say('line', { number, start, end, place })],
+    evidence: [say('line', { number, start, end, place }), stage('input')],
     rule: brokenRule(job, line, copy, cut),
   };
 }
@@ -98,7 +98,11 @@ export function unmappedLine(
     summary: say('line skipped', values),
     // If the task ran, its worker skipped the line. If not, the coordinator started to reduce too early.
     decision: attempt === undefined ? assignment : undefined,
-    evidence: [...attemptRows, say(isInputUnread(job, task.path) ? 'input unread' : 'line', values)],
+    evidence: [
+      ...attemptRows,
+      say(isInputUnread(job, task.path) ? 'input unread' : 'line', values),
+      stage('input'),
+    ],
   };
 }
 

@@ -1,4 +1,5 @@
 import { sentences } from '@lockstep/test-harness/explain';
+import type { Sentence } from '@lockstep/test-harness/suite';
 
 /** The sentences of this lab's explainers. */
 export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
@@ -14,18 +15,30 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'line unfinished': 'The job went ahead before {task} had mapped line {number} of {path}.',
   'two writers': 'Two attempts wrote to the same file {name}: first {other}, and then {attempt}.',
   unflushed: 'The file {name} has only full blocks of {size} bytes, and ends in the middle of a line.',
-  'never read': 'A map task wrote {key} to {name}, but no worker had read that part of the file.',
-  'began too early':
-    'A map task finished {name} after {attempt} had begun, and no worker read {key} from it.',
-  'wrong combination': 'In {attempt}, reduce was called for every key, but a combined result is wrong.',
-  'right values': 'In {attempt}, each key had the right number of values, but the output is wrong.',
+  'mapped twice': 'Map was called twice for line {number} of {path}, and not because a task ran again.',
+  'combined too much':
+    "In {attempt}, combine got {surplus} for {key}, which map hadn't emitted or an earlier call had already merged.",
+  'combined too little':
+    'In {attempt}, map emitted {missing} for {key}, which neither combine nor reduce ever got.',
+  'not written':
+    'In {attempt}, map emitted {key} after the last write to the local disk, and reduce lacks those values.',
+  'wrong file': 'The files of {attempt} should hold {due} for {key}, but they hold {found}.',
+  'wrong delivery': "The map tasks' files hold {due} for {key}, but {attempt} fetched {found}.",
+  'never fetched':
+    'In {attempt}, reduce lacks the values for {key} from {source}, whose files it never fetched.',
+  'fetched twice':
+    'In {attempt}, reduce got the values for {key} from {source} twice, after it had fetched them twice.',
+  'began before the map ended':
+    'In {attempt}, reduce lacks values for {key}, and the attempt began while {source} was still writing.',
+  'wrong grouping': 'For {key}, {attempt} fetched {due}, but called reduce with {given}.',
+  'fetched in vain': 'For {key}, {attempt} fetched {due}, but never called reduce.',
+  'right arguments': 'In {attempt}, reduce got the right values for each key, but the output is wrong.',
   'foreign key': 'In {attempt}, reduce was called for {key}, which belongs to another reduce task.',
   'reduced twice': 'In {attempt}, reduce was called twice for {key}, instead of once with all values.',
   'out of order': 'In {attempt}, reduce was called for {first} before {key}, which is the wrong order.',
   'never reduced': 'Map emitted the key {key}, but {attempt} never called reduce for it.',
-  'wrong values': 'In {attempt}, reduce got {count} values for {key}, but map emits {expected}.',
-  'wrong type':
-    'In {attempt}, a value for {key} has the type {type}, but map emits only these types: {types, }.',
+  'never emitted': 'In {attempt}, reduce was called for {key}, which map never emitted.',
+  'other values': 'In {attempt}, reduce got {given} for {key}, instead of {due}.',
   'keeps throwing': "The job keeps retrying {argument}, although {count} calls for it threw or didn't end.",
   'assignment lost': "The job is stuck at {task}, whose last assignment didn't reach {node} in time.",
   'never begun': 'The job is stuck at {task}, for which no worker ever called the application.',
@@ -38,7 +51,28 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'taken away':
     "The coordinator handed out {task} again while {node} was still running it, and hadn't timed out.",
   silent: '{node} sent the coordinator nothing for a worker timeout ({timeout}), and {task} ran again.',
+  // Stages.
+  'stage/input': 'The pairs first went wrong at the input stage, before the call of map.',
+  'stage/map':
+    "The pairs first went wrong at the map stage, on their way from the application to the map task's files.",
+  'stage/combine': 'The pairs first went wrong at the combine stage, between emit and the call of combine.',
+  'stage/fetch':
+    "The pairs first went wrong at the fetch stage, between the map tasks' files and the reduce task.",
+  'stage/reduce': 'The pairs first went wrong at the reduce stage, after they had reached the reduce task.',
+  'stage/after input':
+    "Map got the right lines. The record doesn't show at which later stage the pairs went wrong.",
+  'stage/after map':
+    "The map tasks' files hold the right values, so they went wrong at the fetch or the reduce stage.",
   // Evidence.
+  'many values': '{count} values [{start},…]',
+  'called map': '{node} called map for {line} in {attempt}',
+  emitted: 'On {node}, {attempt} had emitted {values} for {key}',
+  'called combine': '{node} called combine for {key} with {values}, and got {result}',
+  'wrote key': '{node} wrote {name}, which contains `{text}`',
+  'last write': '{node} made the last write of {attempt}',
+  'got bytes': '{node} fetched {count} bytes from {name}, which has {size}',
+  'got no file': '{node} fetched nothing from the files of {source}.',
+  'called reduce': '{node} called reduce for {key} with {values}',
   began: '{node} began {attempt}.',
   answered: "{node} answered {from}'s {method} with {reply}.",
   'not begun': 'No worker has called reduce for {task}, which writes that output.',
@@ -71,3 +105,8 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
 });
 
 export const { say } = MAPREDUCE_EXPLAIN;
+
+/** Says at which stage the pairs first went wrong. */
+export function stage(name: 'input' | 'map' | 'combine' | 'fetch' | 'reduce'): Sentence {
+  return say(`stage/${name}`, {});
+}

@@ -1,5 +1,5 @@
 import type { Application, Json, MapContext, ReduceContext } from '@lockstep/api';
-import { typeOf } from './peeks.ts';
+import { textOfValue } from './peeks.ts';
 import type { Seen } from './seen.ts';
 
 /** The hooks that observe an application and make it take time. */
@@ -48,7 +48,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
         return misused('reduce was called with something other than a key and a list of its values');
       }
       observe({ kind: 'reducing', key });
-      peek?.({ kind: 'reduce-input', key, count: values.length, type: typeOf(values.at(-1)) });
+      peek?.({ kind: 'reduce-input', key, values: linesOf(values) });
       const ms = keyMs(key);
       if (ms === 0) {
         void app.reduce(key, values, context);
@@ -60,7 +60,7 @@ export function instrument(app: Application, instruments: Instruments): Applicat
         observe({ kind: 'reduced', key });
       });
     },
-    ...pureFunctions(app),
+    ...pureFunctions(app, peek),
   };
   for (const method of Object.values(watched)) Object.freeze(method);
   return Object.freeze(watched);
@@ -78,13 +78,22 @@ function watching(context: MapContext, emitted: Instruments['emitted']): MapCont
   };
 }
 
+function linesOf(values: readonly unknown[]): string {
+  return Array.from(values, textOfValue).join('\n');
+}
+
 type Pure = Pick<Application, 'combine' | 'partition' | 'compare'>;
 
-function pureFunctions({ combine, partition, compare }: Application): Pure {
+function pureFunctions({ combine, partition, compare }: Application, peek: Instruments['peek']): Pure {
   return {
-    ...(combine === undefined
-      ? {}
-      : { combine: (key: string, values: readonly Json[]) => combine(key, values) }),
+    ...(combine && {
+      combine(key: string, values: readonly Json[]) {
+        const result = combine(key, values);
+        if (typeof key === 'string' && Array.isArray(values))
+          peek?.({ kind: 'combined', key, values: linesOf(values), result: textOfValue(result) });
+        return result;
+      },
+    }),
     ...(partition === undefined ? {} : { partition: (key: string, count: number) => partition(key, count) }),
     ...(compare === undefined ? {} : { compare: (a: string, b: string) => compare(a, b) }),
   };

@@ -8,9 +8,21 @@ export type Peeked =
   | { readonly kind: 'disk-lost' | 'append-torn'; readonly node: string }
   | { readonly kind: 'appending' | 'renaming'; readonly path: string };
 
-/** Like `typeof`, but tells an array from an object. */
-export function typeOf(value: unknown): string {
-  return Array.isArray(value) ? 'array' : typeof value;
+/** Returns a text that is equal for equal values, and has no newline. It accepts whatever an implementation passes. */
+export function textOfValue(value: unknown): string {
+  if (typeof value === 'number') return String(value);
+  try {
+    return JSON.stringify(value, withSortedFields) ?? 'undefined';
+  } catch {
+    // A cycle or a bigint must fail in the application, as it does without a record.
+    return typeof value;
+  }
+}
+
+/** An encoding may reorder an object's fields. */
+function withSortedFields(_: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 type Port = Readonly<Record<string, (args: never) => Promise<unknown>>>;

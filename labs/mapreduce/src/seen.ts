@@ -10,6 +10,7 @@ export type Seen =
   | Mapped
   | Reducing
   | ReduceArguments
+  | Combined
   | Reduced
   | Progressed
   | WorkerFinished
@@ -66,13 +67,20 @@ export interface Reduced {
   readonly key: string;
 }
 
-/** How many values reduce got. Only the record has it. */
+/** What reduce got. Only the record has it. */
 export interface ReduceArguments {
   readonly kind: 'reduce-input';
   readonly key: string;
-  readonly count: number;
-  /** The type of the last value. */
-  readonly type?: string;
+  /** One value on each line; see `textOfValue`. */
+  readonly values: string;
+}
+
+/** What combine got and returned, in the same form. Only the record has it. */
+export interface Combined {
+  readonly kind: 'combined';
+  readonly key: string;
+  readonly values: string;
+  readonly result: string;
 }
 
 /** The coordinator's `progress()` has changed. */

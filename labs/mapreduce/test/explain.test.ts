@@ -4,8 +4,9 @@ import { RecordedJob } from './recorded-job.ts';
 
 const job = (...args: ConstructorParameters<typeof RecordedJob>): RecordedJob => new RecordedJob(...args);
 /** Both map tasks have run, and their files have been read. */
-const shuffled = (app?: AppName): RecordedJob => job(app).maps().serve('m0', 'aa bb').serve('m1', 'bb cc');
-const reduced = (run: RecordedJob, bb: number): RecordedJob => run.reduce(['aa', 1], ['bb', bb], ['cc', 1]);
+const shuffled = (): RecordedJob => job().maps().serve('m0', 'aa bb').serve('m1', 'bb cc');
+const reduced = (run: RecordedJob, bb: number): RecordedJob =>
+  run.fetching('m0', 'm1').reduceCalls(['aa', 1], ['bb', bb], ['cc', 1]).commit();
 
 function onOutput(run: RecordedJob, fault?: string): string {
   return run.report('output', { lead: { kind: 'output', path: 'out/part-00000', line: 'bb 2', fault } });
@@ -46,17 +47,15 @@ describe('the report on a wrong output', () => {
       reduced(job().maps().map('n1', ['bb cc']).append('n1', 'm1', ' bb').serve('m1', 'bb'), 3),
       /^Two attempts wrote to the same file "m1": first map 1, attempt 1, and then map 1, attempt 2/,
     ],
+    ['too few values', reduced(shuffled(), 1), /reduce got \[1\] for "bb", instead of \[1,1\]/],
     [
-      'an unread part of a file',
-      reduced(job().maps().serve('m0', 'aa').serve('m1', 'bb cc'), 1),
-      /^A map task wrote "bb" to "m0", but no worker had read that part/,
+      'a missing key',
+      shuffled().fetching('m0', 'm1').reduceCalls(['aa', 1], ['cc', 1]).commit(),
+      /^Map emitted the key "bb", but reduce 0/,
     ],
-    ['too few values', reduced(shuffled(), 1), /reduce got 1 values for "bb", but map emits 2/],
-    ['a missing key', shuffled().reduce(['aa', 1], ['cc', 1]), /^Map emitted the key "bb", but reduce 0/],
     ['a split key', shuffled().reduce(['bb', 1], ['bb', 1]), /reduce was called twice for "bb"/],
     ['unsorted keys', shuffled().reduce(['bb', 2], ['aa', 1]), /for "bb" before "aa", which is the wrong/],
-    ['the step after reduce', reduced(shuffled(), 2), /the right number of values[^]*shared.append/],
-    ['the combiner', reduced(shuffled('combined-word-count'), 1), /a combined result is wrong[^]*"m0"/],
+    ['the step after reduce', reduced(shuffled(), 2), /the right values[^]*shared.append/],
   ])('goes back to %s', (_, run, report) => {
     expect(onOutput(run)).toMatch(report);
   });
@@ -70,7 +69,7 @@ describe('the report on a wrong output', () => {
   });
 
   it('follows a partial output to the attempt that wrote it, although a later one has begun', () => {
-    const run = shuffled().reducing(['aa', 1]).call('n2', 'c', { kind: 'reduce' });
+    const run = shuffled().fetching('m0', 'm1').reduceCalls(['aa', 1]).call('n2', 'c', { kind: 'reduce' });
     expect(onOutput(run.see('n2', { kind: 'reducing', key: 'aa' }).commit())).toMatch(
       /^Map emitted the key "bb", but reduce 0, attempt 1 never/,
     );
@@ -88,7 +87,7 @@ describe('the report on a wrong output', () => {
 
   it("doesn't blame a file that was appended to again after its last reading", () => {
     const run = shuffled().map('n1', ['bb cc']).append('n1', 'm1', ' cc');
-    expect(onOutput(reduced(run, 1))).toMatch(/^In reduce 0, attempt 1, reduce got 1 values/);
+    expect(onOutput(run.reduce(['aa', 1], ['bb', 1], ['cc', 1]))).not.toContain('Two attempts');
   });
 
   it("shows the file of a repeated map task if the output mixes that task's attempts", () => {
@@ -100,7 +99,8 @@ describe('the report on a wrong output', () => {
     ['ordered', ['aa', 'bb'], /belongs to another reduce task[^]*partition function replaces/],
     ['word-count', ['é', 'ü'], /belongs to another reduce task[^]*UTF-8 bytes/],
   ])('states how %s partitions the misplaced keys %j', (app, keys, report) => {
-    const run = job(app, { reduceTasks: 97 }).reduce(...keys.map((key) => [key, 1] as const));
+    const run = job(app, { reduceTasks: 97 }, [keys.join(' ')]).map('n1', [keys.join(' ')]);
+    run.reduce(...keys.map((key) => [key, 1] as const));
     expect(onOutput(run, 'misplaced')).toMatch(report);
   });
 });

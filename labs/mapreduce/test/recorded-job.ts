@@ -12,6 +12,7 @@ const ENCODER = new TextEncoder();
 export class RecordedJob {
   readonly #facts: Fact<Seen | Peeked>[] = [];
   readonly #assignments = new Map<string, Returned>();
+  readonly #contents = new Map<string, string>();
   #nowMs = 0;
 
   constructor(app: AppName = 'word-count', options: Partial<Job> = {}, lines = ['aa bb', 'bb cc']) {
@@ -44,6 +45,7 @@ export class RecordedJob {
   call(node: string, to: string, value?: unknown, isLost = false, error?: Replied['error']): this {
     const message = { scope: '', method: to === 'c' ? 'next' : 'fetch', value: {}, bytes: 0 };
     const call: Sent = { kind: 'sent', ...this.#stamp(node), to, ...message, deadlineMs: this.#nowMs + 3 };
+    Object.assign(call, { during: to === 'c' ? undefined : this.#assignments.get(node) });
     const received: Received = { kind: 'received', ...this.#stamp(to), call };
     const answer = { call, received, value, bytes: 0, error };
     const reply: Replied = { kind: 'replied', ...this.#stamp(to), ...answer };
@@ -72,6 +74,7 @@ export class RecordedJob {
   }
 
   append(node: string, path: string, text: string, error?: string): this {
+    this.#contents.set(path, (this.#contents.get(path) ?? '') + text);
     const name = path.startsWith('out/') ? 'shared.append' : 'local.append';
     return this.use(node, name, { path, bytes: ENCODER.encode(text) }, error === undefined ? {} : { error });
   }
@@ -96,10 +99,29 @@ export class RecordedJob {
 
   /** The same attempt, which has written its temporary file but hasn't renamed it. */
   reducing(...calls: (readonly [key: string, count: number])[]): this {
+    return this.fetching().reduceCalls(...calls);
+  }
+
+  /** Begins a reduce attempt on n2, which fetches n1's files, or their first bytes. */
+  fetching(...files: (string | readonly [path: string, size: number])[]): this {
     this.call('n2', 'c', { kind: 'reduce' });
-    for (const [key, count] of calls) {
-      this.see('n2', { kind: 'reduce-input', key, count });
-      this.see('n2', { kind: 'reducing', key }).see('n2', { kind: 'reduced', key });
+    for (const file of files) {
+      const [path, size] = typeof file === 'string' ? [file] : file;
+      const text = this.#contents.get(path)?.slice(0, size) ?? '';
+      this.serve(path, text);
+      const reply = this.#facts.findLast((fact) => fact.kind === 'replied');
+      Object.assign(reply ?? {}, { value: { bytes: ENCODER.encode(text) } });
+    }
+    return this;
+  }
+
+  /** That attempt calls reduce for keys, each with its values or a number of ones, and writes its temporary file. */
+  reduceCalls(...calls: (readonly [key: string, values: number | readonly number[]])[]): this {
+    for (const [key, given] of calls) {
+      const values = typeof given === 'number' ? Array.from({ length: given }, () => 1) : given;
+      this.see('n2', { kind: 'reducing', key });
+      this.see('n2', { kind: 'reduce-input', key, values: values.join('\n') });
+      this.see('n2', { kind: 'reduced', key });
     }
     return this.append('n2', 'out/tmp', 'lines');
   }

@@ -65,7 +65,7 @@ test("an answer that waits for the next request isn't blamed on the short calls 
 });
 
 test.each([
-  ['matching.flatMap', 'matching.map', /has the type array, but map emits only these types: number/],
+  ['matching.flatMap', 'matching.map', /reduce got .*\[\[1.* for "\w+", instead of .*\[1,1/],
   [
     'await Promise.all(readers',
     'void Promise.all(readers',
