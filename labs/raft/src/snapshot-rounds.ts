@@ -19,7 +19,7 @@ const ENTRIES_2021 = 11;
 const LAST_ROUND_ENTRIES = 40;
 const LAST_ROUND_PADDING = 40;
 /** The disk must hold at least this fraction of the latest snapshot's size, even with good compression. */
-const LEAST_KEPT = 0.05;
+export const LEAST_KEPT = 0.05;
 
 /** What happens to one server in each round. */
 export type Fault = 'none' | 'disconnect' | 'crash';

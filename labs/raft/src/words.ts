@@ -354,6 +354,9 @@ const ENGLISH = {
   'without the snapshot': "The service's latest snapshot doesn't count toward this limit.",
   'snapshot kept/gone':
     'a server took a snapshot, but its disk is nearly empty; Raft must persist the snapshot',
+  'snapshot kept/torn':
+    '{node} crashed while it was storing a snapshot, and its disk has neither the snapshot nor the entries that it ' +
+    'covers; store the snapshot and delete the entries in one write',
   // Missed bounds, as `bound/LABEL/NAME`.
   'bound/too much stored data/bytes of Raft state on disk':
     "A server's log and state take {value} bytes on disk. The limit is {limit}.",

@@ -19,8 +19,8 @@ const counters = defineTest<Cluster>({
   title: "A server's counter lasts as long as the key",
   about:
     'Two servers write a key that only one of them owns, before and after a restart. The key is removed, ' +
-    'and must leave nothing behind. Then another key is written a hundred times, and its context must ' +
-    'stay small.',
+    'and must leave nothing behind. Then another key is written a hundred times, with pauses for handoffs. ' +
+    'Its context must stay small.',
   points: 0.25,
   servers: 2,
   settings: ONE_COPY,
@@ -34,8 +34,11 @@ const counters = defineTest<Cluster>({
     await cluster.remove(cluster.at(0), LONG_KEY, await cluster.read(cluster.at(0), LONG_KEY));
     await awaitCleanup(cluster);
     boundNothing(cluster);
-    for (let i = 0; i < 100; i++)
+    for (let i = 0; i < 100; i++) {
       await cluster.put(cluster.at(i), CART, await cluster.read(cluster.at(i), CART));
+      // The pause lets the server that doesn't own the key hand it off, and delete its hint.
+      if (i % 4 === 3) await cluster.sleep(500);
+    }
   },
 });
 

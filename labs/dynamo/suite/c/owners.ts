@@ -81,6 +81,8 @@ const hints = defineTest<Cluster>({
   async run(cluster) {
     const { valueBytes, keys } = FEW;
     await cluster.ready();
+    // A server that is still comparing its keys after the boot wouldn't try to send its hints.
+    await cluster.sleep(1000);
     cutApart(cluster);
     cluster.expectAnswers([]);
     const largeBytes = 2 * keys.length * valueBytes;

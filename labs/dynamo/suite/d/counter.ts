@@ -10,7 +10,7 @@ export const counter = defineTest<Cluster>({
   about:
     'Three servers update a counter, first while connected and then while isolated. One of them crashes ' +
     'along the way. After the partition heals, every update must count exactly once.',
-  points: 5,
+  points: 4,
   servers: 3,
   async run(cluster) {
     await cluster.ready();
@@ -34,7 +34,7 @@ export const counterSize = defineTest<Cluster>({
   title: "A counter doesn't grow with its additions",
   about:
     'Two servers take turns adding to a counter, a hundred times in all. It must stay small on both disks.',
-  points: 0,
+  points: 1,
   servers: 2,
   async run(cluster) {
     await cluster.ready();

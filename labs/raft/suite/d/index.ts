@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { repeatedSnapshot } from './repeated-snapshot.ts';
 import { snapshotAllCrash } from './snapshot-all-crash.ts';
 import { snapshotBasic } from './snapshot-basic.ts';
 import { snapshotInit } from './snapshot-init.ts';
@@ -9,6 +10,7 @@ import {
   snapshotInstallUnCrash,
   snapshotInstallUnreliable,
 } from './snapshot-install.ts';
+import { tornSnapshot } from './torn-snapshot.ts';
 
 export const partD = definePart<Cluster>({
   id: 'D',
@@ -21,5 +23,7 @@ export const partD = definePart<Cluster>({
     snapshotInstallUnCrash,
     snapshotAllCrash,
     snapshotInit,
+    tornSnapshot,
+    repeatedSnapshot,
   ],
 });

@@ -68,7 +68,8 @@ const listed = rulesFrom('raft', [
   {
     use: 'skipped',
     why: FOR_A_STEP,
-    tests: 'A/election-worlds B/divergence-worlds C/restart-worlds C/takeover-worlds',
+    tests: `A/election-worlds B/divergence-worlds C/restart-worlds C/takeover-worlds D/torn-snapshot
+      D/repeated-snapshot`,
   },
 ]);
 
