@@ -15,7 +15,8 @@ export const standIns = defineTest<Cluster>({
   async run(cluster) {
     const keys = keyNames(20);
     await cluster.ready();
-    cluster.crash(...cluster.servers.slice(2));
+    // A server that tries its peers one by one, from either end of the list, reaches the other survivor too late.
+    cluster.crash(...[1, 2, 4, 5].map((place) => cluster.at(place)));
     for (const key of keys) await cluster.put(cluster.at(0), key);
     await cluster.settle(keys);
   },
