@@ -38,12 +38,13 @@ export class PairReader {
     return byKey(streams.flatMap((bytes) => [...this.#pairsIn(bytes)]));
   }
 
-  /** True if a reading has values, and each key has either those that were due or those that reduce got. */
+  /** True if a reading finds values, and each key of the task has those that were due or those that reduce got. */
   isCredible(reading: Pairs): boolean {
     const keys = [...this.#got.keys()].filter((key) => this.#keys.has(key));
     const isExplained = (key: string): boolean =>
       isSameBag(reading.get(key), this.#due.get(key)) || isSameBag(reading.get(key), this.#got.get(key));
-    return keys.some((key) => reading.has(key)) && keys.every(isExplained);
+    const hasMatch = [...reading.keys()].some(isExplained);
+    return hasMatch && keys.every(isExplained);
   }
 
   /** Says whether a reading has the values that were `due` for a key, or the wrong ones that reduce `got`. */

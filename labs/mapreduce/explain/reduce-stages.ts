@@ -27,16 +27,10 @@ export function wrongDelivery(shuffle: Shuffle, key: string): Finding | undefine
   };
 }
 
-/** Applies to any format: the missing values are exactly those of the map attempts whose files weren't fetched. */
+/** Applies to any format: the missing values are exactly those of the map attempts whose output wasn't fetched. */
 export function neverFetched(shuffle: Shuffle, key: string): Finding | undefined {
-  const { job, reducer, deliveries } = shuffle;
-  // A worker may answer from its memory, and then we don't know whose output a reply carries.
-  if (!shuffle.isComplete || deliveries.some(({ file }) => file === undefined)) return undefined;
-  const skipped = shuffle
-    .emittersOf(key)
-    .filter(
-      ({ attempt }) => outputOf(job, attempt).length > 0 && shuffle.deliveriesFrom(attempt).length === 0,
-    );
+  const { reducer } = shuffle;
+  const skipped = shuffle.emittersOf(key).filter(({ attempt }) => shuffle.isUnfetched(attempt));
   const [mapper] = skipped;
   const values = skipped.flatMap(({ after }) => after.get(key) ?? []);
   if (mapper === undefined || !isSameBag(values, shuffle.missingOf(key))) return undefined;

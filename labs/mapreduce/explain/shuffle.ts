@@ -83,6 +83,20 @@ export class Shuffle {
     return this.deliveries.filter(({ file }) => file !== undefined && files.includes(file));
   }
 
+  /** True if the record proves that the reduce attempt fetched nothing of a map attempt's output. */
+  isUnfetched(mapper: Attempt): boolean {
+    if (!this.isComplete) return false;
+    const { node, fetches } = this.reducer.attempt;
+    const hasFiles = (attempt: Attempt): boolean => outputOf(this.job, attempt).length > 0;
+    // If other attempts wrote files, this one may have had nothing to fetch.
+    if (!hasFiles(mapper) && this.mappers.some(({ attempt }) => hasFiles(attempt))) return false;
+    if (!hasFiles(mapper)) return mapper.node !== node && fetches.every(({ to }) => to !== mapper.node);
+    // A worker may answer from its memory, and then we don't know whose output a reply carries.
+    return (
+      this.deliveries.every(({ file }) => file !== undefined) && this.deliveriesFrom(mapper).length === 0
+    );
+  }
+
   /** Reads the pairs that reached the reduce attempt from a map attempt's files. */
   readDelivered(mapper: Attempt): Pairs {
     return this.reader.read(streamsOf(this.deliveriesFrom(mapper)));

@@ -90,8 +90,7 @@ export function deliveryRow(shuffle: Shuffle, { attempt }: Account, key: string)
   );
   const { call, file } = withKey ?? deliveries.at(-1) ?? {};
   if (call === undefined || file === undefined) {
-    const isKnown = shuffle.isComplete && shuffle.deliveries.every((delivery) => delivery.file !== undefined);
-    return isKnown ? say('got no file', { node, source: nameOf(attempt) }) : undefined;
+    return shuffle.isUnfetched(attempt) ? say('got no file', { node, source: nameOf(attempt) }) : undefined;
   }
   const blocks = deliveries.filter((delivery) => delivery.file === file);
   const count = blocks.reduce((sum, { bytes }) => sum + bytes.length, 0);

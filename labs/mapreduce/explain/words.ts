@@ -25,7 +25,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'wrong file': 'The files of {attempt} should hold {due} for {key}, but they hold {found}.',
   'wrong delivery': "The map tasks' files hold {due} for {key}, but {attempt} fetched {found}.",
   'never fetched':
-    'In {attempt}, reduce lacks the values for {key} from {source}, whose files it never fetched.',
+    'In {attempt}, reduce lacks the values for {key} from {source}, whose output it never fetched.',
   'fetched twice':
     'In {attempt}, reduce got the values for {key} from {source} twice, after it had fetched them twice.',
   'began before the map ended':
@@ -57,7 +57,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
     "The pairs first went wrong at the map stage, on their way from the application to the map task's files.",
   'stage/combine': 'The pairs first went wrong at the combine stage, between emit and the call of combine.',
   'stage/fetch':
-    "The pairs first went wrong at the fetch stage, between the map tasks' files and the reduce task.",
+    "The pairs first went wrong at the fetch stage, on their way from the map task's worker to the reduce task.",
   'stage/reduce': 'The pairs first went wrong at the reduce stage, after they had reached the reduce task.',
   'stage/after input':
     "Map got the right lines. The record doesn't show at which later stage the pairs went wrong.",
@@ -71,7 +71,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'wrote key': '{node} wrote {name}, which contains `{text}`',
   'last write': '{node} made the last write of {attempt}',
   'got bytes': '{node} fetched {count} bytes from {name}, which has {size}',
-  'got no file': '{node} fetched nothing from the files of {source}.',
+  'got no file': '{node} fetched nothing of the output of {source}.',
   'called reduce': '{node} called reduce for {key} with {values}',
   began: '{node} began {attempt}.',
   answered: "{node} answered {from}'s {method} with {reply}.",

@@ -83,7 +83,7 @@ describe.each([
   });
 
   it.each<[string[], number, RegExp]>([
-    [['m0'], 2, /from map 1, attempt 1, whose files it never fetched[^]*at the fetch stage/],
+    [['m0'], 2, /from map 1, attempt 1, whose output it never fetched[^]*at the fetch stage/],
     [['m0', 'm0', 'm1'], 5, /from map 0, attempt 1 twice[^]*at the fetch stage/],
   ])('went wrong at the fetch stage after fetches of %j', (fetches, count, report) => {
     expect(reportOn(mapped(format), fetches, count)).toMatch(report);
@@ -94,6 +94,11 @@ describe.each([
     expect(report).toMatch(/reduce got \[1,1\] for "bb", instead of \[1,1,1\][^]*record doesn't show/);
     expect(report).not.toContain('first went wrong');
   });
+});
+
+it('a wrong output went wrong at the fetch stage if the missing pairs stayed in the memory of another worker', () => {
+  const run = job().map('n2', ['aa bb bb']).map('n1', ['bb cc']);
+  expect(reportOn(run, [], 2)).toMatch(/from map 1, attempt 1, whose output it never fetched[^]*fetch stage/);
 });
 
 describe('a wrong output with a combiner', () => {

@@ -56,15 +56,8 @@ export function outputRule({
       { node, atMs: cause.atMs },
       { node, atMs, needed: { from: backup, sinceMs: cause.atMs } },
     ];
-    const lead: EarlyOutput = {
-      kind: 'unacknowledged',
-      node,
-      sinceMs: cause.atMs,
-      atMs,
-      output: of,
-      number,
-      backups,
-    };
+    const early = { node, backups, output: of, number, sinceMs: cause.atMs, atMs };
+    const lead: EarlyOutput = { kind: 'unacknowledged', ...early };
     return broken(words, { node, number, backup }, { events, lead });
   };
   const bind = (to: Bound | undefined): void => {
