@@ -133,7 +133,7 @@ test('hints come one at a time, and no number leads to the answer', async () => 
   const { out } = await run('labs raft --step 0.2 --hint 2');
   expect(out.match(/Hint \d|--hint \d/g)).toEqual(['Hint 2', '--hint 3']);
   expect((await run('labs raft --step 3 --hint 2')).err).toContain('The last hint of step 3 is number 1.');
-  expect((await run('labs raft --step 5b --hint 1')).out).toMatch(/^Step 5b has no hints\./);
+  expect((await run('labs raft --step 12 --hint 1')).out).toMatch(/^Step 12 has no hints\./);
 });
 
 test("a question's folder doesn't advance to the next step, but a folder for the whole lab does", async () => {
