@@ -44,12 +44,16 @@ describe('replay --field', () => {
       fixed(),
     );
     expect(out).toMatch(/n3 {2}crashes\n.*n3 {2}restarts\n/);
-    expect(out.replace(/\s+/g, ' ')).toMatch(
-      /n3 reads "raft\/vote" = .*, written at [\d.]+ ms \(disk-writer/,
-    );
     expect(out).not.toMatch(/ n[12] /);
     expect(out).toMatch(/the last 2 of (\d+) changes\.\n.* --to [\d.]+ms or --last \1\./);
     expect(status).toBe(0);
+  });
+
+  test('says which read a value came from after a restart, and which line wrote it', async () => {
+    const { out } = await replay('raft/C/persist-1 --impl impl --field term --node n3 --to 1s', fixed());
+    expect(out.replace(/\s+/g, ' ')).toMatch(
+      /n3 reads "raft\/vote" = .*, written at [\d.]+ ms \(disk-writer/,
+    );
   });
 
   test("lists the lab's states for code without lines", async () => {
@@ -84,7 +88,7 @@ describe('replay --field', () => {
   });
 });
 
-test('a report that shows a change offers the command that lists it', async () => {
+test('a report whose wrong step changed the named value offers the command that lists it', async () => {
   const [, name = '', node = ''] = /History .* --field (\S+) --node (\S+)\n/.exec(report) ?? [];
   expect(report).toContain(`${node}: ${name} `);
   expect((await replay(`${FILE} --field ${name} --node ${node}`)).out).toContain(`${node}  ${name} `);

@@ -89,6 +89,7 @@ function withCitedLines(result: RunResult, run: FailedRun, outline: Outline, lin
   const { firstMistake, lead, summary, evidence, minor } = outline;
   const notes = notesBehind(run, {
     summary,
+    opening: summary?.toString(),
     wrong: firstMistake?.finding.wrong?.at ?? firstMistake?.head,
     decision: lead?.decision,
     evidence: evidence.filter((row) => !minor.includes(row)),

@@ -28,7 +28,7 @@ export { readMessage, withMessageText, withoutMessageText } from './message-even
 export type { MessagePart } from './message-event.ts';
 export { printsIn, type Print, type Prints } from './prints.ts';
 export { CallStack, type LineTable, type Statement } from './call-stack.ts';
-export { askableName, FieldName } from './field-name.ts';
+export { FieldName } from './field-name.ts';
 export { fingerprintOf } from './helper-files.ts';
 export { hundredths, isChange, type History, type HistoryEntry, type HistoryQuery } from './history.ts';
 export type { CodeHistory, CodeNote, CodeReporter } from './change-log.ts';

@@ -82,6 +82,38 @@ test('a report without a reason for any line shows none', () => {
   expect(rowsOf(notes)).toEqual([]);
 });
 
+describe("a field's history is suggested", () => {
+  const notes = [change(5, 10, 'ticks', '2'), change(5, 20, 'log.length', '7')];
+
+  function suspectsOf(
+    story: Partial<Parameters<typeof notesBehind>[1]>,
+    kind: 'safety' | 'liveness' = 'safety',
+  ) {
+    const run = runOf({ notes, violation: { kind, node: 'n1', property: 'output', message: '' } });
+    const usual = { summary: { id: 'x', values: {} }, wrong: { node: 'n1', atMs: 5 }, evidence: [] };
+    const index = new LineIndex({ files, steps: [], events: [] });
+    return notesBehind(run, { ...usual, ...story }).flatMap(
+      (note) => describeNote(note, index).values['field'] ?? [],
+    );
+  }
+
+  const summary = { id: 'x', values: { index: 7 } };
+
+  test('if the wrong step changed it to a value that the first sentence names', () => {
+    expect(suspectsOf({ summary })).toEqual(['log']);
+  });
+
+  test('if the wrong step changed it, and the first sentence names the field', () => {
+    expect(suspectsOf({ opening: "n1's log lost an entry" })).toEqual(['log']);
+  });
+
+  test("in no other case: not for the step's other changes, a step that may be right, or a stall", () => {
+    expect(suspectsOf({ opening: 'n1 lost an entry' })).toEqual([]);
+    expect(suspectsOf({ summary, wrong: undefined, decision: { node: 'n1', atMs: 5 } })).toEqual([]);
+    expect(suspectsOf({ summary }, 'liveness')).toEqual([]);
+  });
+});
+
 describe('the origin', () => {
   test('of a value is its first writer on any server, and not the lines that passed it on', () => {
     const notes = [

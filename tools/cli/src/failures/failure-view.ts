@@ -32,8 +32,8 @@ import {
   type Window,
 } from './listing.ts';
 import { showPrints } from './prints.ts';
-import { shownChange } from './shown-change.ts';
 import { showStateTable } from './state-table.ts';
+import { suspectField } from './suspect-field.ts';
 import type { RunChoice } from './wanted-run.ts';
 
 /** Options for printing a failure. */
@@ -204,10 +204,10 @@ function showWhatNext(
   if (page !== undefined) offer('Page', page);
   if (file === undefined) return;
   const again = replayCommand(io, file, impl, layers);
-  const change = shownChange(failure);
+  const suspect = suspectField(failure);
   const same = isRecorded === true ? `${again} --recorded` : again;
-  if (change !== undefined) {
-    const words = `--field ${shellWord(change.field)} --node ${shellWord(change.node)}`;
+  if (suspect !== undefined) {
+    const words = `--field ${shellWord(suspect.field)} --node ${shellWord(suspect.node)}`;
     offer('History', `${same} ${visibleText(words)}`);
   }
   if (failure.verdict.kind === 'hang' && failure.dialect === undefined)

@@ -3,6 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { RunResult } from '../../suite/run.ts';
 import { cut, cutPhrase } from '../../trace/bounded.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
+import { askableName } from '../../trace/field-name.ts';
 import type { CitedLine, LineIndex } from '../../trace/source-lines.ts';
 import { placeOf } from '../calls.ts';
 import { say } from './words.ts';
@@ -18,7 +19,11 @@ const END_OF_TOKEN = /[0-9a-f]{8}>/;
 const AROUND_CONDITION = /^.*?(?=\bif\b)|(?: \{)?(?: \/\/ .*)?$/g;
 
 /** A note for a report. See `ReportRow.order`. */
-export type PickedNote = CodeNote & { readonly order?: number };
+export type PickedNote = CodeNote & {
+  readonly order?: number;
+  /** The report suggests the history of this change's field. */
+  readonly isSuspect?: boolean;
+};
 
 /** Adds these notes to a result's lines, in words. */
 export function citing(result: RunResult, notes: readonly PickedNote[], index: LineIndex): RunResult {
@@ -32,11 +37,17 @@ export function citing(result: RunResult, notes: readonly PickedNote[], index: L
 
 /** Says what a line did. */
 export function describeNote(note: PickedNote, index: LineIndex): Sentence {
-  const { node, kind, stack, order = 0 } = note;
+  const { node, kind, stack, order = 0, name = '', isSuspect } = note;
   const lines = stack.map((id) => ({ id, name: index.nameOf(id) }));
   const what = kind === 'changed' ? describeChange(note) : conditionAt(index, stack[0] ?? 0);
-  // No text uses `name`. It lets the terminal offer that field's history.
-  const values = { node, what, place: placeOf(lines), order, ...(note.name && { name: note.name }) };
+  // No text uses `field`. It lets the terminal offer that field's history.
+  const values = {
+    node,
+    what,
+    place: placeOf(lines),
+    order,
+    ...(isSuspect === true && { field: askableName(name) }),
+  };
   return say(`code/${kind}`, values);
 }
 

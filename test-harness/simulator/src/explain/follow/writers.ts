@@ -15,6 +15,7 @@ import type { PickedNote } from './notes.ts';
 import { beginsTermOf, originOfData, originOfState, pastOf, type Past } from './origin.ts';
 import { setbackBefore } from './setback.ts';
 import { isReply, StepNotes, type Moment } from './step-notes.ts';
+import { suspectAmong, type Accusation } from './suspect.ts';
 
 const MAX_NOTES = 4;
 
@@ -25,6 +26,8 @@ const ACTS: readonly unknown[] = ['sent', 'read', 'used', 'seen'];
 interface Story {
   /** The first sentence, unless that is the violation's. */
   readonly summary: Phrase | undefined;
+  /** Its English. */
+  readonly opening?: string | undefined;
   /** The step of the first mistake, if there is one. It has no node if no single node is to blame. */
   readonly wrong: Moment | undefined;
   /** See `Finding.decision`. */
@@ -43,17 +46,27 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[]
   const origin = originIn(run, story, pastOf(run, notes, untilMs), sentences);
   // The start of a term says nothing about what went wrong in it, so it must not replace the failing step's lines.
   const isStartOfTerm = origin !== undefined && sentences.some((sentence) => beginsTermOf(sentence, origin));
-  const ofSteps = notesOfSteps(
-    run,
-    story,
-    new StepNotes(notes, sentences),
-    isStartOfTerm ? undefined : origin,
-  );
+  const steps = new StepNotes(notes, sentences);
+  const ofSteps = notesOfSteps(run, story, steps, isStartOfTerm ? undefined : origin);
 
   const picked = [origin, ...ofSteps.filter((note) => !isCopyOf(origin, note))].filter(isDefined);
   const direct = oncePerLine(picked).slice(0, MAX_NOTES);
   const setbacks = direct.map((note) => setbackBefore(run, notes, note)).filter(isDefined);
-  return oncePerLine([...direct, ...setbacks]).map((note) => ({ ...note, order: orderOf(note, notes) }));
+  const accusation = accusationIn(run, story);
+  // A save isn't among the notes, and has no history.
+  const changes = direct.filter((note) => notes.includes(note));
+  const suspect = accusation && suspectAmong(changes, accusation, steps);
+  return oncePerLine([...direct, ...setbacks]).map((note) => ({
+    ...note,
+    order: orderOf(note, notes),
+    ...(note === suspect && { isSuspect: true }),
+  }));
+}
+
+/** In a stall, a missed limit or a crash, all values may be right. So may those of a mere decision. */
+function accusationIn({ violation }: FailedRun<unknown>, { wrong, opening }: Story): Accusation | undefined {
+  if (violation.kind !== 'safety' || wrong === undefined) return undefined;
+  return { step: wrong, text: opening ?? violation.message };
 }
 
 /** A setter does what its callers ask. So if the callers differ, one write may be right and the other wrong. */
