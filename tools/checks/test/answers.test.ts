@@ -12,12 +12,13 @@ test.for((await discoverLabs()).filter(({ folder }) => handoutOf(folder).include
   (lab) => {
     const { lessons } = readLessons(lab);
     const stored = lessons.flatMap((step) => step.mistakes.map(({ id }) => `${step.id}/${id}`));
-    expect(problemsOfAnswers(handoutOf(lab.folder), stored)).toEqual([]);
+    const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
+    expect(problemsOfAnswers(handoutOf(lab.folder), parts, stored)).toEqual([]);
   },
 );
 
 const problemsOf = (step: string): string[] =>
-  problemsOfAnswers(`# Toy\n\n**1. A.** ${step}`, ['1/waits', '2/guesses']);
+  problemsOfAnswers(`# Toy\n\n**1. A.** ${step}`, [], ['1/waits', '2/guesses']);
 
 test('each tempting answer needs a marker of its own', () => {
   expect(problemsOf("It's tempting to\nguess. It's tempting to wait.<!-- mistake waits -->")).toEqual([
@@ -32,7 +33,7 @@ test('a marker names a mistake of its own step, unless it names the step too', (
 });
 
 test('a tempting answer outside the steps needs a marker too', () => {
-  expect(problemsOfAnswers('# Toy\n\nGuessing is tempting.', [])).toEqual([
+  expect(problemsOfAnswers('# Toy\n\nGuessing is tempting.', [], [])).toEqual([
     expect.stringContaining('The section "Toy" needs'),
   ]);
 });

@@ -1,7 +1,7 @@
 /* Ties the answers that a handout calls wrong to stored mistakes, which the step's tests must catch. */
 import { DESIGN_FOLD } from '@lockstep/handouts/design';
 import { questionIn } from '@lockstep/handouts/question';
-import { sectionsOf } from '@lockstep/handouts/steps';
+import { sectionsOf, type PartTests } from '@lockstep/handouts/steps';
 
 /** Names a mistake of the same step, or of another step as `STEP/ID`. */
 const MARKER = /<!-- mistake (\S+) -->/g;
@@ -11,10 +11,15 @@ const HINT = '<summary>Hint: ';
 /**
  * Lists the tempting answers that lack a stored mistake, and the questions that lack a hint.
  *
+ * @param parts they give the unnumbered steps their ids.
  * @param stored the lab's mistakes, as `STEP/ID`.
  */
-export function problemsOfAnswers(handout: string, stored: readonly string[]): string[] {
-  return sectionsOf(handout, []).flatMap(({ title, text, steps }) => [
+export function problemsOfAnswers(
+  handout: string,
+  parts: readonly PartTests[],
+  stored: readonly string[],
+): string[] {
+  return sectionsOf(handout, parts).flatMap(({ title, text, steps }) => [
     ...problemsOfMarkers(text, '', stored).map((problem) => `The section "${title}" ${problem}`),
     ...steps.flatMap((step) =>
       [...problemsOfMarkers(step.text, step.id, stored), ...problemsOfQuestion(step.text)].map(
