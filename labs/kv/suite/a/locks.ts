@@ -2,7 +2,8 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
-import { SETTLE_MS } from '../shared/limits.ts';
+import { acquireLate } from '../shared/late-writes.ts';
+import { SEQUENCE_MS, SETTLE_MS } from '../shared/limits.ts';
 import { HOLD_MS, LONG_HOLD_MS, takeTurns } from '../shared/locks.ts';
 import type { Turns } from '../shared/locks.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
@@ -87,6 +88,8 @@ function contention({ isDoubtful = false, isReliable = false, ...rest }: LockTes
       await cluster.stop();
       await cluster.ended(begun, 2 * SETTLE_MS, `no holder keeps the lock for more than ${holdMs} ms`);
       if (shared.count > cluster.clients.length) cluster.reached('the lock went from hand to hand');
+      // A random delay almost never puts a late write between a handle's read and its next write.
+      if (isDoubtful) await cluster.run(cluster.client(0), 'locks', acquireLate, SEQUENCE_MS);
     },
   });
 }
