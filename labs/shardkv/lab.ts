@@ -1,8 +1,7 @@
 import { SHARDKV_CONTRACT } from '@lockstep/api';
-import { slowOperation } from '@lockstep/test-harness/explain';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Budget, NodeSpec, Test } from '@lockstep/test-harness/suite';
-import { explainShards } from './explain/index.ts';
+import { explainShards, explainSlowness } from './explain/index.ts';
 import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
 import { picture } from './picture/index.ts';
@@ -67,6 +66,6 @@ export default defineLab<Driver, Cluster, ShardSeen>({
   },
   judges,
   traceHints: { picture, unbegun },
-  explainers: [explainShards, slowOperation],
+  explainers: [explainShards, explainSlowness],
   script: (world) => new Cluster(world),
 });

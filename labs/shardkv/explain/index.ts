@@ -7,6 +7,7 @@ import {
   explainNamed,
   findAnomaly,
   keysOf,
+  slowOperation,
   valueOf,
 } from '@lockstep/test-harness/explain';
 import type { Anomaly, FailedRun, Finding } from '@lockstep/test-harness/explain';
@@ -37,6 +38,10 @@ export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
   // A write that one replica repeats also makes the replicas differ.
   if (anomaly?.repeated === undefined) yield* explainDivergence(store, anomaly?.operation.returned?.atMs);
 }
+
+/** Explains a slow operation. One that waited for a handover gets no profile, which would blame the clerk's pauses. */
+export const explainSlowness: typeof slowOperation = (run) =>
+  run.violation.property === 'ms per operation after a handover' ? [] : slowOperation(run);
 
 /** Explains a result that misses a write, or shows it twice. */
 function* explainWrongResult(store: ShardRun, anomaly: Anomaly): Iterable<Finding> {

@@ -116,6 +116,10 @@ const ENGLISH = {
     'A server whose group owns no shards still stores {value} bytes. The limit is {limit}.',
   'bound/too slow/ms per operation on an unmoved shard':
     "An operation took {value} ms, although its shard wasn't moving. The limit is {limit} ms.",
+  'bound/too slow/ms per operation after a handover': [
+    "A get took {value} ms, although nothing had failed, and its shard's handover should have been over ",
+    'before it began. The limit is {limit} ms.',
+  ],
   'bound/too many calls/calls per second while a group is down': [
     "While a group was down, a server made {value} calls per second, not counting Raft's. The limit is ",
     '{limit}, however many handovers and transactions are waiting.',

@@ -1,21 +1,58 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { keyOf } from '../../src/keys.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
-import { CALLS_AT_REST } from '../shared/limits.ts';
+import { AFTER_HANDOVER_MS, CALLS_AT_REST, PER_CONFIGURATION_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { boundIdleCalls } from '../shared/steps.ts';
 
-/** Tests that stalled handovers share one budget of calls. */
+/** With fewer such groups, a separate budget for each would stay within the limit. */
+const LEADERLESS = [2, 3, 4, 5];
+const MOVES = 15;
+/** Each move comes this much later than the last, so that the moves fall at different points between two polls. */
+const SHIFT_MS = 7;
+
+/** Lets groups join that can't elect a leader. Unlike a crashed server, each of theirs rejects a call at once. */
+async function boundCallsWithoutLeaders(cluster: Cluster): Promise<void> {
+  for (const { servers } of LEADERLESS.map((id) => cluster.group(id))) {
+    cluster.crash(...servers);
+    for (const [i, server] of servers.entries()) cluster.cut([server], servers.slice(i + 1));
+    cluster.restart(...servers);
+  }
+  await cluster.join(...LEADERLESS);
+  await boundIdleCalls(cluster, 'calls per second while a group is down');
+  cluster.network.heal();
+  await cluster.run(cluster.client(0), 'a look at all shards', readAll());
+}
+
+/** Passes a shard from group to group, without faults. Each new owner must serve it once the handover's time is up. */
+async function boundHandovers(cluster: Cluster): Promise<void> {
+  const { world, groups } = cluster;
+  let longestMs = 0;
+  for (let move = 0; move < MOVES; move++) {
+    await cluster.sleep(move * SHIFT_MS);
+    await cluster.move(0, 1 + (move % groups.length));
+    await cluster.sleep(PER_CONFIGURATION_MS);
+    const from = world.now;
+    await cluster.run(cluster.client(0), 'a look at the moved shard', readAll([keyOf(0)]));
+    longestMs = Math.max(longestMs, world.now - from);
+  }
+  world.bound('ms per operation after a handover', Math.ceil(longestMs), { atMost: AFTER_HANDOVER_MS });
+}
+
+/** Tests that stalled handovers share one budget of calls, without slowing down the ordinary ones. */
 export const idleCalls = defineTest<Cluster>({
   id: 'shardkv/C/idle-calls',
   title: 'Stalled handovers make few calls',
   about:
     "Eight shards can't move because two groups are down: first their new owners, and later their old " +
-    `owners. No clients are active. No server may make more than ${CALLS_AT_REST} calls a second, not ` +
-    "counting Raft's. Limit the total rate of a leader's retries.",
+    "owners. Then four groups join that can't elect a leader. No clients are active. No server may make " +
+    `more than ${CALLS_AT_REST} calls a second, not counting Raft's. Limit the total rate of a leader's retries. ` +
+    'Finally, a shard moves without any fault, and a long pause between retries must not delay it.',
   points: 4.5,
   servers: 1,
   network: reliable,
+  settings: { groups: 1 + LEADERLESS.length },
   async run(cluster) {
     const client = cluster.client(0);
     const others = [2, 3].flatMap((group) => cluster.group(group).servers);
@@ -28,6 +65,8 @@ export const idleCalls = defineTest<Cluster>({
       cluster.restart(...others);
       await cluster.run(client, 'a look at all shards', readAll());
     }
+    await boundCallsWithoutLeaders(cluster);
+    await boundHandovers(cluster);
   },
 });
 

@@ -21,9 +21,11 @@ import { independentTransactions } from './independent-transactions.ts';
 import { lateBegins } from './late-begins.ts';
 import { latePrepares } from './late-prepares.ts';
 import { lateVotes } from './late-votes.ts';
+import { longWait } from './long-wait.ts';
 import { lostReply } from './lost-reply.ts';
 import { noController } from './no-controller.ts';
 import { noDeadlock } from './no-deadlock.ts';
+import { oldTransactions } from './old-transactions.ts';
 import { readAllShards } from './read-all-shards.ts';
 import { readOneShard } from './read-one-shard.ts';
 import { readers } from './readers.ts';
@@ -48,6 +50,7 @@ export const partE = definePart<Cluster>({
     latePrepares,
     twoLeaders,
     lateBegins,
+    oldTransactions,
     unreliableLoad,
     duplicates,
     bank,
@@ -65,6 +68,7 @@ export const partE = definePart<Cluster>({
     copiedVotes,
     lateVotes,
     silentGroup,
+    longWait,
     emptyCoordinator,
     clientCrashes,
     parkedWorlds,

@@ -21,7 +21,7 @@ export const silentGroup = defineTest<Cluster, number[]>({
     'coordinator must count its own vote only once, no matter how often it asks for votes. Its decision ' +
     'must apply to both keys. Then transactions span three groups, and one is partitioned after it has ' +
     'voted. If another group acknowledges twice, the duplicate must not count for the partitioned group.',
-  points: 0.5,
+  points: 0.25,
   servers: 3,
   network: reliable,
   settings: { groups: 3, clients: 2 },

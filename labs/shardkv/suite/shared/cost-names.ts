@@ -8,6 +8,7 @@ export const costBounds = [
     'bytes on the disk of a former owner',
   ],
   ['ms per operation on an unmoved shard'],
+  ['ms per operation after a handover'],
   [
     'calls per second by an idle server',
     'calls per second after shards have moved',

@@ -19,6 +19,8 @@ export const LOSSY_MS = 20_000;
 export const PER_OPERATION_MS = 200;
 /** The time for a group to finish one configuration. General tests add it for each configuration in a backlog. */
 export const PER_CONFIGURATION_MS = 500;
+/** The limit for a get that starts when that time is up. A clerk may need it to find the new owner. */
+export const AFTER_HANDOVER_MS = 500;
 /** The time for an operation on a shard that stays put while others move. */
 export const PROMPT_MS = 150;
 /** The time for the old owner to delete a shard once the new owner has committed it. */
