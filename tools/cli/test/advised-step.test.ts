@@ -18,6 +18,7 @@ function failing(tests: readonly string[], seed = '1'): Code {
 describe.each(await discoverLabs())('in $id', (lab) => {
   const steps = readSteps(lab);
   const required = steps.filter(isRequired);
+  const isScripted = (id: string): boolean => allTests(lab).some((one) => one.id === id && !one.general);
 
   test('correct work is never blamed and gets its next step, whichever later tests pass by accident', async () => {
     const property = fc.asyncProperty(fc.infiniteStream(fc.noBias(fc.nat())), async (numbers) => {
@@ -26,13 +27,17 @@ describe.each(await discoverLabs())('in $id', (lab) => {
       for (const step of required) {
         const ahead = steps.slice(steps.indexOf(step));
         const open = ahead.flatMap(({ tests }) => tests).filter(() => step.part === '0' || draw(3) === 0);
-        const code = failing([...open, step.tests[draw(step.tests.length)] ?? '']);
+        const failed = [...open, step.tests[draw(step.tests.length)] ?? ''];
+        const code = failing(failed);
+        const failsScript = step.tests.some((id) => failed.includes(id) && isScripted(id));
         const later = ahead[draw(ahead.length)] ?? step;
         for (const tests of [later.tests, partsAround(steps, later)])
           expect((await advise(code, tests)).setback?.kind).not.toBe('regression');
         for (const tests of [partsAround(steps, step), step.tests].filter(() => draw(2) === 0)) {
           const advice = await advise(code, tests, tests === step.tests);
-          expect([advice.step?.id, advice.setback?.kind === 'regression']).toEqual([step.id, false]);
+          // A general test can fail because of any earlier step, so a whole part's results may not name one.
+          const named = failsScript || tests === step.tests ? advice.step : (advice.step ?? step);
+          expect([named?.id, advice.setback?.kind === 'regression']).toEqual([step.id, false]);
         }
         await advise(failing([]), step.tests, true);
       }
@@ -41,7 +46,6 @@ describe.each(await discoverLabs())('in $id', (lab) => {
   });
 
   test('a learner who skips a step is sent to it if its test fails along with the chosen step', async () => {
-    const isScripted = (id: string): boolean => allTests(lab).some((one) => one.id === id && !one.general);
     const skippable = required.filter(
       ({ part, text, tests }) => part !== '0' && !/\bpaste\b/i.test(text) && tests.some(isScripted),
     );

@@ -1,11 +1,5 @@
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
-import {
-  COUNTING_SEEDS,
-  progressOf,
-  runsThatMatter,
-  stepsNeededBy,
-  type StoredRun,
-} from '@lockstep/handouts/progress';
+import { COUNTING_SEEDS, progressOf, stepsNeededBy, type StoredRun } from '@lockstep/handouts/progress';
 import type { Step } from '@lockstep/handouts/steps';
 import { planOf } from '../src/code/progress.ts';
 import { allTests } from '../src/labs/choose.ts';
@@ -17,16 +11,16 @@ export type Code = (test: string) => Promise<Row[]>;
 
 /** Returns a function that advises as `lockstep test` does, and remembers its earlier calls. */
 export function learnerOf(lab: LabInfo, steps: readonly Step[]) {
-  const [plan, versions] = [planOf(lab), [] as Code[]];
-  let stored: StoredRun[] = [];
-  const versionOf = (code: Code) => ({
-    code: String(versions.includes(code) ? versions.indexOf(code) : versions.push(code) - 1),
-  });
+  const plan = planOf(lab);
+  // A step passes on one version of the code, and stays passed. So only the latest version's runs are needed.
+  let version: { readonly code?: Code; readonly runs: StoredRun[] } = { runs: [] };
+  let passed: readonly string[] = [];
   const store = async (code: Code, tests: readonly string[], seeds: number): Promise<void> => {
+    if (version.code !== code) version = { code, runs: [] };
     for (const test of tests) {
       const failed = (await code(test)).find(({ verdict }) => verdict.status === 'fail');
       const status = failed === undefined ? 'pass' : 'fail';
-      stored.push({ ...versionOf(code), test, at: 0, status, seeds, seed: failed?.seed ?? '1' });
+      version.runs.push({ code: '', test, at: 0, status, seeds, seed: failed?.seed ?? '1' });
     }
   };
   return async (code: Code, chosen: readonly string[], hasChosenStep = false): Promise<Advice> => {
@@ -45,8 +39,7 @@ export function learnerOf(lab: LabInfo, steps: readonly Step[]) {
         1,
       );
     }
-    stored = runsThatMatter(stored);
-    const passed = progressOf(plan, stored, versionOf(code)).passed.steps;
+    passed = [...new Set([...passed, ...progressOf(plan, version.runs, { code: '' }).passed.steps])];
     const [all, runs] = [allTests(lab), results.flatMap((one) => one.runs)];
     const tests = chosen.flatMap((id) => all.filter((one) => one.id === id));
     const [shown] = scriptedFirst(shortestFailures(tests, runs), tests, results);

@@ -72,18 +72,7 @@ async function testWith(
     }
     const suite = await unlessInterrupted(prepareSuite(labs, lab, options), signal);
     if (suite === undefined) return EXIT.interrupted;
-    const run = runsOf(options.watch ? withFailuresFirst(suite, last) : suite, keepers, signal);
-    // A step's report takes less time than the check of its types, so the check must not compete with it.
-    let checkTypes = (): void => undefined;
-    const due =
-      options.step === undefined ? undefined : new Promise<void>((resolve) => (checkTypes = resolve));
-    const showTypeErrors = startTypeCheck(io, suite, signal, due);
-    const awaitRuns: AwaitRuns = (listeners) =>
-      run({
-        ...listeners,
-        onRow: (row) => (last.note(row), listeners.onRow(row)),
-        onFirstFailure: async (row) => listeners.onFirstFailure?.(row).then(checkTypes),
-      });
+    const { awaitRuns, checkTypes, showTypeErrors } = startRuns(io, suite, { keepers, last }, signal);
     const built = buildAhead(suite);
     const ran = await testOnce(io, { ...suite, keepers, recorder }, awaitRuns, signal);
     if (ran?.isExplained !== true) showCauses(io, ran?.failures ?? []);
@@ -120,6 +109,27 @@ async function testWith(
     if (hasFailed) takeBackPass(io, (options = passed.options));
     return status;
   });
+}
+
+/** Prepares a suite's runs, and starts the check of its types. For a step, that check waits for `checkTypes`. */
+function startRuns(
+  io: Io,
+  suite: SuiteRun,
+  { keepers, last }: { readonly keepers: readonly ChildKeeper[]; readonly last: LastFailures },
+  signal: AbortSignal,
+): { awaitRuns: AwaitRuns; checkTypes: () => void; showTypeErrors: ReturnType<typeof startTypeCheck> } {
+  const { watch, step } = suite.options;
+  const run = runsOf(watch ? withFailuresFirst(suite, last) : suite, keepers, signal);
+  // A step's report takes less time than the check of its types, so the check must not compete with it.
+  let checkTypes = (): void => undefined;
+  const due = step === undefined ? undefined : new Promise<void>((resolve) => (checkTypes = resolve));
+  const awaitRuns: AwaitRuns = (listeners) =>
+    run({
+      ...listeners,
+      onRow: (row) => (last.note(row), listeners.onRow(row)),
+      onFirstFailure: async (row) => listeners.onFirstFailure?.(row).then(checkTypes),
+    });
+  return { awaitRuns, checkTypes, showTypeErrors: startTypeCheck(io, suite, signal, due) };
 }
 
 /** Ctrl-C reaches the compiler too, and its failure says nothing about the code. */

@@ -8,7 +8,7 @@ import { allTests } from '../../labs/choose.ts';
 import type { Tested } from '../results/results.ts';
 
 /** The seeds with which a test must pass to count toward its step. */
-export const USUAL_SEEDS: readonly string[] = Array.from({ length: COUNTING_SEEDS }, (_, i) => homeSeed(i));
+const USUAL_SEEDS = Array.from({ length: COUNTING_SEEDS }, (_, i) => homeSeed(i));
 
 /** The seed that rechecks an earlier step. Every pass has tried it, so a failure proves that an edit broke the test. */
 export const FIRST_SEED = '1';
