@@ -5,15 +5,14 @@ import { expect, test } from 'vitest';
 import { problemsOfAnswers } from '../src/solutions/answers.ts';
 import { readLessons } from '../src/solutions/lessons.ts';
 
-const handoutOf = (folder: string): string => readFileSync(join(folder, 'README.md'), 'utf8');
-
-test.for((await discoverLabs()).filter(({ folder }) => handoutOf(folder).includes('<!-- mistake ')))(
+test.for(await discoverLabs())(
   'each tempting answer of $id is a stored mistake, and each question has a hint',
   (lab) => {
     const { lessons } = readLessons(lab);
     const stored = lessons.flatMap((step) => step.mistakes.map(({ id }) => `${step.id}/${id}`));
     const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
-    expect(problemsOfAnswers(handoutOf(lab.folder), parts, stored)).toEqual([]);
+    const handout = readFileSync(join(lab.folder, 'README.md'), 'utf8');
+    expect(problemsOfAnswers(handout, parts, stored)).toEqual([]);
   },
 );
 
