@@ -16,8 +16,10 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'two writers': 'Two attempts wrote to the same file {name}: first {other}, and then {attempt}.',
   unflushed: 'The file {name} has only full blocks of {size} bytes, and ends in the middle of a line.',
   'mapped twice': 'Map was called twice for line {number} of {path}, and not because a task ran again.',
-  'combined too much':
-    "In {attempt}, combine got {surplus} for {key}, which map hadn't emitted or an earlier call had already merged.",
+  'combined too much': [
+    'In {attempt}, combine got {surplus} for {key}, which was merged already, or which no successful ',
+    'call of map had emitted.',
+  ],
   'combined too little':
     'In {attempt}, map emitted {missing} for {key}, which neither combine nor reduce ever got.',
   'not written':
@@ -37,7 +39,7 @@ export const MAPREDUCE_EXPLAIN = sentences('mapreduce-explain', {
   'reduced twice': 'In {attempt}, reduce was called twice for {key}, instead of once with all values.',
   'out of order': 'In {attempt}, reduce was called for {first} before {key}, which is the wrong order.',
   'never reduced': 'Map emitted the key {key}, but {attempt} never called reduce for it.',
-  'never emitted': 'In {attempt}, reduce was called for {key}, which map never emitted.',
+  'never emitted': 'In {attempt}, reduce was called for {key}, which no successful call of map emitted.',
   'other values': 'In {attempt}, reduce got {given} for {key}, instead of {due}.',
   'keeps throwing': "The job keeps retrying {argument}, although {count} calls for it threw or didn't end.",
   'assignment lost': "The job is stuck at {task}, whose last assignment didn't reach {node} in time.",

@@ -122,7 +122,7 @@ describe('a wrong output with a combiner', () => {
 
   it.each<[string, number[], number[], RegExp]>([
     ['combine', [1], [1, 1], /^In map 0, attempt 1, map emitted \[1\] for "bb", which neither/],
-    ['combine', [1, 1, 1], [3, 1], /^In map 0, attempt 1, combine got \[1\] for "bb", which map hadn't/],
+    ['combine', [1, 1, 1], [3, 1], /^In map 0, attempt 1, combine got \[1\] for "bb", which was merged/],
     ['reduce', [1, 1], [2], /fetched \[2,1\], but called reduce with \[2\]/],
     ['reduce', [1, 1], [2, 1], /reduce got the right values for each key/],
   ])('went wrong at the %s stage if combine got %j and reduce got %j', (stage, given, reduced, summary) => {

@@ -14,7 +14,14 @@ import {
 import type { MachineRecord, Recorded } from '../judges/record.ts';
 import { nameOfInput } from '../src/input-names.ts';
 import { describeDelivery, lostEntry } from './channel.ts';
-import { describeCopy, describeStep, describeTakeover, machinesOf, type Run } from './service.ts';
+import {
+  describeCopy,
+  describeStep,
+  describeTakeover,
+  machinesOf,
+  type Observation,
+  type Run,
+} from './service.ts';
 import { say } from './words.ts';
 
 /** A machine's latest input differs from the next entry of its log. */
@@ -93,7 +100,7 @@ export function lag(run: Run, backup: MachineRecord): Finding {
   const last = inputs.at(-1);
   return {
     summary: say('not run further', { node, count }),
-    evidence: [last && describeInjection(run, last), describeRun(run, node, count)],
+    evidence: [last && describeInjection(run, last), describeRun(run, runOf(run, node, count))],
   };
 }
 
@@ -116,9 +123,18 @@ function missedInput(
   }
   // A wrong input can end the run before a retry is due, so only a stall shows that an entry is lost for good.
   const lost = run.violation.kind === 'liveness' ? lostEntry(run, due, node, count) : [];
-  const overrun = how === 'ran past' ? describeRun(run, node, due.count) : undefined;
-  const evidence = [injection, overrun, ...lost, ...describeDelivery(run, due, node), takeover];
-  return { summary, evidence, rule: how === 'ran past' ? say('rule/whole log', {}) : undefined };
+  const delivery = [...lost, ...describeDelivery(run, due, node), takeover];
+  if (how !== 'ran past') return { summary, evidence: [injection, ...delivery] };
+
+  // The run's row quotes the guilty line. A later call of `inject` only reveals the mistake.
+  const call = runOf(run, node, due.count);
+  const wrong = call && { title: 'ran past an input', at: call, blame: false };
+  return {
+    summary,
+    wrong,
+    evidence: [injection, describeRun(run, call), ...delivery],
+    rule: say('rule/whole log', {}),
+  };
 }
 
 function describeInjection(run: Run, { node, atMs, count, input }: Recorded): Evidence | undefined {
@@ -130,14 +146,20 @@ function describeInjection(run: Run, { node, atMs, count, input }: Recorded): Ev
   );
 }
 
-/** Quotes the last call of `machine.run` that began at or before an instruction count. */
-function describeRun(run: Run, node: string, byCount: number): Evidence | undefined {
-  const call = observationsOf(run, 'run-called').findLast(
+/** Returns the last call of `machine.run` that began at or before an instruction count. */
+function runOf(run: Run, node: string, byCount: number): Observation<'run-called'> | undefined {
+  return observationsOf(run, 'run-called').findLast(
     (fact) => fact.node === node && fact.seen.count <= byCount,
   );
+}
+
+function describeRun(run: Run, call: Observation<'run-called'> | undefined): Evidence | undefined {
   if (call === undefined) return undefined;
   const { count, until = '' } = call.seen;
-  return { ...describeStep(run, call, say('called run', { node, count, until })), line: call.lines?.[0] };
+  return {
+    ...describeStep(run, call, say('called run', { node: call.node, count, until })),
+    line: call.lines?.[0],
+  };
 }
 
 /** A key is the count, a colon and the input. */
