@@ -198,6 +198,14 @@ describe('a range', () => {
     expect(names).toEqual(['term']);
   });
 
+  test('gives a write that a helper has batched the line that asked for it', () => {
+    const history = new HistoryRecorder({ limit: 10 }, [], undefined, (line) => line === 5);
+    history.begin('n1', 0);
+    history.queued('k', [5, 7]);
+    history.disks?.wrote({ node: 'n1', atUs: 1, stack: [5] }, [['k', 1]]);
+    expect(history.recorded.entries).toMatchObject([{ kind: 'write', name: 'k', stack: [7] }]);
+  });
+
   test("leaves out a helper's changes, unless their field is asked for", () => {
     const namesIn = (query: Partial<HistoryQuery>): string[] =>
       historyOf('this.setTerm(1); count++;', query, 1, (line) => line === 5).entries.map(({ name }) => name);

@@ -21,6 +21,7 @@ const MAX_KEYS = 6;
 export class DiskHistory {
   readonly #log = new DiskLog();
   readonly recoveries = new Recoveries(this.#log);
+  readonly #queued = new Map<string, readonly number[]>();
   readonly #list: ((entry: HistoryEntry) => void) | undefined;
 
   /** @param list gets a row for each access. Without it, we keep the accesses for a field's recoveries. */
@@ -28,11 +29,20 @@ export class DiskHistory {
     this.#list = list;
   }
 
+  /** The next write of this key is on behalf of these lines. */
+  queued(node: NodeId, key: string, stack: readonly number[]): void {
+    this.#queued.set(`${node} ${key}`, stack);
+  }
+
   /** A node submits a batch. The caller marks the results if the batch is lost. */
   wrote(by: Accessor, entries: readonly (readonly [key: string, value: unknown])[]): DiskWrite[] {
-    const writes = entries.map(([key, value]) => ({ ...by, disk: by.node, key, value }));
+    const writes = entries.map(([key, value]) => {
+      const stack = this.#queued.get(`${by.node} ${key}`) ?? by.stack;
+      this.#queued.delete(`${by.node} ${key}`);
+      return { ...by, stack, disk: by.node, key, value };
+    });
     if (this.#list === undefined) for (const write of writes) this.#log.add(write);
-    else this.#listKeys(by, entries, (value) => (value === undefined ? 'removal' : 'write'));
+    else this.#listKeys(writes, (value) => (value === undefined ? 'removal' : 'write'));
     return writes;
   }
 
@@ -46,7 +56,8 @@ export class DiskHistory {
     key: string,
     found: readonly (readonly [key: string, value: unknown])[],
   ): DiskRead | undefined {
-    this.#listKeys(by, found.length > 0 ? found : [[key, undefined]], () => 'read');
+    const answers = found.map(([one, value]) => ({ ...by, key: one, value }));
+    this.#listKeys(answers.length > 0 ? answers : [{ ...by, key, value: undefined }], () => 'read');
     const keys = new Set(found.map(([one]) => one));
     return this.#keepRead({ ...by, disk: by.node, key }, (one) => keys.has(one));
   }
@@ -81,15 +92,22 @@ export class DiskHistory {
   }
 
   #listKeys(
-    by: Accessor,
-    entries: readonly (readonly [key: string, value: unknown])[],
+    accesses: readonly Omit<DiskWrite, 'disk'>[],
     kindOf: (value: unknown) => HistoryEntry['kind'],
   ): void {
-    for (const [name, value] of entries.slice(0, MAX_KEYS))
-      this.#list?.({ ...by, kind: kindOf(value), name, after: previewOfStored(value) });
-    const [last] = entries.slice(MAX_KEYS).slice(-1);
-    if (last !== undefined)
-      this.#list?.({ ...by, kind: 'more keys', name: last[0], after: String(entries.length - MAX_KEYS) });
+    for (const { node, atUs, stack, key, value } of accesses.slice(0, MAX_KEYS))
+      this.#list?.({ node, atUs, stack, kind: kindOf(value), name: key, after: previewOfStored(value) });
+    const last = accesses.slice(MAX_KEYS).at(-1);
+    if (last === undefined) return;
+    const { node, atUs, stack, key } = last;
+    this.#list?.({
+      node,
+      atUs,
+      stack,
+      kind: 'more keys',
+      name: key,
+      after: String(accesses.length - MAX_KEYS),
+    });
   }
 }
 

@@ -91,6 +91,7 @@ export class FieldWatcher {
 
   /** A change is about to happen. */
   watch(frame: Frame, line: number, site: ChangeSite, probe: Probe | undefined): void {
+    if (site.how === 'entry' && this.#history.isHelper(line)) this.#noteQueued(frame, probe);
     if (this.#history.isFull(line)) return;
     const values = probe && this.#watcher.quietly(probe);
     if (probe === undefined || values === undefined) return this.#noteUnreadable(frame, line, site);
@@ -117,6 +118,12 @@ export class FieldWatcher {
       [this.#kind, this.#stack] = ['change', stack];
       if (finish !== undefined) this.#watcher.quietly(finish);
     });
+  }
+
+  /** A helper may collect a batch in a map, and write it later, when its callers are gone. */
+  #noteQueued(frame: Frame, probe: Probe | undefined): void {
+    const key = probe && this.#watcher.quietly(probe)?.at(-2);
+    if (typeof key === 'string') this.#history.queued(key, frame.lines());
   }
 
   /** Returns the full name of a site's target, if that is inside one of the field's objects. */

@@ -95,6 +95,9 @@ export type Change = Omit<HistoryEntry, 'atUs' | 'node'>;
 /** How many changes one line can add in a step. A loop may make millions. */
 const MAX_REPEATS = { ofField: 1000, ofAll: 8 };
 
+/** How many lines of its stack an access to the disk keeps. A save tends to go through two functions. */
+export const HISTORY_LINES = 3;
+
 const MAX_TEXT = 160;
 const MAX_FIELDS = 200;
 
@@ -114,7 +117,7 @@ export class HistoryRecorder {
   hasObjects = false;
   /** Absent for code without lines. */
   readonly disks: DiskHistory | undefined;
-  readonly #isHelper: HelperTest;
+  readonly isHelper: HelperTest;
   readonly #query: HistoryQuery;
   readonly #files: History['files'];
   readonly #fields = new Set<string>();
@@ -141,7 +144,7 @@ export class HistoryRecorder {
     shorten?: (key: string) => string,
     isHelper: HelperTest = () => false,
   ) {
-    this.#isHelper = isHelper;
+    this.isHelper = isHelper;
     const list = query.field === undefined ? (entry: HistoryEntry) => this.#listAccess(entry) : undefined;
     this.disks = files && new DiskHistory(list);
     this.#query = query;
@@ -173,7 +176,7 @@ export class HistoryRecorder {
 
   /** True if we want no more of a line's changes in this step. */
   isFull(line: number | undefined): boolean {
-    if (this.field === undefined && line !== undefined && this.#isHelper(line)) return true;
+    if (this.field === undefined && line !== undefined && this.isHelper(line)) return true;
     return (this.#repeats.get(line) ?? 0) > this.#maxRepeats;
   }
 
@@ -188,6 +191,11 @@ export class HistoryRecorder {
     if (this.field !== undefined) this.disks?.recoveries.changed(entry);
     else if (kept.kind === 'repeated') this.#dropRepeats(line);
     this.#keep(entry);
+  }
+
+  /** These lines have given one of the starter's helpers a key to write. */
+  queued(key: string, lines: readonly number[]): void {
+    this.disks?.queued(this.#node, key, lines.filter((line) => !this.isHelper(line)).slice(0, HISTORY_LINES));
   }
 
   /** A loop over a buffer's bytes would fill a range. Its first change says enough. */

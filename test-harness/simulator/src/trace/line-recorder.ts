@@ -4,7 +4,7 @@ import { ChangeLog, changesIn, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
 import { FieldWatcher } from './field-watcher.ts';
 import type { HelperTest } from './helper-files.ts';
-import type { HistoryRecorder } from './history.ts';
+import { HISTORY_LINES, type HistoryRecorder } from './history.ts';
 import type { Line, Origin, Received, Returned, Wait } from './record.ts';
 import {
   LineIndex,
@@ -25,9 +25,6 @@ const ACTION_OF: Partial<Readonly<Record<TraceKind, Action['kind']>>> = {
   observe: 'report',
   violation: 'report',
 };
-
-/** A save tends to go through two helpers. */
-const HISTORY_LINES = 3;
 
 /** The most different actions that a step keeps. */
 const MAX_ACTIONS = 40;
