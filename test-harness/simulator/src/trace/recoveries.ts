@@ -85,11 +85,16 @@ export class Recoveries {
       for (const old of recovery.before) if (isRestoredBy(old, change)) restored.add(old);
     }
     const reads = [...sources].slice(0, MAX_READ_ROWS).map(([read, write]) => readRow(read, write));
-    const missing = recovery.before.filter((old) => !restored.has(old) && !this.#isReplayed(old, recovery));
+    const missing = recovery.before.filter((old) => !restored.has(old));
     const readKeys = new Set([...sources.values()].map(({ key }) => key));
     const isInDoubt = recovery.reads.length === MAX_RECOVERY;
     const fates = missing
-      .flatMap((old) => fateOf(old, this.#disks, recovery) ?? [])
+      .flatMap((old) => {
+        const fate = fateOf(old, this.#disks, recovery);
+        return fate === undefined || (fate.kind !== 'loaded' && this.#isReplayed(old, recovery))
+          ? []
+          : [fate];
+      })
       .filter(({ kind }) => kind !== 'never loaded' || !isInDoubt)
       // The row of the read says the same.
       .filter(({ kind, write }) => kind !== 'loaded' || !readKeys.has(write?.key ?? ''));
