@@ -7,7 +7,7 @@ import { textIn, type DiskLog, type DiskRead, type DiskWrite } from './disk-log.
 import { groupBy } from './group-by.ts';
 import type { HistoryEntry } from './history.ts';
 import { preview } from './preview.ts';
-import { fateOf, holds, searchedWords } from './saved-value.ts';
+import { fateOf, holds, isNumbered, isUnique, searchedWords } from './saved-value.ts';
 
 /** How many of a field's parts we remember. We keep those that changed last. */
 const MAX_PARTS = 100;
@@ -108,12 +108,15 @@ export class Recoveries {
     const words = searchedWords(change);
     // A value may be on the disk by chance. So the change must be made in a step that the answer to a read began.
     if (!reads.some(({ answeredUs }) => answeredUs === change.atUs)) return undefined;
-    for (const read of reads.toReversed()) {
-      if ((read.answeredUs ?? Infinity) > change.atUs) continue;
-      const write = read.found.findLast((one) => holds(this.#disks, one, words));
-      if (write !== undefined) return { read, write };
-    }
-    return undefined;
+    const answered = reads.filter(({ answeredUs = Infinity }) => answeredUs <= change.atUs);
+    const holders = answered.flatMap((read) =>
+      read.found.filter((write) => holds(this.#disks, write, words)).map((write) => ({ read, write })),
+    );
+    if (words.some(isUnique)) return holders.at(-1);
+    // Several keys may have a small number. Unless all but one are elements of a list, we can't tell which it was.
+    const single = holders.filter(({ write }) => !isNumbered(write));
+    const likely = single.length > 0 ? single : holders;
+    return new Set(likely.map(({ write }) => write.key)).size === 1 ? likely.at(-1) : undefined;
   }
 
   /** A service on a replicated log saves nothing itself. It gets its values back as the log delivers them again. */
@@ -126,7 +129,9 @@ export class Recoveries {
 }
 
 function isRestoredBy(old: HistoryEntry, { name, after }: HistoryEntry): boolean {
-  return name === old.name && after === old.after;
+  // One function may call a field `term`, and another `state.term`.
+  const isSameField = `.${name}`.endsWith(`.${old.name}`) || old.name.endsWith(`.${name}`);
+  return isSameField && after === old.after;
 }
 
 function readRow({ node, atUs, stack }: DiskRead, write: DiskWrite): HistoryEntry {

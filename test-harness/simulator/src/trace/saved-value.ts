@@ -6,7 +6,7 @@ import type { NodeId } from '@lockstep/api';
 import { wordsIn, type DiskLog, type DiskRead, type DiskWrite } from './disk-log.ts';
 import type { HistoryEntry } from './history.ts';
 
-/** A word of this length, such as a test's token, isn't in a write by chance. */
+/** A test's token has at least this many characters. */
 const UNIQUE_LENGTH = 8;
 
 /** The parts of a value's text that aren't data: sizes, cut words, and the names of properties and classes. */
@@ -101,10 +101,11 @@ function keysOfField(change: HistoryEntry, disks: DiskLog, writes: readonly Disk
 }
 
 /** A key such as `log/3` holds an element of a list. Its `term` isn't the node's. */
-function isNumbered({ key }: DiskWrite): boolean {
+export function isNumbered({ key }: DiskWrite): boolean {
   return /\d$/.test(key);
 }
 
-function isUnique(word: string): boolean {
+/** True if a word is too long to be in a write by chance. */
+export function isUnique(word: string): boolean {
   return word.length >= UNIQUE_LENGTH;
 }

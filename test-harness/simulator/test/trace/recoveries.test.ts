@@ -70,6 +70,16 @@ describe("after a restart, a field's history", () => {
     expect(node.rows).toEqual(['read state:2']);
   });
 
+  test("doesn't take a log entry with the same number for the source", () => {
+    const node = withTerm();
+    node.write({ state: [2, 'n3'], 'log/1': [2, 'x'] });
+    node.restart();
+    node.read('state');
+    node.read('log/1');
+    node.set('saved.term', '0', '2');
+    expect(node.rows).toEqual(['read state:2']);
+  });
+
   test("doesn't credit a read with a value that the node learns later", () => {
     const node = withTerm();
     node.write({ state: [2, 'n3'] });
