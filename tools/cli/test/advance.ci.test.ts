@@ -63,6 +63,17 @@ test('a watch without a lab resumes the latest work, at a step that an edit has 
   expect(out).not.toContain('Step 0.2: ');
 });
 
+test('a watch says when the last step has passed', { tags: 'full' }, async () => {
+  const cwd = makeFolder();
+  await lockstep('new kv --step 11'.split(' '), { cwd });
+  writeFiles(join(cwd, 'work/kv'), STEPS.at(-1)?.after ?? {});
+  const { out } = await lockstep('test kv --step 11 --watch --advance --jobs 1'.split(' '), {
+    cwd,
+    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
+  });
+  expect(out).toMatch(/Every step is done\.\nNext: .* test kv --impl work.kv --watch/);
+});
+
 test('a test of the graded parts ticks the first steps too', async () => {
   const cwd = makeFolder();
   const steps = workedSteps(readSolution(join(ROOT, 'labs/raft')));

@@ -28,7 +28,7 @@ test(
 test("starting at a step never touches a student's folder", async () => {
   const cwd = makeFolder({ 'work/mapreduce/mapreduce.ts': '// mine' });
   const beside = await lockstep(['new', 'mapreduce', '--step', '4'], { cwd });
-  expect(beside.out).toContain('--impl work/mapreduce-step-4 --step 4');
+  expect(beside.out).toContain('--impl work/mapreduce-step-4 --watch --advance');
   for (const folder of [[], ['work/mapreduce']]) {
     const { status, err } = await lockstep(['new', 'mapreduce', ...folder, '--step', '4'], { cwd });
     expect([status, err]).toEqual([2, expect.stringContaining('nothing was written')]);

@@ -15,7 +15,7 @@ import { fitted } from '../terminal/fitted.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
-import { stepAndNext } from './steps/advance.ts';
+import { showLastStep, stepAndNext } from './steps/advance.ts';
 import { suggestSearch } from './results/advice.ts';
 import { showNextStep } from './steps/next-step.ts';
 import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './plan/prepare.ts';
@@ -120,6 +120,7 @@ async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
   if (next !== undefined && options.advance === true) return;
   if (stop !== undefined) return io.out(stop.onward);
   if (next !== undefined) showStep(io, lab, next);
+  if (options.advance === true) showLastStep(io, suite);
   io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
   if (isOnPath(lab, done, options.impl)) showNextQuestion(io, lab, done, options.impl);
 }

@@ -66,6 +66,13 @@ export async function beginStep(io: Io, suite: SuiteRun, step: Step): Promise<Mo
   return { options, isDue: false };
 }
 
+/** Says that an advancing watch has no step to move on to, and names a step that the learner has left out. */
+export function showLastStep(io: Io, suite: SuiteRun): void {
+  const { next } = progressOfCode(suite);
+  if (next === undefined) return io.out(io.colors.bold(said(io, 'Every step is done.')));
+  io.out(fitted(io, said(io, `That was the last step, but step ${next} has no tick yet.`)));
+}
+
 /** Says which step an advancing watch is at. */
 export function showWatchedStep(io: Io, options: TestRequest): void {
   if (options.advance === true) io.out(said(io, `Your next save tests step ${options.step}.`));
