@@ -13,7 +13,7 @@ export const joinLeave = defineTest<Cluster>({
   about:
     'A second group joins, and the first leaves and is shut down. The second group must now have every ' +
     'shard with all its data. Then the first group rejoins and takes them all back.',
-  points: 2,
+  points: 1.5,
   servers: 3,
   course: ['TestJoinLeave', 'TestJoinLeaveBasic5A', 'TestDeleteBasic5A'],
   network: reliable,

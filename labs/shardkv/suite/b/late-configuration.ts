@@ -15,7 +15,7 @@ export const lateConfiguration = defineTest<Cluster>({
     "A group's leader can't reach the controller. Another leader applies two configurations. The first is " +
     'elected again, and its old query finally gets an answer. The group must still handle the next ' +
     'change.',
-  points: 0,
+  points: 0.25,
   servers: 1,
   network: reliable,
   settings: { groups: 2 },

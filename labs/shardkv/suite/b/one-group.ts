@@ -10,7 +10,7 @@ export const oneGroup = defineTest<Cluster>({
   about:
     'One group has all shards. A clerk uses get, put, append and putIf on several keys. Any string can be ' +
     'a key.',
-  points: 0,
+  points: 0.25,
   servers: 1,
   network: reliable,
   settings: { groups: 1, groupSize: 1 },

@@ -77,7 +77,7 @@ export const waitingCalls = defineTest<Cluster>({
   about:
     'A group waits for shards from a group that is down, while the controller already has a later ' +
     "configuration. The group can't apply that one yet, so it must not keep asking for it without a pause.",
-  points: 0,
+  points: 0.25,
   servers: 1,
   network: reliable,
   async run(cluster) {

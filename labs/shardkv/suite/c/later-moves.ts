@@ -17,7 +17,7 @@ export const laterMoves = defineTest<Cluster>({
     'another shard from group 1 to group 2, and back. That shard must be served while group 3 is still ' +
     'down. Before it applies the next configuration, a group may wait for incoming shards, but not for ' +
     'outgoing ones.',
-  points: 0.5,
+  points: 0.25,
   servers: 3,
   network: reliable,
   async run(cluster) {

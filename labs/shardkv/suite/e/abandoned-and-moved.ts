@@ -20,7 +20,7 @@ export const abandonedAndMoved = defineTest<Cluster>({
     'A transaction stalls between two groups, and its client crashes. One of its shards moves to a third ' +
     'group, and the first two restart. The third group keeps its leader. The groups must finish or abort ' +
     'the transaction by themselves, and release its keys.',
-  points: 0,
+  points: 0.25,
   servers: 1,
   network: reliable,
   settings: { groups: 3, groupSize: 1 },

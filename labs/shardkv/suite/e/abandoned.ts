@@ -20,7 +20,7 @@ export const abandoned = defineTest<Cluster, number[]>({
     "Two groups lose contact in the middle of a transaction. Then the client and all of the groups' " +
     'servers crash and restart, so nobody retries. The groups must finish or abort the transaction by ' +
     'themselves, and release its keys.',
-  points: 1,
+  points: 0.75,
   servers: 3,
   network: reliable,
   settings: { groups: 2 },
