@@ -17,7 +17,7 @@ export interface OtherFile {
 export type OtherFilter = (path: string, size: number) => boolean;
 
 /** The limits for one such file, and for all of them. The smallest files come first. */
-const OTHER_LIMITS = { fileBytes: 1 << 20, totalBytes: 4 << 20 } as const;
+export const OTHER_LIMITS = { fileBytes: 1 << 20, totalBytes: 4 << 20 } as const;
 
 const COMMENT_OR_LITERAL = /\/\/.*|\/\*[^]*?(?:\*\/|$)|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?|`[^`]*`?/g;
 const IMPORTS = /^import\s*(?:\([^)]*\)?|.*)/gm;
