@@ -40,7 +40,8 @@ test(
       'grading.yaml':
         'version: lockstep-grading/1\nseeds: 1\nsecret: none\nlabs: { raft: { tests: [raft/A/initial-election] } }\n',
     });
-    const { status, out } = await lockstep(TEST, { cwd: join(cwd, 'class') });
+    const { status, out } = await lockstep([...TEST, '--junit', '../races.xml'], { cwd: join(cwd, 'class') });
+    expect(readFileSync(join(cwd, 'races.xml'), 'utf8')).toContain('<failure type="data race"');
     expect(out).toContain("A race on a map can crash Go, so this code doesn't pass.");
     expect(out).not.toContain('crashed');
     expect(status).toBe(1);

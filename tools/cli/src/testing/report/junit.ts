@@ -1,8 +1,9 @@
+import { describeRaceCheck, isMapRace } from '@lockstep/runs';
 import { junitXml, type JUnitCase } from '@lockstep/test-harness/text';
 import type { SuiteReport, TestReport } from './suite-report.ts';
 
 /** Formats the report as JUnit XML, with one test suite per part and one test case per test and seed. */
-export function toJUnit(report: SuiteReport): string {
+export function toJUnit(report: SuiteReport, failOnRace = false): string {
   const parts = [...new Set(report.tests.map(({ part }) => part))];
   const suites = parts.map((part) => {
     const cases = report.tests
@@ -25,7 +26,31 @@ export function toJUnit(report: SuiteReport): string {
       attributes: { name: `${report.lab} earlier steps` },
       cases: [failedCase(`step ${heldBy.step}`, heldBy)],
     });
+  const races = raceCases(report, failOnRace);
+  if (races.length > 0) suites.push({ attributes: { name: `${report.lab} data races` }, cases: races });
   return junitXml(cases.length === 0 ? suites : [...suites, unrun]);
+}
+
+/** Lists the results of the check for data races that fail the command, although the tests may have passed. */
+export function raceCases(
+  { lab, raceCheck: check }: Pick<SuiteReport, 'lab' | 'raceCheck'>,
+  failOnRace: boolean,
+): JUnitCase[] {
+  if (check === undefined) return [];
+  // A check that examined nothing is no pass.
+  if (failOnRace && check.runs === 0 && check.races.length === 0)
+    return [
+      {
+        attributes: { classname: lab, name: 'data races' },
+        outcome: ['error', { message: describeRaceCheck(check) }],
+      },
+    ];
+  return check.races
+    .filter((race) => failOnRace || isMapRace(race))
+    .map(({ test, message }, index) => ({
+      attributes: { classname: test, name: `data race ${index + 1}` },
+      outcome: ['failure', { type: 'data race', message }],
+    }));
 }
 
 function failedCase(

@@ -1,4 +1,4 @@
-import { isMapRace, toJson } from '@lockstep/runs';
+import { toJson } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { notesOnChecks } from '../../code/hidden-checks.ts';
@@ -16,7 +16,7 @@ import { count } from '../../terminal/table.ts';
 import { showAdvice, showCourseNotes, showSkipped } from './advice.ts';
 import { showCostlyFailures } from '../explaining/costly-failures.ts';
 import { explain, saveFailures, type SuiteFailures } from '../explaining/failures.ts';
-import { toJUnit } from '../report/junit.ts';
+import { raceCases, toJUnit } from '../report/junit.ts';
 import { showAllLogs } from '../explaining/logs.ts';
 import { scriptedFirst, shortestFailures } from '../report/pick-failure.ts';
 import { choiceOf, namesTests, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
@@ -115,9 +115,7 @@ export async function withRaces(
   );
   writeReports(report, suite.options);
   showRaces(io, suite, check);
-  // A check that examined nothing is no pass.
-  const isClean = check.races.length === 0 && check.runs > 0;
-  const fails = check.races.some(isMapRace) || (suite.options.failOnRace === true && !isClean);
+  const fails = raceCases(report, suite.options.failOnRace === true).length > 0;
   return { ...tested, report, status: fails ? EXIT.failed : tested.status };
 }
 
@@ -161,7 +159,7 @@ function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]):
 }
 
 /** Writes the files of `--json` and `--junit`. */
-export function writeReports(report: SuiteReport, { json, junit }: TestRequest): void {
+export function writeReports(report: SuiteReport, { json, junit, failOnRace }: TestRequest): void {
   if (json !== undefined) writeOutput(json, toJson(report));
-  if (junit !== undefined) writeOutput(junit, toJUnit(report));
+  if (junit !== undefined) writeOutput(junit, toJUnit(report, failOnRace));
 }
