@@ -38,6 +38,8 @@ export interface Language {
   yearNamed(name: string): string | undefined;
   /** False if the submission has nothing for this lab, or only the course's skeleton. It needs no compiler. */
   hasBegun(lab: Pick<LabInfo, 'id'>, sources: Sources): boolean;
+  /** True if the submission is for a version of this lab that has no tests here. `recognize` then says which. */
+  isUntestable?(lab: Pick<LabInfo, 'id'>, sources: Sources): boolean;
   /** Lists the years that a submission may have been written for, the most likely first. It needs no compiler. */
   yearsOf(lab: Pick<LabInfo, 'id'>, sources: Sources): readonly string[];
   /**

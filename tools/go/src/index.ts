@@ -23,6 +23,7 @@ import { programsOf, type Solution } from './source/solution.ts';
 export const go: Language = {
   yearNamed: (name) => findYear(name)?.name,
   hasBegun: ({ id }, { files }) => hasBegun(id, files),
+  isUntestable: ({ id }, { files }) => LABS.get(id)?.isUntestable?.(files) ?? false,
   yearsOf({ id }, { files }) {
     const solution = solutionFor(id, files);
     return typeof solution === 'string' ? [] : solution.years.map(({ name }) => name);

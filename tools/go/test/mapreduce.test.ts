@@ -3,6 +3,7 @@ import { yearNamed } from '../src/years.ts';
 import { wordCount } from '../src/labs/mapreduce/applications.ts';
 import { Folder } from '../src/labs/mapreduce/folder.ts';
 import { findMapReduce } from '../src/labs/mapreduce/solution.ts';
+import { hasBegun } from '../src/source/skeleton.ts';
 
 function folderWith(year: number, outputs: Readonly<Record<string, string>>): Folder {
   const tester = yearNamed(year).mapReduce ?? expect.unreachable();
@@ -64,6 +65,16 @@ it.each([
 it('names the cause if the code is for the MapReduce lab of 2018', () => {
   const files = new Map([['src/mapreduce/common_map.go', 'package mapreduce\nfunc doMap(job string) {}']]);
   expect(findMapReduce(files)).toContain('MapReduce lab of 2018 or earlier');
+});
+
+it.each([
+  ['', false],
+  ['for _, pair := range pairs { emit(pair) }', true],
+])('takes a doMap with the body "%s" for work that has been begun: %s', (body, isBegun) => {
+  const files = new Map([
+    ['src/mapreduce/common_map.go', `package mapreduce\nfunc doMap(job string) {${body}}`],
+  ]);
+  expect(hasBegun('mapreduce', files)).toBe(isBegun);
 });
 
 it.each([

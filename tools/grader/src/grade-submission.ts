@@ -192,7 +192,10 @@ export class SubmissionGrader {
   async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabOutcome> {
     const common = await this.#task.editionOf(plan.lab, language);
     const dialect = recognizeIn(common, language, plan.lab, sources);
-    if (typeof dialect === 'string') return held(plan.lab, 'refused', hold('unclear-files', dialect));
+    if (typeof dialect === 'string') {
+      const reason = language.isUntestable?.(plan.lab, sources) === true ? 'no-tests' : 'unclear-files';
+      return held(plan.lab, 'refused', hold(reason, dialect));
+    }
     const other = otherEdition(dialect, common);
     if (other !== undefined) return { ...held(plan.lab, 'refused', hold('no-tests', other)), dialect };
     const lab = labInDialect(plan, language, dialect);

@@ -127,3 +127,12 @@ describe('in a class with both languages', () => {
     ]);
   });
 });
+
+test("MIT's MapReduce of 2018 is held as work that our tests don't fit", async () => {
+  const toy = new ToyClass();
+  toy.write('class/ann/src/mapreduce/common_map.go', 'package mapreduce\nfunc doMap(job string) {}\n');
+  const graded = await toy.grade({ labs: [await labNamed('mapreduce')], config: { seeds: 1 } });
+  expect(rowOf(graded, 'ann').holds).toMatchObject([
+    { reason: 'no-tests', text: expect.stringContaining('2018 or earlier') },
+  ]);
+});

@@ -11,7 +11,7 @@ import { RSM_PART } from './kv/rsm/tests.ts';
 import { rules as kvRules } from './kv/rules.ts';
 import { findStores } from './kv/solution.ts';
 import { PARTS } from './mapreduce/parts.ts';
-import { findMapReduce } from './mapreduce/solution.ts';
+import { findMapReduce, isEarlierMapReduce } from './mapreduce/solution.ts';
 import { rules as raftRules } from './raft/rules.ts';
 import { findRaft } from './raft/solution.ts';
 import { findShards } from './shardkv/solution.ts';
@@ -21,6 +21,8 @@ import { describeParts } from './shardkv/suite/index.ts';
 export interface GoLab {
   /** Finds the lab's code, or returns a sentence that says what is missing. */
   readonly find: (files: Files) => Solution | string;
+  /** Recognizes a version of MIT's lab for which we have no tests. */
+  readonly isUntestable?: (files: Files) => boolean;
   /** A lab has either rules for the TypeScript lab's tests, or its own parts. */
   readonly rules?: Rules;
   readonly parts?: (year: Year) => readonly PartInfo[];
@@ -32,7 +34,10 @@ export interface GoLab {
 
 /** The labs that accept Go, by id. */
 export const LABS: ReadonlyMap<string, GoLab> = new Map([
-  ['mapreduce', { find: findMapReduce, parts: () => PARTS, isSelfContained: true }],
+  [
+    'mapreduce',
+    { find: findMapReduce, isUntestable: isEarlierMapReduce, parts: () => PARTS, isSelfContained: true },
+  ],
   ['raft', { find: findRaft, rules: raftRules }],
   ['kv', { find: findStores, rules: kvRules, extra: { part: RSM_PART, before: 'B' } }],
   ['shardkv', { find: findShards, parts: describeParts }],

@@ -3,7 +3,7 @@ import { closing, declarationsOf, tokensOf } from './tokens.ts';
 
 /** For each of a lab's packages, the functions and structs that MIT's skeleton leaves for the student to fill in. */
 const BLANKS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-  mapreduce: { mr: ['Master', 'Coordinator', 'Worker'] },
+  mapreduce: { mr: ['Master', 'Coordinator', 'Worker'], mapreduce: ['doMap', 'doReduce'] },
   raft: { raft: ['RequestVoteArgs', 'Raft.RequestVote'] },
   kv: {
     kvsrv: ['KVServer.Get', 'KVServer.Put'],

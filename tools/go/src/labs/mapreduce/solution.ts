@@ -14,11 +14,19 @@ import { findRaft } from '../raft/solution.ts';
 const MAKE = /^func (MakeCoordinator|MakeMaster)\(\s*(\w+ string\b)?/m;
 const OF_2018 = /^func do(?:Map|Reduce)\(/im;
 
+/** Reports whether the only MapReduce is that of 2018 or earlier, which was a different lab. */
+export function isEarlierMapReduce(files: Files): boolean {
+  return (
+    packagesWith(files, /^package mr\b/m, MAKE).length === 0 &&
+    packagesWith(files, /^package mapreduce\b/m, OF_2018).length > 0
+  );
+}
+
 /** Finds the package `mr`. Returns a sentence if there is none, or more than one. */
 export function findMapReduce(files: Files): Solution | string {
   const folders = packagesWith(files, /^package mr\b/m, MAKE);
   const [folder, ...others] = usualFolders(folders, /^(?:mr|\.)$/);
-  if (folder === undefined && packagesWith(files, /^package mapreduce\b/m, OF_2018).length > 0)
+  if (isEarlierMapReduce(files))
     return (
       "This is MIT's MapReduce lab of 2018 or earlier, with doMap and doReduce. Lockstep runs only the lab " +
       'that replaced it in 2020, in package mr. Test this one with "go test".'
