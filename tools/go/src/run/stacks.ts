@@ -35,3 +35,8 @@ export function blockedGoroutines(server: string, dump: string, hasStuckHandler 
     .sort((a, b) => rank(a) - rank(b))
     .map(([text, count]) => `${server}: ${count} × ${text}`);
 }
+
+/** Reports whether a violation lists a goroutine that {@link blockedGoroutines} found waiting for a lock. */
+export function waitsForLock(violation: object): boolean {
+  return 'stack' in violation && / × \[sync\S*Lock\]/.test(String(violation.stack));
+}

@@ -3,6 +3,7 @@ import type { EndedRun, Unbegun, UnbegunFinder } from '@lockstep/test-harness/ex
 import type { Lab, Observation } from '@lockstep/test-harness/suite';
 import type { Blank } from '../source/skeleton.ts';
 import type { GoRun } from './judging.ts';
+import { waitsForLock } from './stacks.ts';
 import { say } from './words.ts';
 
 const NEED_SNAPSHOTS = ['bytes of Raft state on disk', 'log size', 'snapshot kept'];
@@ -34,7 +35,9 @@ export function namingBlanks<Driver, Script, Seen extends Observation>(
       ...own,
       find(ended) {
         const sentence = blankFor(`${lab.id}/${ended.test}`);
-        return own?.find(ended) || (sentence && { sentence, test: ended.test });
+        // Code that is stuck at a lock may have all that it seems to lack.
+        const missing = !waitsForLock(ended.violation) && own?.find(ended);
+        return missing || (sentence && { sentence, test: ended.test });
       },
     };
   };
