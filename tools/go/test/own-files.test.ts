@@ -61,6 +61,7 @@ const READS = [
   ['big.log', 'EIO, not packed'],
   ['.config/key', 'ENOENT, not packed'],
   ['solution@v0.0.0/raft/peers', 'ENOENT, from caller'],
+  ['solution@v0.0.0/raft/raft.go', 'ENOENT'],
   ['../../README', 'ENOENT, outside'],
 ];
 

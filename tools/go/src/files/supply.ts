@@ -67,7 +67,9 @@ function limitAt(
   use: 'missing' | 'listed',
   path: string,
 ): Limit | undefined {
-  if (use === 'missing' && OF_THE_COMPILER.test(path)) return 'from caller';
+  // A library such as go-deadlock opens a frame's source file, but only to quote a line in its report.
+  if (use === 'missing' && OF_THE_COMPILER.test(path))
+    return path.endsWith('.go') ? undefined : 'from caller';
   if (leftOut.some((one) => isWithin(one, path))) return 'not named';
   if (use === 'listed') return undefined;
   // We don't know what is in a hidden folder, or behind a link.
