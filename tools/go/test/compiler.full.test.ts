@@ -114,6 +114,10 @@ describe('the compiler', () => {
       { ...TTY, 'vendor/example.org/tty/tty_linux.go': 'package tty\nconst Size = 1\n' },
     ],
     [
+      "a module that has a file for browsers besides Linux's",
+      { ...TTY, 'vendor/example.org/tty/tty_js.go': '//go:build js\n\npackage tty\nconst Size = 1\n' },
+    ],
+    [
       'a module with the file that we advise',
       { ...TTY, 'vendor/example.org/tty/stub_wasip1.go': 'package tty\nconst Size = 1\n' },
     ],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nextFallbacks } from '../src/source/fallbacks.ts';
-import { asOnLinux } from '../src/source/other-systems.ts';
+import { ported } from '../src/source/other-systems.ts';
 import { replacedPackage } from '../src/source/replacements.ts';
 import { NO_FALLBACKS } from '../src/source/workspace.ts';
 
@@ -9,17 +9,14 @@ const FILES = new Map([
   ['raft/raft_test.go', 'package raft\nvar patience = time.Second\n'],
   ['vendor/example.org/tty/tty_darwin.go', 'package tty\nfunc size() {}\n'],
 ]);
-const ON_LINUX = { testers: [], onLinux: ['vendor/example.org/tty'] };
+const WITH_PORT = { testers: [], toPort: ['vendor/example.org/tty'] };
 
 describe('after a compile error', () => {
   it.each([
-    ['raft/raft.go:1:1: undefined: Test', { testers: ['raft/test.go'], onLinux: [] }],
-    [
-      'raft/raft.go:1:1: undefined: patience',
-      { testers: ['raft/raft_test.go', 'raft/test.go'], onLinux: [] },
-    ],
-    ['vendored/example.org/tty/tty.go:1:1: undefined: size', ON_LINUX],
-    ['imports vendored/example.org/tty: build constraints exclude all Go files in /tmp', ON_LINUX],
+    ['raft/raft.go:1:1: undefined: Test', { testers: ['raft/test.go'], toPort: [] }],
+    ['raft/raft.go:1:1: undefined: patience', { testers: ['raft/raft_test.go', 'raft/test.go'], toPort: [] }],
+    ['vendored/example.org/tty/tty.go:1:1: undefined: size', WITH_PORT],
+    ['imports vendored/example.org/tty: build constraints exclude all Go files in /tmp', WITH_PORT],
   ])('such as %s, the build tries once more', (errors, expected) => {
     expect(nextFallbacks(errors, FILES, NO_FALLBACKS)).toEqual(expected);
     expect(nextFallbacks(errors, FILES, expected)).toBeUndefined();
@@ -32,10 +29,21 @@ describe('after a compile error', () => {
 
 it("chooses Linux's files for WebAssembly, by their names and by their constraints", () => {
   const files = { 'a_linux.go': '', 'a_wasm.go': '', 'b.go': '//go:build unix && !wasip1\n// linux' };
-  expect(Object.fromEntries(asOnLinux(Object.entries(files)))).toEqual({
+  expect(Object.fromEntries(ported(Object.entries(files)))).toEqual({
     'a_linux_wasip1.go': '',
     'b.go': '//go:build wasip1 && !never\n// linux',
   });
+});
+
+it("prefers a package's files for browsers, unless they call JavaScript", () => {
+  const files = { 'a_js.go': '', 'b.go': '// +build linux aix\n// +build !js', 'c.go': '// +build js plan9' };
+  expect(Object.fromEntries(ported(Object.entries(files)))).toEqual({
+    'a_js_wasip1.go': '',
+    'b.go': '// +build linux aix\n// +build !wasip1',
+    'c.go': '// +build wasip1 plan9',
+  });
+  const calling = ported(Object.entries({ ...files, 'a_js.go': 'import "syscall/js"' }));
+  expect(calling).toContainEqual(['b.go', '// +build wasip1 aix\n// +build !js']);
 });
 
 it.each([

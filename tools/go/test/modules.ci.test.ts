@@ -1,6 +1,6 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
@@ -8,6 +8,7 @@ import { writeFiles } from '../src/build/compile.ts';
 import { withCachedModules } from '../src/build/modules.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
 import { go } from '../src/index.ts';
+import { forOtherSystems } from '../src/source/blame.ts';
 import type { Files } from '../src/source/solution.ts';
 import { exampleFiles, sourcesOf } from './example-files.ts';
 import { needGo } from './example.ts';
@@ -122,4 +123,17 @@ describe("the user's module cache", () => {
       message: expect.stringMatching(/^raft1\/raft\.go.* go1\.15/),
     });
   });
+});
+
+it("the command that we advise vendors a module, although MIT's main imports a package that doesn't exist", () => {
+  const cwd = join(folder, 'skeleton');
+  writeFiles(cwd, [
+    ['go.mod', 'module 6.5840\ngo 1.22\nrequire ring v0.0.0\nreplace ring => ./third\n'],
+    ['third/go.mod', 'module ring\n'],
+    ['third/ring.go', 'package ring\n'],
+    ['main/diskvd.go', 'package main\nimport _ "6.5840/diskv"\nimport _ "ring"\n'],
+  ]);
+  const [, advised = ''] = /"go (mod vendor.*?)"/.exec(forOtherSystems('vendor/ring/ring.go')) ?? [];
+  spawnSync('go', advised.split(' '), { cwd, env: { ...process.env, GOPROXY: 'off' } });
+  expect(existsSync(join(cwd, 'vendor/ring/ring.go'))).toBe(true);
 });

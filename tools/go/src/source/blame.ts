@@ -46,12 +46,12 @@ export function doubtAbout(errors: string, files: Files): string | undefined {
     : undefined;
 }
 
-/** Explains why the package of this file doesn't compile. */
+/** Explains why the package of this file doesn't compile. Without `-e`, Go can't vendor MIT's skeleton. */
 export function forOtherSystems(path: string): string {
   const folder = posix.dirname(path);
   return (
     `Lockstep compiles to WebAssembly (GOOS=wasip1), and ${show(folder)} has no version that works there. ` +
-    (`/${folder}`.includes('/vendor/') ? 'Run "go mod vendor". Then add' : 'Add') +
+    (`/${folder}`.includes('/vendor/') ? 'Run "go mod vendor -e". Then add' : 'Add') +
     ' a file such as stub_wasip1.go to that folder, which declares the missing names.'
   );
 }

@@ -19,13 +19,13 @@ export function nextFallbacks(errors: string, files: Files, tried: Fallbacks): F
     const added = [path, ...testers.map(([one]) => one)].filter((one) => !tried.testers.includes(one));
     return added.length === 0 ? undefined : { ...tried, testers: [...tried.testers, ...new Set(added)] };
   }
-  const isNew = isConditional(path, text) && !tried.onLinux.includes(folder);
-  return isNew ? { ...tried, onLinux: [...tried.onLinux, folder] } : undefined;
+  const isNew = isConditional(path, text) && !tried.toPort.includes(folder);
+  return isNew ? { ...tried, toPort: [...tried.toPort, folder] } : undefined;
 }
 
 /** Reports whether the compiler's errors name a file or a package that only a fallback has added. */
-export function isInFallbacks(errors: string, { testers, onLinux }: Fallbacks): boolean {
-  const paths = [...testers.map((path) => path.replace(/\.go$/, '')), ...onLinux];
+export function isInFallbacks(errors: string, { testers, toPort }: Fallbacks): boolean {
+  const paths = [...testers.map((path) => path.replace(/\.go$/, '')), ...toPort];
   const text = errors.replaceAll('\\', '/');
   return paths.some((path) => text.includes(path) || text.includes(placeOf(path).slice('solution/'.length)));
 }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import type { Year } from '../years.ts';
 import { missingDebugPrints } from './debug-prints.ts';
-import { asOnLinux, isConditional } from './other-systems.ts';
+import { ported, isConditional } from './other-systems.ts';
 import { besidesPersister } from './persister.ts';
 import { earlyRegistrations } from './registrations.ts';
 import { replacedPackage } from './replacements.ts';
@@ -48,12 +48,12 @@ export interface WorkspaceOptions {
 export interface Fallbacks {
   /** Files of the tester, and tests. */
   readonly testers: readonly string[];
-  /** The folders in which the files for Linux replace those for WebAssembly. */
-  readonly onLinux: readonly string[];
+  /** The folders in which the files for another system replace those for WebAssembly. */
+  readonly toPort: readonly string[];
 }
 
 /** A first attempt has none. */
-export const NO_FALLBACKS: Fallbacks = { testers: [], onLinux: [] };
+export const NO_FALLBACKS: Fallbacks = { testers: [], toPort: [] };
 
 /** A workspace's file with more flags for `go build`, one on each line. */
 export const FLAGS = 'flags.txt';
@@ -93,7 +93,7 @@ export function makeWorkspace(
     throw new (path === 'C' ? Unsupported : Incomplete)(describeMissing(files, from, path));
   };
   const isOneProcess = !(solution.hasProcesses ?? options.year.hasProcesses);
-  const { testers, onLinux } = options.fallbacks ?? NO_FALLBACKS;
+  const { testers, toPort } = options.fallbacks ?? NO_FALLBACKS;
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
     const hasTester = solution.withTester.includes(folder);
@@ -102,10 +102,7 @@ export function makeWorkspace(
     // A lab may import an earlier lab's store, but its tests don't start that.
     const isStarted = solution.packages.includes(folder) || !globals.has('StartKVServer');
     const usual = hasTester ? withoutTester(files, folder, solution) : filesIn(files, folder);
-    const chosen = [
-      ...(onLinux.includes(folder) ? asOnLinux(usual) : usual),
-      ...keptIn(files, folder, testers),
-    ];
+    const chosen = [...(toPort.includes(folder) ? ported(usual) : usual), ...keptIn(files, folder, testers)];
     for (const [path, text] of chosen) {
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
@@ -245,8 +242,8 @@ function describeMissing(files: Files, file: string, path: string): string {
     return `${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;
   return (
     `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no "replace" out ` +
-    'of the repository: for that, run "go mod vendor". If the package comes from another module, run ' +
-    '"go mod download", or "go get" if go.mod lacks it. Then hand it in with "lockstep submit".'
+    'of the repository: for that, run "go mod vendor -e". If the package comes from another module, run ' +
+    '"go mod download", or "go get" if go.mod or go.sum lacks it. Then hand it in with "lockstep submit".'
   );
 }
 
