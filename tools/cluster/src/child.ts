@@ -3,13 +3,14 @@ import { createWriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Host, KvOptions, NodeId, Raft, RaftStatus, ShardDeps, StartRaft } from '@lockstep/api';
+import { closeToOthers } from '@lockstep/files';
 import { startHost, type ParentProcess, type RunningHost } from '@lockstep/host';
 import { backupCommand } from './backup/command.ts';
 import { readParts } from './backup/parts.ts';
 import { Recorder } from './backup/recorder.ts';
 import { serveBackups } from './backup/service.ts';
 import { loadDynamo, loadKv, loadLog, loadRaft, loadShardKv } from './code.ts';
-import { startOnSoundDisk } from './disks/damaged.ts';
+import { markOutdated, startOnSoundDisk } from './disks/damaged.ts';
 import { fence } from './disks/fence.ts';
 import { identityOf } from './disks/identity.ts';
 import { joinGroup } from './disks/join.ts';
@@ -64,9 +65,11 @@ async function startNode(parent: Starter, settings: Settings): Promise<RunningHo
   const { id, addresses, folder, callers = [], secret } = settings;
   const address = addresses[id];
   if (address === undefined) throw new RangeError(`there is no address for ${id}`);
-  await mkdir(folder, { recursive: true });
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  // It may be a link to another volume, outside the cluster's private folder.
+  closeToOthers(folder);
   // oxlint-disable-next-line house/whole-writes -- a log, which the user can follow while the server runs
-  const log = createWriteStream(join(folder, 'log.jsonl'), { flags: 'a' });
+  const log = createWriteStream(join(folder, 'log.jsonl'), { flags: 'a', mode: 0o600 });
   const start = async (directory: string): Promise<RunningHost> => {
     const running = await startHost({
       id,
@@ -96,7 +99,7 @@ async function enroll(
   entries: number,
   parent: Starter,
 ): Promise<Roster> {
-  const { id, folder, place, runs, servers, restored, isSpread = false } = settings;
+  const { id, folder, place, runs, servers, mayFound = false, isSpread = false } = settings;
   const directory = join(folder, 'disk');
   const roster = new Roster(host, `${runs} (${servers.length} servers, ${entries} restored entries)`);
   // On one machine, the cluster's folder shows whether this is the server's first disk.
@@ -109,10 +112,20 @@ async function enroll(
       pollingLog: settings.logPolls ? host.scope('raft') : undefined,
       refused: (refused) => parent.send(newsOfRefused(settings, refused)),
     });
+  const outdated = (witness: NodeId): void => {
+    const reason = `${directory} is an old copy: ${witness} has seen later writes of ${id}`;
+    try {
+      markOutdated(directory, reason);
+    } finally {
+      parent.diskFailed(new Error(reason));
+    }
+  };
   await joinGroup(roster, {
     peers,
-    isRestored: restored.length > 0,
+    mayFound,
     report: (recovery) => parent.send({ kind: 'recovery', ...recovery }),
+    // An injected lying disk must reach the code under test, and not be replaced as an old copy.
+    ...(parent.faults === undefined ? { outdated } : {}),
     shutOut: (by) => {
       const reason =
         `${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away, so that ` +

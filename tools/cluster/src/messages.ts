@@ -61,6 +61,8 @@ export interface ServerSettings extends ProcessSettings {
   readonly runs: string;
   /** The server marks the replacement itself, so that an unusable folder stops no other server. */
   readonly hasLostDisk?: boolean;
+  /** True until the first start after a restore has succeeded. */
+  readonly mayFound?: boolean;
   /** The address on which a leaderless server accepts clients. */
   readonly listenAt?: ClientAddress;
 }

@@ -8,6 +8,7 @@ import {
   type Bundle,
   type Program,
 } from '@lockstep/test-harness/runner';
+import { endFounding, mayFound } from './backup/founding.ts';
 import { DataFolder } from './data-folder.ts';
 import { LostDisks } from './disks/lost.ts';
 import { isReference } from './disks/written-by.ts';
@@ -355,12 +356,16 @@ class ClusterRun {
 
   /** Starts a process if it should run. */
   #start(settings: Settings): void {
-    const { system, code, events } = this.#options;
+    const { system, code, data, events } = this.#options;
     const prepare = (): Settings | undefined => {
       if (settings.role !== 'server') return settings;
       const { id, place } = settings;
       if (system !== 'dynamo')
-        return { ...settings, hasLostDisk: this.#lostDisks.mustReplace(id, place.group) };
+        return {
+          ...settings,
+          hasLostDisk: this.#lostDisks.mustReplace(id, place.group),
+          mayFound: mayFound(data),
+        };
       if (code[system]?.source === 'reference' || !this.#lostDisks.mustStayDown(id, place.group))
         return settings;
       this.#failedStarts.set(id, MAX_FAILED_STARTS);
@@ -425,7 +430,7 @@ class ClusterRun {
       case 'status':
         this.#statuses.set(id, news);
         events?.up?.(id);
-        this.#failing(() => this.#lostDisks.noteStarted(id));
+        this.#failing(() => this.#noteStarted(id));
         return this.#lookForLeaders();
       case 'listening':
         if (this.#options.system === 'dynamo') this.#failing(() => this.#lostDisks.noteStarted(id));
@@ -440,6 +445,12 @@ class ClusterRun {
       case 'refused':
         return this.#fail(new ClusterRefused(news.reason));
     }
+  }
+
+  #noteStarted(id: NodeId): void {
+    this.#lostDisks.noteStarted(id);
+    const servers = this.#settings.filter((each) => each.role === 'server' && this.#shouldRun(each.id));
+    if (servers.every((server) => this.#lostDisks.hasStarted(server.id))) endFounding(this.#options.data);
   }
 
   #sumOf(what: 'commands' | 'clients'): number {

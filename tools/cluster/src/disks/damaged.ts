@@ -1,5 +1,7 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { writeWhole } from '@lockstep/files';
 import { CorruptDiskError, syncFolder, type RunningHost } from '@lockstep/host';
 import type { Recovery, Settings } from '../messages.ts';
 import { askStatus } from '../status.ts';
@@ -10,7 +12,15 @@ const ASK_EVERY_MS = 500;
 /** On one machine, a server fails after this long without a majority. Its supervisor decides whether to retry. */
 const GIVE_UP_MS = 3_000;
 
-/** Starts a host on a process's disk. It sets a corrupt disk aside, once a majority runs without it. */
+/** A disk's directory has this file once it's known to be an old copy. The file gives the reason. */
+const OUTDATED = 'outdated';
+
+/** Makes every later start treat a disk as damaged, even if the peer that knew better is down by then. */
+export function markOutdated(directory: string, reason: string): void {
+  writeWhole(join(directory, OUTDATED), reason, { isPrivate: true });
+}
+
+/** Starts a host on a process's disk. It sets a corrupt or outdated disk aside, once a majority runs without it. */
 export async function startOnSoundDisk(
   settings: Settings,
   start: (directory: string) => Promise<RunningHost>,
@@ -19,6 +29,8 @@ export async function startOnSoundDisk(
   const { id, folder, role, code, isSpread } = settings;
   const directory = join(folder, 'disk');
   try {
+    const outdated = join(directory, OUTDATED);
+    if (existsSync(outdated)) throw new CorruptDiskError(readFileSync(outdated, 'utf8'));
     return await start(directory);
   } catch (error) {
     const servers = (role === 'server' ? settings.place.group : settings.groups[0])?.servers ?? [];

@@ -1,14 +1,14 @@
 import type { NodeId } from '@lockstep/api';
 import { ClusterRefused, type Recovery } from '../messages.ts';
+import { exchangeMarks, type MarkOptions } from './marks.ts';
 import type { Answer, Demand, Roster } from './roster.ts';
 
 const ASK_AGAIN_MS = 200;
 
 /** The options of {@link joinGroup}. */
-export interface JoinOptions {
-  readonly peers: readonly NodeId[];
-  /** A restored cluster may have lost a machine, so a bare majority can found it. */
-  readonly isRestored: boolean;
+export interface JoinOptions extends MarkOptions {
+  /** True at the first start after a restore. A machine may be gone by then, so a bare majority founds the cluster. */
+  readonly mayFound: boolean;
   readonly report: (recovery: Recovery) => void;
   /** Called if a peer accepts only another disk for this server. */
   readonly shutOut: (by: NodeId) => void;
@@ -26,17 +26,18 @@ export async function joinGroup(roster: Roster, options: JoinOptions): Promise<v
   if (roster.state === 'new') await roster.become((await isFirstDisk(roster, options)) ? 'member' : 'lost');
   if (roster.state === 'lost') await rejoin(roster, options);
   for (const id of options.peers) void introduce(roster, id, options);
+  await exchangeMarks(roster, options);
 }
 
 /** A disk is a server's first if no peer objects, and so many accept it that one would remember an earlier disk. */
-async function isFirstDisk(roster: Roster, { peers, isRestored, report }: JoinOptions): Promise<boolean> {
+async function isFirstDisk(roster: Roster, { peers, mayFound, report }: JoinOptions): Promise<boolean> {
   const { id, clock } = roster.host;
   for (; ; await clock.sleep(ASK_AGAIN_MS)) {
     // Wait for every call, because empty disks accept each other sooner than a survivor may object.
     const answers = await greetAll(roster, peers, () => ({}));
     const heard = [...answers.values()].filter((answer) => answer !== undefined);
     if (heard.some(({ disks, state }) => disks[id] !== roster.own || state === 'lost')) return false;
-    if (2 * heard.length + (isRestored ? 1 : 0) > peers.length || peers.length === 0) return true;
+    if (2 * heard.length + (mayFound ? 1 : 0) > peers.length || peers.length === 0) return true;
     report({ step: 'answer', servers: peers.filter((peer) => answers.get(peer) === undefined) });
   }
 }

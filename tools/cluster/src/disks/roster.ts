@@ -27,11 +27,19 @@ export interface Answer {
   readonly setup: string;
   /** Absent until its log runs. */
   readonly log?: LogStatus | undefined;
+  /** The highest mark that it has seen of the caller's disk, if any. marks.ts explains marks. */
+  readonly seenMark?: number | undefined;
+}
+
+/** What a server tells a peer about its disk. */
+export interface Greeting extends Demand {
+  readonly disk: string;
+  readonly mark?: number;
 }
 
 /** The RPCs that the servers of a group use to track each other's disks. */
 export interface DisksRpc {
-  greet(request: Demand & { readonly disk: string }): Answer;
+  greet(request: Greeting): Answer;
   /** The id of a server's disk, if this server knows it. */
   diskOf(server: NodeId): string | undefined;
   /** Returns the cluster's unique id. If the server has no id yet, it adopts the proposed one. */
@@ -43,6 +51,8 @@ export const DISKS = 'disks';
 
 const OWN = 'own';
 const OF = 'of ';
+const MARK_FOR = 'mark for ';
+const SEEN_MARK = 'seen mark of ';
 const IDENTITY = 'identity';
 
 /** A leader gives way by falling silent. It then serves again for a while, in case its log never replaces it. */
@@ -59,6 +69,14 @@ export class Roster {
   readonly disks = new Map<NodeId, string>();
   /** The peers that lack an RPC that this server needs. Its log treats them as down. */
   readonly refused = new Set<NodeId>();
+  /** The peers that have found no sign that this disk is an old copy. Its log treats the others as down. */
+  readonly checkedBy = new Set<NodeId>();
+  /** The number of writes that the log has started in this boot. */
+  logWrites = 0;
+  /** This disk's stored marks, by peer. */
+  readonly #marks = new Map<NodeId, number>();
+  /** The highest marks of other disks, by their ids. */
+  readonly #seenMarks = new Map<string, number>();
   #state: DiskState = 'new';
   #stored = Promise.resolve();
   #silence = { lastTerm: -1, since: -Infinity };
@@ -72,13 +90,16 @@ export class Roster {
   async open(id: string, state: DiskState): Promise<void> {
     const { disk, serve } = this.host;
     const own = await disk.read<{ id: string; isKnown: boolean; isLost?: boolean }>(OWN);
-    for (const [name, known] of await disk.entries<string>(OF)) this.disks.set(name.slice(OF.length), known);
+    const load = async <T>(prefix: string, into: Map<string, T>): Promise<void> => {
+      for (const [name, value] of await disk.entries<T>(prefix)) into.set(name.slice(prefix.length), value);
+    };
+    await Promise.all([load(OF, this.disks), load(MARK_FOR, this.#marks), load(SEEN_MARK, this.#seenMarks)]);
     this.disks.set(this.host.id, own?.id ?? id);
     // Persist the id before any server sees it, so that it is the same after a crash.
     if (own === undefined) await this.become(state);
     else this.#state = own.isLost === true ? 'lost' : own.isKnown ? 'member' : 'new';
     serve({
-      greet: (request: Demand & { disk: string }, { from }: CallContext) => this.#answer(from, request),
+      greet: (request: Greeting, { from }: CallContext) => this.#answer(from, request),
       identity: async (proposal?: string): Promise<string | undefined> => {
         const known = await disk.read<string>(IDENTITY);
         if (known === undefined && proposal !== undefined) await disk.write({ [IDENTITY]: proposal });
@@ -107,11 +128,23 @@ export class Roster {
     return this.#store({ [OWN]: { id: this.own, isKnown: state === 'member', isLost: state === 'lost' } });
   }
 
+  markFor(peer: NodeId): number {
+    return this.#marks.get(peer) ?? 0;
+  }
+
+  /** Greetings carry the new mark only once it's stored. Otherwise a crash would look like an old copy. */
+  async raiseMark(peer: NodeId): Promise<void> {
+    const mark = this.markFor(peer) + 1;
+    await this.#store({ [MARK_FOR + peer]: mark });
+    this.#marks.set(peer, mark);
+  }
+
   /** Exchanges disks with a peer. Returns undefined if it doesn't respond. */
   async greet(id: NodeId, demand: Demand = {}): Promise<Answer | undefined> {
     const peer = this.host.peer<DisksRpc>(id);
     const before = this.disks.get(id);
-    const answer = await peer.greet({ ...demand, disk: this.own }).catch(() => undefined);
+    const greeting = { ...demand, disk: this.own, mark: this.markFor(id) };
+    const answer = await peer.greet(greeting).catch(() => undefined);
     const disk = answer?.disks[id];
     if (answer === undefined || disk === undefined) return undefined;
     // A lost server may have recorded a peer's replaced disk, so a later answer overwrites that record.
@@ -119,14 +152,15 @@ export class Roster {
     return answer;
   }
 
-  async #answer(from: NodeId, { disk, replaces, lastTerm }: Demand & { disk: string }): Promise<Answer> {
+  async #answer(from: NodeId, { disk, mark = 0, replaces, lastTerm }: Greeting): Promise<Answer> {
     this.#accept(from, disk, replaces);
+    const seenMark = this.#noteMark(disk, mark);
     const now = this.host.clock.now();
     const isDue = now > this.#silence.since + SILENT_EVERY_MS;
     if (lastTerm !== undefined && (isDue || lastTerm > this.#silence.lastTerm))
       this.#silence = { lastTerm, since: now };
     const disks = Object.fromEntries(this.disks);
-    const answer = { disks, state: this.#state, setup: this.setup, log: this.log() };
+    const answer = { disks, state: this.#state, setup: this.setup, log: this.log(), seenMark };
     await this.#stored;
     return answer;
   }
@@ -137,6 +171,15 @@ export class Roster {
     this.disks.set(id, disk);
     // The host reports a failed write, and this server then stops answering.
     this.#store({ [OF + id]: disk }).catch(() => undefined);
+  }
+
+  /** Returns the highest mark of that disk. */
+  #noteMark(disk: string, mark: number): number {
+    const seen = this.#seenMarks.get(disk) ?? 0;
+    if (mark <= seen) return seen;
+    this.#seenMarks.set(disk, mark);
+    this.#store({ [SEEN_MARK + disk]: mark }).catch(() => undefined);
+    return mark;
   }
 
   #store(batch: Record<string, unknown>): Promise<void> {

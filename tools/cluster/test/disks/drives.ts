@@ -1,6 +1,6 @@
-import type { Host, NodeId } from '@lockstep/api';
+import type { Disk, Host, NodeId } from '@lockstep/api';
 import { joinGroup } from '../../src/disks/join.ts';
-import { Roster } from '../../src/disks/roster.ts';
+import { DISKS, Roster } from '../../src/disks/roster.ts';
 
 /** The simulator can't lose a disk. So each disk is a scope, and the script chooses which one is in a machine. */
 export class Drives {
@@ -9,7 +9,13 @@ export class Drives {
   /** What each server has last reported. */
   readonly steps = new Map<NodeId, string>();
   setup = 'kv';
-  isRestored = false;
+  mayFound = false;
+
+  /** Copies what a server's first disk knows about disks. The copy has the same id, and this number. */
+  async copy(machine: Host, number: number): Promise<void> {
+    const diskOf = (n: number): Disk => machine.scope(`${machine.id}-${n}`).scope(DISKS).disk;
+    await diskOf(number).write(Object.fromEntries(await diskOf(0).entries()));
+  }
 
   /** Resolves once the server may start its log. It goes on if it's shut out, as if that news were late. */
   async boot(machine: Host, peers: readonly NodeId[]): Promise<{ host: Host; roster: Roster }> {
@@ -20,8 +26,9 @@ export class Drives {
     await roster.open(name, 'new');
     await joinGroup(roster, {
       peers,
-      isRestored: this.isRestored,
+      mayFound: this.mayFound,
       report: (recovery) => this.steps.set(id, Object.values(recovery).join(' ')),
+      outdated: (witness) => this.steps.set(id, `outdated, says ${witness}`),
       shutOut: () => this.steps.set(id, 'shut out'),
     });
     this.steps.set(id, 'runs');

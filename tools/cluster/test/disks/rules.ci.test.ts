@@ -9,6 +9,9 @@ import { Drives } from './drives.ts';
 interface Server {
   /** Makes a call of the log, and returns whether it was handled. */
   reaches(to: NodeId): Promise<boolean>;
+  /** Makes a write of the log. */
+  write(): Promise<void>;
+  copyDisk(number: number): Promise<void>;
   greet(to: NodeId, request: Parameters<DisksRpc['greet']>[0]): Promise<unknown>;
 }
 
@@ -85,6 +88,8 @@ async function play(
           .peer<{ ping(n: number): boolean }>(to)
           .ping(0)
           .catch(() => false),
+      write: () => log.disk.write({ entry: 1 }),
+      copyDisk: (number) => group.copy(machine, number),
       greet: (to, request) => machine.scope(DISKS).peer<DisksRpc>(to).greet(request, { timeoutMs: 5_000 }),
     };
   };
@@ -231,10 +236,10 @@ test.each([
   [4, 5, false],
 ])(
   "%i empty disks of %i don't start, and the old ones can come back (restored: %s)",
-  (count, size, isRestored) =>
+  (count, size, mayFound) =>
     play(size, async (group) => {
       const lost = group.cluster.servers.slice(-count);
-      group.isRestored = isRestored;
+      group.mayFound = mayFound;
       await group.insert(1, ...lost);
       await group.apply(2);
       for (const id of lost) expect(group.steps.get(id)).toMatch(/^majority/);
@@ -243,12 +248,18 @@ test.each([
     }),
 );
 
-test("a majority of empty disks doesn't start while the survivor is down", () =>
+test.each([
+  [true, 'runs'],
+  [false, 'answer n1'],
+])('a bare majority founds a cluster only with the right to (%s)', (mayFound, step) =>
   play(3, async (group) => {
+    group.mayFound = mayFound;
     group.cluster.crash('n1');
     await group.insert(1, 'n2', 'n3');
-    expect(group.steps.get('n2')).toBe('answer n1');
-  }));
+    await group.cluster.sleep(2_500);
+    expect(group.steps.get('n2')).toBe(step);
+  }),
+);
 
 test('one server that knows of its loss keeps all the empty others from starting', () =>
   play(3, async (group) => {
@@ -263,6 +274,58 @@ test('one server that knows of its loss keeps all the empty others from starting
     }
     await group.cluster.sleep(10_000);
     for (const id of ['n1', 'n2']) expect(group.steps.get(id)).toMatch(/^majority/);
+  }));
+
+test.each(['has restarted', 'has written'])('a copy is outdated once its original %s', (how) =>
+  play(3, async (group) => {
+    await group.cluster.server('n3').copyDisk(1);
+    if (how === 'has restarted') await group.insert(0, 'n3');
+    else await group.cluster.server('n3').write();
+    await group.cluster.sleep(500);
+    // The witness remembers across its own restart.
+    group.cluster.crash('n2');
+    await group.insert(0, 'n1');
+    await group.insert(1, 'n3');
+    expect(group.steps.get('n3')).toBe('outdated, says n1');
+  }),
+);
+
+test('a copy that lacks nothing takes part', () =>
+  play(3, async (group) => {
+    await group.cluster.server('n3').copyDisk(1);
+    await group.cluster.sleep(5_000);
+    await group.insert(1, 'n3');
+    expect([await group.reaches('n3', 'n1'), await group.reaches('n2', 'n3')]).toEqual([true, true]);
+  }));
+
+/** Puts back an old copy of n3, while only n1 knows better, and is down. */
+async function deceiveN2(group: Group): Promise<void> {
+  await group.cluster.server('n3').copyDisk(1);
+  group.cluster.crash('n2');
+  await group.insert(0, 'n3');
+  group.cluster.crash('n1');
+  await group.insert(1, 'n3');
+  await group.insert(0, 'n2');
+}
+
+test("an old copy can't count past a witness that is down, and is cut off from all when that one returns", () =>
+  play(3, async (group) => {
+    await deceiveN2(group);
+    for (let boots = 0; boots < 5; boots++) await group.insert(1, 'n3');
+    expect(await group.reaches('n3', 'n2')).toBe(true);
+    await group.insert(0, 'n1');
+    expect(group.steps.get('n3')).toBe('outdated, says n1');
+    expect([await group.reaches('n3', 'n2'), await group.reaches('n2', 'n3')]).toEqual([false, false]);
+  }));
+
+test('a witness that returns never talks to an old copy, even before it has objected', () =>
+  play(3, async (group) => {
+    await deceiveN2(group);
+    group.cluster.restart('n1');
+    while (group.steps.get('n3') === 'runs') {
+      expect(await group.reaches('n3', 'n1')).toBe(false);
+      await group.cluster.sleep(5);
+    }
   }));
 
 test('a replacement with other options is refused before it shuts the old disk out', () =>
