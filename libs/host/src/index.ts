@@ -10,7 +10,7 @@ export type { PeerAddress, PortAddress, SocketAddress } from './rpc/address.ts';
 export type { Files, OpenFile } from './disk/files.ts';
 export { CorruptDiskError } from './disk/corrupt.ts';
 export { peekAtDisk } from './disk/log-file.ts';
-export { lockDirectory } from './disk/lock.ts';
+export { isLockName, lockDirectory } from './disk/lock.ts';
 export type { DirectoryLock } from './disk/lock.ts';
 export { DEFAULT_LIMITS } from './limits.ts';
 export type { HostLimits } from './limits.ts';

@@ -1,3 +1,4 @@
+import { mkdir } from 'node:fs/promises';
 import type { DiskError } from '@lockstep/api';
 import { ProcessClock } from './clock.ts';
 import { openDirectory } from './disk/files.ts';
@@ -39,6 +40,7 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
   const clock = new ProcessClock(life);
   const log = new LogLines(options.log ?? process.stderr, options.id, () => clock.now());
   const ownLog = log.scope('', life);
+  await mkdir(options.directory, { recursive: true, mode: 0o700 });
   const lock = await lockDirectory(options.directory);
   let storage: Storage | undefined;
   let network: Network | undefined;

@@ -1,20 +1,21 @@
-import { readFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { DiskError, type NodeId } from '@lockstep/api';
+import type { NodeId } from '@lockstep/api';
 import { writeWhole } from '@lockstep/files';
-import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
+import { SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
+import { FOUNDING_FILE, mayFound } from './backup/founding.ts';
 import { findParts } from './backup/parts.ts';
 import { checkRestored, type Restored } from './backup/restore.ts';
 import { isReference, logThatWrote } from './disks/written-by.ts';
+import { lockFolder, MANIFEST } from './folder-lock.ts';
 import { founding, readMembership, type Membership } from './groups/membership.ts';
 import { ClusterRefused, OtherCode, type BackupKind } from './messages.ts';
 import { withNamedLog, type StoredManifest } from './migrations/manifest-without-log.ts';
 
 /** The format version of the manifest. */
 const VERSION = 'lockstep-cluster/1';
-/** The file that describes a folder's cluster. */
-export const MANIFEST = 'cluster.json';
 
 /** Identifies the cluster that wrote the data. A cluster with a different identity can't use that data. */
 export interface ClusterIdentity {
@@ -76,6 +77,11 @@ export class DataFolder {
     const lock = await lockFolder(folder);
     try {
       const parts = await findParts(path);
+      if (parts.last === undefined && mayFound(path) && !existsSync(join(path, MANIFEST)))
+        throw new ClusterRefused(
+          `${folder} has no backup yet, because "restore" or "standby" didn't finish there. Run that command ` +
+            'again. For an empty cluster, choose another folder with --data.',
+        );
       const changed = (await readMembership(path)) ?? parts.last?.membership;
       // After a change of groups, both the original command and the current number are right.
       const isCurrent = changed !== undefined && changed.members.length === identity.groups;
@@ -114,17 +120,14 @@ export class DataFolder {
   }
 }
 
-/** Locks a folder against other commands, creating it if necessary. */
-export async function lockFolder(folder: string): Promise<DirectoryLock> {
-  try {
-    return await lockDirectory(resolve(folder));
-  } catch (error) {
-    if (error instanceof DiskError)
-      throw new ClusterRefused(`Another command is running the cluster in ${folder}: ${error.message}.`);
-    throw new ClusterRefused(
-      `${folder} can't be created: ${error instanceof Error ? error.message : String(error)}.`,
-    );
-  }
+/** True if no cluster has run in a folder, and nothing was restored there. The folder may not exist. */
+export async function isNewFolder(folder: string): Promise<boolean> {
+  const names = await readdir(folder).catch(() => []);
+  const isData = (name: string): boolean =>
+    [MANIFEST, FOUNDING_FILE].includes(name) ||
+    name.startsWith('restored-') ||
+    existsSync(join(folder, name, 'disk'));
+  return !names.some(isData);
 }
 
 async function checkManifest(

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { CLUSTER_PROGRAM, LOG_PROGRAM, runCluster } from './run-cluster.ts';
+export { isNewFolder } from './data-folder.ts';
 export { referenceCode } from './reference-code.ts';
 export type { ClusterEvents, ClusterOutcome, Code, Leader, RunClusterOptions } from './run-cluster.ts';
 export { followCluster } from './backup/follow.ts';
@@ -11,7 +12,8 @@ export type { FollowOptions } from './backup/follow.ts';
 export { takeBackup } from './backup/take.ts';
 export { restoreBackup } from './backup/restore.ts';
 export { checkBackup } from './backup/file.ts';
-export type { BackupHeader, CheckedBackup } from './backup/file.ts';
+export type { CheckedBackup } from './backup/file.ts';
+export type { BackupHeader } from './backup/header.ts';
 export type { Machines } from './machines.ts';
 export type { DiskFault, FaultControls, FaultOrder } from './faults/orders.ts';
 export type { ClientAddress, Reads, Recovery, ReplicaGroup, ShardMove } from './messages.ts';

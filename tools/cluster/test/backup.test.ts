@@ -4,12 +4,13 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Host } from '@lockstep/api';
 import type { Recorder } from '../src/backup/recorder.ts';
 import { serveBackups } from '../src/backup/service.ts';
 import type { BackupRpc } from '../src/backup/service.ts';
-import { followCluster, restoreBackup, takeBackup } from '../src/index.ts';
+import { BackupSource } from '../src/backup/take.ts';
+import { checkBackup, followCluster, restoreBackup, takeBackup, type BackupHeader } from '../src/index.ts';
 import { Clusters, type Started } from './support/clusters.ts';
 
 const clusters = new Clusters();
@@ -47,6 +48,22 @@ test("a restored folder doesn't start without its backup file", { tags: 'ci' }, 
   await expect(clusters.start('tidied')).rejects.toThrow('Put the file back');
   renameSync(`${part}.away`, part);
   expect(await (await clusters.start('tidied')).redis.get('x')).toBe('in the backup');
+});
+
+test('a slow backup leaves the one that has overtaken it', { tags: 'ci' }, async () => {
+  const { at, redis } = await clusters.start('overtaken');
+  const target = clusters.in('overtaken.backup');
+  let newer: BackupHeader | undefined;
+  vi.spyOn(BackupSource.prototype, 'write').mockImplementationOnce(async function (
+    this: BackupSource,
+    ...args
+  ) {
+    await redis.set('later', 'write');
+    newer = await takeBackup(at, target);
+    return this.write(...args);
+  });
+  await expect(takeBackup(at, target)).rejects.toThrow('another command has written a newer backup');
+  expect((await checkBackup(target)).header).toEqual(newer);
 });
 
 test("a standby can be stopped while the cluster isn't responding", async () => {

@@ -47,7 +47,8 @@ export async function openDirectory(directory: string): Promise<Files> {
     readPart: (name, position, length) => readPart(join(path, name), position, length),
     list: () => readdir(path),
     size: async (name) => (await unlessMissing(stat(join(path, name))))?.size,
-    open: async (name, keep) => new RealFile(await open(join(path, name), keep === 'keep' ? 'r+' : 'w')),
+    open: async (name, keep) =>
+      new RealFile(await open(join(path, name), keep === 'keep' ? 'r+' : 'w', 0o600)),
     rename: (from, to) => rename(join(path, from), join(path, to)),
     remove: (name) => rm(join(path, name), { force: true }),
     syncDirectory: () => syncFolder(path),

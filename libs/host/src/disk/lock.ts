@@ -33,6 +33,11 @@ export interface DirectoryLock {
   release(): Promise<void>;
 }
 
+/** True for the files that locking leaves in a directory. */
+export function isLockName(name: string): boolean {
+  return LOCK.test(name) || name.startsWith(CLAIM);
+}
+
 /**
  * Locks a directory for this process, creating it if necessary.
  *

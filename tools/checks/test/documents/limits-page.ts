@@ -2,6 +2,7 @@
 import { MAX_BUNDLE_CHARS } from '../../../../test-harness/runner/src/bundle/build-request.ts';
 import { OTHER_LIMITS } from '../../../../test-harness/runner/src/submission/other-files.ts';
 import { INGEST_LIMITS } from '../../../../test-harness/runner/src/submission/sources.ts';
+import { BACKUP_LIMITS } from '../../../cluster/src/backup/header.ts';
 
 type Row = readonly [what: string, limit: string];
 
@@ -28,7 +29,11 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
 
   'a store': [],
 
-  'a backup': [],
+  'a backup': [
+    ['the data of one group', bytes(BACKUP_LIMITS.groupBytes)],
+    ['groups, including removed ones', count(BACKUP_LIMITS.groups)],
+    ['the header', bytes(BACKUP_LIMITS.headerBytes)],
+  ],
 
   'a MapReduce job': [],
 };

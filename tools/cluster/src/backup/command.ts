@@ -5,7 +5,7 @@ import type { Reply } from '../redis/reply.ts';
 import { Cuts } from './cut.ts';
 import type { CutSource, GroupPin, Positions } from './cut.ts';
 import type { BackupKind } from '../messages.ts';
-import type { BackupHeader } from './file.ts';
+import type { BackupHeader } from './header.ts';
 import { BACKUP } from './service.ts';
 import type { BackupRpc } from './service.ts';
 

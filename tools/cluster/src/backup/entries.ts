@@ -51,8 +51,9 @@ export function splitEntries(joined: Uint8Array): Uint8Array[] {
   const entries: Uint8Array[] = [];
   for (let position = 0; position < joined.length;) {
     const start = position + HEADER_BYTES;
-    position = start + view.getUint32(position);
+    position = start > joined.length ? start : start + view.getUint32(position);
     if (position > joined.length) throw new RangeError('an entry is truncated');
+    if (position === start) throw new RangeError('an entry is empty');
     entries.push(joined.slice(start, position));
   }
   return entries;

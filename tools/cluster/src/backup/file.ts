@@ -1,37 +1,10 @@
 import { createHash } from 'node:crypto';
-import { open, type FileHandle } from 'node:fs/promises';
+import { open, stat, type FileHandle } from 'node:fs/promises';
 import { writeStreamWhole } from '@lockstep/files';
-import type { Membership } from '../groups/membership.ts';
-import { ClusterRefused, type BackupKind } from '../messages.ts';
+import { ClusterRefused } from '../messages.ts';
 import { withMembership } from '../migrations/backup-without-groups.ts';
 import { splitEntries } from './entries.ts';
-
-/** The header of a backup. */
-export interface BackupHeader {
-  /** When it was taken, in ISO 8601. */
-  readonly taken: string;
-  readonly kind: BackupKind;
-  /**
-   * The id of the source cluster. An incremental backup must come from the same cluster as the backup that it
-   * extends.
-   */
-  readonly history: string;
-  /** The groups, if this is a sharded store. */
-  readonly membership?: Membership;
-  /** The parts that follow, in this order. */
-  readonly groups: readonly BackupPart[];
-}
-
-/** One group's log. */
-export interface BackupPart {
-  readonly group: string;
-  /** The index of the last command in the previous backup, or 0 for a full backup. */
-  readonly from: number;
-  /** The last command in it. */
-  readonly index: number;
-  readonly term: number;
-  readonly bytes: number;
-}
+import { BACKUP_LIMITS, toHeader, type BackupHeader } from './header.ts';
 
 /*
  * The first line of a backup file. It's followed by a line with the JSON header, and then by each group's data. The
@@ -39,7 +12,6 @@ export interface BackupPart {
  */
 const FIRST_LINE = 'lockstep-backup/1\n';
 const SUM_BYTES = 65;
-const MAX_HEADER_BYTES = 1_048_576;
 const CHUNK_BYTES = 1_048_576;
 
 /** Writes a backup atomically and durably. Only its owner can read it. */
@@ -55,7 +27,8 @@ async function* piecesOf(
   header: BackupHeader,
   content: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<string | Uint8Array> {
-  const head = `${FIRST_LINE}${JSON.stringify(header)}\n`;
+  // Never write what the reader would refuse.
+  const head = `${FIRST_LINE}${JSON.stringify(toHeader(header))}\n`;
   const hash = createHash('sha256').update(head);
   yield head;
   for await (const bytes of content) {
@@ -84,7 +57,11 @@ export async function checkBackup(file: string): Promise<CheckedBackup> {
 export async function readGroup(file: string, group: string): Promise<Uint8Array[]> {
   const { data } = await readVerified(file, group);
   if (data === undefined) throw new ClusterRefused(`${file} has no data for ${group}.`);
-  return splitEntries(data);
+  try {
+    return splitEntries(data);
+  } catch (error) {
+    throw new ClusterRefused(`${file} is damaged: ${(error as Error).message}.`);
+  }
 }
 
 /** Returns the same bytes that it has hashed, because a second read could differ. */
@@ -117,6 +94,8 @@ async function readVerified(
 async function reading<T>(file: string, read: (input: FileHandle, size: number) => Promise<T>): Promise<T> {
   let input: FileHandle;
   try {
+    // Opening a pipe would wait for its writer.
+    if (!(await stat(file)).isFile()) throw new Error('it is not a regular file');
     input = await open(file, 'r');
   } catch (error) {
     throw new ClusterRefused(`${file} can't be read: ${(error as Error).message}.`);
@@ -132,19 +111,19 @@ async function readHeader(
   input: FileHandle,
   file: string,
 ): Promise<{ readonly header: BackupHeader; readonly head: Buffer }> {
-  const text = (await readAt(input, 0, MAX_HEADER_BYTES)).toString('latin1');
-  if (!text.startsWith(FIRST_LINE)) throw new ClusterRefused(`${file} is not a Lockstep backup.`);
-  const end = text.indexOf('\n', FIRST_LINE.length);
+  const { headerBytes } = BACKUP_LIMITS;
+  const start = await readAt(input, 0, headerBytes);
+  if (start.toString('latin1', 0, FIRST_LINE.length) !== FIRST_LINE)
+    throw new ClusterRefused(`${file} is not a Lockstep backup.`);
   try {
-    const header = JSON.parse(
-      Buffer.from(text.slice(FIRST_LINE.length, end), 'latin1').toString(),
-    ) as BackupHeader;
-    if (end > 0 && header.groups.every(({ bytes }) => Number.isSafeInteger(bytes) && bytes >= 0))
-      return { header, head: Buffer.from(text.slice(0, end + 1), 'latin1') };
-  } catch {
-    // Fall through, and report the header as damaged.
+    const end = start.indexOf('\n', FIRST_LINE.length);
+    if (end === -1) throw new Error(`it doesn't end within ${headerBytes} bytes`);
+    const header = toHeader(JSON.parse(start.toString('utf8', FIRST_LINE.length, end)));
+    return { header, head: start.subarray(0, end + 1) };
+  } catch (error) {
+    const reason = error instanceof SyntaxError ? 'it is not JSON' : (error as Error).message;
+    throw new ClusterRefused(`${file} is damaged: its header can't be read, because ${reason}.`);
   }
-  throw new ClusterRefused(`${file} is damaged: its header can't be read.`);
 }
 
 /** Returns fewer bytes only at the end of the file. */

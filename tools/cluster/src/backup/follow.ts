@@ -1,13 +1,12 @@
 import { existsSync } from 'node:fs';
-import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { isTemporaryName } from '@lockstep/files';
-import { lockFolder, MANIFEST } from '../data-folder.ts';
+import { lockFolder, MANIFEST, removeUnfinished } from '../folder-lock.ts';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
-import type { BackupHeader } from './file.ts';
-import { continues, findParts, isWhole, partFile, type Parts } from './parts.ts';
+import type { BackupHeader } from './header.ts';
+import { grantFounding } from './founding.ts';
+import { continues, findParts, isWhole, partFile, removePartsBefore, type Parts } from './parts.ts';
 import { BackupSource } from './take.ts';
 
 /** The options of `followCluster`. */
@@ -33,7 +32,7 @@ const MAX_PARTS = 1_000;
 /**
  * Keeps a folder in sync with a running cluster.
  *
- * @throws {@link ClusterRefused} if the folder belongs to another cluster.
+ * @throws {@link ClusterRefused} if the folder belongs to another cluster. A failed write rejects too.
  */
 export async function followCluster(options: FollowOptions): Promise<void> {
   const { at, data, signal, followed, lost } = options;
@@ -42,8 +41,8 @@ export async function followCluster(options: FollowOptions): Promise<void> {
   try {
     if (existsSync(join(data, MANIFEST)))
       throw new ClusterRefused(`A cluster has already run in ${data}: choose another folder with --data.`);
-    // A standby that was killed during a download has left that part behind.
-    for (const name of (await readdir(data)).filter(isTemporaryName)) await rm(join(data, name));
+    await removeUnfinished(data);
+    grantFounding(data);
     let parts = await findParts(data);
     while (!signal.aborted) {
       try {
@@ -52,7 +51,8 @@ export async function followCluster(options: FollowOptions): Promise<void> {
         parts = await takePart(source, data, parts);
         if (parts.last !== undefined) followed?.(parts.last, polledAt);
       } catch (error) {
-        if (error instanceof ClusterRefused) throw error;
+        // An error of the file system, such as a full disk, isn't the cluster's silence.
+        if (error instanceof ClusterRefused || 'syscall' in (error as Error)) throw error;
         if (!signal.aborted) lost?.((error as Error).message);
         source?.close();
         source = undefined;
@@ -80,6 +80,6 @@ async function takePart(source: BackupSource, data: string, parts: Parts): Promi
   const file = partFile(data, next);
   const header = await source.write(offer, file);
   if (!isWhole(header)) return { files: [...files, file], first: parts.first, last: header, next: next + 1 };
-  for (const old of files) await rm(old);
+  await removePartsBefore(data, next);
   return { files: [file], first: header, last: header, next: next + 1 };
 }

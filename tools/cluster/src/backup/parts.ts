@@ -1,7 +1,8 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClusterRefused } from '../messages.ts';
-import { checkBackup, readGroup, type BackupHeader } from './file.ts';
+import { checkBackup, readGroup, type CheckedBackup } from './file.ts';
+import type { BackupHeader } from './header.ts';
 
 /*
  * A restored backup stays in the cluster's folder, and the servers read it at every start. It consists of one full
@@ -36,24 +37,32 @@ export function isWhole({ groups }: Pick<BackupHeader, 'groups'>): boolean {
  * @throws {@link ClusterRefused} if one of them is damaged or missing.
  */
 export async function findParts(folder: string): Promise<Parts> {
-  const numbers = (await readdir(folder))
+  const numbers = await partNumbers(folder);
+  const found: CheckedBackup[] = [];
+  // Go backward, because a standby that was killed may have left some parts from before its last full backup.
+  for (const number of numbers.toReversed()) {
+    const part = await checkBackup(partFile(folder, number));
+    if (found[0] !== undefined && !continues(part.header, found[0].header)) break;
+    found.unshift(part);
+    if (isWhole(part.header)) break;
+  }
+  const [first] = found;
+  if (first !== undefined && !isWhole(first.header))
+    throw new ClusterRefused(`The backup file before ${first.file} is missing.`);
+  const files = found.map(({ file }) => file);
+  return { files, first: first?.header, last: found.at(-1)?.header, next: (numbers.at(-1) ?? 0) + 1 };
+}
+
+/** Removes the parts that a full backup with this number has replaced. */
+export async function removePartsBefore(folder: string, whole: number): Promise<void> {
+  for (const number of await partNumbers(folder)) if (number < whole) await rm(partFile(folder, number));
+}
+
+async function partNumbers(folder: string): Promise<number[]> {
+  return (await readdir(folder))
     .map((name) => Number(PART.exec(name)?.[1]))
     .filter((number) => number > 0)
     .sort((a, b) => a - b);
-  let files: string[] = [];
-  let first: BackupHeader | undefined;
-  let last: BackupHeader | undefined;
-  for (const number of numbers) {
-    const { file, header } = await checkBackup(partFile(folder, number));
-    if (isWhole(header)) {
-      files = [];
-      first = header;
-    } else if (last === undefined || !continues(last, header))
-      throw new ClusterRefused(`The backup file before ${file} is missing.`);
-    files.push(file);
-    last = header;
-  }
-  return { files, first, last, next: (numbers.at(-1) ?? 0) + 1 };
 }
 
 /** True if a backup starts exactly where `last` ends. */

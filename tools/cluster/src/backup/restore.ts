@@ -1,8 +1,13 @@
-import { createReadStream } from 'node:fs';
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { createReadStream, existsSync } from 'node:fs';
+import { readdir, rm } from 'node:fs/promises';
 import { isTemporaryName, writeStreamWhole } from '@lockstep/files';
+import { isLockName } from '@lockstep/host';
+import { lockFolder, removeUnfinished } from '../folder-lock.ts';
 import { ClusterRefused, type BackupKind } from '../messages.ts';
-import { checkBackup, type BackupHeader } from './file.ts';
+import { UNFINISHED_PART } from '../migrations/unfinished-first-part.ts';
+import { checkBackup } from './file.ts';
+import { FOUNDING_FILE, grantFounding } from './founding.ts';
+import type { BackupHeader } from './header.ts';
 import { isWhole, partFile, type Parts } from './parts.ts';
 
 /**
@@ -14,9 +19,28 @@ export async function restoreBackup(file: string, data: string): Promise<BackupH
   const given = await checkBackup(file);
   if (!isWhole(given.header))
     throw new ClusterRefused(`${file} is an incremental backup: use the folder that it came from.`);
-  await mkdir(data, { recursive: true });
-  if (!(await readdir(data)).every(isTemporaryName))
+  // Check first, so that a folder with other files gets no lock and keeps its permissions.
+  if (existsSync(data)) await demandNoData(data);
+  const lock = await lockFolder(data);
+  try {
+    await demandNoData(data);
+    grantFounding(data);
+    await removeUnfinished(data);
+    return await copyBackup(file, data);
+  } finally {
+    await lock.release();
+  }
+}
+
+/** Accepts an empty folder, and what an interrupted restore has left. */
+async function demandNoData(data: string): Promise<void> {
+  const isLeftover = (name: string): boolean =>
+    isTemporaryName(name) || isLockName(name) || name === FOUNDING_FILE || name === UNFINISHED_PART;
+  if (!(await readdir(data)).every(isLeftover))
     throw new ClusterRefused(`${data} is not empty: remove it, or choose another folder with --data.`);
+}
+
+async function copyBackup(file: string, data: string): Promise<BackupHeader> {
   const target = partFile(data, 1);
   await writeStreamWhole(target, createReadStream(file), { isPrivate: true });
   try {

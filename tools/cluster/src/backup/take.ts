@@ -2,7 +2,8 @@ import { Redis } from 'ioredis';
 import { realpathSync, statSync } from 'node:fs';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
 import type { BackupOffer } from './command.ts';
-import { writeBackup, type BackupHeader } from './file.ts';
+import { checkBackup, writeBackup } from './file.ts';
+import type { BackupHeader } from './header.ts';
 
 /** The timeout for a command. It is longer than any of the cluster's own timeouts. */
 const ANSWER_WITHIN_MS = 60_000;
@@ -59,11 +60,19 @@ export class BackupSource {
     }
   }
 
-  /** Downloads the offered recordings to a file. */
-  async write({ groups, ...about }: BackupOffer, file: string): Promise<BackupHeader> {
+  /**
+   * Downloads the offered recordings to a file.
+   *
+   * @param lastCheck runs after the download. If it rejects, the file stays as it was.
+   */
+  async write(
+    { groups, ...about }: BackupOffer,
+    file: string,
+    lastCheck?: () => Promise<void>,
+  ): Promise<BackupHeader> {
     const parts = groups.map(({ group, from, index, term, bytes }) => ({ group, from, index, term, bytes }));
     const header: BackupHeader = { ...about, groups: parts };
-    await writeBackup(file, header, this.#readAll(groups));
+    await writeBackup(file, header, this.#readAll(groups, lastCheck));
     return header;
   }
 
@@ -72,7 +81,10 @@ export class BackupSource {
     this.#redis.disconnect();
   }
 
-  async *#readAll(groups: BackupOffer['groups']): AsyncGenerator<Uint8Array> {
+  async *#readAll(
+    groups: BackupOffer['groups'],
+    lastCheck?: () => Promise<void>,
+  ): AsyncGenerator<Uint8Array> {
     for (const { server, id, bytes } of groups)
       for (let offset = 0; offset < bytes;) {
         const piece = await this.#redis.callBuffer('LOCKSTEP', 'READ', server, id, offset);
@@ -81,6 +93,7 @@ export class BackupSource {
         offset += piece.length;
         yield piece;
       }
+    await lastCheck?.();
   }
 }
 
@@ -105,7 +118,14 @@ export async function takeBackup(at: ClientAddress, file: string): Promise<Backu
     const found = statSync(file, { throwIfNoEntry: false });
     if (found?.isFile() === false) throw new Error(`${file} is not a regular file`);
     source = await BackupSource.connect(at);
-    return await source.write(await source.offer(), found === undefined ? file : realpathSync(file));
+    const offer = await source.offer();
+    // A slow backup must not replace one that has overtaken it, and has promised more writes.
+    return await source.write(offer, found === undefined ? file : realpathSync(file), async () => {
+      if (statSync(file, { throwIfNoEntry: false })?.mtimeMs === found?.mtimeMs) return;
+      const other = await checkBackup(file).catch(() => undefined);
+      if (other !== undefined && other.header.taken > offer.taken)
+        throw new Error(`another command has written a newer backup to ${file}`);
+    });
   } catch (error) {
     throw new ClusterRefused(`Could not back up ${at.host}:${at.port}: ${(error as Error).message}.`);
   } finally {

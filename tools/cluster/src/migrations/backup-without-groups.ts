@@ -1,4 +1,4 @@
-import type { BackupHeader } from '../backup/file.ts';
+import type { BackupHeader } from '../backup/header.ts';
 import { founding } from '../groups/membership.ts';
 
 /** Up to 1.4.0, a sharded store couldn't change its groups, so its backups don't list them. */

@@ -53,8 +53,8 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
     throw error;
   } finally {
     clearTimeout(warning);
+    if (lag !== '') io.out(lag);
   }
-  if (lag !== '') io.out(lag);
   if (copied === undefined) {
     io.out(said(io, 'stopped; no data was received'));
     return EXIT.unknown;

@@ -1,8 +1,7 @@
-import { ClusterRefused, OtherCode, runCluster } from '@lockstep/cluster';
+import { ClusterRefused, isNewFolder, OtherCode, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
 import { ignoreInGit } from '@lockstep/files';
-import { existsSync } from 'node:fs';
 import { chooseCode } from '../../code/choose-code.ts';
 import { codeOf, describeCode, SYSTEMS } from '../../code/cluster-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
@@ -68,7 +67,7 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
     ...(machines === undefined ? {} : { machines }),
   };
   io.out(describeCode(io, cluster.code));
-  if (!existsSync(data))
+  if (await isNewFolder(data))
     io.out(said(io, `${shortPath(data)} is a new folder, so it has no data from earlier runs`));
   const view = new ClusterView(io, shortPath(data), options.host);
   try {
