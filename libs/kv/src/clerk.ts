@@ -1,7 +1,7 @@
 import { OutcomeUnknown } from '@lockstep/api';
 import type { CallOptions, Client, Host, KvClerk, KvClerkFactory, KvEntry, NodeId } from '@lockstep/api';
-import { drawNonce, LeaderClient, SequenceNumbers } from '@lockstep/rsm';
-import type { NotLeader, Write, WriteResult } from '@lockstep/rsm';
+import { drawNonce, LeaderClient, SequenceNumbers, SWEEP } from '@lockstep/rsm';
+import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
 import type { KvRpc, Outcome } from './messages.ts';
 
 /**
@@ -48,6 +48,11 @@ class Clerk implements KvClerk {
     return this.#write({ op: 'put-if', key, value, version });
   }
 
+  /** Frees the room of deleted keys, for `lockstep run`. It isn't in the lab's contract, since versions then jump. */
+  async dropEmptyKeys(): Promise<void> {
+    await this.#write(SWEEP);
+  }
+
   async #unconditionally(write: Write): Promise<number> {
     const version = await this.#write(write);
     if (version === undefined)
@@ -56,7 +61,7 @@ class Clerk implements KvClerk {
   }
 
   /** Every retry uses the same sequence number, so the servers can tell that it's the same write. */
-  async #write(write: Write): Promise<WriteResult> {
+  async #write(write: Write | Sweep): Promise<WriteResult> {
     const opening = (this.#session ??= this.#open());
     const { number: session, sequence: numbers } = await opening;
     const sequence = numbers.take();
@@ -73,7 +78,7 @@ class Clerk implements KvClerk {
     // The next write opens a new session. Other pending writes in this session will fail the same way.
     if (this.#session === opening) this.#session = undefined;
     throw new OutcomeUnknown(
-      `the servers do not remember this clerk, so what became of ${write.op} is unknown`,
+      `the servers do not remember this clerk, so what became of ${write?.op ?? 'a sweep'} is unknown`,
     );
   }
 

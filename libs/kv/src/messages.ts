@@ -1,5 +1,5 @@
 import type { KvEntry } from '@lockstep/api';
-import type { NotLeader, Write, WriteResult } from '@lockstep/rsm';
+import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
 
 /** The commands in the log. */
 export type Command = OpenSession | WriteInSession;
@@ -22,7 +22,7 @@ export interface WriteInSession {
   readonly sequence: number;
   /** The number of the clerk's oldest unfinished write. The server can discard the results of all earlier writes. */
   readonly settledBelow: number;
-  readonly write: Write;
+  readonly write: Write | Sweep;
 }
 
 /** The result of a command. */

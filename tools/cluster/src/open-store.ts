@@ -1,4 +1,4 @@
-import type { Host } from '@lockstep/api';
+import type { Host, NodeId } from '@lockstep/api';
 import type { RunningHost } from '@lockstep/host';
 import { loadKv, loadLog, loadShardKv } from './code.ts';
 import { GroupChanges } from './groups/changes.ts';
@@ -13,11 +13,12 @@ import { ShardStrings } from './redis/shard-strings.ts';
 import type { Store } from './redis/store.ts';
 import { watchSizes } from './size/grace.ts';
 import { Quota, type QuotaParts } from './size/quota.ts';
+import { openSweeps } from './size/sweeps.ts';
 
 /** The RPC scope of the store's servers and clerks. */
 export const STORE = 'store';
 
-const DELETE = "DEL frees a value, but not its key's name.";
+const DELETE = 'DEL makes room.';
 
 /** A front end's access to its servers. */
 export interface OpenStore {
@@ -42,29 +43,34 @@ export async function openStore(
   const { code, sharding, servers, maxBytes } = settings;
   if (sharding !== undefined) return openSharded(running, settings, sharding, send);
   const graceMs = watchSizes(running.host, () => servers);
-  const quotaOf = (advice: string, settle: OpenStore['settle'], pad: QuotaParts['pad']): Quota =>
+  const quotaOf = (
+    advice: string,
+    settle: OpenStore['settle'],
+    writes: Pick<QuotaParts, 'pad' | 'sweep'>,
+  ): Quota =>
     new Quota({
       host: running.host,
       maxBytes,
       graceMs,
       advice,
       settle: () => settle().then(() => servers),
-      pad,
+      ...writes,
     });
   if (code['kv'] === undefined) {
     const { LogClerk } = loadLog(code['log'] ?? '');
     const log = clerksOf(running, graceMs, (host) => new LogClerk(host, servers));
     const settle = (): Promise<unknown> => log.ask((clerk) => clerk.read({ key: '', first: 1, last: 0 }));
     const advice = "A log can't shrink, so continue in a new one with another --data.";
-    const quota = quotaOf(advice, settle, () => log.ask((clerk) => clerk.append('', [])));
+    const quota = quotaOf(advice, settle, { pad: () => log.ask((clerk) => clerk.append('', [])) });
     return { store: new LogLists(log, quota.admit), settle, measure: () => quota.size() };
   }
   const { clerk: openClerk } = loadKv(code['kv']);
   const clerks = clerksOf(running, graceMs, (host) => openClerk(host, servers));
   const settle = (): Promise<unknown> => clerks.ask((clerk) => clerk.get(''));
-  const quota = quotaOf(DELETE, settle, (padding) =>
-    clerks.ask((clerk) => clerk.putIf('', padding, NO_VERSION)),
-  );
+  const quota = quotaOf(DELETE, settle, {
+    pad: (padding) => clerks.ask((clerk) => clerk.putIf('', padding, NO_VERSION)),
+    sweep: openSweeps(running.host, clerks, remoteServersOf(settings)),
+  });
   return { store: new KvStrings(clerks, quota.admit), settle, measure: () => quota.size() };
 }
 
@@ -81,11 +87,20 @@ async function openSharded(
   const clerks = clerksOf(running, graceMs, (own) => clerk(own, sharding.controllers));
   const advice = isSpread === true ? DELETE : `LOCKSTEP ADDGROUP spreads the shards. ${DELETE}`;
   const controller = administrator(host.scope(STORE), sharding.controllers);
+  const sweep = openSweeps(host, clerks, remoteServersOf(settings));
   const shards = new Shards(
     host.scope(STORE),
     controller,
     clerks,
-    (group) => new Quota({ ...group, host, maxBytes, graceMs, advice }),
+    (group, served) =>
+      new Quota({
+        ...group,
+        host,
+        maxBytes,
+        graceMs,
+        advice,
+        sweep: () => Promise.all(served().map((shard) => sweep(shard))),
+      }),
   );
   const changes = new GroupChanges({ host, settings, sharding, shards, send });
   await changes.start();
@@ -102,6 +117,11 @@ async function openSharded(
       return is('shards', 0) ? shards.describe() : undefined;
     },
   };
+}
+
+/** Returns the servers that may run another Lockstep than this front end. */
+function remoteServersOf({ isSpread, groups }: FrontEndSettings): NodeId[] {
+  return isSpread === true ? groups.flatMap(({ servers }) => servers) : [];
 }
 
 function clerksOf<Clerk>(

@@ -81,15 +81,31 @@ test('overwrites never fill a store, and a full one refuses only the writes of a
   await stop();
 });
 
-test('the names of deleted keys count, and a higher limit makes room', async () => {
-  const first = await clusters.start('names', SMALL);
-  await fill((key) => first.redis.set(key + LARGE_VALUE, 'x').then(() => first.redis.del(key + LARGE_VALUE)));
-  await expect(first.redis.set('x', 'x')).rejects.toThrow(/not its key's name.*higher --max-size/);
+test('a higher limit makes room', async () => {
+  const first = await clusters.start('higher', SMALL);
+  await fill((key) => first.redis.set(key, LARGE_VALUE));
+  await expect(first.redis.set('x', 'x')).rejects.toThrow(/DEL makes room.*higher --max-size/);
   await first.stop();
-  const second = await clusters.start('names', { ...SMALL, maxBytes: 2 * MIB });
+  const second = await clusters.start('higher', { ...SMALL, maxBytes: 2 * MIB });
   expect(await second.redis.set('x', 'x')).toBe('OK');
   await second.stop();
 });
+
+test.each([SMALL, { ...SMALL, system: 'shardkv', groups: 2 } as const])(
+  'short-lived keys never fill $system, and a full one is nearly empty once its keys are deleted',
+  async (size) => {
+    const { redis, stop } = await clusters.start(`short-lived-${size.system}`, size);
+    for (let n = 0; n < 60; n++) {
+      await redis.set(n + LARGE_VALUE, 'x');
+      await redis.del(n + LARGE_VALUE);
+    }
+    const keys = await fill((key) => redis.set(key + LARGE_VALUE, 'x'));
+    expect(await redis.del('missing', ...keys.map((key) => key + LARGE_VALUE))).toBe(keys.length);
+    // A transaction returns before the other group has applied it.
+    await expect.poll(() => used(redis), { timeout: 60_000 }).toBeLessThan(LARGE_VALUE.length);
+    await stop();
+  },
+);
 
 test.each([
   ['copies its options', '{ ...options }', 'OK'],

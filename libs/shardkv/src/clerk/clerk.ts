@@ -1,7 +1,7 @@
 import { shardOf } from '@lockstep/api';
 import type { KvEntry, ShardClerk, ShardClerkFactory, ShardWrite, TransactionOutcome } from '@lockstep/api';
-import { drawNonce } from '@lockstep/rsm';
-import type { Write, WriteResult } from '@lockstep/rsm';
+import { drawNonce, SWEEP } from '@lockstep/rsm';
+import type { Sweep, Write, WriteResult } from '@lockstep/rsm';
 import type { Read, Written } from '../group/messages.ts';
 import type { OperationId } from '../group/operation.ts';
 import { SequenceWindow } from '../sequence-window.ts';
@@ -67,6 +67,11 @@ class Clerk implements ShardClerk {
     });
   }
 
+  /** Frees the room of deleted keys, for `lockstep run`. It isn't in the lab's contract, since versions then jump. */
+  async dropEmptyKeys(shard: number): Promise<void> {
+    await this.#writeTo(shard, SWEEP);
+  }
+
   async #unconditionally(write: Write): Promise<number> {
     const version = await this.#write(write);
     if (version === undefined) throw new Error(`a group has refused to ${write.op}, which has no condition`);
@@ -74,14 +79,17 @@ class Clerk implements ShardClerk {
   }
 
   #write(write: Write): Promise<WriteResult> {
-    const shard = shardOf(write.key);
+    return this.#writeTo(shardOf(write.key), write);
+  }
+
+  #writeTo(shard: number, write: Write | Sweep): Promise<WriteResult> {
     return this.#once(shard, async (id) => {
       const command = { kind: 'write', ...id, write } as const;
       const reply = await this.#router.ask<Written>(shard, (server, options) =>
         server.write(command, options),
       );
       if (reply.kind === 'settled')
-        throw new Error(`a group took a pending ${write.op} for a late duplicate`);
+        throw new Error(`a group took a pending ${write?.op ?? 'sweep'} for a late duplicate`);
       return reply.version;
     });
   }

@@ -1,5 +1,6 @@
 import { shardOf } from '@lockstep/api';
 import type { GroupId } from '@lockstep/api';
+import { SWEEP } from '@lockstep/rsm';
 import type { StateMachine } from '@lockstep/rsm';
 import { TransactionMachine } from '../transactions/machine.ts';
 import { ShardOwnership } from './ownership.ts';
@@ -46,6 +47,8 @@ export class GroupMachine implements StateMachine<Command, Outcome> {
     const known = shard.sessions.look(clerk, sequence);
     if (known.kind === 'settled') return known;
     if (known.kind === 'done') return { kind: 'written', version: known.result as number | undefined };
+    // A sweep changes no value, so it needs no lock.
+    if (write === SWEEP) return undefined;
     return shard.participant.locks.isWritable(write.key) ? undefined : { kind: 'locked' };
   }
 

@@ -1,5 +1,5 @@
 import type { KvEntry, ShardConfiguration } from '@lockstep/api';
-import type { NotLeader, Write, WriteResult } from '@lockstep/rsm';
+import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
 import type {
   Begun,
   FateReply,
@@ -23,7 +23,7 @@ export interface WriteInSession extends OperationId {
   readonly kind: 'write';
   /** The clerk has received the results of all its operations on this shard before this number. */
   readonly settledBelow: number;
-  readonly write: Write;
+  readonly write: Write | Sweep;
 }
 
 /** Consecutive configurations. The group skips any that it already has. */

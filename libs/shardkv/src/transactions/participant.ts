@@ -92,7 +92,10 @@ export class Participant {
     for (const [coordinator, stored] of gates) this.#filters.set(coordinator, AttemptFilter.restored(stored));
   }
 
-  /** Locked values don't change, so a repeated vote always has the same contents. */
+  /**
+   * Locked values don't change, so a repeated vote has the same values. A sweep may raise the version of an empty key,
+   * and so turn `holds` false. The coordinator decides only once, and either vote is safe.
+   */
   #votePrepared({ reads, writes }: Part): Vote {
     return {
       kind: 'prepared',

@@ -21,7 +21,7 @@ export class Shards {
   readonly host: Host;
   readonly controller: ShardAdministrator;
   readonly #clerks: Clerks<ShardClerk>;
-  readonly #makeQuota: (group: Pick<QuotaParts, 'settle' | 'pad'>) => Quota;
+  readonly #makeQuota: (group: Pick<QuotaParts, 'settle' | 'pad'>, served: () => number[]) => Quota;
   readonly #quotas = new Map<number, Quota>();
   /** The previous owner of each shard that is moving. */
   readonly #moving = new Map<number, number>();
@@ -32,7 +32,7 @@ export class Shards {
     host: Host,
     controller: ShardAdministrator,
     clerks: Clerks<ShardClerk>,
-    makeQuota: (group: Pick<QuotaParts, 'settle' | 'pad'>) => Quota,
+    makeQuota: (group: Pick<QuotaParts, 'settle' | 'pad'>, served: () => number[]) => Quota,
   ) {
     this.host = host;
     this.controller = controller;
@@ -124,17 +124,21 @@ export class Shards {
     if (known !== undefined) return known;
     // Prefer a shard that the group already serves.
     const owned = [...KEYS.keys()].filter((shard) => this.#latest.shards[shard] === group);
-    const shard = (): number => owned.find((one) => !this.#moving.has(one)) ?? owned[0] ?? 0;
-    const quota = this.#makeQuota({
-      settle: async () => {
-        // Another front end may have changed the groups. Don't wait, since writes must work without the controller.
-        if (this.#refreshing === undefined)
-          this.#refreshing = this.refresh().finally(() => (this.#refreshing = undefined));
-        await this.#clerks.ask((clerk) => clerk.get(KEYS[shard()] ?? ''));
-        return this.#latest.groups[String(this.#latest.shards[shard()])] ?? [];
+    const served = (): number[] => owned.filter((one) => !this.#moving.has(one));
+    const shard = (): number => served()[0] ?? owned[0] ?? 0;
+    const quota = this.#makeQuota(
+      {
+        settle: async () => {
+          // Another front end may have changed the groups. Don't wait, since writes must work without the controller.
+          if (this.#refreshing === undefined)
+            this.#refreshing = this.refresh().finally(() => (this.#refreshing = undefined));
+          await this.#clerks.ask((clerk) => clerk.get(KEYS[shard()] ?? ''));
+          return this.#latest.groups[String(this.#latest.shards[shard()])] ?? [];
+        },
+        pad: (padding) => this.#clerks.ask((clerk) => clerk.putIf(KEYS[shard()] ?? '', padding, NO_VERSION)),
       },
-      pad: (padding) => this.#clerks.ask((clerk) => clerk.putIf(KEYS[shard()] ?? '', padding, NO_VERSION)),
-    });
+      served,
+    );
     this.#quotas.set(group, quota);
     return quota;
   }

@@ -18,6 +18,12 @@ const MAX_PADDED_ENTRIES = 8 * 16;
 
 const RETRY_MS = 20;
 
+/**
+ * How long a deleted key may wait for a sweep. A sweep raises the version of all missing keys, so a read-modify-write
+ * of such a key may have to retry. Even the slowest one should fit between two sweeps.
+ */
+const SWEEP_AFTER_MS = REQUEST_TIMEOUT_MS;
+
 /** How a quota reaches its group. The requests reject with `Unanswered` on a timeout. */
 export interface QuotaParts {
   readonly host: Host;
@@ -30,6 +36,8 @@ export interface QuotaParts {
   settle(): Promise<readonly NodeId[]>;
   /** Commits an entry that contains `padding` and changes no data. */
   pad(padding: string): Promise<unknown>;
+  /** Frees the room of the group's deleted keys. A bare log has none. */
+  sweep?(): Promise<unknown>;
 }
 
 /** Refuses writes to a full group. It asks the leader for the group's size only when its credit has run out. */
@@ -40,13 +48,21 @@ export class Quota {
   #inFlight = 0;
   #renewing: Promise<void> | undefined;
   #measureAfterMs = -Infinity;
+  #isSweepScheduled = false;
 
   constructor(parts: QuotaParts) {
     this.#parts = parts;
+    // The store may have stopped before its last deletions were swept.
+    void this.#sweepLater();
   }
 
   /** See {@link Admit}. */
-  readonly admit: Admit = async (writes, send) => {
+  readonly admit: Admit = (writes, send) => {
+    const sent = this.#sendIfRoom(writes, send);
+    return writes.some(({ value }) => value === '') ? sent.finally(() => void this.#sweepLater()) : sent;
+  };
+
+  readonly #sendIfRoom: Admit = async (writes, send) => {
     if (writes.every(({ isDeletion }) => isDeletion))
       return send().finally(() => (this.#measureAfterMs = -Infinity));
     const giveUpAt = performance.now() + REQUEST_TIMEOUT_MS;
@@ -78,6 +94,15 @@ export class Quota {
     return performance.now() >= this.#measureAfterMs;
   }
 
+  async #sweepLater(): Promise<void> {
+    if (this.#isSweepScheduled) return;
+    this.#isSweepScheduled = true;
+    await this.#parts.host.clock.sleep(SWEEP_AFTER_MS);
+    this.#isSweepScheduled = false;
+    // If the servers don't respond, the next deletion or measurement tries again.
+    await this.#parts.sweep?.().catch(() => undefined);
+  }
+
   async #renew(): Promise<void> {
     const { host, maxBytes, advice } = this.#parts;
     const unseen = this.#inFlight;
@@ -104,6 +129,8 @@ export class Quota {
     let status = await askLeader(host, servers);
     if (status === undefined || !needsMeasuring(status)) return status;
     const began = performance.now();
+    // Deleted keys must never be the reason for a refusal.
+    await this.#parts.sweep?.();
     status = await askLeader(host, servers, { measure: true });
     // Any entry will do, unless the service has copied `maxLogBytes`. Then the log must really grow that much.
     for (let entries = 0; status?.isMeasuring === true; entries++) {
