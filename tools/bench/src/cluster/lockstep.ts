@@ -72,7 +72,7 @@ export async function startLockstep(
   const until = async (isSo: () => boolean): Promise<void> => {
     while (!isSo()) await Promise.race([new Promise<void>((resolve) => waiting.push(resolve)), ended]);
   };
-  await until(() => port !== undefined && leaders.size > 0);
+  await until(() => port !== undefined && (leaders.size > 0 || size.system === 'dynamo'));
   const clients = new RedisClients(port ?? 0);
   return {
     port: port ?? 0,
@@ -103,6 +103,7 @@ async function codeFor(
   system: string,
   log: string,
 ): Promise<RunClusterOptions['code']> {
+  if (system === 'dynamo') return cluster.referenceCode(system);
   if (log === 'raft') return cluster.referenceCode(system, 'raft');
   const { [log]: below, ...above } = await cluster.referenceCode(system, log);
   if (below === undefined) throw new Error(`There is no log "${log}".`);
