@@ -43,6 +43,11 @@ export class AntiEntropy {
     }
   }
 
+  /** Compares this server with each peer once. Rejects if a peer is unreachable. */
+  async compareWithAll(peers: readonly NodeId[]): Promise<void> {
+    for (const id of peers) await this.#compareWith(id);
+  }
+
   /** Tombstones age by `COMPARE_MS` a turn. A former member may time out in every round, so that wait counts too. */
   #countTimeout(peer: NodeId, waitedMs: number): void {
     const hasLeft = !this.#store.ring.members.includes(peer);

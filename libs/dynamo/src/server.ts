@@ -1,4 +1,5 @@
 import type { Dynamo, DynamoData, DynamoUpdate, DynamoVersions, Host, NodeId, Value } from '@lockstep/api';
+import { AntiEntropy } from './anti-entropy.ts';
 import { clockOf } from './clock.ts';
 import type { Clock } from './clock.ts';
 import type { Copy } from './copy.ts';
@@ -75,6 +76,18 @@ export class Server implements Dynamo {
   /** Only this server stores the change. Anti-entropy passes it on, and moves the keys. */
   setMembers(members: readonly NodeId[], change: number): Promise<void> {
     return this.#store.setMembers({ members, change });
+  }
+
+  // Beyond the lab's contract. `lockstep run` uses these to collect the garbage of its Redis keys.
+
+  /** Returns the keys that this server has a record of, including tombstones. */
+  storedKeys(): readonly string[] {
+    return this.#store.keys;
+  }
+
+  /** Resolves once this server and each peer have each other's earlier writes. Rejects if a peer is unreachable. */
+  compareWithAll(peers: readonly NodeId[]): Promise<void> {
+    return new AntiEntropy(this.#host, this.#store).compareWithAll(peers);
   }
 
   // Quorums (Dynamo §4.5)

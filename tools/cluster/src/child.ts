@@ -213,7 +213,7 @@ async function serveDynamo(settings: ServerSettings, parent: Starter): Promise<v
   const running = await startNode(parent, settings);
   const { host } = running;
   const peers = settings.servers.filter((id) => id !== settings.id);
-  const store = new MergedData(await createDynamo(host.scope(STORE), peers, {}));
+  const store = new MergedData(await createDynamo(host.scope(STORE), peers, {}), host, peers);
   const { listenAt = { host: '127.0.0.1', port: 0 } } = settings;
   await open(parent, listenAt, { store, lockstep: cutCommand(running, peers) }, (door) =>
     describeCluster(host, [], door),

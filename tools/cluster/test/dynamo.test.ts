@@ -159,6 +159,15 @@ test('both sides of a partition accept writes, and converge after it heals', asy
   await expect(left.call('lockstep', 'cut', 'n7')).rejects.toThrow('n7 is not one of the other servers: n2');
 });
 
+test("an increment that is concurrent with a DEL doesn't bring the old number back", async () => {
+  await replies(right, ['INCRBY raced 5', 'INCRBY fresh 5']);
+  await expectOnBoth(['GET raced', '5'], ['GET fresh', '5']);
+  await replies(left, ['LOCKSTEP CUT n2', 'DEL raced', 'INCR fresh']);
+  await replies(right, ['INCR raced', 'DEL fresh']);
+  await replies(left, ['LOCKSTEP HEAL']);
+  await expectOnBoth(['GET raced', null], ['GET fresh', '1']);
+});
+
 test('a set is a set in RESP3 and an array in RESP2', () => {
   expect(encodeReply(new Set(['a']), 3)).toBe('~1\r\n$1\r\na\r\n');
   expect(encodeReply(new Set(['a']), 2)).toBe('*1\r\n$1\r\na\r\n');

@@ -125,6 +125,25 @@ test.each([
   expect(await redis.set('more', 'x').catch((error: Error) => error.message)).toContain(afterDeleting);
 });
 
+test('a store that is full of deleted keys has room once it runs with a clerk that sweeps', async () => {
+  const { kv, ...below } = await referenceCode('kv', 'raft');
+  if (kv === undefined) throw new Error('there is no store');
+  const js = kv.bundle.js.replace('dropEmptyKeys', 'unused');
+  const code = { ...below, kv: { ...kv, bundle: { ...kv.bundle, js } } };
+  const first = new RunningCluster(clusters.in('unswept'), code, 0, { ...SMALL, isEmbedded: true });
+  clusters.opened(() => first.stop());
+  const redis = clusters.connect((await first.ready()).port);
+  await redis.set('kept', 'x');
+  await fill((key) => redis.set(key + LARGE_VALUE, 'x').then(() => redis.del(key + LARGE_VALUE)));
+  redis.disconnect();
+  await first.stop();
+
+  const second = await clusters.start('unswept', SMALL);
+  expect(await second.redis.append('kept', 'y')).toBe(2);
+  expect(await used(second.redis)).toBeLessThan(LARGE_VALUE.length);
+  await second.stop();
+});
+
 test('a full log can still be read', async () => {
   const { redis, stop } = await clusters.start('log', { ...SMALL, system: 'raft' });
   const { length } = await fill(() => redis.rpush('list', LARGE_VALUE));

@@ -1,8 +1,10 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { peekAtDisk } from '@lockstep/host';
 import type { Redis } from 'ioredis';
 import { expect, test, vi } from 'vitest';
 import { checkBackup, referenceCode, restoreBackup, type Code, type Size } from '../src/index.ts';
+import { headKey, membersKey, talliesKey, tallyKey } from '../src/redis/merged-layout.ts';
 import { Clusters } from './support/clusters.ts';
 import { RunningCluster } from './support/running-cluster.ts';
 
@@ -82,6 +84,36 @@ test('1.9.0/dynamo keeps its keys, and deletes what only one of its servers had 
       expect((await redis.smembers('set')).toSorted()).toEqual(['a', 'c']);
       expect(await redis.exists('deleted-count', 'deleted-set')).toBe(0);
     }, UNLESS_STUCK);
+});
+
+test('1.9.0/dynamo removes the records of its deleted keys, and of keys that are deleted later', async () => {
+  const data = await unpack('1.9.0/dynamo', 'collected');
+  /** Returns the values of these Dynamo keys on n1's disk. A tombstone has none, and expires by itself. */
+  const stored = async (...keys: string[]): Promise<unknown[]> => {
+    const names = keys.map((key) => `key/${key}`);
+    const records = await peekAtDisk(join(data, 'n1/disk'), 'n1', 'store', names);
+    return (records as ({ copy: { versions: { value: unknown }[] } } | undefined)[]).flatMap(
+      (record) => record?.copy.versions.map(({ value }) => value) ?? [],
+    );
+  };
+  const deleted = ['deleted-early', 'deleted-late', 'deleted-count', 'brief'].flatMap((name) => [
+    name,
+    headKey(name),
+  ]);
+  expect(await stored(...deleted)).not.toEqual([]);
+  const cluster = await run(data, { system: 'dynamo', servers: 2 });
+  const redis = clusters.connect(await cluster.until(() => cluster.ports.get('n1')));
+  await vi.waitFor(async () => expect(await stored(...deleted)).toEqual([]), UNLESS_STUCK);
+  expect(await contentsOf(redis)).toEqual(CONTENTS);
+
+  await redis.pipeline().sadd('new', 'a').set('new', '1').incr('new').exec();
+  const [tally] = await stored(talliesKey('new'));
+  const parts = [headKey('new'), membersKey('new'), talliesKey('new'), tallyKey('new', String(tally))];
+  expect(await stored(...parts)).toHaveLength(3);
+  await redis.del('new');
+  expect(await stored(...parts)).toEqual([]);
+  redis.disconnect();
+  await cluster.stop();
 });
 
 test("a manifest that doesn't name its log gets the one that wrote the disks, and refuses another", async () => {

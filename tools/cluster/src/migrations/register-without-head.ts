@@ -1,4 +1,4 @@
-import type { Head, MergingStore } from '../redis/merged-key.ts';
+import type { Head, MergingStore } from '../redis/merged-layout.ts';
 
 /**
  * The first releases stored a Redis key under its own name, without a head. A counter or a set is then the body of
@@ -8,5 +8,5 @@ import type { Head, MergingStore } from '../redis/merged-key.ts';
  */
 export async function headOfBareRegister(store: MergingStore, name: string): Promise<Head | undefined> {
   const { value } = await store.read(name);
-  return value === undefined ? undefined : { generation: 1, value };
+  return value === undefined ? undefined : { generation: 1, reset: [], value };
 }

@@ -1,7 +1,8 @@
-import type { Dynamo, NodeId } from '@lockstep/api';
+import type { Dynamo, Host, NodeId } from '@lockstep/api';
 import type { RunningHost } from '@lockstep/host';
 import { KeyQueues } from './key-queues.ts';
-import { MergedKey, type MergingStore } from './merged-key.ts';
+import { GarbageCollector, isSweepable } from './merged-garbage.ts';
+import { MergedKey, type MergingServer } from './merged-key.ts';
 import { OK, RedisError, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
@@ -46,13 +47,20 @@ const COMMANDS: Readonly<Record<string, MergedCommand>> = {
 /** Redis commands on strings, counters and sets. Every server accepts writes, and the replicas merge them later. */
 export class MergedData implements Store<MergedCommand> {
   readonly commands = COMMANDS;
-  readonly #store: MergingStore | undefined;
+  readonly #server: MergingServer | undefined;
   /** A command takes several steps, so this server runs only one command per key at a time. */
   readonly #queues = new KeyQueues();
 
-  constructor(store: Dynamo) {
-    this.#store = store.read &&
-      store.update && { read: store.read.bind(store), update: store.update.bind(store) };
+  /** With our Dynamo, this also starts collecting garbage. The lab's contract has no way to remove a mergeable key. */
+  constructor(store: Dynamo, host: Host, peers: readonly NodeId[]) {
+    const collector = isSweepable(store) ? new GarbageCollector(host, store, this.#queues) : undefined;
+    void collector?.run(peers);
+    this.#server = store.read &&
+      store.update && {
+        id: host.id,
+        store: { read: store.read.bind(store), update: store.update.bind(store) },
+        reclaim: async (name, head) => collector?.reclaim(name, head),
+      };
   }
 
   run(commands: readonly SentCommand<MergedCommand>[]): Promise<Reply>[] {
@@ -77,9 +85,9 @@ export class MergedData implements Store<MergedCommand> {
 
   #runOn(name: string, { on, run }: MergedCommand, args: Request): Promise<Reply> {
     return this.#queues.run(name, async () => {
-      if (this.#store === undefined)
+      if (this.#server === undefined)
         throw new RedisError('ERR this store has no read() and update() yet (part D)');
-      const key = await MergedKey.read(this.#store, name);
+      const key = await MergedKey.read(this.#server, name);
       if (on !== undefined && key.type !== 'none' && key.type !== on)
         throw new RedisError('WRONGTYPE Operation against a key holding the wrong kind of value');
       return run(key, args);

@@ -1,145 +1,123 @@
-import type { Dynamo, DynamoData } from '@lockstep/api';
+import { randomUUID } from 'node:crypto';
+import type { NodeId } from '@lockstep/api';
+import { emptyGeneration, readBody, type Body } from '../migrations/body-in-generations.ts';
 import { headOfBareRegister } from '../migrations/register-without-head.ts';
+import { formatHead, headKey, membersKey, NO_HEAD, readHead, talliesKey, tallyKey } from './merged-layout.ts';
+import type { Head, MergingStore } from './merged-layout.ts';
 import { RedisError } from './reply.ts';
 import { readInteger } from './string-commands.ts';
 
-/*
- * In Redis, a key can be set, incremented, deleted and reused for another type. A Dynamo key keeps its type (counter,
- * set or register) forever, and a counter can't be reset. So one Redis key maps to several Dynamo keys:
- *
- * - The head is a register. It holds the current generation, and the value of the last SET if there was one.
- * - Each generation has a body: the members of a set, or the sum of the increments since the last SET.
- * - Each generation has a mark. This counter distinguishes a key that was incremented and decremented back to 0 from
- *   a key that doesn't exist.
- *
- * SET and DEL reset a body by moving on to the next generation. Generations are numbered consecutively. So if two
- * servers reset a counter concurrently, they pick the same generation, and their later increments add up.
- *
- * The body of generation 0 has the name of the Redis key.
- */
-
-/** The part of the Dynamo contract that has counters, sets and registers. */
-export type MergingStore = Required<Pick<Dynamo, 'read' | 'update'>>;
-
-/** Client keys are Latin-1, so none of them contains this character. */
-const SEPARATOR = '\u0100';
-
-/** The content of a key's head. */
-export interface Head {
-  readonly generation: number;
-  readonly value: string | undefined;
+/** One server of a store that merges concurrent writes. */
+export interface MergingServer {
+  readonly id: NodeId;
+  readonly store: MergingStore;
+  /** Frees what a key no longer needs, after a SET or DEL has written this head. */
+  reclaim(name: string, head: Head): Promise<void>;
 }
 
-interface Body extends DynamoData {
-  readonly isMarked: boolean;
+/** The contents of a Redis key's Dynamo keys. */
+interface Parts {
+  readonly head: Head;
+  readonly body: Body;
+  readonly members: readonly string[];
+  /** The whole list, including the tallies that the head has reset. */
+  readonly listed: readonly string[];
+  /** The other tallies, by id. */
+  readonly tallies: ReadonlyMap<string, number>;
 }
 
-/** One Redis key, as one server saw it when the command started. */
+/** One Redis key, as one server saw it when the command started. `merged-layout.ts` explains how it's stored. */
 export class MergedKey {
-  readonly #store: MergingStore;
+  readonly #server: MergingServer;
   readonly #name: string;
-  readonly #head: Head;
-  readonly #body: Body;
+  readonly #parts: Parts;
+  readonly members: readonly string[];
 
-  private constructor(store: MergingStore, name: string, head: Head, body: Body) {
-    this.#store = store;
+  private constructor(server: MergingServer, name: string, parts: Parts) {
+    this.#server = server;
     this.#name = name;
-    this.#head = head;
-    this.#body = body;
+    this.#parts = parts;
+    this.members = [...new Set([...parts.body.members, ...parts.members])];
   }
 
-  static async read(store: MergingStore, name: string): Promise<MergedKey> {
-    const head = await readHead(store, name);
-    return new MergedKey(store, name, head, await readBody(store, name, head.generation));
+  static async read(server: MergingServer, name: string): Promise<MergedKey> {
+    const { store } = server;
+    const head = (await readHead(store, name)) ?? (await headOfBareRegister(store, name)) ?? NO_HEAD;
+    const body = await readBody(store, name, head.generation);
+    const { members } = await store.read(membersKey(name));
+    const { members: listed } = await store.read(talliesKey(name));
+    const tallies = new Map<string, number>();
+    for (const id of listed)
+      if (!head.reset.includes(id)) tallies.set(id, (await store.read(tallyKey(name, id))).count);
+    return new MergedKey(server, name, { head, body, members, listed, tallies });
   }
 
   /** Concurrent writes can give a key several types. In that case, SET wins over SADD, and SADD wins over INCR. */
   get type(): 'string' | 'set' | 'none' {
-    if (this.#head.value !== undefined) return 'string';
-    if (this.#body.members.length > 0) return 'set';
-    return isCounter(this.#body) ? 'string' : 'none';
-  }
-
-  get members(): readonly string[] {
-    return this.#body.members;
+    if (this.#parts.head.value !== undefined) return 'string';
+    if (this.members.length > 0) return 'set';
+    return this.#isCounter ? 'string' : 'none';
   }
 
   /** The string value. If a concurrent SET stored something other than a number, increments are ignored. */
   get text(): string | undefined {
-    const { value } = this.#head;
-    const { count } = this.#body;
-    if (value === undefined) return isCounter(this.#body) ? String(count) : undefined;
+    const { value } = this.#parts.head;
+    const count = this.#count;
+    if (value === undefined) return this.#isCounter ? String(count) : undefined;
     return count !== 0 && /^(?:0|-?[1-9]\d*)$/.test(value) ? String(BigInt(value) + BigInt(count)) : value;
   }
 
-  async set(value: string | undefined): Promise<void> {
-    let { generation } = this.#head;
-    // Skip generations that are already in use. A concurrent reset may have written to a generation, even if its
-    // update of the head was overwritten.
-    for (let body = this.#body; isUsed(body); body = await readBody(this.#store, this.#name, generation))
-      generation++;
-    await this.#store.update(headKey(this.#name), {
-      kind: 'assign',
-      value: value === undefined ? `${generation}` : `${generation}=${value}`,
-    });
+  get #isCounter(): boolean {
+    return this.#parts.body.isCounter || this.#parts.tallies.size > 0;
+  }
+
+  /** The sum of the increments since the last SET. */
+  get #count(): number {
+    return [...this.#parts.tallies.values()].reduce((sum, count) => sum + count, this.#parts.body.count);
+  }
+
+  async set(value: string): Promise<void> {
+    await this.#assign(value);
     await this.change('erase', this.members);
   }
 
   /** A set loses only the members that this server has seen, as with SREM. */
   async delete(): Promise<void> {
-    const isOnlySet = this.type === 'set' && !isCounter(this.#body);
-    await (isOnlySet ? this.change('erase', this.members) : this.set(undefined));
+    // Members go first. If a value hides them, a crash between the two steps would otherwise reveal them.
+    await this.change('erase', this.members);
+    if (this.#parts.head.value !== undefined || this.#isCounter) await this.#assign(undefined);
+  }
+
+  async #assign(value: string | undefined): Promise<void> {
+    const { store } = this.#server;
+    const generation = await emptyGeneration(store, this.#name, this.#parts.head.generation);
+    const head = { generation, reset: this.#parts.listed, value };
+    await store.update(headKey(this.#name), { kind: 'assign', value: formatHead(head) });
+    for (const member of head.reset) await store.update(talliesKey(this.#name), { kind: 'erase', member });
+    await this.#server.reclaim(this.#name, head);
   }
 
   /** Returns the new value. */
   async add(amount: bigint): Promise<bigint> {
     const sum = readInteger(this.text ?? '0') + amount;
-    const isExact = [Number(amount), Number(amount) + this.#body.count].every(Number.isSafeInteger);
+    const { id: server, store } = this.#server;
+    const own = [...this.#parts.tallies].find(([id]) => id.startsWith(`${server}/`));
+    const [id, tally] = own ?? [`${server}/${randomUUID()}`, 0];
+    const isExact = [0, tally, this.#count].every((count) => Number.isSafeInteger(count + Number(amount)));
     if (!isExact || sum !== BigInt.asIntN(64, sum))
       throw new RedisError('ERR increment or decrement would overflow');
-    const { generation } = this.#head;
-    await this.#store.update(bodyKey(this.#name, generation), { kind: 'add', amount: Number(amount) });
-    if (!this.#body.isMarked)
-      await this.#store.update(markKey(this.#name, generation), { kind: 'add', amount: 1 });
+    await store.update(tallyKey(this.#name, id), { kind: 'add', amount: Number(amount) });
+    if (own === undefined) await store.update(talliesKey(this.#name), { kind: 'insert', member: id });
     return sum;
   }
 
   async change(kind: 'insert' | 'erase', members: readonly string[]): Promise<void> {
-    const key = bodyKey(this.#name, this.#head.generation);
-    for (const member of members) await this.#store.update(key, { kind, member });
+    const { store } = this.#server;
+    const { body } = this.#parts;
+    const inBody = new Set(kind === 'erase' ? body.members : []);
+    for (const member of members) {
+      await store.update(membersKey(this.#name), { kind, member });
+      if (inBody.has(member)) await store.update(body.key, { kind, member });
+    }
   }
-}
-
-async function readHead(store: MergingStore, name: string): Promise<Head> {
-  const { value: text } = await store.read(headKey(name));
-  if (text === undefined)
-    return (await headOfBareRegister(store, name)) ?? { generation: 0, value: undefined };
-  const at = text.indexOf('=');
-  return { generation: Number.parseInt(text, 10), value: at < 0 ? undefined : text.slice(at + 1) };
-}
-
-async function readBody(store: MergingStore, name: string, generation: number): Promise<Body> {
-  const data = await store.read(bodyKey(name, generation));
-  const mark = await store.read(markKey(name, generation));
-  return { ...data, isMarked: mark.count > 0 };
-}
-
-function isCounter({ count, isMarked }: Body): boolean {
-  return count !== 0 || isMarked;
-}
-
-function isUsed(body: Body): boolean {
-  return isCounter(body) || body.members.length > 0;
-}
-
-function headKey(name: string): string {
-  return `${name}${SEPARATOR}head`;
-}
-
-function bodyKey(name: string, generation: number): string {
-  return generation === 0 ? name : `${name}${SEPARATOR}${generation}`;
-}
-
-function markKey(name: string, generation: number): string {
-  return `${name}${SEPARATOR}mark ${generation}`;
 }
