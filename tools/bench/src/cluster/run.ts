@@ -1,7 +1,8 @@
 /**
  * `nx run bench:cluster` measures puts and gets per second with 1 to 256 requests in flight. It compares three
  * Lockstep servers, three etcd members and a single Redis, all with synced disks. `--seconds N` sets the time per
- * figure (default 2), and `--only WORD` selects the stores whose names contain WORD.
+ * figure (default 2), and `--only WORD` selects the stores whose names contain WORD. `--against PATH` compares
+ * Lockstep with the checkout at that absolute path instead.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,6 +12,7 @@ import { startEtcd } from './etcd.ts';
 import { measure } from './load.ts';
 import type { Figure, Op } from './load.ts';
 import { startLockstep } from './lockstep.ts';
+import { compareCheckouts } from './side-by-side.ts';
 import { syncMs } from './sync-time.ts';
 import { isInstalled } from './programs.ts';
 import { startRedis } from './redis.ts';
@@ -34,7 +36,11 @@ const STORES: readonly {
 ];
 
 const { values: options } = parseArgs({
-  options: { seconds: { type: 'string', default: '2' }, only: { type: 'string', default: '' } },
+  options: {
+    seconds: { type: 'string', default: '2' },
+    only: { type: 'string', default: '' },
+    against: { type: 'string' },
+  },
 });
 const ms = Number(options.seconds) * 1000;
 if (!(ms > 0)) throw new RangeError('--seconds takes a number above 0');
@@ -52,7 +58,7 @@ function cellOf({ perSecond, median, processorUs }: Figure): string {
   return `${Math.round(perSecond).toLocaleString('en')} (${median.toFixed(1)} ms${processor})`;
 }
 
-try {
+async function compareStores(): Promise<void> {
   process.stdout.write(`This disk takes ${syncMs(folder).toFixed(2)} ms to sync 4 KiB.\n`);
   process.stdout.write(
     'Operations per second (median latency and CPU time per operation), by number of requests in ' +
@@ -85,6 +91,11 @@ try {
       (compared.get(`${STORES[0]?.name} ${op}`) ?? NaN) / (compared.get(`${STORES[1]?.name} ${op}`) ?? NaN);
     if (ratio > 0) process.stdout.write(`${op}s at ${COMPARED}: ${ratio.toFixed(2)} times etcd's\n`);
   }
+}
+
+try {
+  if (options.against === undefined) await compareStores();
+  else await compareCheckouts({ other: options.against, folder, inFlight: COMPARED, ms });
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
