@@ -1,6 +1,6 @@
+import { FileTooLarge, readLimited } from '@lockstep/files';
 import { decodeText, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
 import { CsvError, parse, type Options } from 'csv-parse/sync';
-import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { BadGrading } from './bad-grading.ts';
 
@@ -248,11 +248,15 @@ function decoded(file: string, encoding?: string, setting?: string): string {
   }
 }
 
+/** The largest of these files is Gradescope's metadata, which has the output of every attempt. */
+export const TEACHERS_FILE_LIMIT = { mib: 256, of: 'a list or settings' } as const;
+
 /** Reads one of the teacher's files. Throws {@link BadGrading}. */
 export function readBytes(file: string): Buffer {
   try {
-    return readFileSync(file);
+    return readLimited(file, TEACHERS_FILE_LIMIT);
   } catch (error) {
+    if (error instanceof FileTooLarge) throw new BadGrading(error.message);
     const { code } = error as NodeJS.ErrnoException;
     throw new BadGrading(
       code === 'ENOENT' ? `There is no file ${file}.` : `${file} cannot be read: ${code ?? ''}.`,
