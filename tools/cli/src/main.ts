@@ -1,4 +1,16 @@
 import { run } from './run.ts';
+import { EXIT } from './terminal/exit.ts';
 import { processIo } from './terminal/io.ts';
 
-process.exitCode = await run(process.argv.slice(2), processIo());
+/** How long a failed command's pending work may take to end by itself. */
+const GRACE_MS = 1000;
+
+const status = await run(process.argv.slice(2), processIo());
+process.exitCode = status;
+// An error can leave a child process, a server or a timer behind, which would keep this process alive for ever.
+if (status === EXIT.fault || status === EXIT.usage) setTimeout(exitWhenWritten, GRACE_MS).unref();
+
+/** A slow reader of a pipe still gets all the output. */
+function exitWhenWritten(): void {
+  process.stdout.write('', () => process.stderr.write('', () => process.exit()));
+}
