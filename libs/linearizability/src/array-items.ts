@@ -48,6 +48,11 @@ export class ArrayItems {
     return items;
   }
 
+  /** The beginning of the item that hasn't ended yet. */
+  get openItem(): Item | undefined {
+    return this.#item;
+  }
+
   /** Says what is wrong with the array, if the file ends here. */
   problem(): { readonly line: number; readonly reason: string } | undefined {
     if (this.#extraLine !== undefined)

@@ -4,7 +4,8 @@ const MARK = '\uFDD0';
 const LONG = 16;
 const HAS_LONG_NUMBER = /\d[\d.]{15}/;
 const SECONDS_SINCE_1970 = 10;
-const TEXT_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?/g;
+/** A string that is never closed matches too. Otherwise the search would start again at each escaped quote in it. */
+const TEXT_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?/g;
 const DECIMAL = /^(-?)(\d+)(?:\.(\d+))?$/;
 
 /** Parses JSON, but keeps the digits of numbers that would be rounded. See {@link digitsOf}. */
@@ -30,6 +31,8 @@ export function digitsOf(value: unknown): string | undefined {
 
 /** The number of digits in a Unix time with nanosecond precision, in any unit. */
 const TIME_DIGITS = 19;
+/** The largest double has this many digits. Arithmetic on millions of digits would take minutes. */
+const MAX_WHOLE_DIGITS = 309;
 
 /**
  * Converts a file's times to numbers without changing their order. If the first time is too precise for a JavaScript
@@ -78,7 +81,7 @@ export class Times {
   #unitsOf(decimal: string): bigint | undefined {
     const [, sign = '', whole, fraction = ''] = DECIMAL.exec(decimal) ?? [];
     const isTooFine = /[1-9]/.test(fraction.slice(this.#decimals));
-    if (whole === undefined || isTooFine) return undefined;
+    if (whole === undefined || whole.length > MAX_WHOLE_DIGITS || isTooFine) return undefined;
     return BigInt(sign + whole + fraction.slice(0, this.#decimals).padEnd(this.#decimals, '0'));
   }
 }

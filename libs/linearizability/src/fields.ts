@@ -1,6 +1,9 @@
 const FIELDS = ['client', 'key', 'op', 'arg', 'out', 'call', 'ret'] as const;
 const KNOWN: ReadonlySet<string> = new Set(FIELDS);
 
+/** Each line may have a field with a new name, and nobody reads a million of them. */
+const MAX_SKIPPED = 100;
+
 /** A parsed line of a history file. */
 export type Line = Readonly<Record<string, unknown>>;
 
@@ -17,7 +20,7 @@ export class UnknownFields {
   #hasReturned = false;
   #perhapsReturn: { readonly line: number; readonly name: string } | undefined;
 
-  /** The distinct names of the skipped fields. */
+  /** The first distinct names of the skipped fields. */
   get skipped(): readonly string[] {
     return [...this.#skipped];
   }
@@ -33,7 +36,7 @@ export class UnknownFields {
       if (saysTrouble(name, value) && !isAccountedFor(record))
         return `${JSON.stringify(name)} indicates a failure: ${HOW_TO_TELL}`;
       if (typeof value === 'number') this.#perhapsReturn ??= { line, name };
-      this.#skipped.add(name);
+      if (this.#skipped.size < MAX_SKIPPED) this.#skipped.add(name);
     }
     return undefined;
   }
@@ -63,7 +66,8 @@ function unknown(name: string, meant: string): string {
 function isLike(name: string, field: string): boolean {
   const typed = name.toLowerCase();
   const sorted = (text: string): string => text.split('').sort().join('');
-  return typed.startsWith(field) || field.startsWith(typed) || sorted(typed) === sorted(field);
+  const isAnagram = typed.length === field.length && sorted(typed) === sorted(field);
+  return typed.startsWith(field) || field.startsWith(typed) || isAnagram;
 }
 
 function saysTrouble(name: string, value: unknown): boolean {

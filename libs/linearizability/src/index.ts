@@ -21,6 +21,7 @@ export { explainTornRead } from './explain/torn.ts';
 export { findLongestPrefix } from './explain/longest-prefix.ts';
 export type { LongestPrefix } from './explain/longest-prefix.ts';
 export { InvalidHistory } from './history.ts';
+export { HISTORY_LIMITS, pastLimit } from './history-limits.ts';
 export { renderPicture } from './picture/picture.ts';
 export type { PictureOptions } from './picture/picture.ts';
 export { HistoryReader, MalformedLine } from './jsonl.ts';

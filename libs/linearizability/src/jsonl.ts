@@ -1,6 +1,7 @@
-import { ArrayItems } from './array-items.ts';
+import { ArrayItems, type Item } from './array-items.ts';
 import { digitsOf, parseExactly, Times } from './exact-json.ts';
 import { HOW_TO_TELL, isTrouble, UnknownFields, type Line } from './fields.ts';
+import { HISTORY_LIMITS, pastLimit } from './history-limits.ts';
 import { timeComplaint } from './history.ts';
 import type { Operation } from './model.ts';
 import type { SomeFormat } from './models/index.ts';
@@ -76,16 +77,33 @@ function withoutInfinity(record: Line): Line {
 }
 
 /** Returns the value, but rejects numbers that would be rounded, since they might then compare equal. */
-function plainValue(value: unknown, complain: (digits: string) => Error): unknown {
+function plainValue(value: unknown, complain: (reason: string) => Error, depth = 0): unknown {
   const digits = digitsOf(value);
   if (digits?.includes('.') === true) return Number(digits);
-  if (digits !== undefined) throw complain(digits);
+  if (digits !== undefined) throw complain(tooLarge(digits));
   if (typeof value === 'number' && Number.isInteger(value) && !Number.isSafeInteger(value))
-    throw complain(String(value));
+    throw complain(tooLarge(String(value)));
   if (typeof value !== 'object' || value === null) return value;
+  if (depth === HISTORY_LIMITS.depth) throw complain(pastLimit('a value is nested', depth, 'levels deep'));
   const items = value as Record<string, unknown>;
-  for (const [name, item] of Object.entries(items)) items[name] = plainValue(item, complain);
+  for (const [name, item] of Object.entries(items)) items[name] = plainValue(item, complain, depth + 1);
   return items;
+}
+
+function tooLarge(digits: string): string {
+  return `${shownDigits(digits)} is too large to be represented exactly: write it as a string`;
+}
+
+function shownDigits(digits: string): string {
+  return digits.length > 50 ? `${digits.slice(0, 50)}…` : digits;
+}
+
+function checkLength({ text, line }: Item): void {
+  if (text.length > HISTORY_LIMITS.operationCharacters)
+    throw new MalformedLine(
+      line,
+      pastLimit('an operation has', HISTORY_LIMITS.operationCharacters, 'characters'),
+    );
 }
 
 /**
@@ -103,6 +121,9 @@ export class HistoryReader {
   readonly #failed: number[] = [];
   #rest = '';
   #line = 0;
+  #characters = 0;
+  /** True while the file has had only white space. */
+  #isBlank = true;
   /** Set once the first character shows that the file is an array. */
   #array: ArrayItems | undefined;
 
@@ -112,19 +133,24 @@ export class HistoryReader {
 
   /** Reads the next piece. Throws {@link MalformedLine}. */
   push(text: string): void {
-    if (this.#array === undefined && this.#isBlank()) {
-      const opening = /^\s*\[/.exec(text);
-      if (opening !== null) this.#array = new ArrayItems(this.#line + 1);
+    if (this.#isBlank) {
+      const first = /\S/.exec(text)?.[0];
+      this.#isBlank = first === undefined;
+      if (first === '[') this.#array = new ArrayItems(this.#line + 1);
     }
-    if (this.#array === undefined) return this.#pushLines(text);
-    for (const item of this.#array.push(text)) {
-      this.#line = item.line - 1;
-      this.#take(item.text);
-    }
+    if (this.#array === undefined) this.#pushLines(text);
+    else for (const item of this.#array.push(text)) this.#takeItem(item);
+    // Don't wait for the end of an operation that is already too long.
+    const open = this.#array?.openItem ?? { text: this.#rest, line: this.#line + 1 };
+    checkLength(open);
+    this.#characters += text.length;
+    if (this.#characters > HISTORY_LIMITS.characters)
+      throw new MalformedLine(open.line, pastLimit('the file has', HISTORY_LIMITS.characters, 'characters'));
   }
 
-  #isBlank(): boolean {
-    return this.#operations.length + this.#failed.length === 0 && this.#rest.trim() === '';
+  #takeItem({ text, line }: Item): void {
+    this.#line = line - 1;
+    this.#take(text);
   }
 
   #pushLines(text: string): void {
@@ -182,7 +208,10 @@ export class HistoryReader {
   #take(text: string): void {
     this.#line += 1;
     const line = this.#line === 1 ? text.replace(/^\uFEFF/, '') : text;
+    checkLength({ text, line: this.#line });
     if (line.trim() === '') return;
+    if (this.#operations.length + this.#failed.length === HISTORY_LIMITS.operations)
+      throw this.#complaint(pastLimit('the file has', HISTORY_LIMITS.operations, 'operations'));
     let value: unknown;
     try {
       value = parseLine(line);
@@ -238,14 +267,12 @@ export class HistoryReader {
     if (digits === undefined) return time;
     const advice = name === 'ret' ? '. If the operation never returned, write null or leave `ret` out' : '';
     throw this.#complaint(
-      `\`${name}\` ${digits} is too far from the first line's \`call\` to be represented exactly${advice}`,
+      `\`${name}\` ${shownDigits(digits)} is too far from the first line's \`call\` to be represented exactly${advice}`,
     );
   }
 
   #valueIn(record: Line, name: 'arg' | 'out'): unknown {
-    return plainValue(record[name], (digits) =>
-      this.#complaint(`${digits} is too large to be represented exactly: write it as a string`),
-    );
+    return plainValue(record[name], (reason) => this.#complaint(reason));
   }
 
   #share(text: string): string {

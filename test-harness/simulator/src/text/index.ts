@@ -1,5 +1,6 @@
 // Text helpers. They are separate so that a command can print a line without loading the simulator.
 export { firstSentence } from './first-sentence.ts';
+export { shapeOfJson } from './json-shape.ts';
 export { junitXml, type JUnitCase } from './junit.ts';
 export {
   displayWidth,

@@ -34,7 +34,7 @@ const PIECE_BYTES = 1 << 20;
 /** How many characters it takes to recognize the format. */
 const HEAD_CHARS = 1 << 16;
 /** A Jepsen history is parsed as a whole, and takes about ten times its size in memory. */
-const MAX_JEPSEN_MB = 100;
+export const MAX_JEPSEN_MB = 100;
 
 /** Reads a history in our format or in Jepsen's. Without a model, ours uses `kv`, and Jepsen's the one that fits. */
 export async function readHistory(file: string, { model, encoding }: ReadOptions): Promise<Recorded> {

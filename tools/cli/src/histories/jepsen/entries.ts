@@ -1,5 +1,17 @@
+import { HISTORY_LIMITS, pastLimit } from '@lockstep/linearizability';
+import { shapeOfJson } from '@lockstep/test-harness/text';
 // The package's index has only the parser for whole strings, which reports neither lines nor unclosed brackets.
 import { EDNListParser } from 'edn-data/dist/parse.js';
+
+/** The limits that only a Jepsen history has, because it's parsed as a whole. */
+export const JEPSEN_LIMITS = {
+  lines: 10_000_000,
+  /** The length of a keyword, symbol or number in EDN. Its parser needs time with the square of that. */
+  wordCharacters: 1000,
+} as const;
+
+/** How many characters the EDN parser gets before we check the limits again. */
+const PIECE_CHARACTERS = 4096;
 
 /** One map of a Jepsen history: an invocation, a completion or an action of the nemesis. */
 export interface Entry {
@@ -34,7 +46,9 @@ export function jepsenSyntax(head: string): Syntax | undefined {
 export function entriesOf(text: string, syntax: Syntax): Entry[] {
   if (syntax === 'log')
     throw new UnusableEntry('line 1', "this is Jepsen's log; check the history.edn in the same folder");
-  const lines = text.split(/\r\n|\r|\n/);
+  const lines = text.split(/\r\n|\r|\n/, JEPSEN_LIMITS.lines + 1);
+  if (lines.length > JEPSEN_LIMITS.lines)
+    throw new UnusableEntry(`line ${lines.length}`, pastLimit('the file has', JEPSEN_LIMITS.lines, 'lines'));
   if (syntax === 'edn') return ednEntries(withoutBrackets(lines));
   const isArray =
     lines
@@ -47,15 +61,19 @@ export function entriesOf(text: string, syntax: Syntax): Entry[] {
 }
 
 function lineEntry(line: string, place: string): Entry[] {
-  return line.trim() === '' ? [] : [entryOf(parseJson(line, place), place)];
+  return line.trim() === '' ? [] : [entryOf(parseJson(line, place, 1), place)];
 }
 
 function arrayEntries(text: string): Entry[] {
-  const items = parseJson(text, 'the array') as readonly unknown[];
+  const items = parseJson(text, 'the array', 2) as readonly unknown[];
   return items.map((item, i) => entryOf(item, `entry ${i + 1}`));
 }
 
-function parseJson(text: string, place: string): unknown {
+const TOO_DEEP = pastLimit('a value is nested', HISTORY_LIMITS.depth, 'levels deep');
+
+/** @param around how many brackets are open where an entry's value begins. */
+function parseJson(text: string, place: string, around: number): unknown {
+  if (shapeOfJson(text).depth > around + HISTORY_LIMITS.depth) throw new UnusableEntry(place, TOO_DEEP);
   try {
     return JSON.parse(text);
   } catch (error) {
@@ -68,17 +86,47 @@ function withoutBrackets(lines: readonly string[]): readonly string[] {
   const hasData = (line: string): boolean => /^[\s,]*[^\s,;]/.test(line);
   const [first, last] = [lines.findIndex(hasData), lines.findLastIndex(hasData)];
   const opening = /^\s*[[(]/;
-  const closing = /[\])]\s*(?:;[^"]*)?$/;
   if (!opening.test(lines[first] ?? '')) return lines;
-  if (!closing.test(lines[last] ?? ''))
+  const closing = closingIn(lines[last] ?? '');
+  if (closing === undefined)
     throw new UnusableEntry(`line ${last + 1}`, 'the file ends before its first bracket is closed');
-  const opened = lines.with(first, lines[first]?.replace(opening, '') ?? '');
-  return opened.with(last, opened[last]?.replace(closing, '') ?? '');
+  const cut = lines.with(last, lines[last]?.slice(0, closing) ?? '');
+  return cut.with(first, cut[first]?.replace(opening, '') ?? '');
 }
 
-/** Also reads the numbers that Clojure adds to EDN. */
+/** Returns the position of the bracket that ends a line, apart from a comment. */
+function closingIn(line: string): number | undefined {
+  const afterStrings = line.lastIndexOf('"') + 1;
+  const at = line.slice(afterStrings).search(/[\])]\s*(?:;|$)/);
+  return at === -1 ? undefined : afterStrings + at;
+}
+
+/** The EDN parser has met a limit. It doesn't know the line. */
+class PastLimit extends Error {}
+
+/** Also reads the numbers that Clojure adds to EDN, and enforces our limits. */
 class ClojureParser extends EDNListParser {
+  /** The mode outside of strings and comments, in which `state` is the current word. */
+  readonly #wordMode = this.mode;
+
+  override next(text: string): ReturnType<EDNListParser['next']> {
+    const values: ReturnType<EDNListParser['next']> = [];
+    for (let at = 0; at < text.length && !this.isDone(); at += PIECE_CHARACTERS) {
+      values.push(...super.next(text.slice(at, at + PIECE_CHARACTERS)));
+      if (this.mode === this.#wordMode) this.#checkLimits();
+    }
+    return values;
+  }
+
+  #checkLimits(): void {
+    // The entry's map is open too.
+    if (this.stack.length > HISTORY_LIMITS.depth + 1) throw new PastLimit(TOO_DEEP);
+    if (this.state.length > JEPSEN_LIMITS.wordCharacters)
+      throw new PastLimit(pastLimit('a word has', JEPSEN_LIMITS.wordCharacters, 'characters'));
+  }
+
   override match(): void {
+    this.#checkLimits();
     // `##Inf` and `##NaN` aren't tags. They stay text, because a NaN that was read must equal the one that was written.
     const value = this.state.startsWith('##') ? this.state : clojureNumber(this.state);
     if (value === undefined) super.match();
@@ -111,8 +159,8 @@ function ednEntries(lines: readonly string[]): Entry[] {
   const parse = (text: string, place: string): unknown[] => {
     try {
       return parser.next(text) as unknown[];
-    } catch {
-      throw new UnusableEntry(place, 'not valid EDN');
+    } catch (error) {
+      throw new UnusableEntry(place, error instanceof PastLimit ? error.message : 'not valid EDN');
     }
   };
   const entries: Entry[] = [];
