@@ -9,6 +9,9 @@ import { DAY_MS, fromLocal, isZone, offsetAt, toLocal } from './zones.ts';
 /** Which number comes first in a numeric date. */
 export type DayOrder = 'day' | 'month';
 
+/** A longer text isn't a date. Our patterns would need time with the square of its length. */
+export const MAX_DATE_CHARACTERS = 200;
+
 /** A time at the end of the text, with an optional zone: `9:14`, `09:14:30.5`, `9:14 PM`. */
 const TIME = new RegExp(
   [
@@ -78,6 +81,7 @@ interface Parts {
 }
 
 function read(text: string): Parts | undefined {
+  if (text.trim().length > MAX_DATE_CHARACTERS) return undefined;
   const plain = text.normalize('NFKC').trim();
   const time = TIME.exec(plain);
   // The text around the date may name the weekday, but must not contain other numbers.
@@ -109,7 +113,8 @@ function dayOf(
 
 /** Returns `undefined` for a date that doesn't exist. */
 function dayMsOf(year: string, month: string | number | undefined, day: string): number | undefined {
-  if (month === undefined) return undefined;
+  // `Date.UTC` would read the year 0026 as 1926.
+  if (month === undefined || /^00\d\d$/.test(year)) return undefined;
   const date = new Date(
     Date.UTC(Number(year) + (year.length === 2 ? 2000 : 0), Number(month) - 1, Number(day)),
   );
