@@ -1,8 +1,8 @@
 /* A step that asks a question folds our answer under "One design". Its last paragraph links to the library. */
 
-/** The fold, with its Markdown. */
+/** The fold, with its Markdown. As in a browser, a fold that is never closed hides the rest. */
 export const DESIGN_FOLD: RegExp =
-  /<details>\s*<summary>(?:One design|一种设计)<\/summary>([^]*?)<\/details>/;
+  /<details>\s*<summary>(?:One design|一种设计)<\/summary>([^]*?)(?:<\/details>|$)/;
 
 /** The paragraph that names the library's function, with that name and the file's relative path. */
 const LIBRARY_LINK = /^(?:In the library: |库中的实现：)\[`([^`]+)`\]\(([^)\s]+)\)[.。](?:\r?\n){0,2}/gm;

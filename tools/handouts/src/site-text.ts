@@ -6,19 +6,20 @@
  * - `<!-- site: … -->` is text that only the site shows.
  */
 
-const SPAN = /<!-- terminal -->[^]*?<!-- \/terminal -->/g;
+// A passage ends before the next one begins. Otherwise each one that is never closed would cost a search to the end.
+const SPAN = /<!-- terminal -->(?:(?!<!-- terminal -->)[^])*?<!-- \/terminal -->/g;
 /** A course marks its points and dates, also in headings. */
-const VALUE_MARKER = /<!--\/?value[^>]*-->/g;
+const VALUE_MARKER = /<!--\/?value[^<>]*-->/g;
 const BLOCK_END = '<!-- terminal only -->';
-const SITE_ONLY = /<!-- site: ([^]*?) -->/g;
+const SITE_ONLY = /<!-- site: ((?:(?!<!-- site: )[^])*?) -->/g;
 /** A sample of output, with the comment that names its command. */
-const SAMPLE = /<!-- npx lockstep (.*) -->\n(```text\n[^]*?```)/g;
+const SAMPLE = /<!-- npx lockstep ((?:(?!<!--).)*?) -->\n(```text\n[^]*?```)/g;
 const LIST_ITEM = /^(?:[-*] |\d+\. )/;
 /** A sentence ends at a full stop outside of code. A table's row counts as one sentence. */
-const SENTENCE = /^\|.*\n?|(?:`[^`]*`|[^`])+?(?:[.?!](?:\s+|$(?![^]))|[。？！]|\n\n|$(?![^]))/gm;
+const SENTENCE = /^\|.*\n?|(?:`[^`]*`|[^])+?(?:[.?!](?:\s+|$(?![^]))|[。？！]|\n\n|$(?![^]))/gm;
 
 /** The row of a handout's first table that links to the lab's library and suite. */
-const OUR_CODE_ROW = /^\|.*\/libs\/[\w-]+\/README\.md\).*suite\/README\.md\).*\n/m;
+const OUR_CODE_ROW = /^\|(?=.*\/libs\/[\w-]+\/README\.md\))(?=.*suite\/README\.md\)).*\n/m;
 
 /** Removes a handout's links to our code. Neither the site nor a course has the library, which is a solution. */
 export function withoutOurCode(handout: string): string {
@@ -62,8 +63,8 @@ export function withRunnableCommands(text: string, canRun: (command: string) => 
     .replace(SAMPLE, (_, command: string, sample: string) =>
       canRun(command) ? `\`npx lockstep ${command}\`` : sample,
     )
-    .replace(/^```sh\n[^]*?^```$/gm, '')
-    .split(/(^```[^]*?^```$|\n\n+)/m)
+    .replace(/^```sh\n(?:(?!^```)[^])*?^```$/gm, '')
+    .split(/(^```(?:(?!^```)[^])*?^```$|\n\n+)/m)
     .map((block) =>
       block.startsWith('```') ? block : block.replace(SENTENCE, (one) => (isKept(one) ? one : '')),
     )

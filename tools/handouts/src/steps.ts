@@ -29,6 +29,9 @@ export interface Section {
   readonly steps: readonly Step[];
 }
 
+/** A teacher may paste pictures into a handout as text. Ours have about 50 KiB. */
+export const HANDOUT_LIMIT = { mib: 4, of: 'a handout' } as const;
+
 /** Marks a step that adds tests, but needs no new code. */
 export const HARDER_FAULTS = '<!-- harder faults -->';
 
@@ -43,7 +46,7 @@ export const WHEN_DONE = '<!-- when done -->';
 
 /** A step begins with `**7. Title.**`, or with `<!-- step: Title. Tests: … -->` if readers shouldn't see a number. */
 const NUMBERED = /^\*\*(\d+[a-z]?(?:\.\d+)?)\. ([^]+?)\*\*/;
-const UNNUMBERED = /^<!-- step: (.+?)(?:[.。].*)?-->/;
+const UNNUMBERED = /^<!-- step: (?=.+-->)(.+?)(?:[.。].*)?-->/;
 /** A list of tests, up to the end of its paragraph. */
 const TEST_LIST = /(?:\bTests:|测试：)[^]*?(?:\n\s*\n|$)/g;
 
@@ -60,7 +63,7 @@ export function sectionsOf(handout: string, parts: readonly PartTests[]): Sectio
     tests.map(({ id }) => ({ id, part, block: ownerOf(id, all) })),
   );
   return sections.map(([head, ...blocks]) => {
-    const [, title = '', text = head.text] = /^#{1,2} +(.*)\n([^]*)/.exec(head.text) ?? [];
+    const [, title = '', text = head.text] = /^#{1,2} +([^\n]*)\n([^]*)/.exec(head.text) ?? [];
     const part = commonest(
       owners.filter(({ block }) => blocks.some((one) => one === block)).map((one) => one.part),
     );

@@ -1,6 +1,7 @@
-import { sectionsOf, stepsOf, type Section, type Step } from '@lockstep/handouts/steps';
+import { readLimited } from '@lockstep/files';
+import { HANDOUT_LIMIT, sectionsOf, stepsOf, type Section, type Step } from '@lockstep/handouts/steps';
 import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { courseFolder, isStudentEdition, ORIGINALS } from '../system/installation.ts';
 import { said, type Io } from '../terminal/io.ts';
@@ -25,7 +26,11 @@ export function findHandout(
 /** Returns a lab's English handout, or an empty string if it has none. */
 export function readHandout(lab: Pick<LabInfo, 'id' | 'folder'>): string {
   const path = findHandout(lab);
-  return path === undefined ? '' : readFileSync(path, 'utf8');
+  return path === undefined ? '' : textOf(path);
+}
+
+function textOf(handout: string): string {
+  return readLimited(handout, HANDOUT_LIMIT).toString();
 }
 
 /** Lists the sections of a lab's handout, in this language if it's translated. See {@link withEnglishEdits}. */
@@ -33,7 +38,7 @@ export function readSections(lab: LabInfo, language?: string): readonly ShownSec
   const path = findHandout(lab, language);
   const parts = lab.firstSteps === undefined ? lab.parts : [lab.firstSteps, ...lab.parts];
   if (path === undefined) return [];
-  const read = (file: string): Section[] => sectionsOf(readFileSync(file, 'utf8'), parts);
+  const read = (file: string): Section[] => sectionsOf(textOf(file), parts);
   const originalOf = (file: string): string => join(ROOT, ORIGINALS, 'labs', lab.id, basename(file));
   const english = join(dirname(path), 'README.md');
   const canCompare = [english, originalOf(english), originalOf(path)].every((file) => existsSync(file));

@@ -1,3 +1,5 @@
+import { readLimited } from '@lockstep/files';
+import { HANDOUT_LIMIT } from '@lockstep/handouts/steps';
 import { REPO_ROOT } from '@lockstep/runner';
 import { markup } from '@lockstep/simulator/text';
 import { Marked, Renderer, type RendererObject } from 'marked';
@@ -41,19 +43,21 @@ const LESSONS_LINK = /(?:^|\/)site\.md#(?:lessons|导览)$/;
 /** Matches the page with a lab's limits in a link. Without the page's name, the link leads to that lab's handout. */
 const LIMITS_PAGE = /\blimits(\.[\w-]+)?\.md/;
 
+function textOf(document: string): string {
+  return readLimited(document, HANDOUT_LIMIT).toString();
+}
+
 /** Returns the path of a handout's page of limits, relative to the handout. */
 export function findLimits(path: string): string | undefined {
-  return limitsPages(basename(path), readFileSync(path, 'utf8')).find((page) =>
-    existsSync(join(dirname(path), page)),
-  );
+  return limitsPages(basename(path), textOf(path)).find((page) => existsSync(join(dirname(path), page)));
 }
 
 /** Reads a document as the site shows it. A handout's page of limits becomes its last section. */
 export function readDocument(path: string, setting: Setting): string {
-  let text = withoutLibraryLinks(readFileSync(path, 'utf8'), (file) => existsSync(join(dirname(path), file)));
+  let text = withoutLibraryLinks(textOf(path), (file) => existsSync(join(dirname(path), file)));
   const page = findLimits(path);
   if (page !== undefined) {
-    const limits = readFileSync(join(dirname(path), page), 'utf8')
+    const limits = textOf(join(dirname(path), page))
       .replace(/^\uFEFF?#/gm, '##')
       .replaceAll('](README', `](${dirname(page)}/README`);
     text = `${text.replaceAll(`](${page}`, '](limits.md')}\n${limits}`;

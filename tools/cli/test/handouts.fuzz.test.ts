@@ -1,0 +1,107 @@
+import { designIn } from '@lockstep/handouts/design';
+import { questionIn } from '@lockstep/handouts/question';
+import {
+  limitsPages,
+  siteText,
+  withoutWatchCommands,
+  withRunnableCommands,
+} from '@lockstep/handouts/site-text';
+import { sectionsOf, stepsOf } from '@lockstep/handouts/steps';
+import * as fc from 'fast-check';
+import { expect } from 'vitest';
+import { damagedText } from '../../../test-harness/test/damage.ts';
+import { fuzz } from '../../../test-harness/test/fuzz.ts';
+import { foldsIn } from '../src/terminal/folds.ts';
+
+const TESTS = ['kv/A/one', 'kv/A/two', 'kv/A/three'];
+const PARTS = [{ id: 'A', tests: TESTS.map((id) => ({ id })) }];
+
+const HANDOUT = `# A store
+
+| [our code](../../libs/kv/README.md) | [the suite](suite/README.md) | [limits](../raft/limits.md) |
+
+## Part A <!--value points-->(10 points)<!--/value-->
+
+**1. Answer a get.** Run \`npx lockstep test kv\`. <!-- site: Press Run. -->
+
+**Question:** What if the key is missing?
+
+<details><summary>Hint 1: the map</summary>
+
+Use a map. Tests: \`kv/A/one\`.
+
+</details>
+
+<!-- step: Retry. Tests: \`kv/A/two\` -->
+- Add \`--watch\`. <!-- terminal only -->
+
+Then <!-- terminal -->type it --watch<!-- /terminal --> and pass \`kv/A/three\`.
+
+<details><summary>One design</summary>
+
+Number the calls.
+
+</details>
+
+<!-- npx lockstep demo lost -->
+\`\`\`text
+lost
+\`\`\`
+`;
+
+const WORDS = [
+  ...'`*#|a. \n\r。'.split(''),
+  ...[
+    '\n```\n',
+    '\n```sh\n',
+    '\n```text\n',
+    '\n## a\n',
+    '\n**2. A.**\n',
+    '**2. ',
+    'Tests:',
+    '`kv/A/two`',
+    '**Question:**',
+  ],
+  ...[
+    '<!-- terminal -->',
+    '<!-- /terminal -->',
+    '<!-- terminal only -->\n',
+    '<!-- site: ',
+    '<!-- step: ',
+    '<!--value',
+    ' -->',
+  ],
+  ...[
+    '<details>',
+    '</details>',
+    '<summary>',
+    '</summary>',
+    '<!-- npx lockstep ',
+    '`npx ',
+    '/libs/a/README.md)',
+  ],
+];
+
+const handouts = damagedText(fc.constant(HANDOUT), WORDS);
+
+fuzz('in a damaged handout, the steps are in order, and no test is in two', handouts, ({ text }) => {
+  const steps = stepsOf(text, PARTS);
+  expect(steps.every(({ line }, i) => line > (steps[i - 1]?.line ?? 0))).toBe(true);
+  const tests = steps.flatMap((step) => step.tests);
+  expect(tests).toEqual([...new Set(tests)]);
+});
+
+fuzz("a damaged step's question, folds and design are parts of it", handouts, ({ text: handout }) => {
+  for (const { text } of sectionsOf(handout, PARTS).flatMap(({ steps }) => steps.slice(0, 5))) {
+    expect(questionIn(text)?.length ?? 0).toBeLessThanOrEqual(text.length);
+    expect(foldsIn(text).reduce((sum, fold) => sum + fold.text.length, 0)).toBeLessThanOrEqual(text.length);
+    expect(() => designIn(text)).not.toThrow();
+  }
+});
+
+fuzz("the site's text of a damaged handout only loses passages", handouts, ({ text }) => {
+  const shown = withRunnableCommands(siteText(text), () => false);
+  expect(shown.length).toBeLessThanOrEqual(text.length);
+  expect(withoutWatchCommands(text).length).toBeLessThanOrEqual(text.length);
+  expect(limitsPages('README.md', text)).toContain('limits.md');
+});
