@@ -1,5 +1,6 @@
 import { SOURCE_PATH } from '@lockstep/handouts/files';
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { excessInRun, FIRST_ISSUE_ONLY } from '@lockstep/simulator/failure';
+import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
 import * as z from 'zod';
 
 /** The format of a run that is shared as a file or a link. */
@@ -8,8 +9,9 @@ export const SHARED_RUN_VERSION = 'lockstep-run/1';
 /** The part of a link that comes before the run. */
 const LINK = '#/run/';
 /** The size limits for a link and its content. They are far above what any lab's solution needs. */
-const MAX_LINK = 1 << 20;
-const MAX_BYTES = 1 << 24;
+export const LINK_LIMITS = { mib: 1, unpackedMib: 16 } as const;
+/** A piece unpacks to at most a thousand times this size. */
+const PIECE_BYTES = 4096;
 
 const name = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/);
 
@@ -36,6 +38,8 @@ export const sharedRunSchema = z.strictObject({
     .describe("The source files of any lower layers that use the student's own code, keyed by lab."),
   traceHash: z.string().max(16).optional().describe("The run's trace hash at the time it was shared."),
 });
+
+const anyVersion = z.object({ version: z.string().startsWith('lockstep-run/') });
 
 /** A run with all the code that it needs, whether it passes or fails. */
 export type SharedRun = z.infer<typeof sharedRunSchema>;
@@ -64,15 +68,37 @@ export function linkTo(address: string, run: SharedRun): string {
 export function parseLink(link: string): SharedRun | undefined {
   const data = dataIn(link);
   if (data === undefined) return undefined;
-  if (data.length > MAX_LINK) throw new NotASharedRun('is longer than 1 MiB; share the run as a file');
+  if (data.length > LINK_LIMITS.mib << 20)
+    throw new NotASharedRun(`is longer than ${LINK_LIMITS.mib} MiB; share the run as a file`);
   let json: unknown;
   try {
-    const text = atob(data.replaceAll('-', '+').replaceAll('_', '/'));
-    json = JSON.parse(strFromU8(inflateSync(strToU8(text, true), { out: new Uint8Array(MAX_BYTES) })));
-  } catch {
+    json = parseJson(unpack(strToU8(atob(data.replaceAll('-', '+').replaceAll('_', '/')), true)));
+  } catch (error) {
+    if (error instanceof NotASharedRun) throw error;
     throw new NotASharedRun('is incomplete; some chat programs cut long links, so ask for the run as a file');
   }
   return checked(json);
+}
+
+/** Unpacks piece by piece, and stops at the limit. */
+function unpack(packed: Uint8Array): string {
+  const decoder = new TextDecoder();
+  let [text, bytes] = ['', 0];
+  const inflate = new Inflate((piece, isLast) => {
+    bytes += piece.length;
+    if (bytes > LINK_LIMITS.unpackedMib << 20)
+      throw new NotASharedRun(`unpacks to more than ${LINK_LIMITS.unpackedMib} MiB; share the run as a file`);
+    text += decoder.decode(piece, { stream: !isLast });
+  });
+  for (let at = 0; at < packed.length; at += PIECE_BYTES)
+    inflate.push(packed.subarray(at, at + PIECE_BYTES), at + PIECE_BYTES >= packed.length);
+  return text;
+}
+
+function parseJson(text: string): unknown {
+  const excess = excessInRun(text);
+  if (excess !== undefined) throw new NotASharedRun(excess);
+  return JSON.parse(text);
 }
 
 /**
@@ -81,14 +107,15 @@ export function parseLink(link: string): SharedRun | undefined {
  * @throws {@link NotASharedRun}
  */
 export function parseSharedRun(text: string): SharedRun | undefined {
-  let json: { readonly version?: unknown } | string | null;
+  let json: unknown;
   try {
-    json = JSON.parse(text.replace(/^\ufeff/, ''));
-  } catch {
+    json = parseJson(text.replace(/^\ufeff/, ''));
+  } catch (error) {
+    if (error instanceof NotASharedRun) throw error;
     return parseLink(text);
   }
   if (typeof json === 'string') return parseLink(json);
-  return String(json?.version).startsWith('lockstep-run/') ? checked(json) : undefined;
+  return anyVersion.safeParse(json).success ? checked(json) : undefined;
 }
 
 /** Finds a link's data in a message or a shortcut file, even if a mail program has wrapped or quoted its lines. */
@@ -101,7 +128,7 @@ function dataIn(text: string): string | undefined {
 }
 
 function checked(json: unknown): SharedRun {
-  const { data, error } = sharedRunSchema.safeParse(json);
+  const { data, error } = sharedRunSchema.safeParse(json, FIRST_ISSUE_ONLY);
   if (data !== undefined) return data;
   const path = error.issues[0]?.path.join('.') ?? '';
   if (path === 'version')

@@ -11,6 +11,7 @@ export {
 export type { Failure, FailureContext } from './failure-file.ts';
 export { contradictsSchema, phraseSchema, quickPhraseSchema } from './phrase-schema.ts';
 export { NotAFailureFile, parseFailure } from './parse-failure.ts';
+export { excessInRun, FIRST_ISSUE_ONLY, RUN_FILE_LIMITS } from './run-file-limits.ts';
 export { upgradeBoundName } from '../migrations/bound-names.ts';
 export { upgradeViolation, type StoredViolation } from '../migrations/violation.ts';
 export { BROKEN_LOG, expectationOf, headline, propertyOf } from '../suite/properties.ts';

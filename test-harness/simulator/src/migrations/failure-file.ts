@@ -2,6 +2,7 @@ import type { Phrase, Value } from '@lockstep/sentences';
 import * as z from 'zod';
 import { failureSchema, REVISION, type Failure } from '../failure/failure-file.ts';
 import { phraseSchemaOf } from '../failure/phrase-schema.ts';
+import { FIRST_ISSUE_ONLY } from '../failure/run-file-limits.ts';
 import { cutPhrase, isPhrase } from '../trace/bounded.ts';
 import { upgradeEvent } from './event.ts';
 import { upgradeViolation } from './violation.ts';
@@ -23,7 +24,7 @@ type OlderFailure = z.infer<typeof olderSchema>;
 /** Validates a failure file of any revision, and upgrades it to today's. */
 export function upgradeFailure(json: { readonly revision?: unknown }): z.ZodSafeParseResult<Failure> {
   const isOlder = json.revision === undefined || json.revision === 2;
-  return isOlder ? olderSchema.transform(toRevision3).safeParse(json) : failureSchema.safeParse(json);
+  return (isOlder ? olderSchema.transform(toRevision3) : failureSchema).safeParse(json, FIRST_ISSUE_ONLY);
 }
 
 function toRevision3(older: OlderFailure): Failure {

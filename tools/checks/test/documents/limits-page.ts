@@ -3,6 +3,14 @@ import { MAX_BUNDLE_CHARS } from '../../../../test-harness/runner/src/bundle/bui
 import { OTHER_LIMITS } from '../../../../test-harness/runner/src/submission/other-files.ts';
 import { INGEST_LIMITS } from '../../../../test-harness/runner/src/submission/sources.ts';
 import { BACKUP_LIMITS } from '../../../cluster/src/backup/header.ts';
+import { HISTORY_LIMITS } from '../../../../libs/linearizability/src/history-limits.ts';
+import { RUN_FILE_LIMITS } from '../../../../test-harness/simulator/src/failure/run-file-limits.ts';
+import { JEPSEN_LIMITS } from '../../../cli/src/histories/jepsen/entries.ts';
+import { MAX_JEPSEN_MB } from '../../../cli/src/histories/read-history.ts';
+import { TEACHERS_FILE_LIMIT } from '../../../grader/src/formats/tables.ts';
+import { MAX_DATE_CHARACTERS } from '../../../grader/src/time/moments.ts';
+import { HANDOUT_LIMIT } from '../../../handouts/src/steps.ts';
+import { LINK_LIMITS } from '../../../site/src/shared-run.ts';
 
 type Row = readonly [what: string, limit: string];
 
@@ -21,6 +29,30 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ['nested folders', count(INGEST_LIMITS.depth, 'levels')],
     ["a file's name", count(INGEST_LIMITS.nameCharacters, 'characters')],
     ["a file's path", count(INGEST_LIMITS.pathCharacters, 'characters')],
+  ],
+
+  "a teacher's files": [
+    ['settings, a roster, a gradebook or another list', count(TEACHERS_FILE_LIMIT.mib, 'MiB')],
+    ["a date; a longer text isn't read as one", count(MAX_DATE_CHARACTERS, 'characters')],
+    ['a handout', count(HANDOUT_LIMIT.mib, 'MiB')],
+  ],
+
+  'a history': [
+    ['the file', count(HISTORY_LIMITS.characters, 'characters')],
+    ['operations', count(HISTORY_LIMITS.operations)],
+    ['one operation', count(HISTORY_LIMITS.operationCharacters, 'characters')],
+    ['nested lists and objects in a value', count(HISTORY_LIMITS.depth, 'levels')],
+    ['a Jepsen history', count(MAX_JEPSEN_MB, 'MB')],
+    ["a Jepsen history's lines", count(JEPSEN_LIMITS.lines)],
+    ['a keyword, symbol or number in EDN', count(JEPSEN_LIMITS.wordCharacters, 'characters')],
+  ],
+
+  'a failure file or a shared run': [
+    ['the file', count(RUN_FILE_LIMITS.size.mib, 'MiB')],
+    ['JSON values', count(RUN_FILE_LIMITS.values)],
+    ['nested arrays and objects', count(RUN_FILE_LIMITS.depth, 'levels')],
+    ['a link', count(LINK_LIMITS.mib, 'MiB')],
+    ['a link, unpacked', count(LINK_LIMITS.unpackedMib, 'MiB')],
   ],
 
   'the record of a failed run': [],

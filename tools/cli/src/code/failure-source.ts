@@ -1,11 +1,13 @@
+import { FileTooLarge, readLimited } from '@lockstep/files';
 import { COMPARED_MAJORS, type Bundle } from '@lockstep/test-harness/runner';
 import {
   NotAFailureFile,
   parseFailure,
+  RUN_FILE_LIMITS,
   type Failure,
   type FailureContext,
 } from '@lockstep/test-harness/trace';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { projectFolders } from '../system/project-folders.ts';
 import { UsageError } from '../terminal/exit.ts';
@@ -15,8 +17,9 @@ import type { ImplementationOptions } from './load.ts';
 export function readFailure(file: string): Failure {
   let text: string;
   try {
-    text = readFileSync(resolve(file), 'utf8');
-  } catch {
+    text = readLimited(resolve(file), RUN_FILE_LIMITS.size).toString();
+  } catch (error) {
+    if (error instanceof FileTooLarge) throw new UsageError(error.message);
     throw new UsageError(`Can't read ${file}. Check that the file exists.`);
   }
   try {

@@ -9,6 +9,7 @@ import { BrokenWork, UsageError } from '../terminal/exit.ts';
 import { asInternalError, InternalError } from '../terminal/internal-error.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { replayCommand } from './failure-view.ts';
+import { UnfitPlan } from './run-again.ts';
 import { MissingTest, runOfFile, type RunChoice, type WantedRun } from './wanted-run.ts';
 
 /** The run of a failure file, as this version of Lockstep has executed it. */
@@ -50,7 +51,8 @@ export async function openFailure(
   } catch (error) {
     // The test of another version may have had another kind of plan.
     const isOtherVersion = failure.lockstepVersion !== wanted.context.lockstepVersion;
-    if (!(error instanceof InternalError) || !isOtherVersion || choice.rerun === true) throw error;
+    const hasTestThrown = error instanceof UnfitPlan || error instanceof InternalError;
+    if (!hasTestThrown || !isOtherVersion || choice.rerun === true) throw error;
     io.err(said(io, "This version of the test can't repeat the stored run."));
     return { shows: 'record' };
   }

@@ -2,8 +2,18 @@ import { changedByLooks, jobBase, type Loaded } from '@lockstep/runs';
 import { runJob, type AskedRun, type Job, type Row } from '@lockstep/test-harness/runner';
 import { thinningFor, type Failure, type FailureContext } from '@lockstep/test-harness/trace';
 import type { Context } from '../code/failure-source.ts';
+import { UsageError } from '../terminal/exit.ts';
 import { asInternalError } from '../terminal/internal-error.ts';
 import type { Window } from './listing.ts';
+
+/** A stored run has a plan that its test can't play. */
+export class UnfitPlan extends UsageError {
+  constructor(test: string) {
+    super(
+      `The plan of this run doesn't fit ${test}. It's damaged, or comes from another version of that test.`,
+    );
+  }
+}
 
 /** Where the debugger stops. */
 export interface DebuggerStop {
@@ -124,8 +134,15 @@ export async function runOnce(
   settings: Settings,
 ): Promise<Row | undefined> {
   const job = { ...jobBase(loaded), runs: [asked], record: true, ...settings };
-  const { rows, internalError } = await runJob(job, () => undefined, signal === undefined ? {} : { signal });
+  const run = (one: Job): ReturnType<typeof runJob> => runJob(one, () => undefined, signal && { signal });
+  const { rows, internalError, defects } = await run(job);
+  // A plan comes from a file, and has no schema. If the test works with a plan of its own, the file is at fault.
+  const { plan, ...withoutPlan } = asked;
+  const isPlanSuspect = defects !== undefined && plan !== undefined && settings.debug === undefined;
+  const isPlanUnfit =
+    isPlanSuspect && (await run({ ...job, runs: [withoutPlan] })).internalError === undefined;
   if (signal?.aborted === true) return undefined;
+  if (isPlanUnfit) throw new UnfitPlan(asked.test);
   if (internalError !== undefined) throw asInternalError(internalError);
   return rows[0];
 }

@@ -1,14 +1,14 @@
 /* Turns a link or a file from the site into a run on this machine. */
-import { writeWhole } from '@lockstep/files';
+import { readLimited, writeWhole } from '@lockstep/files';
 import type { Files } from '@lockstep/handouts/files';
 import { engine, failureContext, findLayer, toJson } from '@lockstep/runs';
 import { NotASharedRun, parseLink, parseSharedRun, type SharedRun } from '@lockstep/site/shared-run';
 import { decodeLossy } from '@lockstep/test-harness/decode';
-import { digestSources } from '@lockstep/test-harness/load';
+import { digestSources, INGEST_LIMITS } from '@lockstep/test-harness/load';
 import { buildSources, hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
-import { visibleText } from '@lockstep/test-harness/trace';
-import { existsSync, readFileSync } from 'node:fs';
+import { RUN_FILE_LIMITS, visibleText } from '@lockstep/test-harness/trace';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { bugFile } from '../labs/catalogue.ts';
@@ -19,6 +19,15 @@ import { fileApart, type RunChoice, type WantedRun } from './wanted-run.ts';
 
 const FOLDER = join('.lockstep', 'shared');
 
+/** A name is too long or invalid, or is both a file's and a folder's. */
+const IMPOSSIBLE_PATH: ReadonlySet<unknown> = new Set([
+  'ENAMETOOLONG',
+  'EINVAL',
+  'EEXIST',
+  'EISDIR',
+  'ENOTDIR',
+]);
+
 function isLink(source: string): boolean {
   return source.includes('#/run/');
 }
@@ -27,7 +36,7 @@ function isLink(source: string): boolean {
 export function readSharedRun(source: string): SharedRun | undefined {
   try {
     if (isLink(source)) return parseLink(source);
-    return parseSharedRun(decodeLossy(readFileSync(resolve(source))));
+    return parseSharedRun(decodeLossy(readLimited(resolve(source), RUN_FILE_LIMITS.size)));
   } catch (error) {
     if (!(error instanceof NotASharedRun)) return undefined;
     throw new UsageError(`${isLink(source) ? 'The link' : source} ${visibleText(error.message)}.`);
@@ -146,8 +155,18 @@ async function checkImports(lab: LabInfo, files: Files, tests: readonly string[]
 
 /** Writes the sources to a folder named after their content, so that they can't overwrite anyone's work. */
 function unpack(files: Files): string {
-  const folder = join(FOLDER, digestSources(Object.entries(files)).slice(0, 12));
-  for (const [path, text] of Object.entries(files)) writeWhole(resolve(folder, path), text);
+  const entries = Object.entries(files);
+  if (entries.length > INGEST_LIMITS.files)
+    throw new UsageError(`This run has more than ${INGEST_LIMITS.files} files, the limit for a submission.`);
+  const folder = join(FOLDER, digestSources(entries).slice(0, 12));
+  for (const [path, text] of entries) {
+    try {
+      writeWhole(resolve(folder, path), text);
+    } catch (error) {
+      if (!IMPOSSIBLE_PATH.has((error as NodeJS.ErrnoException).code)) throw error;
+      throw new UsageError(`This run has a file that can't exist on this machine: ${path.slice(0, 200)}`);
+    }
+  }
   return folder;
 }
 

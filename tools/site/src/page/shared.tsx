@@ -7,9 +7,6 @@ import { useLoaded } from './context.ts';
 import { RunPane, Viewer, Waiting } from './run-pane.tsx';
 import { say } from '@lockstep/viewer/page/words';
 
-/** A file larger than this can't be a run. */
-const MAX_BYTES = 64 << 20;
-
 /** The page for a run from a link or a file. It never touches the reader's own work. */
 export function SharedPage({ source }: { readonly source: string | File }): VNode {
   const { value, error } = useLoaded(() => read(source), []);
@@ -61,10 +58,11 @@ export function SharedPage({ source }: { readonly source: string | File }): VNod
 
 /** Reads a shared run, or the recording in a failure file from the command line. */
 async function read(source: string | File): Promise<SharedRun | RunView> {
-  const { parseFailure, parseLink, parseSharedRun, viewOfFile } = await loadFormats();
+  const { parseFailure, parseLink, parseSharedRun, RUN_FILE_LIMITS, viewOfFile } = await loadFormats();
   const name = typeof source === 'string' ? say('This link') : source.name;
-  if (typeof source !== 'string' && source.size > MAX_BYTES)
-    throw new Error(say('{1} is too large to be a run.', name));
+  const { mib } = RUN_FILE_LIMITS.size;
+  if (typeof source !== 'string' && source.size > mib << 20)
+    throw new Error(say('{1} is larger than {2} MiB, the limit for a run.', name, mib));
   const text = typeof source === 'string' ? source : await source.text();
   try {
     return (

@@ -1,0 +1,121 @@
+import { formatNamed, HISTORY_LIMITS, HistoryReader, type SomeFormat } from '@lockstep/linearizability';
+import { readFileSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { lockstep, lockstepProcess, makeFolder } from './run-cli.ts';
+
+const nested = (depth: number): string => `${'['.repeat(depth)}0${']'.repeat(depth)}`;
+
+/** Runs a command beside a file named `input`, and returns its refusal on one line. */
+async function refusalOf(args: readonly string[], input = '', size?: number): Promise<string> {
+  const cwd = makeFolder({ input });
+  // The rest of the file is a hole, which takes no room.
+  if (size !== undefined) truncateSync(join(cwd, 'input'), size);
+  const here = args.map((arg) => (arg === 'input' ? join(cwd, arg) : arg));
+  const { status, err } = await lockstep(here, { cwd });
+  expect(status, err).toBe(2);
+  return err.replace(/\s+/g, ' ');
+}
+
+describe('a history', () => {
+  const forms: Readonly<Record<string, (value: string) => string>> = {
+    'JSON lines': (value) => `{"client":1,"op":"put","arg":${value},"call":1,"ret":2}`,
+    'an array': (value) => `[{"client":1,"op":"put","arg":${value},"call":1,"ret":2}]`,
+    "Jepsen's JSON lines": (value) => `{"type":"invoke","process":0,"f":"write","value":${value}}`,
+    "Jepsen's array": (value) => `[{"type":"invoke","process":0,"f":"write","value":${value}}]`,
+    EDN: (value) => `{:type :invoke :process 0 :f :write :value ${value}}`,
+  };
+
+  test.for(Object.entries(forms))(
+    'in %s may nest a value 100 levels deep, and no deeper',
+    async ([, form]) => {
+      const refusal = (depth: number): Promise<string> => refusalOf(['check', 'input'], form(nested(depth)));
+      expect(await refusal(100)).not.toContain('nested');
+      for (const depth of [101, 20_000])
+        expect(await refusal(depth)).toContain('nested more than 100 levels deep');
+    },
+  );
+
+  test('in EDN may have a long string, but no long word', async () => {
+    const read = (value: string): string => `{:type :invoke :process 0 :f :read :value ${value}}`;
+    expect(await refusalOf(['check', 'input'], read(`"${'a'.repeat(9000)}"`))).not.toContain('the limit');
+    expect(await refusalOf(['check', 'input'], read('a'.repeat(1e6)))).toContain('a word has more than 1000');
+  });
+
+  test.for(['\n{"arg":"', '\n[{"arg":"'])(
+    'is refused before the end of an endless operation: %j',
+    (start) => {
+      const reader = new HistoryReader(formatNamed('kv') as SomeFormat);
+      const piece = 'a'.repeat(HISTORY_LIMITS.operationCharacters / 2);
+      reader.push(start + piece);
+      expect(() => reader.push(piece)).toThrow('Line 2: an operation has more than 16000000 characters');
+    },
+  );
+
+  test('is refused if a string of a million escaped quotes is never closed', async () => {
+    const line = `{"call":1234567890123456789,"arg":"${'\\"'.repeat(1e6)}`;
+    expect(await refusalOf(['check', 'input'], line)).toContain('line 1: not a JSON object');
+  });
+});
+
+describe('a run', () => {
+  const runWith = (fields: string): string =>
+    `{"version":"lockstep-run/1","lab":"raft","test":"raft/E/worlds","seed":"1",${fields}}`;
+  const linkWith = (json: string): string =>
+    `https://course.example/#/run/${deflateRawSync(json).toString('base64url')}`;
+
+  test('is refused if it is nested too deep, as a shared file, a link or a failure file', async () => {
+    const deep = runWith(`"plan":${nested(100_000)}`);
+    const limit = 'is nested more than 500 levels deep';
+    expect(await refusalOf(['replay', 'input'], deep)).toContain(limit);
+    expect(await refusalOf(['replay', linkWith(deep)])).toContain(limit);
+    expect(await refusalOf(['replay', 'input'], deep.replace('-run/', '-failure/'))).toContain(limit);
+  });
+
+  test('is refused if it has millions of values', async () => {
+    const wide = runWith(`"plan":[${'0,'.repeat(2e6)}0]`);
+    expect(await refusalOf(['replay', 'input'], wide)).toContain('has more than 2000000 values');
+  });
+
+  test.for(['replay', 'view'])('is refused by %s if its file is too large', async (command) => {
+    expect(await refusalOf([command, 'input'], '', 65 << 20)).toContain('is larger than 64 MiB');
+  });
+
+  test('is refused if its link unpacks to too much', async () => {
+    const link = linkWith(runWith(`"plan":"${'a'.repeat(17 << 20)}"`));
+    expect(await refusalOf(['replay', link])).toContain('The link unpacks to more than 16 MiB');
+  });
+
+  test("is refused if its plan isn't one of its test", async () => {
+    expect(await refusalOf(['replay', 'input'], runWith('"plan":{}'))).toContain("doesn't fit raft/E/worlds");
+  });
+
+  test("is refused if its files can't be written", async () => {
+    const refusal = (paths: readonly string[]): Promise<string> =>
+      refusalOf(['replay', 'input'], runWith(`"files":{${paths.map((path) => `"${path}":""`).join()}}`));
+    expect(await refusal([`${'a'.repeat(300)}.ts`])).toContain("can't exist on this machine");
+    expect(await refusal(['a.ts', 'a.ts/b.ts'])).toContain("can't exist on this machine");
+    expect(await refusal(['a.ts/b.ts', 'a.ts'])).toContain("can't exist on this machine");
+    expect(await refusal(Array.from({ length: 2001 }, (_, i) => `${i}.ts`))).toContain(
+      'more than 2000 files',
+    );
+  });
+});
+
+test('the command line exits after an internal error, although a timer is still running', async () => {
+  const cwd = makeFolder({
+    history: '{"client":1,"op":"get","out":"","call":1,"ret":2}',
+    'fault.cjs': `const { stringify } = JSON;
+      JSON.stringify = (value, ...rest) => {
+        if (value?.verdict !== 'linearizable') return stringify(value, ...rest);
+        setInterval(() => {}, 1000);
+        throw new Error('a planted fault');
+      };`,
+  });
+  const env = { NODE_OPTIONS: `--require ${JSON.stringify(join(cwd, 'fault.cjs'))}` };
+  const { status, err } = await lockstepProcess(['check', 'history', '--json'], { cwd, env });
+  expect(err).toContain('a planted fault');
+  expect(status).toBe(3);
+  expect(readFileSync(join(cwd, '.lockstep/fault.txt'), 'utf8')).toContain('a planted fault');
+});
