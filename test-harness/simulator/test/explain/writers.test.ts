@@ -97,20 +97,18 @@ describe("a field's history is suggested", () => {
     );
   }
 
-  const summary = { id: 'x', values: { index: 7 } };
-
-  test('if the wrong step changed it to a value that the first sentence names', () => {
-    expect(suspectsOf({ summary })).toEqual(['log']);
-  });
+  const opening = "n1's log lost an entry";
 
   test('if the wrong step changed it, and the first sentence names the field', () => {
-    expect(suspectsOf({ opening: "n1's log lost an entry" })).toEqual(['log']);
+    expect(suspectsOf({ opening })).toEqual(['log']);
   });
 
-  test("in no other case: not for the step's other changes, a step that may be right, or a stall", () => {
-    expect(suspectsOf({ opening: 'n1 lost an entry' })).toEqual([]);
-    expect(suspectsOf({ summary, wrong: undefined, decision: { node: 'n1', atMs: 5 } })).toEqual([]);
-    expect(suspectsOf({ summary }, 'liveness')).toEqual([]);
+  test('in no other case: not for an equal number, a step that may be right, or a stall', () => {
+    expect(suspectsOf({ summary: { id: 'x', values: { index: 7 } }, opening: 'n1 lost entry 7' })).toEqual(
+      [],
+    );
+    expect(suspectsOf({ opening, wrong: undefined, decision: { node: 'n1', atMs: 5 } })).toEqual([]);
+    expect(suspectsOf({ opening }, 'liveness')).toEqual([]);
   });
 });
 

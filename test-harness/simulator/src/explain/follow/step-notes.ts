@@ -39,7 +39,7 @@ export class StepNotes {
 
   /** Returns a step's first change of a named value, or else a rare exit or loss. Many steps have neither. */
   notable(step: Moment): CodeNote | undefined {
-    const named = this.#during(step).find((note) => this.isNamed(note));
+    const named = this.#during(step).find((note) => this.#isNamed(note));
     if (named !== undefined) return named;
     const rareNotes = this.#rarestFirst(step).filter((note) => this.#isRare(note));
     return rareNotes.find((note) => isExit(note) || isLoss(note));
@@ -92,14 +92,14 @@ export class StepNotes {
 
   /** Returns a change of a named value, or else the rarest change. */
   #mostTellingChange(rarestFirst: readonly CodeNote[], firstChange: CodeNote): CodeNote | undefined {
-    const named = rarestFirst.filter((note) => this.isNamed(note));
+    const named = rarestFirst.filter((note) => this.#isNamed(note));
     if (named.length === 0) return rarestFirst.find(isChange);
     // The step's first change is shown anyway, so any other says more.
     return named.find((note) => note !== firstChange) ?? firstChange;
   }
 
   /** True for a change to or from a value that the report names. */
-  isNamed({ before, after }: CodeNote): boolean {
+  #isNamed({ before, after }: CodeNote): boolean {
     // Counters pass through all small numbers, so only a text counts as an old value.
     const oldText = before?.startsWith('"') ? before : undefined;
     const newTokens = tokensIn(after);

@@ -5,7 +5,8 @@
  */
 import type { CodeNote } from '../../trace/change-log.ts';
 import { fieldOf } from './fields.ts';
-import type { Moment, StepNotes } from './step-notes.ts';
+import { tokensIn } from './origin.ts';
+import type { Moment } from './step-notes.ts';
 
 /** The step that went wrong, and the sentence that says how. */
 export interface Accusation {
@@ -13,17 +14,22 @@ export interface Accusation {
   readonly text: string;
 }
 
-/** Returns the first change of the wrong step whose value or field the sentence names. */
-export function suspectAmong(
-  notes: readonly CodeNote[],
-  { step, text }: Accusation,
-  steps: StepNotes,
-): CodeNote | undefined {
-  // A report that speaks of "n1's log" or of "the votes" names those fields, if the code calls them the same.
-  const words: readonly string[] = text.match(/\w+/g) ?? [];
-  return notes.find((note) => {
-    const { kind, node, atMs, name = '' } = note;
+/**
+ * Returns the first change of the wrong step whose field the sentence names, or one of whose tokens it quotes. No
+ * other value counts, because many fields hold the same index, term or node by chance.
+ */
+export function suspectAmong(notes: readonly CodeNote[], { step, text }: Accusation): CodeNote | undefined {
+  const sentence = inWords(text);
+  const quoted = tokensIn(text);
+  return notes.find(({ kind, node, atMs, name = '', before, after }) => {
     if (kind !== 'changed' || node !== step.node || atMs !== step.atMs) return false;
-    return steps.isNamed(note) || words.includes(fieldOf(name));
+    const tokens = [...tokensIn(before), ...tokensIn(after)];
+    return sentence.includes(inWords(fieldOf(name))) || tokens.some((token) => quoted.includes(token));
   });
+}
+
+/** Spells names as a sentence would, so that "n2 voted for n1" contains `votedFor`. Spaces mark the ends of words. */
+function inWords(text: string): string {
+  const words = text.match(/[A-Z]?[a-z\d]+|[A-Z]+(?![a-z])/g) ?? [];
+  return ` ${words.join(' ').toLowerCase()} `;
 }

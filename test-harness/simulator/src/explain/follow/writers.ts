@@ -55,7 +55,7 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[]
   const accusation = accusationIn(run, story);
   // A save isn't among the notes, and has no history.
   const changes = direct.filter((note) => notes.includes(note));
-  const suspect = accusation && suspectAmong(changes, accusation, steps);
+  const suspect = accusation && suspectAmong(changes, accusation);
   return oncePerLine([...direct, ...setbacks]).map((note) => ({
     ...note,
     order: orderOf(note, notes),
