@@ -1,12 +1,15 @@
 /*
  * Explains what a restart did to a field. A value that comes back gets the read that returned it, and the write behind
- * that read. Any other value that the field had before the crash gets its fate: see `saved-value.ts`.
+ * that read. Any other value that the field had before the crash gets its fate: see `saved-value.ts`. If its
+ * fate is in doubt, we list what the node read, and leave the conclusion to the student.
  */
 import type { NodeId } from '@lockstep/api';
+import { cut } from './bounded.ts';
 import { textIn, type DiskLog, type DiskRead, type DiskWrite } from './disk-log.ts';
+import { detailOf } from './detail.ts';
 import { groupBy } from './group-by.ts';
 import type { HistoryEntry } from './history.ts';
-import { preview } from './preview.ts';
+import { MAX_PREVIEW, preview } from './preview.ts';
 import { fateOf, holds, isNumbered, isUnique, searchedWords } from './saved-value.ts';
 
 /** How many of a field's parts we remember. We keep those that changed last. */
@@ -17,6 +20,9 @@ const MAX_RECOVERY = 500;
 
 /** How many of a restart's reads get a row. A log may have a key for each entry. */
 const MAX_READ_ROWS = 4;
+
+/** A longer array on a disk is a list, such as a log. */
+const MAX_TUPLE = 8;
 
 /** The time from a node's restart to its next crash. */
 interface Recovery {
@@ -84,13 +90,12 @@ export class Recoveries {
       if (!sources.has(source.read)) sources.set(source.read, source.write);
       for (const old of recovery.before) if (isRestoredBy(old, change)) restored.add(old);
     }
-    const reads = [...sources].slice(0, MAX_READ_ROWS).map(([read, write]) => readRow(read, write));
     const missing = recovery.before.filter((old) => !restored.has(old));
     const readKeys = new Set([...sources.values()].map(({ key }) => key));
     const isInDoubt = recovery.reads.length === MAX_RECOVERY;
-    const fates = missing
-      .flatMap((old) => {
-        const fate = fateOf(old, this.#disks, recovery);
+    const fateByValue = new Map(missing.map((old) => [old, fateOf(old, this.#disks, recovery)]));
+    const fates = [...fateByValue]
+      .flatMap(([old, fate]) => {
         return fate === undefined || (fate.kind !== 'loaded' && this.#isReplayed(old, recovery))
           ? []
           : [fate];
@@ -100,12 +105,23 @@ export class Recoveries {
       .filter(({ kind, write }) => kind !== 'loaded' || !readKeys.has(write?.key ?? ''));
     // A list or a map often loses many values in the same way. The latest stands for them all.
     const examples = groupBy(fates.toReversed(), ({ kind }) => kind).map(([latest]) => latest);
-    return [...examples, ...reads];
+    const reads = [...sources].map(([read, write]) => readRow(read, write));
+    const isUnexplained = reads.length === 0 && examples.length === 0 && missing.length > 0;
+    return [...examples, ...(isUnexplained ? this.#plainReads(recovery) : reads).slice(0, MAX_READ_ROWS)];
+  }
+
+  /** Returns a row for each read of a recovery that found one value or none. */
+  #plainReads({ reads }: Recovery): HistoryEntry[] {
+    // Without the oldest writes, we don't know all that a read found.
+    if (!this.#disks.isComplete) return [];
+    return reads.filter(({ found }) => found.length <= 1).map((read) => readRow(read, read.found[0]));
   }
 
   /** Finds the last read before a change that returned its value. */
   #sourceOf(change: HistoryEntry, { reads }: Recovery): { read: DiskRead; write: DiskWrite } | undefined {
-    const words = searchedWords(change);
+    const allWords = searchedWords(change);
+    // Code may save only part of an object.
+    const words = allWords.some(isUnique) ? allWords.filter(isUnique) : allWords;
     // A value may be on the disk by chance. So the change must be made in a step that the answer to a read began.
     if (!reads.some(({ answeredUs }) => answeredUs === change.atUs)) return undefined;
     const answered = reads.filter(({ answeredUs = Infinity }) => answeredUs <= change.atUs);
@@ -134,7 +150,8 @@ function isRestoredBy(old: HistoryEntry, { name, after }: HistoryEntry): boolean
   return isSameField && after === old.after;
 }
 
-function readRow({ node, atUs, stack }: DiskRead, write: DiskWrite): HistoryEntry {
+function readRow({ node, atUs, stack, key }: DiskRead, write: DiskWrite | undefined): HistoryEntry {
+  if (write === undefined) return { kind: 'read', node, atUs, stack, name: key };
   const access = { key: write.key, atUs: write.atUs, stack: write.stack };
   return {
     kind: 'read',
@@ -150,5 +167,10 @@ function readRow({ node, atUs, stack }: DiskRead, write: DiskWrite): HistoryEntr
 /** Summarizes a value on a disk, or the bytes in a file. */
 export function previewOfStored(value: unknown): string | undefined {
   if (value === undefined) return undefined;
-  return preview(value instanceof Uint8Array ? (textIn(value) ?? value) : value);
+  if (value instanceof Uint8Array) return preview(textIn(value) ?? value);
+  const whole = detailOf(value, MAX_PREVIEW + 1);
+  if (whole.length <= MAX_PREVIEW) return whole;
+  // Code often saves its state as a tuple, and a tuple's length says nothing.
+  if (!Array.isArray(value) || value.length > MAX_TUPLE) return preview(value);
+  return cut(`[${value.map((item) => preview(item)).join(', ')}]`, MAX_PREVIEW);
 }

@@ -1,19 +1,28 @@
 /*
- * Finds out what became of a value that a node had before a crash. We can't follow data through the code, so we look
- * for the value's words in the node's writes. If that leaves a doubt, we say nothing.
+ * Finds out what became of a value that a node had before a crash. We can't follow data through the code, and any write
+ * may have a small number or a node's name by chance. So a write saves a value only if it has the value's unique words,
+ * or has that very value under the field's name. If that leaves a doubt, we say nothing.
  */
 import type { NodeId } from '@lockstep/api';
 import { wordsIn, type DiskLog, type DiskRead, type DiskWrite } from './disk-log.ts';
 import type { HistoryEntry } from './history.ts';
+import { storedField, textOf } from './value-text.ts';
 
-/** A test's token has at least this many characters. */
+/** A test's token or a random id has at least this many characters, and this many different ones. */
 const UNIQUE_LENGTH = 8;
+const UNIQUE_VARIETY = 5;
+
+/** The signs that a value's text leaves out a part. */
+const ABRIDGED = /…|\[\d+ items?\]|<\d+ bytes>/;
 
 /** The parts of a value's text that aren't data: sizes, cut words, and the names of properties and classes. */
 const NOT_DATA = /\[\d+ items?\]|<\d+ bytes>|\w*…\w*|\w+:(?= )|\w+ (?=\{)|\bundefined\b|\bnull\b/g;
 
 /** The keys in a name such as `data["k"]` or `seen.has("id")`. */
 const KEYS = /"(?:[^"\\]|\\.)*"/g;
+
+/** The last part of a field's name or of a key: `term` in `state.term` and in `raft/term`. */
+const LAST_NAME = /\w+$/;
 
 /** A restart, with the reads that followed it. */
 interface Restart {
@@ -27,9 +36,7 @@ export function searchedWords({ name, after = '' }: HistoryEntry): string[] {
   const ofValue = wordsIn(after.replaceAll(NOT_DATA, ' '));
   const ofKeys = wordsIn((name.match(KEYS) ?? []).join(' ').replaceAll(NOT_DATA, ' '));
   // A set saves its members, and not the word `true`.
-  const words = name.endsWith(')') ? ofKeys : ofValue;
-  // Code may save only part of an object.
-  return words.some(isUnique) ? words.filter(isUnique) : words;
+  return name.endsWith(')') ? ofKeys : ofValue;
 }
 
 /** True if a write has all of these words. */
@@ -41,14 +48,21 @@ export function holds(disks: DiskLog, write: DiskWrite, words: readonly string[]
 /** Returns a row that says what became of a change's value, if we can tell. */
 export function fateOf(change: HistoryEntry, disks: DiskLog, restart: Restart): HistoryEntry | undefined {
   const { node, atUs, reads } = restart;
-  const saves = savesOf(change, disks, restart);
-  if (saves === undefined) return undefined;
+  if (!disks.isComplete) return undefined;
+  const writes = disks.writes.filter((write) => write.node === node && write.atUs < atUs);
   const row = (kind: HistoryEntry['kind'], stack: readonly number[], write?: DiskWrite): HistoryEntry => {
     const access = write && { key: write.key, atUs: write.atUs, stack: write.stack };
     return { kind, node, atUs, name: change.name, before: change.after, stack, write: access };
   };
+  if (writes.length === 0 || isAbsent(change, disks, writes)) return row('never saved', change.stack);
+
+  // A write that was gone before the change saved an earlier value, which happens to be equal.
+  const isCurrent = (write: DiskWrite): boolean =>
+    write.atUs >= change.atUs ||
+    (!write.isLost && (disks.successorOf(write)?.atUs ?? Infinity) > change.atUs);
+  const saves = writes.filter((write) => isCurrent(write) && isSaveOf(change, disks, write));
   const lastSave = saves.at(-1);
-  if (lastSave === undefined) return row('never saved', change.stack);
+  if (lastSave === undefined) return undefined;
 
   for (const read of reads) {
     const found = read.found.findLast((write) => saves.includes(write));
@@ -59,45 +73,32 @@ export function fateOf(change: HistoryEntry, disks: DiskLog, restart: Restart): 
   const kept = saves.findLast(isOnDisk);
   if (kept !== undefined) return row('never loaded', [], kept);
 
+  // A snapshot may have taken over the value in another form.
+  const hasUniqueWords = searchedWords(change).some(isUnique);
+  if (hasUniqueWords && !isAbsent(change, disks, writes.filter(isOnDisk))) return undefined;
   const successor = disks.successorOf(lastSave);
   if (lastSave.isLost === true || successor === undefined) return row('save lost', [], lastSave);
   return row(successor.value === undefined ? 'save removed' : 'save replaced', [], successor);
 }
 
-/** Returns the writes that saved a change's value, or `undefined` if we can't tell. */
-function savesOf(change: HistoryEntry, disks: DiskLog, { node, atUs }: Restart): DiskWrite[] | undefined {
-  const words = searchedWords(change);
-  if (words.length === 0) return undefined;
-  const writes = disks.writes.filter((write) => write.node === node && write.atUs < atUs);
-  // A write that was gone before the change saved an earlier value, which happens to be equal.
-  const isCurrent = (write: DiskWrite): boolean =>
-    write.atUs >= change.atUs ||
-    (!write.isLost && (disks.successorOf(write)?.atUs ?? Infinity) > change.atUs);
-  const holders = writes.filter((write) => holds(disks, write, words) && isCurrent(write));
-  const isSearchable = disks.isComplete && writes.every((write) => disks.wordsOf(write) !== undefined);
-  if (holders.length === 0) return isSearchable ? [] : undefined;
-  if (words.some(isUnique)) return holders;
-
-  // Many writes have a small number by chance, so we look for the key that belongs to the field.
-  const keys = keysOfField(change, disks, writes);
-  const saves = holders.filter(({ key }) => keys.has(key));
-  return saves.length > 0 || (keys.size > 0 && isSearchable) ? saves : undefined;
+/** True if we can read all of these writes, and one of the value's unique words is in none of them. */
+function isAbsent(change: HistoryEntry, disks: DiskLog, writes: readonly DiskWrite[]): boolean {
+  const isInNoWrite = (word: string): boolean =>
+    writes.every((write) => write.value === undefined || disks.wordsOf(write)?.has(word) === false);
+  return searchedWords(change).filter(isUnique).some(isInNoWrite);
 }
 
-/** Returns the keys that followed a change, or else those that have the field's name. */
-function keysOfField(change: HistoryEntry, disks: DiskLog, writes: readonly DiskWrite[]): Set<string> {
-  const [newWords, oldWords] = [searchedWords(change), searchedWords({ ...change, after: change.before })];
-  const nextUs = writes.find(({ atUs }) => atUs >= change.atUs)?.atUs;
-  const follows = (write: DiskWrite): boolean => {
-    if (write.atUs !== nextUs || !holds(disks, write, newWords)) return false;
-    const previous = writes.findLast(({ key, atUs }) => key === write.key && atUs < write.atUs);
-    if (previous === undefined) return !isNumbered(write);
-    return oldWords.length === 0 || holds(disks, previous, oldWords);
-  };
-  const followers = writes.filter(follows);
-  const name = wordsIn(change.name.replaceAll(/\[.*?\]|\.has\(.*/g, '')).slice(-1);
-  const named = writes.filter((write) => !isNumbered(write) && holds(disks, write, name));
-  return new Set((followers.length > 0 ? followers : named).map(({ key }) => key));
+/** True if a write has a change's value, and not by chance. */
+function isSaveOf(change: HistoryEntry, disks: DiskLog, write: DiskWrite): boolean {
+  const { name, after = '' } = change;
+  if (ABRIDGED.test(after)) return false;
+  const words = searchedWords(change);
+  if (words.some(isUnique)) return holds(disks, write, words);
+
+  const field = LAST_NAME.exec(name)?.[0];
+  if (field === undefined || isNumbered(write)) return false;
+  const stored = LAST_NAME.exec(write.key)?.[0] === field ? write.value : storedField(write.value, field);
+  return stored !== undefined && textOf(stored, 0) === after;
 }
 
 /** A key such as `log/3` holds an element of a list. Its `term` isn't the node's. */
@@ -105,7 +106,7 @@ export function isNumbered({ key }: DiskWrite): boolean {
   return /\d$/.test(key);
 }
 
-/** True if a word is too long to be in a write by chance. */
+/** True if a word can't be in a write by chance, unlike `follower` or a padded `00000001`. */
 export function isUnique(word: string): boolean {
-  return word.length >= UNIQUE_LENGTH;
+  return word.length >= UNIQUE_LENGTH && /\d/.test(word) && new Set(word).size >= UNIQUE_VARIETY;
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DiskWrite } from '../../src/trace/disk-log.ts';
 import { HistoryRecorder, type HistoryQuery } from '../../src/trace/history.ts';
+import { previewOfStored } from '../../src/trace/recoveries.ts';
 
 const TOKEN = '<2f5a90e1f00c144e>';
 
@@ -82,7 +83,7 @@ describe("after a restart, a field's history", () => {
 
   test("doesn't credit a read with a value that the node learns later", () => {
     const node = withTerm();
-    node.write({ state: [2, 'n3'] });
+    node.write({ state: { term: 2 } });
     node.restart();
     node.read('state');
     node.set('term', '0', '1');
@@ -91,12 +92,11 @@ describe("after a restart, a field's history", () => {
   });
 
   test.each<[string, (node: Node) => unknown]>([
-    ['never saved term', (node) => node.write({ state: { vote: 'n3' } })],
-    ['never saved term', (node) => node.write({ term: 1, 'log/1': { term: 2 } })],
-    ['never loaded state:2', (node) => node.write({ state: '{"term":2}' })],
-    ['save removed state:3', (node) => [node.write({ state: 2 }), node.write({ state: undefined })]],
-    ['save replaced state:3', (node) => [node.write({ state: 2 }), node.write({ state: 0 })]],
-    ['save lost state:2', (node) => Object.assign(node.write({ state: 2 })[0] ?? {}, { isLost: true })],
+    ['never saved term', () => undefined],
+    ['never loaded state:2', (node) => node.write({ state: { term: 2 } })],
+    ['save removed term:3', (node) => [node.write({ term: 2 }), node.write({ term: undefined })]],
+    ['save replaced term:3', (node) => [node.write({ term: 2 }), node.write({ term: 0 })]],
+    ['save lost term:2', (node) => Object.assign(node.write({ term: 2 })[0] ?? {}, { isLost: true })],
   ])('tells "%s" from the other ways to lose a value', (row, act) => {
     const node = withTerm();
     act(node);
@@ -113,6 +113,28 @@ describe("after a restart, a field's history", () => {
     node.write(batch);
     node.restart();
     expect(node.rows).toEqual([]);
+  });
+
+  test("lists the reads, and doesn't take a write with the same small words for a save", () => {
+    const node = new Node({ field: 'known' });
+    node.set('known', '{}', '{n1: 2}');
+    node.write({ 'key/k': { by: 'n1', number: 2 } });
+    node.restart();
+    node.read('known');
+    node.read('key/k');
+    expect(node.rows).toEqual(['read known', 'read key/k:2']);
+  });
+
+  test.each([
+    ['a number that the log implies', '7', []],
+    ['a text whose pieces are in several writes', `"${TOKEN}<91c7d3b2a4e65f08>"`, []],
+    ['a command that no write has', '"<5b1e7c9d02f4a638>"', ['never saved value']],
+  ])('calls only what is surely missing "never saved": %s', (_, value, rows) => {
+    const node = new Node({ field: 'value' });
+    node.write({ 'log/1': TOKEN, 'log/2': '<91c7d3b2a4e65f08>' });
+    node.set('value', undefined, value);
+    node.restart();
+    expect(node.rows).toEqual(rows);
   });
 
   test('has one row for many values that were lost in the same way', () => {
@@ -134,6 +156,11 @@ describe("after a restart, a field's history", () => {
 });
 
 describe('a range', () => {
+  test('shows a small saved value whole, and the parts of a large tuple', () => {
+    expect(previewOfStored([0, [[1, [2]]], 'a', 4])).toBe('[0, [[1, [2]]], "a", 4]');
+    expect(previewOfStored([7, Array(99).fill('a long text'), 'a', 4])).toBe('[7, [99 items], "a", 4]');
+  });
+
   test('lists writes, removals and reads', () => {
     const node = new Node({});
     node.write({ a: 1, b: undefined });
