@@ -44,9 +44,19 @@ export function divergence(run: Run): Finding[] {
   if (rejected !== undefined) {
     // If the machine rejected the very kind of input that was due, the backup didn't skip it.
     if (rejected.seen.input === due.input.kind) return [];
-    return [missedInput(run, machine, due, 'never got')];
+    return [otherKind(run, machine, due, rejected.seen.input)];
   }
   return due.count < machine.count ? [missedInput(run, machine, due, 'ran past')] : [];
+}
+
+/** We know only a rejected input's kind. If the guest has had that kind before, it may be a duplicate, not a gap. */
+function otherKind(run: Run, machine: MachineRecord, due: Recorded, kind: string): Finding {
+  const { node, inputs } = machine;
+  const { evidence = [], ...finding } = missedInput(run, machine, due, 'never got');
+  const earlier = inputs.findLast(({ input }) => input.kind === kind);
+  if (earlier === undefined) return { ...finding, evidence };
+  const values = { node, kind, what: nameOfInput(due.input), primary: due.node, due: due.count };
+  return { summary: say('other kind', values), evidence: [describeInjection(run, earlier), ...evidence] };
 }
 
 /** Returns the first of the primary's inputs that a backup hasn't injected yet. */

@@ -4,6 +4,10 @@ import { sentences } from '@lockstep/sentences';
 export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   // Summaries.
   'never got': 'The guest on {node} never got {what}, which {primary} injected at instruction {due}.',
+  'other kind': [
+    '{node} tried to inject an input of kind "{kind}", but the next input of {primary} was {what}, ',
+    'at instruction {due}.',
+  ],
   'ran past':
     '{node} ran its guest past instruction {due} without {what}, which {primary} had injected there.',
   'stopped before':
@@ -99,7 +103,10 @@ export const PRIMARY_BACKUP_EXPLAIN = sentences('primary-backup-explain', {
   'rule/copy':
     'A new backup needs every input after its snapshot, even if the input arrives during the copy (§3.1).',
   'rule/unsent': 'A copy must include every packet that may not have gone out.',
-  'rule/keep': 'A backup keeps each packet that may not have gone out, and sends it when it goes live.',
+  'rule/keep': [
+    'A primary reports a packet as sent only after it has gone out. Its backup keeps all other packets, ',
+    'and sends them when it goes live.',
+  ],
   'rule/retry':
     'Until a call of network.send has succeeded, the primary retries it, and its backup or copy keeps the packet.',
   'rule/alone': 'A primary may stop waiting for its backup only if it wins the next epoch itself (§2.3).',

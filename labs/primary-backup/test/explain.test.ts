@@ -139,6 +139,15 @@ describe('a backup that diverges', () => {
     expect(explain(divergence, diverges('n2'), ...log, ...steps)).toMatch(report);
   });
 
+  it("isn't said to lack an input if its guest rejects what may be a duplicate", () => {
+    const primary = [inject('n1', 10, 100, word(1)), inject('n1', 20, 100, { kind: 'timer' })];
+    const rejected = see('n2', 40, { kind: 'rejected', input: 'entropy', id: 0 });
+    const crashed: Violation = { kind: 'crash', property: 'no crash', message: '', node: 'n2' };
+    expect(explain(divergence, crashed, ...primary, inject('n2', 30, 100, word(1)), rejected)).toMatch(
+      /^n2 tried to inject an input of kind "entropy", but .* the timer[^]*n2 injected the random word 1/,
+    );
+  });
+
   it('is shown with the lines of the calls into the machines', () => {
     const from = (id: number, facts: Facts): Facts =>
       facts.map((fact) => ({ ...fact, lines: [{ id, name: `replica.ts:${id}` }] }));
@@ -252,7 +261,7 @@ describe('a lost packet', () => {
 
   it.each<[string, Facts[], RegExp]>([
     ['its primary', [], /^The primary n1 has .* never sent it/],
-    ['a takeover', replayed, /^The old primary never sent packet 1[^]*A backup keeps each packet/],
+    ['a takeover', replayed, /^The old primary never sent packet 1[^]*A primary reports .* Its backup keeps/],
     ['a copy', [copy(15, 20, 1), won('n3', 30)], /^Packet 1 hadn't gone out when[^]*A copy must include/],
     [
       "the old primary's failed call",
