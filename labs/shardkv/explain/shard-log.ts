@@ -1,13 +1,6 @@
 /* Picks the entries about one shard from a group's log. The commands are the student's, so we go by their contents. */
 import { shardOf } from '@lockstep/api';
-import {
-  findPart,
-  findText,
-  fingerprint,
-  hasString,
-  noteAt,
-  quoteBriefly,
-} from '@lockstep/test-harness/explain';
+import { findPart, findText, fingerprint, hasString, noteAt, quote } from '@lockstep/test-harness/explain';
 import type { Applied, Evidence } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
@@ -19,6 +12,9 @@ const LISTED = 3;
 
 /** A read has the word "get" at most this deep in its command. Any deeper, it's probably in a shard's data. */
 const READ_DEPTH = 3;
+
+/** A command about a shard often lies inside an envelope with an id, so it needs two lines. */
+const QUOTED_COMMAND = 180;
 
 /** Selects the entries to list. */
 export interface Excerpt {
@@ -115,7 +111,7 @@ function describeCommands(
     if (missed !== undefined && entry.atMs >= missed.atMs && hasString(entry.command, key)) {
       notes.push(say(findText(entry.command, missed.value) ? 'with the value' : 'without the value', {}));
     }
-    rows.set(entry, say('command', { command: quoteBriefly(entry.command), notes }));
+    rows.set(entry, say('command', { command: quote(entry.command, QUOTED_COMMAND), notes }));
   }
   return rows;
 }
