@@ -312,7 +312,13 @@ describe('the table', () => {
 
   test("folds a part that isn't begun into one line, unless the user has named its tests", () => {
     const phrase = { id: 'raft-explain/no disk', values: { firstTest: 'raft/B/three' } };
-    const explanation = { kind: 'safety', property: 'not implemented', message: 'No disk.', phrase, atMs: 1 };
+    const explanation = {
+      kind: 'safety',
+      property: 'missing behavior',
+      message: 'No disk.',
+      phrase,
+      atMs: 1,
+    };
     const row = failing('', '1', 5, { explanation });
     const { verdict } = written(row).failure;
     const run = { ...row, verdict, void: false, reached: [], counters: {}, bounds: [] };
@@ -320,11 +326,11 @@ describe('the table', () => {
     const { io, said } = quietIo(80);
     showSuite(io, LAB, results, [], { isNamed: false });
     expect(said.slice(1).map((line) => line.replace(/ +/g, ' '))).toEqual([
-      'Part B: 0 of 2 ✗ not implemented',
+      'Part B: 0 of 2 ✗ missing behavior',
       '',
-      'not implemented: No disk.',
+      'missing behavior: No disk.',
     ]);
-    expect(rowsOf(results, false)).toContain('✗ raft/B/four 0 of 1 0 of 1 not implemented: No disk.');
+    expect(rowsOf(results, false)).toContain('✗ raft/B/four 0 of 1 0 of 1 missing behavior: No disk.');
   });
 
   test('names a situation that no run of a passing test reached, even if passes are folded', () => {

@@ -28,6 +28,7 @@ const COMMON = {
     headline: 'inconsistent results',
     expected: 'clients get the results that a single server could give',
   },
+  'missing behavior': { headline: 'missing behavior' },
   'mutual exclusion': { headline: 'lock held twice', expected: 'a lock has at most one holder' },
   'no crash': { headline: 'crash' },
   'not implemented': { headline: 'not implemented' },

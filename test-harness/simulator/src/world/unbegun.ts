@@ -19,7 +19,8 @@ export function watchUnbegun(lab: Lab, test: string, world: World, script: Scrip
       nodes.some((b) => a.group !== b.group && world.network.hasSent(a.index, b.index)),
     );
   };
-  const property = 'not implemented';
+  // Code that has a bug on its way to the work looks the same as code that lacks the work.
+  const property = 'missing behavior';
   return {
     property,
     observe: (seen) => void finder?.observe?.(seen as never),

@@ -60,7 +60,7 @@ export function showSuite(
   const rows = lines.map(({ cells: [name, ...cells], test, result }) => {
     const isUnwritten = test !== undefined && unwrittenIn(io, test) !== undefined;
     const own = result ?? (test === undefined ? '' : resultOf(io, test, failing));
-    const text = wrap(isUnwritten && !hasRoom ? said(io, 'not implemented') : own, room).join('\n');
+    const text = wrap(isUnwritten && !hasRoom ? lackIn(io, test) : own, room).join('\n');
     const isPass = test === undefined || (test.status === 'pass' && result === undefined);
     return [name, ...[...cells, text].map((cell) => (isPass && cell !== '' ? io.colors.dim(cell) : cell))];
   });
@@ -114,7 +114,7 @@ function linesOf(
   const failed = tests.filter(({ status }) => status === 'fail');
   // Some tests of a part pass without its work, and a few fail in ways that don't show what is missing.
   if (!isNamed && 2 * failed.filter((test) => unbegunOf(test) !== undefined).length > tests.length) {
-    const result = `${mark(io, 'fail')} ${said(io, 'not implemented')}`;
+    const result = `${mark(io, 'fail')} ${said(io, 'missing behavior')}`;
     return [{ cells: [head, '', pointsOf(io, tests)], result }];
   }
   const passed = isFolded ? tests.filter((test) => test.status === 'pass' && !avoidedIn(io, part, test)) : [];
@@ -130,7 +130,9 @@ function linesOf(
     {
       folded: unwritten,
       name: mark(io, 'fail'),
-      result: `${count(unwritten.length, 'test')} not implemented`,
+      result: unwritten.some((test) => unbegunOf(test) !== undefined)
+        ? `${count(unwritten.length, 'test')} with missing behavior`
+        : `${count(unwritten.length, 'test')} not implemented`,
     },
     { folded: passed, name: mark(io, 'pass'), result: `${count(passed.length, 'test')} passed` },
   ].filter(({ folded }) => folded.length > 0);
@@ -223,13 +225,21 @@ function unbegunOf({ runs }: TestReport): Failed['explanation'] {
   return undefined;
 }
 
-/** Says what isn't implemented, if the test failed with a `NotImplemented` error or for lack of some work. */
+/** Only a `NotImplemented` error proves that code isn't written. */
+function lackIn(io: Io, test: TestReport): string {
+  return unbegunOf(test) === undefined ? said(io, 'not implemented') : said(io, 'missing behavior');
+}
+
+/** Says what is missing, if the test failed with a `NotImplemented` error or for lack of some work. */
 function unwrittenIn(io: Io, test: TestReport): string | undefined {
   const verdict = test.status === 'fail' ? verdictOf(test) : undefined;
   const unbegun = unbegunOf(test);
-  if (unbegun === undefined && verdict?.notImplemented !== true) return undefined;
-  const message = unbegun ? said(io, worded(unbegun.message, unbegun.phrase)) : (verdict?.message ?? '');
-  return said(io, `not implemented: ${visibleText(message)}`);
+  if (unbegun !== undefined) {
+    const message = said(io, worded(unbegun.message, unbegun.phrase));
+    return said(io, `missing behavior: ${visibleText(message)}`);
+  }
+  if (verdict?.notImplemented !== true) return undefined;
+  return said(io, `not implemented: ${visibleText(verdict.message)}`);
 }
 
 /** Returns the measured value that came closest to its bound, e.g. `24 of 30 messages`. */
