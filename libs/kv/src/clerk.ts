@@ -2,7 +2,7 @@ import { OutcomeUnknown } from '@lockstep/api';
 import type { CallOptions, Client, Host, KvClerk, KvClerkFactory, KvEntry, NodeId } from '@lockstep/api';
 import { drawNonce, LeaderClient, SequenceNumbers, SWEEP } from '@lockstep/rsm';
 import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
-import type { KvRpc, Outcome } from './messages.ts';
+import type { KvRpc, Outcome, Pipelined, Read, WriteInSession } from './messages.ts';
 
 /**
  * The delay after a round in which no server was the leader. Its upper bound doubles each round, so that clerks don't
@@ -51,6 +51,42 @@ class Clerk implements KvClerk {
   /** Frees the room of deleted keys, for `lockstep run`. It isn't in the lab's contract, since versions then jump. */
   async dropEmptyKeys(): Promise<void> {
     await this.#write(SWEEP);
+  }
+
+  /** Not part of the lab. Reads the keys at one instant, but only the first few if their values are long. */
+  async getInOrder([key = '', ...following]: readonly string[]): Promise<readonly KvEntry[]> {
+    const read = await this.#ask<Pipelined<Read, KvEntry>>((server, options) =>
+      server.get({ key, following }, options),
+    );
+    return [read.entry, ...(read.following ?? [])];
+  }
+
+  /** Not part of the lab. Sends the puts together, and none takes effect before an earlier one. */
+  async putInOrder(puts: readonly { readonly key: string; readonly value: string }[]): Promise<void> {
+    const opened = (this.#session ??= this.#open());
+    const { number, sequence: sequences } = await opened;
+    const pending = puts.map(({ key, value }): WriteInSession => ({
+      kind: 'write',
+      session: number,
+      sequence: sequences.take(),
+      settledBelow: sequences.firstOutstanding,
+      write: { op: 'put', key, value },
+    }));
+    for (;;) {
+      const [first, ...following] = pending;
+      if (first === undefined) return;
+      const reply = await this.#ask<Pipelined<Outcome, Outcome>>((server, options) =>
+        server.submit({ ...first, following }, options),
+      );
+      const outcomes = [reply, ...(reply.following ?? [])];
+      if (outcomes.some(({ kind }) => kind !== 'written')) {
+        if (opened === this.#session) this.#session = undefined;
+        throw new OutcomeUnknown(
+          'the servers have forgotten this clerk, so what became of the puts is unknown',
+        );
+      }
+      for (const done of pending.splice(0, outcomes.length)) sequences.settle(done.sequence);
+    }
   }
 
   async #unconditionally(write: Write): Promise<number> {

@@ -40,8 +40,14 @@ export interface Read {
   readonly entry: KvEntry;
 }
 
+/**
+ * The first request or result of a pipeline, with those that follow it. A server may answer only the first few
+ * requests. The clerk then sends the rest again.
+ */
+export type Pipelined<First, Following> = First & { readonly following?: readonly Following[] };
+
 /** The RPCs that clerks send to servers. */
 export interface KvRpc {
-  submit(command: Command): Promise<Outcome | NotLeader>;
-  get(args: { readonly key: string }): Promise<Read | NotLeader>;
+  submit(command: Pipelined<Command, Command>): Promise<Pipelined<Outcome, Outcome> | NotLeader>;
+  get(args: Pipelined<{ readonly key: string }, string>): Promise<Pipelined<Read, KvEntry> | NotLeader>;
 }

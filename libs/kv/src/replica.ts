@@ -8,6 +8,8 @@ import type { Command, Outcome, Read } from './messages.ts';
 export interface Replica {
   submit(command: Command): Promise<Outcome | NotLeader>;
   get(key: string): Promise<Read | NotLeader>;
+  /** Runs a query that reads several keys at one instant. */
+  query<Result>(read: (machine: KvMachine) => Result): Promise<Result | NotLeader>;
   /**
    * Returns a command's outcome if it's already known and final. Returns `undefined` if the command must be
    * submitted.
@@ -26,13 +28,14 @@ export async function makeReplica(host: Host, deps: KvDeps, options: KvOptions):
   return { ...common, ...replicated(machine, rsm, host.id) };
 }
 
-type Execution = Pick<Replica, 'submit' | 'get'>;
+type Execution = Pick<Replica, 'submit' | 'get' | 'query'>;
 
 /** A standalone server applies commands in the order they arrive. */
 function single(machine: KvMachine): Execution {
   return {
     submit: (command) => Promise.resolve(machine.apply(command)),
     get: (key) => Promise.resolve({ kind: 'entry', entry: machine.get(key) }),
+    query: (read) => Promise.resolve(read(machine)),
   };
 }
 
@@ -50,6 +53,10 @@ function replicated(
       const answered = await rsm.read(() => machine.get(key));
       if (answered.kind !== 'answered') return notLeader(rsm.leaderHint, self);
       return { kind: 'entry', entry: answered.value };
+    },
+    query: async (read) => {
+      const queried = await rsm.read(() => read(machine));
+      return queried.kind === 'answered' ? queried.value : notLeader(rsm.leaderHint, self);
     },
   };
 }

@@ -37,10 +37,15 @@ export interface Range {
   readonly key: string;
   readonly first: number;
   readonly last: number;
+  /** If set, the reply ends with the line that brings it to this size. */
+  readonly pageBytes?: number;
 }
 
+/** What a line adds to a page besides its text, so that a page of empty lines ends too. */
+const LINE_OVERHEAD = 16;
+
 /** The reply to a read. */
-interface ReadLines {
+export interface ReadLines {
   readonly kind: 'lines';
   /** The length of the whole list. */
   readonly length: number;
@@ -86,11 +91,17 @@ class LogMachine implements StateMachine<AppendInSession, Appended> {
     return known.kind === 'settled' ? known : { kind: 'appended', length: known.result };
   }
 
-  read({ key, first, last }: Range): ReadLines {
+  read({ key, first, last, pageBytes = Infinity }: Range): ReadLines {
     const list = this.#lists.get(key) ?? [];
-    const place = (at: number): number => (at < 0 ? Math.max(0, list.length + at) : at);
-    const end = last < 0 ? list.length + last : last;
-    return { kind: 'lines', length: list.length, lines: end < 0 ? [] : list.slice(place(first), end + 1) };
+    const place = (at: number): number => (at < 0 ? list.length + at : at);
+    const end = Math.min(place(last), list.length - 1);
+    const lines: string[] = [];
+    for (let at = Math.max(0, place(first)), bytes = 0; at <= end && bytes < pageBytes; at++) {
+      const line = list[at] ?? '';
+      lines.push(line);
+      bytes += line.length + LINE_OVERHEAD;
+    }
+    return { kind: 'lines', length: list.length, lines };
   }
 
   snapshot(): Saved {

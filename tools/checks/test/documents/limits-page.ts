@@ -11,6 +11,7 @@ import { TEACHERS_FILE_LIMIT } from '../../../grader/src/formats/tables.ts';
 import { MAX_DATE_CHARACTERS } from '../../../grader/src/time/moments.ts';
 import { HANDOUT_LIMIT } from '../../../handouts/src/steps.ts';
 import { LINK_LIMITS } from '../../../site/src/shared-run.ts';
+import * as REDIS from '../../../cluster/src/redis/limits.ts';
 
 type Row = readonly [what: string, limit: string];
 
@@ -57,7 +58,15 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
 
   'the record of a failed run': [],
 
-  'a Redis client': [],
+  'a Redis client': [
+    ['a key or value', bytes(REDIS.MAX_STRING_BYTES)],
+    ['a command or transaction', bytes(REDIS.MAX_REQUEST_BYTES)],
+    ['the arguments of a command or transaction', count(REDIS.MAX_ARGUMENTS)],
+    ['an inline command, as typed into `telnet`', bytes(REDIS.MAX_LINE_BYTES)],
+    ['the values in a reply', bytes(REDIS.MAX_REPLY_BYTES)],
+    ['the values that a command or transaction reads, in `shardkv`', bytes(REDIS.MAX_REPLY_BYTES)],
+    ['connections to one node', count(REDIS.MAX_CLIENTS)],
+  ],
 
   'a store': [],
 

@@ -38,9 +38,14 @@ export class Clerks<Clerk> {
     this.#graceMs = graceMs;
   }
 
+  /** Tests what the clerks can do, without sending anything. */
+  can(test: (clerk: Clerk) => boolean): boolean {
+    return test(this.#use().clerk);
+  }
+
   /** Rejects with {@link Unanswered} on a timeout. */
   async ask<T>(request: (clerk: Clerk) => Promise<T>): Promise<T> {
-    const used = (this.#current ??= { ...this.open(), waiting: 0 });
+    const used = this.#use();
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
       const giveUp = (): void => {
@@ -57,5 +62,9 @@ export class Clerks<Clerk> {
       used.waiting--;
       if (this.#current !== used && used.waiting === 0) used.end();
     }
+  }
+
+  #use(): UsedClerk<Clerk> {
+    return (this.#current ??= { ...this.open(), waiting: 0 });
   }
 }

@@ -1,13 +1,12 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
-import { encodeReply, RedisError } from './reply.ts';
+import { MAX_CLIENTS } from './limits.ts';
+import { encodeReply } from './reply.ts';
 import { RequestReader } from './request-reader.ts';
 import { Session } from './session.ts';
 import type { SessionParts } from './session.ts';
-
-/** The same default as in Redis. */
-const MAX_CLIENTS = 10_000;
+import { toError } from './store.ts';
 
 /** Idle connections are probed after this long, as in Redis. */
 const KEEP_ALIVE_MS = 300_000;
@@ -73,8 +72,8 @@ export class FrontEnd {
     try {
       await this.#converse(socket, session);
     } catch (error) {
-      if (error instanceof RedisError && socket.writable)
-        socket.write(encodeReply(error, session.connection.protocol));
+      if (socket.writable)
+        socket.write(encodeReply(toError(error, false), session.connection.protocol), 'latin1');
     }
     finish(socket);
   }

@@ -1,76 +1,115 @@
-import type { LogClerk } from '../log.ts';
+import type { LogClerk, Range, ReadLines } from '../log.ts';
 import type { Clerks } from './clerks.ts';
-import { Status, type Reply } from './reply.ts';
+import { MAX_ARGUMENTS, MAX_REPLY_BYTES } from './limits.ts';
+import { replyTooLarge, sizeOf, Status, type Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
 import { eachOf, inSteps, partition } from './steps.ts';
 import { toError, type Admit, type SentCommand, type Store, type StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
 
-/** A list command. Every command except `RPUSH` has a `read` function. */
+/** A list command. Every command except `RPUSH` reads a range. */
 interface ListCommand extends StoreCommand {
-  readonly read?: (clerk: LogClerk, args: Request) => Promise<Reply>;
+  readonly range?: (args: Request) => Range;
+  readonly reply?: (read: ReadLines) => Reply;
 }
 
 type Sent = SentCommand<ListCommand>;
 
-const reading = { isWrite: false, keyStep: 0 } as const;
+/** A long range is read in pages of this size, so that the leader can serve other clients in between. */
+const PAGE_BYTES = 262_144;
+
+/** Every read returns the list's length, so a command that needs only that reads an empty range. */
+const reading = {
+  isWrite: false,
+  keyStep: 0,
+  range: ([key = '']: Request): Range => ({ key, first: 1, last: 0 }),
+} as const;
 
 /** A log is append-only, so these are the only list commands. */
 const LIST_COMMANDS: Readonly<Record<string, ListCommand>> = {
   rpush: { arity: -3, keyStep: 0, isWrite: true },
-  llen: { ...reading, arity: 2, read: (clerk, [key = '']) => lengthOf(clerk, key) },
+  llen: { ...reading, arity: 2, reply: ({ length }) => length },
   lindex: {
     ...reading,
     arity: 3,
-    read: async (clerk, [key = '', at = '']) => {
-      const place = toPlace(at);
-      return (await clerk.read({ key, first: place, last: place })).lines[0] ?? null;
-    },
+    range: ([key = '', at = '']) => ({ key, first: toPlace(at), last: toPlace(at) }),
+    reply: ({ lines }) => lines[0] ?? null,
   },
   lrange: {
     ...reading,
     arity: 4,
-    read: async (clerk, [key = '', first = '', last = '']) =>
-      (await clerk.read({ key, first: toPlace(first), last: toPlace(last) })).lines,
+    range: ([key = '', first = '', last = '']) => ({ key, first: toPlace(first), last: toPlace(last) }),
+    reply: ({ lines }) => lines,
   },
-  type: {
-    ...reading,
-    arity: 2,
-    read: async (clerk, [key = '']) => new Status((await lengthOf(clerk, key)) > 0 ? 'list' : 'none'),
-  },
+  type: { ...reading, arity: 2, reply: ({ length }) => new Status(length > 0 ? 'list' : 'none') },
 };
 
 /** Exposes a replicated log as Redis lists. */
 export class LogLists implements Store<ListCommand> {
   readonly commands = LIST_COMMANDS;
-  readonly #clerks: Clerks<LogClerk>;
+  readonly #clerks: Clerks<Pick<LogClerk, 'read' | 'append'>>;
   readonly #admit: Admit;
 
-  constructor(clerks: Clerks<LogClerk>, admit: Admit = (_, send) => send()) {
+  constructor(clerks: Clerks<Pick<LogClerk, 'read' | 'append'>>, admit: Admit = (_, send) => send()) {
     this.#admit = admit;
     this.#clerks = clerks;
   }
 
-  /** Reads are sent together, and consecutive pushes to one list become one log entry. */
+  /** Consecutive reads of one list are sent together, and consecutive pushes to it become one log entry. */
   run(commands: readonly Sent[]): Promise<Reply>[] {
-    const steps = partition(commands, ({ command, args }, [first]) =>
-      command.isWrite
-        ? first?.command.isWrite === true && first.args[0] === args[0]
-        : first?.command.isWrite === false,
+    const steps = partition(
+      commands,
+      ({ command, args }, group) =>
+        group[0]?.command.isWrite === command.isWrite &&
+        group[0].args[0] === args[0] &&
+        group.reduce((sum, sent) => sum + sent.args.length, args.length) <= MAX_ARGUMENTS,
     ).map((group) => ({ commands: group }));
     return inSteps(steps, ({ commands: group }) =>
-      group[0]?.command.isWrite === true
-        ? eachOf(group, this.#append(group))
-        : group.map(({ command, args }) => this.#read(command, args)),
+      group[0]?.command.isWrite === true ? eachOf(group, this.#append(group)) : this.#readInOrder(group),
     );
   }
 
-  async #read({ read }: ListCommand, args: Request): Promise<Reply> {
-    try {
-      return await this.#clerks.ask(async (clerk) => read?.(clerk, args) ?? null);
-    } catch (error) {
-      return toError(error, false);
+  /** A list only grows. So a read that finds it shorter than an earlier read did has overtaken that read. */
+  #readInOrder(commands: readonly Sent[]): Promise<Reply>[] {
+    let longest = 0;
+    let before: Promise<unknown> = Promise.resolve();
+    return commands.map(({ command, args }) => {
+      const start = async (): Promise<readonly [Range, ReadLines]> => {
+        const range = (command.range ?? reading.range)(args);
+        return [range, await this.#readPage(range)];
+      };
+      const answer = Promise.allSettled([start(), before])
+        .then(async ([started]) => {
+          if (started.status === 'rejected') throw started.reason;
+          const [range, page] = started.value[1].length < longest ? await start() : started.value;
+          longest = page.length;
+          return command.reply?.(await this.#readRest(range, page)) ?? null;
+        })
+        .catch((error: unknown) => toError(error, false));
+      before = answer;
+      return answer;
+    });
+  }
+
+  /** Completes a range, as the list was when its first page was read. */
+  async #readRest(range: Range, page: ReadLines): Promise<ReadLines> {
+    const place = (at: number): number => (at < 0 ? page.length + at : at);
+    const first = Math.max(0, place(range.first));
+    const last = Math.min(place(range.last), page.length - 1);
+    const lines = [...page.lines];
+    let bytes = sizeOf(lines);
+    while (first + lines.length <= last) {
+      const more = await this.#readPage({ key: range.key, first: first + lines.length, last });
+      if (more.lines.length === 0) throw new Error('the list has lost lines that were read before');
+      for (const line of more.lines) lines.push(line);
+      bytes += sizeOf(more.lines);
+      if (bytes > MAX_REPLY_BYTES) throw replyTooLarge();
     }
+    return { ...page, lines };
+  }
+
+  #readPage(range: Range): Promise<ReadLines> {
+    return this.#clerks.ask((clerk) => clerk.read({ ...range, pageBytes: PAGE_BYTES }));
   }
 
   async #append(commands: readonly Sent[]): Promise<readonly Reply[]> {
@@ -85,11 +124,6 @@ export class LogLists implements Store<ListCommand> {
       return commands.map(() => toError(error, true));
     }
   }
-}
-
-/** Every read returns the list's length, so we just read an empty range. */
-async function lengthOf(clerk: LogClerk, key: string): Promise<number> {
-  return (await clerk.read({ key, first: 1, last: 0 })).length;
 }
 
 /** An index that is too large to represent exactly is out of range anyway. */

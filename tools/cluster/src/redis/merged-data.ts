@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Dynamo, Host, NodeId } from '@lockstep/api';
 import type { RunningHost } from '@lockstep/host';
 import { KeyQueues } from './key-queues.ts';
@@ -16,6 +17,8 @@ interface MergedCommand extends StoreCommand {
   readonly on?: 'string' | 'set';
   readonly run: (key: MergedKey, args: Request) => Reply | Promise<Reply>;
 }
+
+const KEYS_PER_TURN = 64;
 
 const write = { keyStep: 0, isWrite: true } as const;
 const read = { keyStep: 0, isWrite: false } as const;
@@ -76,7 +79,11 @@ export class MergedData implements Store<MergedCommand> {
     try {
       if (command.keyStep === 0) return await this.#runOn(args[0] ?? '', command, args.slice(1));
       let sum = 0;
-      for (const name of args) sum += Number(await this.#runOn(name, command, []));
+      for (const [place, name] of args.entries()) {
+        // A read never waits for anything, so a long command has to let the other clients in.
+        if (place % KEYS_PER_TURN === KEYS_PER_TURN - 1) await nextTurn();
+        sum += Number(await this.#runOn(name, command, []));
+      }
       return sum;
     } catch (error) {
       return toError(error, command.isWrite);
@@ -111,7 +118,8 @@ async function remove(key: MergedKey): Promise<Reply> {
 async function change(key: MergedKey, kind: 'insert' | 'erase', given: Request): Promise<Reply> {
   const members = [...new Set(given)];
   await key.change(kind, members);
-  return members.filter((member) => key.members.includes(member) === (kind === 'erase')).length;
+  const before = new Set(key.members);
+  return members.filter((member) => before.has(member) === (kind === 'erase')).length;
 }
 
 /** `LOCKSTEP CUT n2 n3` partitions this server from the named ones, and `LOCKSTEP HEAL` reconnects it. */

@@ -1,3 +1,5 @@
+import { MAX_REPLY_BYTES } from './limits.ts';
+
 /*
  * In this module, a string holds bytes: each character is one byte from the client (Latin-1). That way, binary data
  * and text in any encoding come back unchanged.
@@ -37,6 +39,20 @@ export type Protocol = 2 | 3;
 
 /** The reply to commands without a result. */
 export const OK = new Status('OK');
+
+/** The error for a reply whose values exceed {@link MAX_REPLY_BYTES}. */
+export function replyTooLarge(outcome = 'ask for fewer values at a time'): RedisError {
+  return new RedisError(`ERR a reply can't have more than ${MAX_REPLY_BYTES} bytes: ${outcome}`);
+}
+
+/** Returns the total length of the values in a reply. */
+export function sizeOf(reply: Reply): number {
+  if (typeof reply === 'string') return reply.length;
+  if (typeof reply !== 'object' || reply === null || !('values' in reply)) return 0;
+  let size = 0;
+  for (const item of reply.values()) size += sizeOf(item);
+  return size;
+}
 
 /** Encodes a reply for the given protocol version. */
 export function encodeReply(reply: Reply, protocol: Protocol): string {

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checkArity, Connection, hasArity } from './connection.ts';
 import type { ConnectionParts, OwnCommand } from './connection.ts';
-import { encodeReply, OK, RedisError, Status } from './reply.ts';
+import { MAX_ARGUMENTS, MAX_REPLY_BYTES, MAX_REQUEST_BYTES } from './limits.ts';
+import { encodeReply, OK, RedisError, replyTooLarge, sizeOf, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
-import { MAX_REQUEST_BYTES } from './request-reader.ts';
-import type { Request } from './request-reader.ts';
-import { NotExecuted, toError } from './store.ts';
+import type { Received, Request } from './request-reader.ts';
+import { NotExecuted, NotStarted, OutcomeUnknown, toError } from './store.ts';
 import type { SentCommand, Store } from './store.ts';
 
 /** The parts that all sessions share. */
@@ -46,10 +46,13 @@ export class Session {
   /** The commands queued since MULTI. */
   #queue: Found[] | undefined;
   #queuedBytes = 0;
+  #queuedArguments = 0;
   /** True if EXEC must fail, because a command that the transaction relies on was rejected. */
   #mustAbort = false;
   /** True if the client has sent a write since the last time all of its requests were answered. */
   #hasWrite = false;
+  /** True if one of those writes has timed out. It could still take effect, so no later command may start. */
+  #isInDoubt = false;
   readonly #own: Readonly<Record<string, OwnCommand>> = {
     multi: { arity: 1, run: () => this.#multi() },
     exec: { arity: 1, run: () => this.#exec() },
@@ -70,26 +73,31 @@ export class Session {
    *
    * @param hasMore true if the client has already sent further requests.
    */
-  async *answers(requests: readonly Request[], hasMore = (): boolean => false): AsyncGenerator<string> {
+  async *answers(requests: readonly Received[], hasMore = (): boolean => false): AsyncGenerator<string> {
     const { connection } = this;
     // When go-redis gets a retryable error, it resends the whole pipeline, including the writes. So look ahead for
     // writes, and assume that unparsed requests may be writes too.
-    this.#hasWrite ||= requests.some(
-      ([word = '']) => this.#findOnData(word.toLowerCase(), [])?.command.isWrite,
-    );
-    const encode = (reply: Reply): string =>
-      encodeReply(
-        reply instanceof NotExecuted && (this.#hasWrite || hasMore()) ? reply.withoutRetry() : reply,
-        connection.protocol,
-      );
+    this.#hasWrite ||= requests.some((request) => this.#asSent(request)?.command.isWrite);
+    const encode = (reply: Reply): string => {
+      this.#isInDoubt ||= reply instanceof OutcomeUnknown;
+      if (reply instanceof NotExecuted && (this.#hasWrite || hasMore()))
+        return encodeReply(reply.withoutRetry(), connection.protocol);
+      return encodeReply(sizeOf(reply) > MAX_REPLY_BYTES ? replyTooLarge() : reply, connection.protocol);
+    };
     for (let place = 0; place < requests.length && !connection.isOver;) {
       const sent = this.#forStore(requests.slice(place));
       place += sent.length;
       if (sent.length > 0) {
-        for (const reply of this.#parts.store.run(sent)) yield encode(await reply);
+        const replies = this.#isInDoubt ? sent.map(() => new NotStarted()) : this.#parts.store.run(sent);
+        for (const reply of replies) yield encode(await reply);
         continue;
       }
-      const [word = '', ...args] = requests[place++] ?? [];
+      const request = requests[place++] ?? [];
+      if (request instanceof RedisError) {
+        yield encode(this.#reject(request));
+        continue;
+      }
+      const [word = '', ...args] = request;
       if (HTTP_WORDS.has(word.toLowerCase())) connection.isOver = true;
       else yield encode(await this.#answer(word, args));
     }
@@ -100,21 +108,27 @@ export class Session {
    * the error from WATCH, so we don't need to abort the transaction.
    */
   caughtUp(): void {
+    this.#isInDoubt = false;
     if (this.#queue !== undefined) return;
     this.#mustAbort = false;
     this.#hasWrite = false;
   }
 
   /** Returns the leading requests that can go straight to the store. */
-  #forStore(requests: readonly Request[]): SentCommand[] {
+  #forStore(requests: readonly Received[]): SentCommand[] {
     const commands: SentCommand[] = [];
     if (this.#queue !== undefined || !this.connection.isTrusted) return commands;
-    for (const [word = '', ...args] of requests) {
-      const found = this.#findOnData(word.toLowerCase(), args);
-      if (found === undefined || !hasArity(found.command, args)) break;
+    for (const request of requests) {
+      const found = this.#asSent(request);
+      if (found === undefined || !hasArity(found.command, found.args)) break;
       commands.push(found);
     }
     return commands;
+  }
+
+  #asSent(request: Received): SentCommand | undefined {
+    if (request instanceof RedisError) return undefined;
+    return this.#findOnData(request[0]?.toLowerCase() ?? '', request.slice(1));
   }
 
   #findOnData(name: string, args: Request): SentCommand | undefined {
@@ -132,10 +146,15 @@ export class Session {
         throw new RedisError('NOAUTH Authentication required.');
       if (this.#queue !== undefined && !UNQUEUED.has(name)) return this.#enqueue(found, args);
     } catch (error) {
-      this.#mustAbort ||= this.#queue !== undefined;
-      return toError(error, false);
+      return this.#reject(error);
     }
     return this.#run(found);
+  }
+
+  /** A transaction must not run without one of its commands. */
+  #reject(error: unknown): RedisError {
+    this.#mustAbort ||= this.#queue !== undefined;
+    return toError(error, false);
   }
 
   #find(word: string, args: Request): Found {
@@ -164,6 +183,10 @@ export class Session {
     this.#queuedBytes += args.reduce((sum, { length }) => sum + length, 0);
     if (this.#queuedBytes > MAX_REQUEST_BYTES)
       throw new RedisError(`ERR a transaction can't have more than ${MAX_REQUEST_BYTES} bytes`);
+    // A command without arguments takes room too.
+    this.#queuedArguments += Math.max(1, args.length);
+    if (this.#queuedArguments > MAX_ARGUMENTS)
+      throw new RedisError(`ERR a transaction can't have more than ${MAX_ARGUMENTS} arguments`);
     this.#queue?.push(found);
     return new Status('QUEUED');
   }
@@ -173,16 +196,19 @@ export class Session {
     if (this.#queue !== undefined) throw new RedisError('ERR MULTI calls can not be nested');
     this.#queue = [];
     this.#queuedBytes = 0;
+    this.#queuedArguments = 0;
     return OK;
   }
 
   async #exec(): Promise<Reply> {
     const queue = this.#endTransaction('EXEC');
     const sent = queue.filter((found) => typeof found === 'object');
-    const replies = sent.length === 0 ? [] : [...(await this.#transact(sent))];
+    const replies = sent.length === 0 ? [] : await this.#transact(sent);
+    let next = 0;
     const answers: Reply[] = [];
     for (const found of queue)
-      answers.push(typeof found === 'object' ? (replies.shift() ?? null) : await this.#run(found));
+      answers.push(typeof found === 'object' ? (replies[next++] ?? null) : await this.#run(found));
+    if (sizeOf(answers) > MAX_REPLY_BYTES) throw replyTooLarge('the transaction has run all the same');
     return answers;
   }
 
@@ -190,6 +216,7 @@ export class Session {
     const { store } = this.#parts;
     if (store.transact === undefined)
       throw new RedisError('EXECABORT Transaction discarded: this store has no transactions');
+    if (this.#isInDoubt) throw new NotStarted();
     try {
       return await store.transact(commands);
     } catch (error) {

@@ -2,6 +2,8 @@ import type { ShardClerk } from '@lockstep/api';
 import type { Clerks } from './clerks.ts';
 import { execute, executeWithoutReading, fromStored, toStored } from './keyspace.ts';
 import { KvStrings } from './kv-strings.ts';
+import { MAX_REPLY_BYTES } from './limits.ts';
+import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
 import { eachOf, inSteps, partition } from './steps.ts';
 import { toError } from './store.ts';
@@ -10,6 +12,12 @@ import { keysOf, STRING_COMMANDS } from './string-commands.ts';
 import type { StringCommand } from './string-commands.ts';
 
 type Sent = SentCommand<StringCommand>;
+
+/** A command reads up to this many keys without measuring their values first. */
+const UNMEASURED_KEYS = 128;
+
+/** A command with more arguments isn't combined with its neighbours. */
+const COMBINED_ARGUMENTS = 16;
 
 /** String commands on the sharded store. Its transactions make multi-key commands atomic. */
 export class ShardStrings implements Store<StringCommand> {
@@ -33,14 +41,14 @@ export class ShardStrings implements Store<StringCommand> {
     const kinds = new Map(commands.map((sent) => [sent, kindOf(sent)]));
     const steps = partition(commands, (sent, [first]) => {
       const kind = kinds.get(sent);
-      return kind !== 'several' && first !== undefined && kind === kinds.get(first);
+      return kind !== 'alone' && first !== undefined && kind === kinds.get(first);
     }).map((group) => ({ commands: group }));
     return inSteps(steps, ({ commands: group }) => {
       const [first] = group;
       const isOneKey = namesOf(group).length === 1;
       if (isOneKey || first === undefined || kinds.get(first) === 'replaces') return this.#single.run(group);
       const failed = (error: unknown): Reply[] => group.map(({ command }) => toError(error, command.isWrite));
-      return eachOf(group, this.transact(group).catch(failed));
+      return eachOf(group, (group.length === 1 ? this.transact(group) : this.#commit(group)).catch(failed));
     });
   }
 
@@ -48,6 +56,27 @@ export class ShardStrings implements Store<StringCommand> {
    * Runs the commands atomically. As in Redis, a failing command writes nothing, and the others still take effect.
    */
   async transact(commands: readonly Sent[]): Promise<readonly Reply[]> {
+    const names = namesOf(commands);
+    if (names.length > UNMEASURED_KEYS && executeWithoutReading(commands) === undefined)
+      await this.#measure(names);
+    return this.#commit(commands);
+  }
+
+  /** Refuses keys whose values are too large for one transaction, before a server has to collect them all. */
+  async #measure(names: readonly string[]): Promise<void> {
+    let bytes = 0;
+    for (let from = 0; from < names.length; from += UNMEASURED_KEYS) {
+      const some = names.slice(from, from + UNMEASURED_KEYS);
+      const { entries } = await this.#clerks.ask((clerk) => clerk.transact(some, []));
+      for (const { value } of entries) bytes += fromStored(value)?.length ?? 0;
+      if (bytes > MAX_REPLY_BYTES)
+        throw new RedisError(
+          `ERR these keys hold more than ${MAX_REPLY_BYTES} bytes: name fewer keys at a time`,
+        );
+    }
+  }
+
+  async #commit(commands: readonly Sent[]): Promise<readonly Reply[]> {
     const blind = executeWithoutReading(commands);
     if (blind !== undefined) {
       const writes = [...blind.written].map(([key, value]) => ({ key, value: toStored(value) }));
@@ -83,8 +112,10 @@ function namesOf(commands: readonly Sent[]): string[] {
   return [...new Set(commands.flatMap(({ command, args }) => keysOf(command, args)))];
 }
 
-function kindOf(sent: Sent): 'reads' | 'writes' | 'replaces' | 'several' {
+function kindOf(sent: Sent): 'reads' | 'writes' | 'replaces' | 'alone' {
+  // Otherwise a pipeline could become a transaction of any size.
+  if (sent.args.length > COMBINED_ARGUMENTS) return 'alone';
   if (!sent.command.isWrite) return 'reads';
   if (executeWithoutReading([sent]) !== undefined) return 'writes';
-  return namesOf([sent]).length === 1 ? 'replaces' : 'several';
+  return namesOf([sent]).length === 1 ? 'replaces' : 'alone';
 }

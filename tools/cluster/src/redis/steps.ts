@@ -1,5 +1,5 @@
 import type { Reply } from './reply.ts';
-import { NotExecuted, Unavailable } from './store.ts';
+import { NotStarted, Unavailable } from './store.ts';
 
 /** Commands that start together. */
 export interface Step {
@@ -20,7 +20,7 @@ export function inSteps<S extends Step>(
   return steps.flatMap((step) => {
     const begun = before.then((replies) =>
       replies.some((reply) => reply instanceof Unavailable)
-        ? step.commands.map(() => Promise.resolve(new NotExecuted('this command was not started')))
+        ? step.commands.map(() => Promise.resolve(new NotStarted()))
         : begin(step),
     );
     before = begun.then((answers) => Promise.all(answers));

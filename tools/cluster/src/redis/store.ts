@@ -76,6 +76,13 @@ export class NotExecuted extends Unavailable {
   }
 }
 
+/** The command was skipped, because an earlier command of its pipeline has timed out. */
+export class NotStarted extends NotExecuted {
+  constructor() {
+    super('this command was not started');
+  }
+}
+
 /** A write may or may not take effect. The code is a plain `ERR`, since a client that retried could write twice. */
 export class OutcomeUnknown extends Unavailable {
   constructor() {

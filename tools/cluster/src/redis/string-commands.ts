@@ -1,6 +1,6 @@
+import { MAX_STRING_BYTES } from './limits.ts';
 import { OK, RedisError, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
-import { MAX_STRING_BYTES } from './request-reader.ts';
 import type { Request } from './request-reader.ts';
 import type { StoreCommand } from './store.ts';
 

@@ -142,6 +142,7 @@ test('lines can be typed, with quotes as in redis-cli', async () => {
   expect(await exchange(port, 'set k "a \\x41\\"\\n"\r\n\r\nget k\nquit\r\n')).toBe(
     '+OK\r\n$5\r\na A"\n\r\n+OK\r\n',
   );
+  expect(await exchange(port, 'echo voilà\r\nquit\r\n')).toBe('$6\r\nvoil\xc3\xa0\r\n+OK\r\n');
   expect(await exchange(port, "echo 'it''s'\r\n")).toBe(
     '-ERR Protocol error: unbalanced quotes in request\r\n',
   );
@@ -152,10 +153,10 @@ test('invalid input closes the connection, with the same error as Redis', async 
   const refusals = {
     '*1\r\n+PING\r\n': "expected '$', got '+'",
     '*x\r\n': 'invalid multibulk length',
-    '*99999999\r\n': 'invalid multibulk length',
+    '*9999999999\r\n': 'invalid multibulk length',
     '*1\r\n$-1\r\n': 'invalid bulk length',
     '*1\r\n$600000000\r\n': 'invalid bulk length',
-    ['x'.repeat(70_000)]: 'too big inline request',
+    [`*${'1'.repeat(70_000)}`]: 'too big mbulk count string',
   };
   for (const [sent, reason] of Object.entries(refusals))
     expect(await exchange(port, sent)).toBe(`-ERR Protocol error: ${reason}\r\n`);

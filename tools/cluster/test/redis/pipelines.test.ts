@@ -5,6 +5,7 @@ import { ShardStrings } from '../../src/redis/shard-strings.ts';
 import { MemoryClerk, through } from '../support/memory-clerk.ts';
 import { MemoryShardClerk } from '../support/memory-shard-clerk.ts';
 import { send, type } from '../support/typing.ts';
+import { startUnreliableKv } from '../support/unreliable-kv.ts';
 
 /** Records requests in rounds, and replies only once no more requests are coming. */
 class SlowClerk extends MemoryClerk {
@@ -34,21 +35,65 @@ class SlowClerk extends MemoryClerk {
   }
 }
 
-test('pipelined commands go to the servers together and in order', async () => {
+test("a clerk that can't keep an order gets a pipeline's operations one at a time", async () => {
   const clerk = new SlowClerk();
+  await type({ store: new KvStrings(through(clerk)) }, 'SET a 1', 'SET b 2', 'GET c', 'GET d');
+  expect(clerk.rounds).toEqual([['put a'], ['put b'], ['get c'], ['get d']]);
+});
+
+test('our clerk sends consecutive puts in one message, and consecutive reads in another', async () => {
+  const server = await startUnreliableKv(() => 0);
+  const store = new KvStrings(through(server.clerk()));
+  const replies = await type({ store }, 'SET a 1', 'SET b 2', 'SET c 3', 'GET b', 'GET none', 'STRLEN a');
+  expect(replies).toEqual(['+OK', '+OK', '+OK', '$1\r\n2', '$-1', ':1']);
+  // The first message opens the session.
+  expect(server.calls).toEqual(['submit', 'submit', 'get']);
+});
+
+test('pipelined reads of long values take several messages', async () => {
+  const server = await startUnreliableKv(() => 0);
+  const store = new KvStrings(through(server.clerk()));
+  const keys = ['a', 'b', 'c'];
+  await send(
+    { store },
+    keys.map((key, n) => ['SET', key, 'x'.repeat(600_000 + n)]),
+  );
+  expect(await type({ store }, ...keys.map((key) => `STRLEN ${key}`))).toEqual([
+    ':600000',
+    ':600001',
+    ':600002',
+  ]);
+  expect(server.calls.filter((method) => method === 'get')).toHaveLength(2);
+});
+
+test("a write doesn't start before an earlier read-modify-write of another key has finished", async () => {
+  const clerk = new SlowClerk();
+  await type({ store: new KvStrings(through(clerk)) }, 'APPEND events x', 'INCR count');
+  expect(clerk.rounds).toEqual([['get events'], ['put events'], ['get count'], ['put count']]);
+});
+
+test('a long DEL keeps only a few keys in flight, and counts a repeated key once', async () => {
+  const clerk = new SlowClerk();
+  const keys = Array.from({ length: 1_000 }, (_, n) => `k${n}`);
   const store = new KvStrings(through(clerk));
-  expect(await type({ store }, 'SET a 1', 'SET b 2', 'GET none', 'PING', 'SET c 3', 'GET a')).toEqual([
-    '+OK',
-    '+OK',
-    '$-1',
-    '+PONG',
-    '+OK',
-    '$1\r\n1',
-  ]);
-  expect(clerk.rounds).toEqual([
-    ['put a', 'put b', 'get none'],
-    ['put c', 'get a'],
-  ]);
+  const commands = [
+    ['SET', 'k7', 'x'],
+    ['SET', 'k999', 'x'],
+    ['EXISTS', 'k7', ...keys],
+    ['DEL', 'k7', ...keys],
+  ];
+  expect(await send({ store }, commands)).toEqual(['+OK', '+OK', ':3', ':2']);
+  expect(Math.max(...clerk.rounds.map(({ length }) => length))).toBe(64);
+});
+
+test('after a write has timed out, nothing else in its pipeline starts', async () => {
+  const clerk = new MemoryClerk();
+  const put = clerk.put.bind(clerk);
+  clerk.put = (key, value) => (key === 'slow' ? new Promise<never>(() => undefined) : put(key, value));
+  const store = new KvStrings(through(clerk, 1));
+  const replies = await type({ store }, 'SET slow 1', 'PING', 'SET a 1', 'MULTI', 'SET b 1', 'EXEC');
+  expect(replies.filter((reply) => reply.endsWith('this command was not started'))).toHaveLength(2);
+  expect(clerk.entries.size).toBe(0);
 });
 
 test('a command sees all earlier writes and no later ones, whatever their keys', async () => {

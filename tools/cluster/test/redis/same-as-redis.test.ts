@@ -1,23 +1,11 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { ShardStrings } from '../../src/redis/shard-strings.ts';
 import { through } from '../support/memory-clerk.ts';
 import { MemoryShardClerk } from '../support/memory-shard-clerk.ts';
+import { HAS_REDIS_SERVER, startRedis } from '../support/redis-server.ts';
 import { type } from '../support/typing.ts';
 import { EXAMPLES, MISTAKES } from './examples.ts';
-
-const open: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const close of open.splice(0).reverse()) await close();
-});
-
-/** Debian has Redis's server in the package redis-server; .ci/run installs it. */
-const HAS_REDIS_SERVER = spawnSync('redis-server', ['--version']).status === 0;
 
 /** More commands to compare: documentation examples, and what clients send on connecting. */
 const MORE: readonly (readonly string[])[] = [
@@ -60,23 +48,6 @@ const MORE: readonly (readonly string[])[] = [
   ['MULTI', 'WATCH k', 'EXEC', 'UNWATCH', 'WATCH'],
 ];
 
-/** Starts a real Redis server on a Unix socket in a temporary folder. */
-async function startRedis(): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-redis-'));
-  const socket = join(folder, 'redis.sock');
-  const options = ['--port', '0', '--unixsocket', socket, '--databases', '1', '--save', '', '--dir', folder];
-  const server = spawn('redis-server', options, { stdio: ['ignore', 'pipe', 'inherit'] });
-  const ended = once(server, 'exit');
-  open.push(async () => {
-    server.kill();
-    await ended;
-    rmSync(folder, { recursive: true, force: true });
-  });
-  for await (const text of server.stdout) if (String(text).includes('ready to accept connections')) break;
-  server.stdout.resume();
-  return socket;
-}
-
 /** Connection ids may differ. */
 function withoutIds(answer: string): string {
   return answer.replace(/(\$2\r\nid\r\n):\d+/g, '$1:n').trimEnd();
@@ -93,7 +64,8 @@ async function ask(path: string, lines: readonly string[]): Promise<string> {
 
 test('replies are byte for byte the same as those of Redis', async ({ skip }) => {
   skip(!HAS_REDIS_SERVER, "redis-server isn't installed");
-  const redis = await startRedis();
+  const { path: redis, stop } = await startRedis();
+  onTestFinished(stop);
   const typed = [...Object.values(EXAMPLES), MISTAKES].map((steps) => steps.map(([line]) => line));
   for (const start of [[], ['HELLO 3']])
     for (const lines of [...typed, ...MORE]) {
