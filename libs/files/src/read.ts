@@ -7,30 +7,27 @@ export interface SizeLimit {
   readonly of: string;
 }
 
-/** A file is larger than its limit. The message is a sentence for the user. */
-export class FileTooLarge extends Error {
-  override readonly name = 'FileTooLarge';
-
-  constructor(path: string, { mib, of }: SizeLimit) {
-    super(`${path} is larger than ${mib} MiB, the limit for ${of}.`);
-  }
+/** A file, or a part of one, is past its limit. The message is a sentence for the user. */
+export class PastLimit extends Error {
+  override readonly name = 'PastLimit';
 }
 
 const PIECE_BYTES = 65_536;
 
-/** Reads a whole file, or throws {@link FileTooLarge} before it has taken more memory than the limit. */
+/** Reads a whole file, or throws {@link PastLimit} before it has taken more memory than the limit. */
 export function readLimited(path: string, limit: SizeLimit): Buffer {
   const maxBytes = limit.mib * 2 ** 20;
+  const refusal = `${path} is larger than ${limit.mib} MiB, the limit for ${limit.of}.`;
   const file = openSync(path, 'r');
   try {
-    if (fstatSync(file).size > maxBytes) throw new FileTooLarge(path, limit);
+    if (fstatSync(file).size > maxBytes) throw new PastLimit(refusal);
     // A pipe or a device has no size, and may never end.
     const buffer = Buffer.allocUnsafe(PIECE_BYTES);
     const pieces: Buffer[] = [];
     let total = 0;
     for (let length = readSync(file, buffer); length > 0; length = readSync(file, buffer)) {
       total += length;
-      if (total > maxBytes) throw new FileTooLarge(path, limit);
+      if (total > maxBytes) throw new PastLimit(refusal);
       pieces.push(Buffer.from(buffer.subarray(0, length)));
     }
     return Buffer.concat(pieces);

@@ -1,3 +1,4 @@
+import { PastLimit } from '@lockstep/files';
 import { designIn } from '@lockstep/handouts/design';
 import { questionIn } from '@lockstep/handouts/question';
 import {
@@ -8,10 +9,12 @@ import {
 } from '@lockstep/handouts/site-text';
 import { sectionsOf, stepsOf } from '@lockstep/handouts/steps';
 import * as fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { damagedText } from '../../../test-harness/test/damage.ts';
 import { fuzz } from '../../../test-harness/test/fuzz.ts';
 import { foldsIn } from '../src/terminal/folds.ts';
+import { plainBlocks } from '../src/terminal/markdown.ts';
+import { quietIo } from './run-cli.ts';
 
 const TESTS = ['kv/A/one', 'kv/A/two', 'kv/A/three'];
 const PARTS = [{ id: 'A', tests: TESTS.map((id) => ({ id })) }];
@@ -50,7 +53,7 @@ lost
 `;
 
 const WORDS = [
-  ...'`*#|a. \n\r。'.split(''),
+  ...'`*#|a. \n\r。>-[<'.split(''),
   ...[
     '\n```\n',
     '\n```sh\n',
@@ -91,12 +94,22 @@ fuzz('in a damaged handout, the steps are in order, and no test is in two', hand
   expect(tests).toEqual([...new Set(tests)]);
 });
 
-fuzz("a damaged step's question, folds and design are parts of it", handouts, ({ text: handout }) => {
-  for (const { text } of sectionsOf(handout, PARTS).flatMap(({ steps }) => steps.slice(0, 5))) {
-    expect(questionIn(text)?.length ?? 0).toBeLessThanOrEqual(text.length);
-    expect(foldsIn(text).reduce((sum, fold) => sum + fold.text.length, 0)).toBeLessThanOrEqual(text.length);
-    expect(() => designIn(text)).not.toThrow();
+fuzz('a damaged step is printed, or refused at a limit', handouts, (handout) => {
+  for (const { text } of sectionsOf(handout.text, PARTS).flatMap(({ steps }) => steps.slice(0, 5))) {
+    try {
+      const passages = [text, questionIn(text), designIn(text)?.text, foldsIn(text)[0]?.text];
+      const printed = passages.flatMap((one = '') => plainBlocks(quietIo().io, one, 'README.md'));
+      expect(printed).not.toContain('');
+    } catch (error) {
+      if (!(error instanceof PastLimit)) throw error;
+    }
   }
+});
+
+test('a step may nest 50 quotes, and have a paragraph with 5,000 marks, but no more', () => {
+  expect(foldsIn(`${'> '.repeat(50)}a\n\n${'a * '.repeat(5000)}`)).toEqual([]);
+  expect(() => foldsIn(`${'> '.repeat(51)}a`)).toThrow('nested more than 50 levels deep');
+  expect(() => foldsIn('a * '.repeat(5001))).toThrow('more than 5000 Markdown characters');
 });
 
 fuzz("the site's text of a damaged handout only loses passages", handouts, ({ text }) => {

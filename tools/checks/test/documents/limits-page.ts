@@ -9,6 +9,7 @@ import { JEPSEN_LIMITS } from '../../../cli/src/histories/jepsen/entries.ts';
 import { MAX_JEPSEN_MB } from '../../../cli/src/histories/read-history.ts';
 import { TEACHERS_FILE_LIMIT } from '../../../grader/src/formats/tables.ts';
 import { MAX_DATE_CHARACTERS } from '../../../grader/src/time/moments.ts';
+import { MARKDOWN_LIMITS } from '../../../handouts/src/markdown.ts';
 import { HANDOUT_LIMIT } from '../../../handouts/src/steps.ts';
 import { LINK_LIMITS } from '../../../site/src/shared-run.ts';
 import * as REDIS from '../../../cluster/src/redis/limits.ts';
@@ -36,6 +37,8 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ['settings, a roster, a gradebook or another list', count(TEACHERS_FILE_LIMIT.mib, 'MiB')],
     ["a date; a longer text isn't read as one", count(MAX_DATE_CHARACTERS, 'characters')],
     ['a handout', count(HANDOUT_LIMIT.mib, 'MiB')],
+    ['nested lists, quotes and emphasis in a handout', count(MARKDOWN_LIMITS.depth, 'levels')],
+    ["characters such as `*` and `[` in a handout's paragraph", count(MARKDOWN_LIMITS.marks)],
   ],
 
   'a history': [

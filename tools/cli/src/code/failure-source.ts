@@ -1,4 +1,4 @@
-import { FileTooLarge, readLimited } from '@lockstep/files';
+import { PastLimit, readLimited } from '@lockstep/files';
 import { COMPARED_MAJORS, type Bundle } from '@lockstep/test-harness/runner';
 import {
   NotAFailureFile,
@@ -19,7 +19,7 @@ export function readFailure(file: string): Failure {
   try {
     text = readLimited(resolve(file), RUN_FILE_LIMITS.size).toString();
   } catch (error) {
-    if (error instanceof FileTooLarge) throw new UsageError(error.message);
+    if (error instanceof PastLimit) throw new UsageError(error.message);
     throw new UsageError(`Can't read ${file}. Check that the file exists.`);
   }
   try {

@@ -1,4 +1,5 @@
 /* Parses a handout's Markdown. To Markdown, a fold's tags and its contents are unrelated, so we make them one token. */
+import { tokensOf } from '@lockstep/handouts/markdown';
 import { Marked, type Token, type TokenizerExtension } from 'marked';
 
 /** A `<details>` element. */
@@ -12,15 +13,16 @@ export interface Fold {
 }
 
 const OPENING = /(?<!`)<details\b/i;
-const FOLD_TAG = /(?<!`)<(\/?)details\b[^>]*>/gi;
+const FOLD_TAG = /(?<!`)<(\/?)details\b[^<>]*>/gi;
 const HEAD = /^ *<details\b[^>]*>\s*(?:<summary\b[^>]*>([^]*?)<\/summary>)?/i;
 /** A comment, or any tag that isn't part of a fold. */
-const OTHER_HTML = /<!--[^]*?(?:-->|$)|<\/?(?!details\b|summary\b)[a-z][^>]*>/gi;
+const OTHER_HTML = /<!--[^]*?(?:-->|$)|<\/?(?!details\b|summary\b)[a-z][^<>]*>/gi;
 
 const FOLDS: TokenizerExtension = {
   name: 'fold',
   level: 'block',
-  start: (source) => OPENING.exec(source)?.index,
+  // Marked asks at each paragraph, and only a fold inside that paragraph matters.
+  start: (source) => OPENING.exec(source.split('\n\n', 1)[0] ?? '')?.index,
   tokenizer(source): Fold | undefined {
     const [head, summary = ''] = HEAD.exec(source) ?? [];
     if (head === undefined) return undefined;
@@ -41,8 +43,8 @@ const [plain, folding] = [new Marked(), new Marked({ extensions: [FOLDS] })];
 /** Parses Markdown into blocks, each of which may be a {@link Fold}. */
 export function parseMarkdown(markdown: string): Token[] {
   // Markdown takes a whole line for HTML if it begins with a comment, even if a sentence or a fold follows.
-  const blocks = plain.lexer(markdown).map(({ type, raw }) => (type === 'html' ? withoutHtml(raw) : raw));
-  return folding.lexer(blocks.join(''));
+  const blocks = tokensOf(markdown, plain).map(({ type, raw }) => (type === 'html' ? withoutHtml(raw) : raw));
+  return tokensOf(blocks.join(''), folding);
 }
 
 /** Removes comments and tags, except those of folds. */

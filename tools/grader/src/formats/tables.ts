@@ -1,4 +1,4 @@
-import { FileTooLarge, readLimited } from '@lockstep/files';
+import { PastLimit, readLimited } from '@lockstep/files';
 import { decodeText, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
 import { CsvError, parse, type Options } from 'csv-parse/sync';
 import { isDeepStrictEqual } from 'node:util';
@@ -256,7 +256,7 @@ export function readBytes(file: string): Buffer {
   try {
     return readLimited(file, TEACHERS_FILE_LIMIT);
   } catch (error) {
-    if (error instanceof FileTooLarge) throw new BadGrading(error.message);
+    if (error instanceof PastLimit) throw new BadGrading(error.message);
     const { code } = error as NodeJS.ErrnoException;
     throw new BadGrading(
       code === 'ENOENT' ? `There is no file ${file}.` : `${file} cannot be read: ${code ?? ''}.`,

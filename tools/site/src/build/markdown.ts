@@ -1,4 +1,5 @@
 import { readLimited } from '@lockstep/files';
+import { tokensOf } from '@lockstep/handouts/markdown';
 import { HANDOUT_LIMIT } from '@lockstep/handouts/steps';
 import { REPO_ROOT } from '@lockstep/runner';
 import { markup } from '@lockstep/simulator/text';
@@ -120,7 +121,8 @@ export function renderText(
       return linked(label, targetOf(href, name.replaceAll('`', ''), path, setting));
     },
   };
-  return { html: new Marked({ renderer }).parse(text, { async: false }), actions };
+  const marked = new Marked({ renderer });
+  return { html: marked.parser(tokensOf(text, marked)), actions };
 }
 
 /** A link's title may name a scene, such as `course/7`. Otherwise the link opens the document's own lesson. */

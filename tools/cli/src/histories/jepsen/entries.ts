@@ -102,7 +102,7 @@ function closingIn(line: string): number | undefined {
 }
 
 /** The EDN parser has met a limit. It doesn't know the line. */
-class PastLimit extends Error {}
+class EdnLimit extends Error {}
 
 /** Also reads the numbers that Clojure adds to EDN, and enforces our limits. */
 class ClojureParser extends EDNListParser {
@@ -120,9 +120,9 @@ class ClojureParser extends EDNListParser {
 
   #checkLimits(): void {
     // The entry's map is open too.
-    if (this.stack.length > HISTORY_LIMITS.depth + 1) throw new PastLimit(TOO_DEEP);
+    if (this.stack.length > HISTORY_LIMITS.depth + 1) throw new EdnLimit(TOO_DEEP);
     if (this.state.length > JEPSEN_LIMITS.wordCharacters)
-      throw new PastLimit(pastLimit('a word has', JEPSEN_LIMITS.wordCharacters, 'characters'));
+      throw new EdnLimit(pastLimit('a word has', JEPSEN_LIMITS.wordCharacters, 'characters'));
   }
 
   override match(): void {
@@ -160,7 +160,7 @@ function ednEntries(lines: readonly string[]): Entry[] {
     try {
       return parser.next(text) as unknown[];
     } catch (error) {
-      throw new UnusableEntry(place, error instanceof PastLimit ? error.message : 'not valid EDN');
+      throw new UnusableEntry(place, error instanceof EdnLimit ? error.message : 'not valid EDN');
     }
   };
   const entries: Entry[] = [];

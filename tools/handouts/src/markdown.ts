@@ -1,0 +1,43 @@
+/* Splits a handout into marked's tokens. Marked recurses for each level, and is quadratic in a paragraph's markup. */
+import { PastLimit } from '@lockstep/files';
+import { Lexer, type Marked, type Token, type TokensList } from 'marked';
+
+/** The limits on a handout's Markdown. */
+export const MARKDOWN_LIMITS = {
+  /** Quotes, lists, emphasis and links inside each other. */
+  depth: 50,
+  /** The characters in one paragraph or cell that may begin emphasis, code, a link or a tag. */
+  marks: 5000,
+} as const;
+
+const MARK = /[*_~`[<]/;
+
+class LimitedLexer extends Lexer {
+  #depth = 0;
+
+  override blockTokens(source: string, tokens?: Token[], isClipped?: boolean): TokensList {
+    return this.#nested(() => super.blockTokens(source, tokens, isClipped) as TokensList);
+  }
+
+  override inlineTokens(source: string, tokens?: Token[]): Token[] {
+    const { marks } = MARKDOWN_LIMITS;
+    if (source.split(MARK, marks + 2).length > marks + 1)
+      throw new PastLimit(`A paragraph has more than ${marks} Markdown characters, the limit for a handout.`);
+    return this.#nested(() => super.inlineTokens(source, tokens));
+  }
+
+  #nested<T>(lex: () => T): T {
+    const { depth } = MARKDOWN_LIMITS;
+    if (this.#depth > depth)
+      throw new PastLimit(`Markdown is nested more than ${depth} levels deep, the limit for a handout.`);
+    this.#depth += 1;
+    const tokens = lex();
+    this.#depth -= 1;
+    return tokens;
+  }
+}
+
+/** Does what `marked.lexer` does, but throws {@link PastLimit} instead of overflowing the stack or taking hours. */
+export function tokensOf(markdown: string, marked: Marked): Token[] {
+  return new LimitedLexer(marked.defaults).lex(markdown);
+}
