@@ -9,6 +9,8 @@ import { SEPARATOR, type MergingStore } from '../redis/merged-layout.ts';
 
 /** What one generation adds to its key. */
 export interface Body {
+  readonly name: string;
+  readonly generation: number;
   /** Its Dynamo key. */
   readonly key: string;
   readonly count: number;
@@ -19,17 +21,21 @@ export interface Body {
 /** Reads one generation of a key. */
 export async function readBody(store: MergingStore, name: string, generation: number): Promise<Body> {
   const key = generation === 0 ? name : `${name}${SEPARATOR}${generation}`;
-  const { count, members } = await store.read(key);
-  const mark = await store.read(`${name}${SEPARATOR}mark ${generation}`);
-  return { key, count, members, isCounter: count !== 0 || mark.count > 0 };
+  const markKey = `${name}${SEPARATOR}mark ${generation}`;
+  const [{ count, members }, mark] = await Promise.all([store.read(key), store.read(markKey)]);
+  return { name, generation, key, count, members, isCounter: count !== 0 || mark.count > 0 };
 }
 
-/** Returns the first empty generation from `first` on. A reset that lost to another may have written to later ones. */
-export async function emptyGeneration(store: MergingStore, name: string, first: number): Promise<number> {
-  for (let generation = first; ; generation++) {
-    const { isCounter, members } = await readBody(store, name, generation);
-    if (!isCounter && members.length === 0) return generation;
-  }
+/** Returns true if a body adds nothing to its key. */
+export function isEmpty({ isCounter, members }: Body): boolean {
+  return !isCounter && members.length === 0;
+}
+
+/** Returns the first empty generation from this body on. A reset that lost to another may have used later ones. */
+export async function generationAfterReset(store: MergingStore, current: Body): Promise<number> {
+  let body = current;
+  while (!isEmpty(body)) body = await readBody(store, body.name, body.generation + 1);
+  return body.generation;
 }
 
 /** Returns the generation of a body or a mark, and undefined for any other Dynamo key. */

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Dynamo, Host, NodeId, Value } from '@lockstep/api';
-import { emptyGeneration, generationOf } from '../migrations/body-in-generations.ts';
+import { generationOf, isEmpty, readBody } from '../migrations/body-in-generations.ts';
 import type { KeyQueues } from './key-queues.ts';
 import { headKey, nameOf, readHead, talliesKey, tallyKey } from './merged-layout.ts';
 import type { Head, MergingStore } from './merged-layout.ts';
@@ -93,9 +93,11 @@ export class GarbageCollector {
   /** Returns true if a head has no value, resets no listed tally, and leads to no body. */
   async #isUnneeded(name: string, { value, reset, generation }: Head): Promise<boolean> {
     if (value !== undefined) return false;
-    const { members: listed } = await this.#store.read(talliesKey(name));
-    if (listed.some((id) => reset.includes(id))) return false;
-    return (await emptyGeneration(this.#store, name, generation)) === generation;
+    const [{ members: listed }, body] = await Promise.all([
+      this.#store.read(talliesKey(name)),
+      readBody(this.#store, name, generation),
+    ]);
+    return isEmpty(body) && !listed.some((id) => reset.includes(id));
   }
 
   async #remove(key: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { NodeId } from '@lockstep/api';
-import { emptyGeneration, readBody, type Body } from '../migrations/body-in-generations.ts';
+import { generationAfterReset, readBody, type Body } from '../migrations/body-in-generations.ts';
 import { headOfBareRegister } from '../migrations/register-without-head.ts';
 import { formatHead, headKey, membersKey, NO_HEAD, readHead, talliesKey, tallyKey } from './merged-layout.ts';
 import type { Head, MergingStore } from './merged-layout.ts';
@@ -42,13 +42,20 @@ export class MergedKey {
 
   static async read(server: MergingServer, name: string): Promise<MergedKey> {
     const { store } = server;
-    const head = (await readHead(store, name)) ?? (await headOfBareRegister(store, name)) ?? NO_HEAD;
-    const body = await readBody(store, name, head.generation);
-    const { members } = await store.read(membersKey(name));
-    const { members: listed } = await store.read(talliesKey(name));
-    const tallies = new Map<string, number>();
-    for (const id of listed)
-      if (!head.reset.includes(id)) tallies.set(id, (await store.read(tallyKey(name, id))).count);
+    // Each read waits for the disk's pending writes, so start as many as possible at once.
+    const [ownHead, bareHead, { members }, { members: listed }] = await Promise.all([
+      readHead(store, name),
+      headOfBareRegister(store, name),
+      store.read(membersKey(name)),
+      store.read(talliesKey(name)),
+    ]);
+    const head = ownHead ?? bareHead ?? NO_HEAD;
+    const counting = listed.filter((id) => !head.reset.includes(id));
+    const [body, counts] = await Promise.all([
+      readBody(store, name, head.generation),
+      Promise.all(counting.map(async (id) => [id, (await store.read(tallyKey(name, id))).count] as const)),
+    ]);
+    const tallies = new Map(counts);
     return new MergedKey(server, name, { head, body, members, listed, tallies });
   }
 
@@ -90,8 +97,8 @@ export class MergedKey {
 
   async #assign(value: string | undefined): Promise<void> {
     const { store } = this.#server;
-    const generation = await emptyGeneration(store, this.#name, this.#parts.head.generation);
-    const head = { generation, reset: this.#parts.listed, value };
+    const { body, listed } = this.#parts;
+    const head = { generation: await generationAfterReset(store, body), reset: listed, value };
     await store.update(headKey(this.#name), { kind: 'assign', value: formatHead(head) });
     for (const member of head.reset) await store.update(talliesKey(this.#name), { kind: 'erase', member });
     await this.#server.reclaim(this.#name, head);
