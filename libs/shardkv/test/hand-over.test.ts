@@ -1,5 +1,6 @@
 import { SHARDS, shardOf } from '@lockstep/api';
 import type { ShardConfiguration } from '@lockstep/api';
+import { SWEEP, type Sweep, type Write } from '@lockstep/rsm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changed, NO_CONFIGURATION } from '../src/controller/configurations.ts';
@@ -241,5 +242,37 @@ describe('a handover', () => {
     machine.apply({ kind: 'configure', configurations: world.configurations.slice(1) });
     expect(machine.ownership.configuration.number).toBe(2);
     expect(machine.ownership.unfrozen).toEqual([]);
+  });
+});
+
+describe('a key that was deleted and swept', () => {
+  it('repeats no version in the group that its shard moves to', () => {
+    const [from, to] = [new GroupMachine(1), new GroupMachine(2)];
+    const key = keyOf(0);
+    let sequence = 0;
+    const write = (machine: GroupMachine, change: Write | Sweep): unknown =>
+      machine.apply({
+        kind: 'write',
+        clerk: 'c',
+        shard: 0,
+        sequence: sequence++,
+        settledBelow: 0,
+        write: change,
+      });
+    const first = changed(NO_CONFIGURATION, { op: 'join', groups: { 1: ['g1'] } });
+    const second = changed(first, { op: 'join', groups: { 2: ['g2'] } });
+    const third = changed(second, { op: 'move', shard: 0, group: 2 });
+    from.apply({ kind: 'configure', configurations: [first] });
+    write(from, { op: 'put', key, value: 'a' });
+    write(from, { op: 'put', key, value: '' });
+    write(from, SWEEP);
+
+    for (const machine of [from, to])
+      machine.apply({ kind: 'configure', configurations: [first, second, third] });
+    const contents = structuredClone(from.ownership.contents(0));
+    if (contents === undefined) throw new Error('the shard is gone');
+    expect(contents.entries).toMatchObject({ rows: [] });
+    to.apply({ kind: 'install', arrival: { shard: 0, hop: 2, since: 3, contents } });
+    expect(write(to, { op: 'put', key, value: 'b' })).toEqual({ kind: 'written', version: 3 });
   });
 });
