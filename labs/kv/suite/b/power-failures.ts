@@ -27,5 +27,13 @@ const partitioned = stormTest({
   isUnreliable: true,
 });
 
+const alone = stormTest({
+  id: 'kv/B/power-failure-one-server',
+  title: 'Five clients, power failures, a cluster of one server',
+  points: 0,
+  servers: 1,
+  isCrashing: true,
+});
+
 /** Tests in which all servers crash at once. */
-export const powerFailures = [plain, lossy, partitioned];
+export const powerFailures = [plain, lossy, partitioned, alone];

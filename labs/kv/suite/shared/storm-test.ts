@@ -30,8 +30,9 @@ export function stormTest({ id, title, points, course, isUnreliable = false, ...
     id,
     title,
     about:
-      `${clients === 1 ? 'One client uses' : `${clients} clients use`} ${options.keys} keys on ${servers} ` +
-      `servers. ${faults.join('')}The history must be linearizable, and no write may apply twice. ` +
+      `${clients === 1 ? 'One client uses' : `${clients} clients use`} ${options.keys} keys on ` +
+      `${servers === 1 ? 'one server' : `${servers} servers`}. ${faults.join('')}` +
+      'The history must be linearizable, and no write may apply twice. ' +
       'After the faults end, every operation must complete.',
     points,
     servers,

@@ -52,7 +52,8 @@ const listed = rulesFrom('kv', [
   {
     use: 'skipped',
     why: "MIT's kvraft doesn't have to batch requests, forget clerks, or work at these sizes.",
-    tests: `B/messages B/scale-worlds B/backlog-worlds C/past-clients C/forgotten-clients C/remembered-clients
+    tests: `B/messages B/scale-worlds B/backlog-worlds B/power-failure-one-server
+      C/past-clients C/forgotten-clients C/remembered-clients
       C/forgotten-newcomer C/reading-client C/scale-worlds search/scale-worlds`,
   },
   {
