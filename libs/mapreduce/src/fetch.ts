@@ -8,6 +8,12 @@ import type { Fetch } from './reduce-task.ts';
 /** The delay before a failed fetch is retried. */
 const RETRY_MS = 50;
 
+/**
+ * How many fetches an attempt has in flight. With thousands, the last ones would time out in a busy worker's queue, and
+ * its map tasks would run again for nothing.
+ */
+export const MAX_FETCHES = 64;
+
 /** Reads one block from the local disk for a reduce worker. Returns no bytes if the file doesn't exist. */
 export async function serveFetch(local: FileStore, { file, offset, length }: FetchArgs): Promise<FetchReply> {
   try {
@@ -39,7 +45,7 @@ export function makeFetch(
     source.node === host.id
       ? serveFetch(local, args)
       : host.peer<WorkerRpc>(source.node).fetch(args, { timeoutMs });
-  return async (source, offset, length) => {
+  return bounded(async (source, offset, length) => {
     const deadline = host.clock.now() + workerTimeoutMs;
     for (;;) {
       cancellation.check();
@@ -53,6 +59,27 @@ export function makeFetch(
         if (host.clock.now() >= deadline) throw lost(source, source.node);
       }
       await host.clock.sleep(RETRY_MS);
+    }
+  });
+}
+
+/** Lets {@link MAX_FETCHES} fetches run at once. The others wait, and their timeouts start only when they do. */
+function bounded(fetch: Fetch): Fetch {
+  const waiting: { readonly start: () => void; readonly fail: (error: unknown) => void }[] = [];
+  let inFlight = 0;
+  return async (source, offset, length) => {
+    if (inFlight < MAX_FETCHES) inFlight++;
+    else await new Promise<void>((start, fail) => waiting.push({ start, fail }));
+    try {
+      return await fetch(source, offset, length);
+    } catch (error) {
+      // The attempt can't succeed any more, so the others needn't wait for timeouts of their own.
+      for (const { fail } of waiting.splice(0)) fail(error);
+      throw error;
+    } finally {
+      const next = waiting.shift();
+      if (next === undefined) inFlight--;
+      else next.start();
     }
   };
 }
