@@ -1,8 +1,15 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Application, MapReduce, JobProgress, PhaseProgress } from '@lockstep/api';
-import { openFileStore, runAsChild, startHost, loadCode, type ParentProcess } from '@lockstep/host';
+import type { Application, FileStore, MapReduce, JobProgress, PhaseProgress } from '@lockstep/api';
+import {
+  openFileStore,
+  runAsChild,
+  startHost,
+  loadCode,
+  type FileStoreOptions,
+  type ParentProcess,
+} from '@lockstep/host';
 import { makeApplication } from './app-setup.ts';
 import {
   toJob,
@@ -15,6 +22,7 @@ import {
   type Settings,
 } from './job-spec.ts';
 import { runSequentialJob } from './sequential.ts';
+import { watchedStore } from './watched-store.ts';
 import { coordinator, worker } from '@lockstep/mapreduce';
 
 /** How often the coordinator's progress is polled. */
@@ -30,7 +38,7 @@ runAsChild<Settings, News>(async (settings, parent) => {
   if (app === undefined) return;
   if (settings.role === 'sequential')
     await runSequentialJob(app, settings, (progress) => parent.send({ kind: 'progress', progress }));
-  else await work(settings, code, app);
+  else await work(settings, code, app, parent);
 });
 
 function tryToLoad(spec: JobSpec, parent: ParentProcess<News>): MapReduce | undefined {
@@ -61,13 +69,20 @@ async function startNode({
   return startHost({ id, address, peers: addresses, directory: join(folder, 'disk') });
 }
 
+function openStore(options: FileStoreOptions, parent: ParentProcess<News>): FileStore {
+  const inputs = new Set(Object.keys(options.files ?? {}));
+  return watchedStore(openFileStore(options), inputs, (reason) =>
+    parent.send({ kind: 'file-error', reason }),
+  );
+}
+
 async function coordinate(
   settings: NodeSettings,
   { coordinator }: MapReduce,
   parent: ParentProcess<News>,
 ): Promise<void> {
   const { host } = await startNode(settings);
-  const shared = openFileStore(toSharedFiles(settings.spec));
+  const shared = openStore(toSharedFiles(settings.spec), parent);
   const made = await coordinator(host, toJob(settings.spec), { shared });
   let told: unknown;
   setInterval(() => {
@@ -82,14 +97,19 @@ async function coordinate(
   }, LOOK_EVERY_MS);
 }
 
-async function work(settings: NodeSettings, { worker }: MapReduce, app: Application): Promise<void> {
+async function work(
+  settings: NodeSettings,
+  { worker }: MapReduce,
+  app: Application,
+  parent: ParentProcess<News>,
+): Promise<void> {
   const { host } = await startNode(settings);
   const local = join(settings.folder, 'local');
   await mkdir(local, { recursive: true });
   await worker(host, COORDINATOR, app, {
-    shared: openFileStore(toSharedFiles(settings.spec)),
+    shared: openStore(toSharedFiles(settings.spec), parent),
     // These files can be recomputed after a power cut.
-    local: openFileStore({ folders: { '': local }, isDurable: false }),
+    local: openStore({ folders: { '': local }, isDurable: false }, parent),
   });
 }
 

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeStreamWhole } from '@lockstep/files';
+import { writeStreamWhole, writeWhole } from '@lockstep/files';
+import { checkLimit } from './limits.ts';
 
 /** The text to generate. */
 export interface TextOptions {
@@ -15,6 +17,9 @@ export interface TextOptions {
   readonly folder: string;
 }
 
+/** This file is in the folder until all of the text is. */
+export const UNFINISHED_TEXT = '.unfinished-text';
+
 const CHUNK_BYTES = 1 << 20;
 const LONGEST_LINE_BYTES = 1_000;
 const LEAST_WORDS_IN_LINE = 6;
@@ -25,9 +30,12 @@ const TWO_32 = 0x1_0000_0000;
 
 /** Writes random text that looks a little like English, and returns the file paths. */
 export async function generateText(options: TextOptions): Promise<string[]> {
+  checkLimit('words', options.words);
   const text = new TextMaker(options);
   const width = String(options.files - 1).length;
   const paths: string[] = [];
+  const mark = join(options.folder, UNFINISHED_TEXT);
+  writeWhole(mark, '', { isScratch: true });
   for (let n = 0; n < options.files; n++) {
     const path = join(options.folder, `text-${String(n).padStart(Math.max(2, width), '0')}.txt`);
     const target =
@@ -35,6 +43,7 @@ export async function generateText(options: TextOptions): Promise<string[]> {
     await writeStreamWhole(path, chunksOf(text, target), { isScratch: true });
     paths.push(path);
   }
+  await rm(mark, { force: true });
   return paths;
 }
 

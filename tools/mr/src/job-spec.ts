@@ -118,6 +118,8 @@ export interface SequentialSettings {
 export type News =
   /** The job has made progress. */
   | { readonly kind: 'progress'; readonly progress: JobProgress }
+  /** A file can't be read or written. */
+  | { readonly kind: 'file-error'; readonly reason: string }
   /** The application can't be loaded. The reason is shown to the user. */
   | { readonly kind: 'bad-app'; readonly reason: string }
   /** The coordinator or worker code can't be used. */

@@ -31,6 +31,12 @@ export async function readManifest(folder: string): Promise<string | undefined> 
   throw new JobRefused(`${file} was written by another version: remove its folder, or choose another --out.`);
 }
 
+/** Returns how many outputs the job in a folder's manifest has, if there is one. */
+export async function readReduceTasks(folder: string): Promise<number | undefined> {
+  const job = await readManifest(folder);
+  return job === undefined ? undefined : (JSON.parse(job) as { reduceTasks: number }).reduceTasks;
+}
+
 /** Records a job's fingerprint in a folder. */
 export function writeManifest(folder: string, job: string): void {
   const manifest: Manifest = { version: VERSION, job };

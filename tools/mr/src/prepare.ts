@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import {
   bundlerVersion,
   cachedBuild,
@@ -11,6 +11,7 @@ import {
 } from '@lockstep/test-harness/programs';
 import { JobRefused, reasonOf, type InputFile } from './job-spec.ts';
 import { plainLine } from './app-setup.ts';
+import { isPartName, refuseUnfinished } from './whole-inputs.ts';
 import { CONTROL } from './workspace.ts';
 
 /** A bundled application. */
@@ -84,7 +85,7 @@ export function digestOf(code: string): string {
 /**
  * Resolves the input paths. A folder expands to all files below it, except hidden files and job outputs.
  *
- * @throws {@link JobRefused} if an input is missing or listed twice.
+ * @throws {@link JobRefused} if an input is missing, unfinished or listed twice.
  */
 export async function findInputs(typed: readonly string[]): Promise<InputFile[]> {
   const inputs: InputFile[] = [];
@@ -92,6 +93,9 @@ export async function findInputs(typed: readonly string[]): Promise<InputFile[]>
     const found = await describe(name);
     inputs.push(...(found === 'folder' ? await filesIn(name) : [found]));
   }
+  // The shell may have listed a folder's files, as in `counts/part-*`.
+  const parts = typed.filter((name) => isPartName(basename(name)));
+  for (const folder of new Set(parts.map((name) => dirname(name)))) await refuseUnfinished(folder);
   if (inputs.length === 0) throw new JobRefused('There are no input files.');
   const paths = new Set<string>();
   for (const { name, path } of inputs) {
@@ -126,6 +130,7 @@ async function filesIn(folder: string, above: readonly string[] = []): Promise<I
   const names = (await readdir(folder)).sort();
   const isOutput = above.length > 0 && names.includes(CONTROL);
   if (isOutput || above.includes(place)) return [];
+  await refuseUnfinished(folder);
   // Hadoop hides its metadata with an underscore. Elsewhere, names such as `_posts` are data.
   const hidden = names.some((name) => HADOOP_OUTPUT.test(name)) ? /^[._]/ : /^\./;
   const visible = names.filter((name) => !hidden.test(name)).map((name) => join(folder, name));

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { JobProgress } from '@lockstep/api';
+import { DEFAULT_SPLIT_BYTES, type JobProgress } from '@lockstep/api';
 import { describeEnding, Supervisor, type Ending } from '@lockstep/host';
 import { encodingNamed } from '@lockstep/test-harness/decode';
 import { bundleOf, type Program } from '@lockstep/test-harness/programs';
@@ -12,6 +12,7 @@ import {
   type News,
   type Settings,
 } from './job-spec.ts';
+import { checkLimit } from './limits.ts';
 import { toPlainText } from './plain-text.ts';
 import { buildApp, digestOf, findInputs, sampleLines } from './prepare.ts';
 import { Workspace, type Found } from './workspace.ts';
@@ -60,8 +61,8 @@ export interface JobOutcome {
 }
 
 /**
- * Runs a MapReduce job as local processes, or resumes an interrupted job. Even if the job fails, the output folder
- * contains only complete outputs.
+ * Runs a MapReduce job as local processes, or resumes an interrupted job. The outputs appear in the output
+ * folder only once all of them are complete.
  *
  * @throws {@link JobRefused} if the job is invalid, or the output folder can't be used.
  */
@@ -85,6 +86,7 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     ...(replacesInvalid === undefined ? {} : { replacesInvalid }),
     out,
   };
+  checkSize(spec, options);
   const workspace = await Workspace.open(out, { fingerprint: fingerprint(spec), reduceTasks });
   try {
     const committed = await workspace.committed();
@@ -95,7 +97,7 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     const texts = await toPlainText(inputs, workspace.makeFolder('inputs'), spec);
     const placed: JobSpec = {
       ...spec,
-      out: relation === 'same' ? out : workspace.scratch(),
+      out: relation === 'same' ? await workspace.stage() : workspace.scratch(),
       inputs: texts,
       sample: sampleLines(texts),
       app: { ...spec.app, path: workspace.place('app.mjs', app.code) },
@@ -105,14 +107,36 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
         ? {}
         : { code: { ...spec.code, path: workspace.place('mapreduce.cjs', options.code) } };
     const outcome = await new JobRun({ ...placed, ...code }, options, workspace, program).run();
-    if (relation !== 'same' && outcome.end === 'succeeded') {
-      await workspace.adopt();
-      if (found === 'finished') return { end: 'finished-before', committed };
-    }
-    return { ...outcome, committed: await workspace.committed() };
+    if (outcome.end !== 'succeeded') return { ...outcome, committed: await workspace.committed() };
+    if (relation !== 'same') await workspace.adopt();
+    if (found === 'finished') return { end: 'finished-before', committed };
+    return await publish(outcome, workspace, reduceTasks);
   } finally {
     await workspace.close();
   }
+}
+
+function checkSize(
+  { inputs, reduceTasks, splitBytes = DEFAULT_SPLIT_BYTES }: JobSpec,
+  { workers }: RunJobOptions,
+): void {
+  checkLimit(
+    'mapTasks',
+    inputs.reduce((sum, { bytes }) => sum + Math.ceil(bytes / splitBytes), 0),
+  );
+  checkLimit('reduceTasks', reduceTasks);
+  if (workers !== 'sequential') checkLimit('workers', workers);
+}
+
+/** A student's coordinator may report success too early. */
+async function publish(outcome: End, workspace: Workspace, reduceTasks: number): Promise<JobOutcome> {
+  const committed = await workspace.committed();
+  if (committed < reduceTasks) {
+    const failure = `the coordinator reported success with only ${committed} of ${reduceTasks} outputs`;
+    return { ...outcome, end: 'failed', failure, committed };
+  }
+  await workspace.publish();
+  return { ...outcome, committed };
 }
 
 /** `latin1` and `windows-1252` must describe the same job. */
@@ -132,6 +156,9 @@ type End = Omit<JobOutcome, 'committed'>;
 /** The job fails if its processes crash this many times each, on average, without making progress. */
 const DEATHS_PER_MACHINE = 4;
 
+/** It also fails after this many file errors for each process. */
+const FILE_ERRORS_PER_MACHINE = 3;
+
 /** A process that crashes at startup must not starve the others. */
 const RESTART_AFTER_MS = 100;
 
@@ -143,6 +170,8 @@ class JobRun {
   readonly #machines: Supervisor<Settings, News>;
   /** The number of crashes since the job last made progress. */
   #deaths = 0;
+  /** The number of file errors since then. */
+  #fileErrors = 0;
   #progress: JobProgress | undefined;
   #settle: (end: End) => void = () => undefined;
   #fail: (error: Error) => void = () => undefined;
@@ -157,7 +186,10 @@ class JobRun {
       restartAfterMs: RESTART_AFTER_MS,
       received: (_, news) => {
         if (news.kind === 'progress') this.#note(news.progress);
-        else {
+        else if (news.kind === 'file-error') {
+          if (++this.#fileErrors > FILE_ERRORS_PER_MACHINE * count)
+            this.#end('failed', `the job keeps failing to read or write its files: ${news.reason}`);
+        } else {
           const what = news.kind === 'bad-app' ? options.app : 'The implementation';
           this.#fail(new JobRefused(`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`));
         }
@@ -195,7 +227,15 @@ class JobRun {
     const { workers } = this.#options;
     const spec = this.#spec;
     const start = (id: string, settings: (folder: string) => Settings): void =>
-      this.#machines.start(id, () => settings(this.#workspace.makeFolder(id)));
+      this.#machines.start(id, () => {
+        try {
+          return settings(this.#workspace.makeFolder(id));
+        } catch (error) {
+          // A restart comes from a timer, where nothing else would catch this.
+          this.#fail(error as Error);
+          return undefined;
+        }
+      });
     if (workers === 'sequential') return start(workers, (folder) => ({ role: workers, spec, folder }));
     const ids = [COORDINATOR, ...Array.from({ length: workers }, (_, n) => `w${n + 1}`)];
     const addresses = this.#workspace.makeAddresses(ids);
@@ -212,7 +252,7 @@ class JobRun {
       before === undefined ||
       progress.map.done > before.map.done ||
       progress.reduce.done > before.reduce.done;
-    if (isFurther) this.#deaths = 0;
+    if (isFurther) this.#deaths = this.#fileErrors = 0;
     this.#options.events?.progress?.(progress);
     this.#tellProcesses();
     if (progress.state !== 'running') this.#end(progress.state, progress.failure);

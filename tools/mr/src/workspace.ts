@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, mkdirSync, rmSync } from 'node:fs';
-import { readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DiskError, outputPath } from '@lockstep/api';
 import { isTemporaryName, writeWhole } from '@lockstep/files';
@@ -12,6 +12,8 @@ import { relate, type Relation } from './same-job.ts';
 /** A hidden folder next to the outputs. The job's file store doesn't expose it. */
 export const CONTROL = '.mr';
 const NODES = 'nodes';
+/** The committed outputs wait here until all of them exist. */
+const STAGE = 'committed';
 const SCRATCH = 'outputs';
 /** The bundles of the application and of a custom implementation. */
 const CODE = ['app.mjs', 'mapreduce.cjs'] as const;
@@ -31,11 +33,13 @@ export type Found = 'new' | 'unfinished' | 'finished';
 
 /**
  * A job's output folder. Its `.mr` subfolder identifies the job, so that the same command can resume it and a
- * different one is rejected. During a run, the nodes keep their files there too.
+ * different one is rejected. It hides the outputs of an unfinished job. During a run, the nodes keep their files
+ * there too.
  */
 export class Workspace {
   readonly #out: string;
   readonly #control: string;
+  readonly #stage: string;
   readonly #reduceTasks: number;
   readonly #lock: DirectoryLock;
   readonly #job: string;
@@ -53,6 +57,7 @@ export class Workspace {
   ) {
     this.#out = out;
     this.#control = join(out, CONTROL);
+    this.#stage = join(this.#control, STAGE);
     this.#reduceTasks = job.reduceTasks;
     this.#job = job.fingerprint;
     this.#lock = lock;
@@ -77,12 +82,11 @@ export class Workspace {
       const related = stored === undefined ? 'different' : relate(stored, job.fingerprint);
       // A different job may reuse the folder if no output has been committed yet. The earlier command may just have
       // had a typo.
-      const isNew =
-        stored === undefined || (related !== 'same' && !names.some((name) => COMMITTED.test(name)));
+      const isNew = stored === undefined || (related !== 'same' && (await outputsOf(out)).size === 0);
       const relation = isNew ? 'same' : related;
       if (relation === 'different') throw anotherJob(out);
       if (relation === 'same' && stored !== job.fingerprint) writeManifest(control, job.fingerprint);
-      const isComplete = (await committedIn(out, job.reduceTasks)) === job.reduceTasks;
+      const isComplete = countOutputs(await namesIn(out), job.reduceTasks) === job.reduceTasks;
       const found = isNew ? 'new' : isComplete ? 'finished' : 'unfinished';
       const sockets = await SocketFolder.open(control);
       const workspace = new Workspace(out, job, { lock, sockets }, found, relation);
@@ -94,35 +98,52 @@ export class Workspace {
     }
   }
 
+  /** Returns the folder in which the job commits its outputs. It has those of earlier runs. */
+  async stage(): Promise<string> {
+    await mkdir(this.#stage, { recursive: true });
+    // An earlier run may have stopped while it published them.
+    await moveOutputs(this.#out, this.#stage);
+    return this.#stage;
+  }
+
+  /** Moves the committed outputs into the output folder. */
+  async publish(): Promise<void> {
+    await moveOutputs(this.#stage, this.#out);
+    await rm(this.#stage, REMOVAL);
+  }
+
   /** An empty folder for outputs that must not be mixed with the committed ones yet. */
   scratch(): string {
     return this.makeFolder(SCRATCH);
   }
 
   /**
-   * Moves the missing outputs from the scratch folder into place.
+   * Commits the missing outputs from the scratch folder.
    *
    * @throws {@link JobRefused} if an output differs from the committed one.
    */
   async adopt(): Promise<void> {
     const scratch = join(this.#control, NODES, SCRATCH);
-    const committed = new Set(await namesIn(this.#out));
+    const committed = await outputsOf(this.#out);
     const outputs = (await namesIn(scratch)).filter((name) => COMMITTED.test(name));
-    for (const name of outputs.filter((one) => committed.has(one))) {
-      if ((await hashOf(join(scratch, name))) === (await hashOf(join(this.#out, name)))) continue;
+    for (const name of outputs) {
+      const earlier = committed.get(name);
+      if (earlier === undefined || (await hashOf(join(scratch, name))) === (await hashOf(earlier))) continue;
       throw new JobRefused(
         `${this.#out} holds outputs of another version of Lockstep, which differ from this job's: remove it, or ` +
           'choose another --out.',
       );
     }
-    for (const name of outputs.filter((one) => !committed.has(one)))
-      await rename(join(scratch, name), join(this.#out, name));
+    for (const name of outputs.filter((one) => !committed.has(one))) {
+      await mkdir(this.#stage, { recursive: true });
+      await rename(join(scratch, name), join(this.#stage, name));
+    }
     writeManifest(this.#control, this.#job);
   }
 
   /** Counts the committed outputs. */
-  committed(): Promise<number> {
-    return committedIn(this.#out, this.#reduceTasks);
+  async committed(): Promise<number> {
+    return countOutputs((await outputsOf(this.#out)).keys(), this.#reduceTasks);
   }
 
   /** Writes a bundle where the nodes can load it. */
@@ -147,8 +168,9 @@ export class Workspace {
 
   /** Removes everything except the outputs and the manifest. All of the job's processes must have exited. */
   async clean(): Promise<void> {
-    for (const name of await namesIn(this.#out)) {
-      if (name.startsWith('tmp-')) await rm(join(this.#out, name), { force: true });
+    for (const folder of [this.#out, this.#stage]) {
+      for (const name of await namesIn(folder))
+        if (name.startsWith('tmp-')) await rm(join(folder, name), { force: true });
     }
     for (const name of await namesIn(this.#control)) {
       if (
@@ -197,8 +219,21 @@ async function lockFor(control: string, out: string): Promise<DirectoryLock> {
   }
 }
 
-async function committedIn(out: string, reduceTasks: number): Promise<number> {
-  const names = new Set(await namesIn(out));
+/** Returns the path of each committed output by its name, whether it's published or not. */
+async function outputsOf(out: string): Promise<Map<string, string>> {
+  const outputs = new Map<string, string>();
+  for (const folder of [join(out, CONTROL, STAGE), out])
+    for (const name of await namesIn(folder)) if (COMMITTED.test(name)) outputs.set(name, join(folder, name));
+  return outputs;
+}
+
+async function moveOutputs(from: string, to: string): Promise<void> {
+  for (const name of await namesIn(from))
+    if (COMMITTED.test(name)) await rename(join(from, name), join(to, name));
+}
+
+function countOutputs(found: Iterable<string>, reduceTasks: number): number {
+  const names = new Set(found);
   return Array.from({ length: reduceTasks }, (_, task) => outputPath('', task).slice(1)).filter((name) =>
     names.has(name),
   ).length;

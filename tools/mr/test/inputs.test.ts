@@ -104,7 +104,10 @@ describe('the input of a job', () => {
     folder.write('in/one.txt', 'one\n');
     folder.write('in/below/deeper/two.txt', 'two\n');
     folder.write('in/.git/config', 'hidden\n');
-    folder.write('in/counts/.mr/job.json', '{}');
+    folder.write(
+      'in/counts/.mr/job.json',
+      JSON.stringify({ version: 'lockstep-mr/2', job: '{"reduceTasks":1}' }),
+    );
     folder.write('in/counts/part-00000', 'output 1\n');
     symlinkSync('..', folder.in('in/below/up'));
     expect((await folder.runHere('word-count', [folder.in('in')])).sort()).toEqual(['one 1', 'two 1']);

@@ -13,6 +13,7 @@ import { MARKDOWN_LIMITS } from '../../../handouts/src/markdown.ts';
 import { HANDOUT_LIMIT } from '../../../handouts/src/steps.ts';
 import { LINK_LIMITS } from '../../../site/src/shared-run.ts';
 import * as REDIS from '../../../cluster/src/redis/limits.ts';
+import { MR_LIMITS } from '../../../mr/src/limits.ts';
 
 type Row = readonly [what: string, limit: string];
 
@@ -79,7 +80,12 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ['the header', bytes(BACKUP_LIMITS.headerBytes)],
   ],
 
-  'a MapReduce job': [],
+  'a MapReduce job': [
+    ['map tasks: one for each file, or for each `--split` of it', count(MR_LIMITS.mapTasks)],
+    ['`--reduce`', count(MR_LIMITS.reduceTasks)],
+    ['`--workers`', count(MR_LIMITS.workers)],
+    ['`--words` of `mr input`', count(MR_LIMITS.words)],
+  ],
 };
 
 function count(amount: number, unit = ''): string {

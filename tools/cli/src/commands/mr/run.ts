@@ -2,6 +2,7 @@ import { outputPath } from '@lockstep/api';
 import { describeEnding, JobRefused, runJob } from '@lockstep/mr';
 import type { JobOutcome } from '@lockstep/mr';
 import { statSync } from 'node:fs';
+import { FULL_DISK, isFullDisk } from '../../system/full-disk.ts';
 import { demandUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
@@ -128,6 +129,7 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
     }
     case 'failed':
       say(red, 'failed', outcome.failure ?? 'reason unknown');
+      if (isFullDisk(outcome.failure)) io.out(said(io, FULL_DISK));
       break;
     case 'interrupted':
       say(yellow, 'interrupted', `${some} in ${out} are complete; run the same command to resume`);

@@ -1,0 +1,21 @@
+import { JobRefused } from './job-spec.ts';
+
+/** The largest job and the largest generated text. An output's name has five digits, which bounds the reduce tasks. */
+export const MR_LIMITS = {
+  mapTasks: 1_000_000,
+  reduceTasks: 100_000,
+  workers: 1_000,
+  words: 10_000_000,
+} as const;
+
+const ADVICE: Readonly<Record<keyof typeof MR_LIMITS, (limit: number) => string>> = {
+  mapTasks: (limit) => `A job can have at most ${limit} map tasks. Use a larger --split, or fewer files.`,
+  reduceTasks: (limit) => `--reduce can be at most ${limit}.`,
+  workers: (limit) => `--workers can be at most ${limit}.`,
+  words: (limit) => `--words can be at most ${limit}.`,
+};
+
+/** @throws {@link JobRefused} if a count is above its limit. */
+export function checkLimit(what: keyof typeof MR_LIMITS, count: number): void {
+  if (count > MR_LIMITS[what]) throw new JobRefused(ADVICE[what](MR_LIMITS[what]));
+}
