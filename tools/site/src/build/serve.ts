@@ -8,6 +8,9 @@ const TYPES: Readonly<Record<string, string>> = {
   '.json': 'application/json',
 };
 
+/** Any port will do, because a tunnel may forward another one. */
+const LOCAL_HOST = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/i;
+
 /**
  * Serves a site's files to this machine only. Rejects if the port is taken.
  *
@@ -18,7 +21,13 @@ export async function serveSite(
   port: number,
   base = '/',
 ): Promise<Server> {
-  const server = createServer(({ url = '' }, response) => {
+  const server = createServer(({ url = '', headers }, response) => {
+    // Another site could point its own name at this machine, and read our solutions (DNS rebinding).
+    if (!LOCAL_HOST.test(headers.host ?? '')) {
+      response.writeHead(403, { 'content-type': 'text/plain' });
+      response.end('Open the address that "lockstep site" printed.');
+      return;
+    }
     const [asked = ''] = url.split('?');
     const path = asked.startsWith(base) ? asked.slice(base.length) || 'index.html' : '';
     const content = files.get(path);
