@@ -145,6 +145,8 @@ export class ResultsFolder {
     updated?: ReadonlySet<string>,
   ): Promise<void> {
     try {
+      // These files change one by one, and old points must not be exported with the new list of uploads.
+      this.unfinished.begin();
       this.#removeFailures(updated);
       this.unfinished.moveTo(this.path);
       const allTimes = updated === undefined ? times : this.#withEarlierTimes(times);
@@ -155,6 +157,7 @@ export class ResultsFolder {
       );
       writeWhole(join(this.path, TIMES), toJson(allTimes), PRIVATE);
       writeWhole(join(this.path, RESULTS), toJson(results), PRIVATE);
+      this.unfinished.end();
     } catch (error) {
       throw new BadGrading(`The results cannot be written to ${this.path}: ${(error as Error).message}`);
     }

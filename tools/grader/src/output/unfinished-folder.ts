@@ -58,7 +58,12 @@ export class UnfinishedFolder {
     this.#nextPageAt = now + Math.max(LEAST_PAUSE_MS, PAUSE * (now - started));
   }
 
-  /** Moves the failure files into the results folder and deletes this folder. */
+  /** Creates this folder. While it exists, an export refuses the results. */
+  begin(): void {
+    mkdirSync(this.path, { recursive: true, mode: 0o700 });
+  }
+
+  /** Moves the failure files into the results folder. */
   moveTo(folder: string): void {
     for (const path of this.#kept) {
       mkdirSync(dirname(join(folder, path)), { recursive: true, mode: 0o700 });
@@ -66,6 +71,10 @@ export class UnfinishedFolder {
         if (existsSync(join(this.path, file))) renameSync(join(this.path, file), join(folder, file));
     }
     this.#kept.clear();
+  }
+
+  /** Deletes this folder. */
+  end(): void {
     rmSync(this.path, { recursive: true, force: true });
   }
 }
