@@ -1,4 +1,4 @@
-import { writeWhole, type WriteOptions } from '@lockstep/files';
+import { writeFolder, writeWhole, type WriteOptions } from '@lockstep/files';
 import { workFolder } from '@lockstep/runs';
 import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
@@ -179,27 +179,36 @@ export function writeWork(
   lab: LabInfo,
   code: Files = starterFiles(io, lab),
 ): Written {
-  const written = addFiles(target, { ...withSettings(code), ...vitestFiles(lab, target) });
-  refreshTypes(io, target);
-  return written;
+  const files = { ...withSettings(code), ...vitestFiles(lab, target) };
+  return addFiles(target, files, {}, (folder) => refreshTypes(io, folder));
 }
 
-/** Writes the files that are missing or outdated. */
-function addFiles(target: string, files: Files, options: WriteOptions = {}): Written {
+/** Writes the files that are missing or outdated. A new folder appears whole, with what `complete` adds to it. */
+function addFiles(
+  target: string,
+  files: Files,
+  options: WriteOptions = {},
+  complete?: (folder: string) => void,
+): Written {
   const added: string[] = [];
   const updated: string[] = [];
   const kept: string[] = [];
-  try {
+  const fill = (folder: string): void => {
     for (const [path, text] of Object.entries(files)) {
-      const file = join(target, path);
+      const file = join(folder, path);
       const isThere = existsSync(file);
-      if (isThere && !isOutdatedSettings(target, path)) {
+      if (isThere && !isOutdatedSettings(folder, path)) {
         kept.push(path);
         continue;
       }
       (isThere ? updated : added).push(path);
       writeWhole(file, text, options);
     }
+    complete?.(folder);
+  };
+  try {
+    if (existsSync(target)) fill(target);
+    else writeFolder(target, fill, options);
   } catch (error) {
     throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
   }

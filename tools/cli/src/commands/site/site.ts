@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/files';
+import { isTemporaryName, writeWhole } from '@lockstep/files';
 import { engine } from '@lockstep/runs';
 import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
 import { once } from 'node:events';
@@ -17,6 +17,9 @@ import { refuseInTerm } from './term-folder.ts';
 
 const WITHOUT_SOLUTIONS =
   'It has none of our solutions, and no demos or short course, which need them. To include them, add --with-solutions.';
+
+/** This file marks a folder as ours until the whole site is there. The page comes last, so it can't do that. */
+const UNFINISHED = '.unfinished-site';
 
 /** The options of `lockstep site`. */
 export interface SiteOptions {
@@ -76,7 +79,9 @@ async function nameEditedStarters(io: Io, ids: readonly string[]): Promise<void>
 /** Refuses to overwrite somebody else's files. */
 function checkFolder(folder: string): void {
   const page = join(folder, 'index.html');
-  const isOurs = existsSync(page) && readFileSync(page, 'utf8').includes(GENERATOR);
+  const isOurs = existsSync(page)
+    ? readFileSync(page, 'utf8').includes(GENERATOR)
+    : existsSync(join(folder, UNFINISHED));
   if (!isOurs && (existsSync(page) || existsSync(join(folder, ASSETS))))
     throw new UsageError(
       `${shortPath(folder)} holds another site. Choose a folder without index.html and ${ASSETS}.`,
@@ -85,11 +90,13 @@ function checkFolder(folder: string): void {
 
 function write(folder: string, files: ReadonlyMap<string, string>): void {
   try {
+    writeWhole(join(folder, UNFINISHED), '');
     for (const [path, text] of files) writeWhole(join(folder, path), text);
     // Delete the files of older builds. They may contain a reference that must no longer be published.
     for (const name of readdirSync(join(folder, ASSETS)))
-      if (!files.has(`${ASSETS}/${name}`) && /-[0-9a-f]{12}\.js(on)?$/.test(name))
+      if (isTemporaryName(name) || (!files.has(`${ASSETS}/${name}`) && /-[0-9a-f]{12}\.js(on)?$/.test(name)))
         rmSync(join(folder, ASSETS, name));
+    rmSync(join(folder, UNFINISHED), { force: true });
   } catch (error) {
     throw new UsageError(`${shortPath(folder)} cannot be written: ${(error as Error).message}`);
   }

@@ -5,7 +5,8 @@ import type { Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, readSubmission, type Bundle, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
 import { failuresOfCode, knownFailures } from '../../code/known-failures.ts';
@@ -67,10 +68,9 @@ export async function submit(
     const packed =
       (await packGo(lab, path)) ??
       (await packTypeScript([[lab, path], ...layersToHandIn(labs, lab, { ...options, impl: path })]));
-    writeOutput(target, archiveOf(packed.files, packed.others));
-    const read = await readSubmission({ name: basename(target), path: target });
-    if (!read.ok) rmSync(target);
-    if (!read.ok) throw new BrokenWork(read.message);
+    const archive = archiveOf(packed.files, packed.others);
+    await checkArchive(basename(target), archive);
+    writeOutput(target, archive);
     const code = existsSync(join(path, lab.entry)) ? path : target;
     const layers = (options.with ?? []).map((choice) => ` --with ${shellWord(choice)}`);
     const command = (impl: string): string =>
@@ -88,6 +88,19 @@ export async function submit(
     if (existsSync(target))
       io.out(said(io, `${shortPath(target)} still has an earlier version of your code.`));
     return EXIT.failed;
+  }
+}
+
+/** Reads a copy of the archive as the grader will, so that a refused archive never replaces the last good one. */
+async function checkArchive(name: string, archive: Uint8Array): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-submit-'));
+  try {
+    const path = join(folder, name);
+    writeOutput(path, archive, { isScratch: true });
+    const read = await readSubmission({ name, path });
+    if (!read.ok) throw new BrokenWork(read.message);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
 }
 
