@@ -211,7 +211,7 @@ class Rounds {
     const working = this.#clients.map(async (client, n) => {
       const onlyReads = n >= CLIENTS - READERS;
       while (!isOver) {
-        await client.do(workload.next(onlyReads));
+        await client.do(...workload.next(onlyReads));
         await sleep(REST_MS);
       }
     });

@@ -38,7 +38,7 @@ class Load {
       const client = new Client(at, this.#history);
       for (; !end.signal.aborted; await sleep(20)) {
         const began = performance.now();
-        while (!(await client.do(workload.next(onlyReads)))) await sleep(1);
+        while (!(await client.do(...workload.next(onlyReads)))) await sleep(1);
         this.longestWaitMs = Math.max(this.longestWaitMs, Math.round(performance.now() - began));
       }
       client.close();

@@ -1,4 +1,4 @@
-import type { KvInput } from '@lockstep/linearizability';
+import type { KvInput, KvOutput } from '@lockstep/linearizability';
 import { Redis } from 'ioredis';
 import type { History } from './history.ts';
 
@@ -19,7 +19,7 @@ const PAUSE_MS = 50;
 let connections = 0;
 
 /**
- * A client that runs one operation at a time and records it. It never retries. After an unknown outcome, it
+ * A client that sends one pipeline at a time and records its operations. It never retries. After an unknown outcome, it
  * reconnects under a new client number.
  */
 export class Client {
@@ -35,13 +35,17 @@ export class Client {
     this.#history = history;
   }
 
-  /** Runs one operation. Returns false if there was no reply or no connection. */
-  async do(input: KvInput): Promise<boolean> {
+  /** Sends operations as one pipeline. Returns false if any got no reply, or there was no connection. */
+  async do(...inputs: readonly KvInput[]): Promise<boolean> {
     const redis = (this.#redis ??= await this.#connect());
     if (redis === undefined) return false;
-    const end = this.#history.begin(this.#number, input);
+    const ends = this.#history.begin(this.#number, inputs);
     try {
-      end(await ask(redis, input));
+      const results = (await redis.pipeline(inputs.map(toCommand)).exec()) ?? [];
+      for (const [n, [error, reply]] of results.entries()) {
+        if (error !== null) throw error;
+        ends[n]?.(toOutput(inputs[n], reply));
+      }
       return true;
     } catch (error) {
       this.lastError = error instanceof Error ? error.message : String(error);
@@ -83,16 +87,22 @@ export class Client {
   }
 }
 
-/** Runs an operation, and converts the reply for the checker's model. */
-async function ask(redis: Redis, input: KvInput): Promise<string | boolean> {
+/** In the checker's model, a missing key holds "". So a put of "" is a deletion. */
+function toCommand(input: KvInput): string[] {
   switch (input.op) {
     case 'get':
-      return (await redis.get(input.key)) ?? '';
+      return ['get', input.key];
     case 'put':
-      return (await redis.set(input.key, input.value)) === 'OK';
+      return input.value === '' ? ['del', input.key] : ['set', input.key, input.value];
     case 'append':
-      return (await redis.append(input.key, input.value)) > 0;
+      return ['append', input.key, input.value];
     case 'cas':
       throw new Error('Redis has no compare-and-set command');
   }
+}
+
+/** A write that has no error has succeeded. */
+function toOutput(input: KvInput | undefined, reply: unknown): KvOutput {
+  if (input?.op !== 'get') return true;
+  return typeof reply === 'string' ? reply : '';
 }
