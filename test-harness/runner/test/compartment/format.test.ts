@@ -1,3 +1,4 @@
+import { hostWork, WORK_STEPS } from '@lockstep/simulator/world';
 import { describe, expect, it } from 'vitest';
 import { formatLine } from '../../src/compartment/globals/format.ts';
 
@@ -6,6 +7,14 @@ function show(...values: unknown[]): string {
 }
 
 describe('console output', () => {
+  it('formats only the start of a value whose parts are shared, even if they print as almost nothing', () => {
+    let tree: unknown = new Map();
+    for (let i = 0; i < 3; i++) tree = new Map(Array.from({ length: 40 }, () => [[], tree]));
+    const before = hostWork.steps;
+    expect(show(tree)).toHaveLength(2000);
+    expect((hostWork.steps - before) / WORK_STEPS.printedValue).toBeLessThan(11_000);
+  });
+
   it("looks like a normal console's", () => {
     expect(show('term', 3, undefined, null, true, 10n, -0, Symbol('s'))).toBe(
       'term 3 undefined null true 10n -0 Symbol(s)',

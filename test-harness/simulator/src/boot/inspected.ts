@@ -33,8 +33,9 @@ function fieldsOf(subject: { readonly inspect?: unknown }): Map<string, string> 
       typeof subject.inspect === 'function' ? Reflect.apply(subject.inspect, subject, []) : {};
     const isRecord =
       typeof given === 'object' && given !== null && !Array.isArray(given) && !(given instanceof Map);
-    const fields = Object.entries(isRecord ? given : { state: given }).slice(0, MAX_FIELDS);
-    return new Map(fields.map(([name, value]) => [name, detailOf(value)]));
+    const fields = isRecord ? given : { state: given };
+    const names = Object.keys(fields).slice(0, MAX_FIELDS);
+    return new Map(names.map((name) => [name, detailOf(Reflect.get(fields, name))]));
   } catch (error) {
     return new Map([['inspect() threw', error instanceof Error ? error.message : typeof error]]);
   }

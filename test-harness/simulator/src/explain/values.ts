@@ -1,6 +1,7 @@
 /* Quotes, compares and searches the values in a record. Students design them, so we assume nothing of their shape. */
 import { cut } from '../trace/bounded.ts';
 import { detailOf } from '../trace/detail.ts';
+import { ReadBudget } from '../trace/read-budget.ts';
 import { OMITTED } from '../trace/record.ts';
 
 /** A sentence quotes at most one line of a value. The page has the rest. */
@@ -65,9 +66,9 @@ export function quoteBriefly(data: unknown): string {
 }
 
 /** Formats a value with `depth` levels of its members. */
-function write(value: unknown, depth: number): string {
-  if (Array.isArray(value)) return writeList(value, depth);
-  if (isNested(value)) return writeObject(value, depth);
+function write(value: unknown, depth: number, budget = new ReadBudget()): string {
+  if (Array.isArray(value)) return writeList(value, budget.isSpent ? 0 : depth, budget);
+  if (isNested(value)) return budget.isSpent ? '{…}' : writeObject(value, depth, budget);
   if (value === OMITTED) return '…';
   if (value instanceof Uint8Array && value.length > MAX_BYTES) return `<${value.length} bytes>`;
   if (typeof value === 'string' && value.length > MAX_STRING)
@@ -75,9 +76,10 @@ function write(value: unknown, depth: number): string {
   return detailOf(value);
 }
 
-function writeList(items: readonly unknown[], depth: number): string {
-  const limit = itemLimit(items, depth);
-  const shown = Array.from(items.slice(0, limit), (item) => write(item, depth - 1));
+function writeList(items: readonly unknown[], depth: number, budget: ReadBudget): string {
+  const first = budget.pay(items.slice(0, depth === 0 ? 0 : MAX_MEMBERS));
+  const limit = first.some(isNested) ? Math.min(depth, MAX_NESTED_ITEMS) : first.length;
+  const shown = Array.from(first.slice(0, limit), (item) => write(item, depth - 1, budget));
   if (items.length > limit) {
     // A count says more than `[{…}, …]`.
     if (shown.every((text) => text === '{…}'))
@@ -87,18 +89,13 @@ function writeList(items: readonly unknown[], depth: number): string {
   return `[${shown.join(', ')}]`;
 }
 
-function itemLimit(items: readonly unknown[], depth: number): number {
-  if (depth === 0) return 0;
-  return items.some(isNested) ? Math.min(depth, MAX_NESTED_ITEMS) : MAX_MEMBERS;
-}
-
-function writeObject(object: object, depth: number): string {
-  const fields = fieldsOf(object);
+function writeObject(object: object, depth: number, budget: ReadBudget): string {
+  const names = budget.pay(Object.keys(object));
   const limit = depth === 0 ? 0 : MAX_MEMBERS;
-  const shown = fields
+  const shown = names
     .slice(0, limit)
-    .map(([name, value]) => `${cut(name, MAX_FIELD_NAME)}: ${write(value, depth - 1)}`);
-  if (fields.length > limit) shown.push('…');
+    .map((name) => `${cut(name, MAX_FIELD_NAME)}: ${write(Reflect.get(object, name), depth - 1, budget)}`);
+  if (names.length > limit) shown.push('…');
   return `{${shown.join(', ')}}`;
 }
 

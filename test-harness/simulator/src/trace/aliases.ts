@@ -1,4 +1,5 @@
 import { isContainer, isPlain, keysOf, partAt, sizeOf, suffixOf } from './containers.ts';
+import { MAX_COMPARED_PARTS, ReadBudget } from './read-budget.ts';
 
 /** Where an object is stored: under a name, or in another object. */
 type Place = string | { readonly container: object; readonly key: unknown };
@@ -49,7 +50,13 @@ export class Aliases {
   }
 
   /** A known container has new parts. */
-  addParts(container: object, keys: readonly unknown[], depth = MAX_DEPTH, keepsNames = false): void {
+  addParts(
+    container: object,
+    keys: readonly unknown[],
+    depth = MAX_DEPTH,
+    keepsNames = false,
+    budget = new ReadBudget(MAX_COMPARED_PARTS),
+  ): void {
     const isCollection = sizeOf(container) !== undefined;
     for (const key of keys) {
       const part = partAt(container, key);
@@ -60,7 +67,8 @@ export class Aliases {
       if ((mayPointBack || keepsNames) && this.nameOf(part) !== undefined) continue;
       const isNew = !this.#places.has(part);
       this.#places.set(part, { container, key });
-      if (isNew && depth > 1) this.addParts(part, keysOf(part), depth - 1, keepsNames);
+      if (isNew && depth > 1 && !budget.isSpent)
+        this.addParts(part, budget.pay(keysOf(part)), depth - 1, keepsNames, budget);
     }
   }
 

@@ -1,4 +1,5 @@
 /* Reads arrays, maps, sets and objects in one way, without running any of the student's code. */
+import { MAX_COMPARED_PARTS } from './read-budget.ts';
 import { storedField, textOf } from './value-text.ts';
 
 /** True for a value that has parts. Binary data doesn't count, because nobody asks for one of its bytes. */
@@ -17,10 +18,16 @@ export function isPlain(value: unknown): boolean {
   return isContainer(value) && (Object.getPrototypeOf(value) ?? Object.prototype) === Object.prototype;
 }
 
-/** Returns the indexes, keys, members or field names of a value. */
+/** Returns the indexes, keys, members or field names of a value, but no more than we compare. */
 export function keysOf(value: unknown): unknown[] {
-  if (Array.isArray(value) || value instanceof Map || value instanceof Set) return [...value.keys()];
-  return isContainer(value) ? Object.keys(value) : [];
+  if (Array.isArray(value) || value instanceof Map || value instanceof Set) return firstOf(value.keys());
+  return isContainer(value) ? firstOf(Object.keys(value)) : [];
+}
+
+function firstOf<T>(items: Iterable<T>): T[] {
+  const first: T[] = [];
+  for (const item of items) if (first.push(item) === MAX_COMPARED_PARTS) break;
+  return first;
 }
 
 /** Returns one element of an array, a map or a set. The others usually have the same fields. */
@@ -44,10 +51,10 @@ export function suffixOf(container: unknown, key: unknown): string {
   return isField ? `.${String(key)}` : `[${textOf(key, 1)}]`;
 }
 
-/** Copies a container, but not its parts. */
+/** Copies a container, but not its parts. The copy has only the keys that {@link keysOf} returns. */
 export function shallowCopy(value: unknown): unknown {
-  if (Array.isArray(value)) return Array.from(value);
-  if (value instanceof Map) return new Map(value);
-  if (value instanceof Set) return new Set(value);
+  if (Array.isArray(value)) return firstOf(value);
+  if (value instanceof Map) return new Map(firstOf(value));
+  if (value instanceof Set) return new Set(firstOf(value));
   return Object.fromEntries(keysOf(value).map((key) => [key, partAt(value, key)]));
 }

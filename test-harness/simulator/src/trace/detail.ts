@@ -1,4 +1,5 @@
 import { cut } from './bounded.ts';
+import { digitsOf, ReadBudget } from './read-budget.ts';
 
 /** The maximum number of characters that a page shows for an expanded value. */
 export const MAX_DETAIL = 2_000;
@@ -16,6 +17,7 @@ export function detailOf(value: unknown, characters = MAX_DETAIL): string {
   // A recording keeps many of these strings. If we built them with `+=`, each would stay in memory as a tree of
   // pieces.
   const pieces: string[] = [];
+  const budget = new ReadBudget();
   let length = 0;
   const add = (piece: string): void => {
     pieces.push(piece);
@@ -41,14 +43,16 @@ export function detailOf(value: unknown, characters = MAX_DETAIL): string {
     if (
       typeof one !== 'object' ||
       one === null ||
-      one instanceof Uint8Array ||
+      ArrayBuffer.isView(one) ||
       one instanceof Omitted ||
+      budget.isSpent ||
       depth > MAX_DEPTH
     )
       add(simple(one));
     else if (Array.isArray(one)) list('[', shortened(one), inner, ']');
     else if (one instanceof Set) list('[', one, inner, ']');
-    else list('{', one instanceof Map ? one : Object.entries(one), member, '}');
+    else if (one instanceof Map) list('{', one, member, '}');
+    else list('{', budget.pay(Object.keys(one)), (name) => member([name, Reflect.get(one, name)]), '}');
   };
   write(value, 0);
   return cut(pieces.join(''), characters);
@@ -72,7 +76,7 @@ function shortened(items: readonly unknown[]): readonly unknown[] {
 
 function simple(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(cut(value, MAX_STRING));
-  if (typeof value === 'bigint') return `${value}n`;
+  if (typeof value === 'bigint') return `${digitsOf(value)}n`;
   if (typeof value === 'function') return '(function)';
   if (value instanceof Omitted) return `… ${value.count} more …`;
   if (value instanceof Uint8Array) {
@@ -81,5 +85,6 @@ function simple(value: unknown): string {
     );
     return `<${value.length} bytes${hex === '' ? '' : `: ${hex}`}${value.length > MAX_BYTES ? '…' : ''}>`;
   }
-  return typeof value === 'object' && value !== null ? '{…}' : String(value);
+  if (ArrayBuffer.isView(value)) return `<${value.byteLength} bytes>`;
+  return typeof value === 'object' && value !== null ? '{…}' : cut(String(value), MAX_STRING);
 }

@@ -1,5 +1,6 @@
 /* Keeps what the nodes wrote to their disks and files, so that a history can say where a value came from. */
 import type { NodeId } from '@lockstep/api';
+import { digitsOf } from './read-budget.ts';
 
 /** A node's access to one key of a disk, or to one file. */
 export interface DiskAccess {
@@ -95,8 +96,7 @@ export class DiskLog {
   wordsOf(write: DiskWrite): ReadonlySet<string> | undefined {
     if (!this.#words.has(write)) {
       const text = flatten(write.value);
-      const isReadable = text !== undefined && text.length <= MAX_SEARCHED;
-      this.#words.set(write, isReadable ? new Set(wordsIn(`${write.key} ${text}`)) : undefined);
+      this.#words.set(write, text === undefined ? undefined : new Set(wordsIn(`${write.key} ${text}`)));
     }
     return this.#words.get(write);
   }
@@ -111,15 +111,27 @@ export function wordsIn(text: string): string[] {
   return text.replaceAll(/\\./g, ' ').toLowerCase().match(WORD) ?? [];
 }
 
-/** Returns all names and values in a value, unless some of it is binary. */
+/** Returns all names and values in a value, unless some of it is binary or it's too long to search. */
 function flatten(value: unknown): string | undefined {
+  const texts: string[] = [];
+  let length = -1;
+  const add = (one: unknown): boolean => {
+    if (typeof one === 'object' && one !== null && !(one instanceof Uint8Array))
+      return (Array.isArray(one) ? one : Object.entries(one)).every(add);
+    const text = atomText(one);
+    if (text === undefined) return false;
+    texts.push(text);
+    length += 1 + text.length;
+    return length <= MAX_SEARCHED;
+  };
+  return add(value) ? texts.join(' ') : undefined;
+}
+
+function atomText(value: unknown): string | undefined {
   if (value === undefined) return '';
   if (typeof value === 'string') return value;
-  if (typeof value === 'bigint') return value.toString();
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  if (value instanceof Uint8Array) return textIn(value);
-  const parts = (Array.isArray(value) ? value : Object.entries(value)).map(flatten);
-  return parts.includes(undefined) ? undefined : parts.join(' ');
+  if (typeof value === 'bigint') return digitsOf(value);
+  return value instanceof Uint8Array ? textIn(value) : JSON.stringify(value);
 }
 
 /** Returns the text that some bytes hold, if they are ASCII without control characters. */

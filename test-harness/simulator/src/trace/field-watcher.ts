@@ -13,6 +13,7 @@ import {
 } from './containers.ts';
 import type { FieldName } from './field-name.ts';
 import type { HistoryRecorder } from './history.ts';
+import { MAX_COMPARED_PARTS, ReadBudget } from './read-budget.ts';
 import { textOf } from './value-text.ts';
 import {
   holdsCallbacks,
@@ -85,7 +86,7 @@ export class FieldWatcher {
       this.#noteObject(name, value);
       if (!isConcerned || !isState) return;
       [this.#kind, this.#stack] = ['initial', [line]];
-      this.#compare(name, undefined, value, MAX_DEPTH);
+      this.#compareWhole(name, undefined, value);
     });
   }
 
@@ -153,12 +154,12 @@ export class FieldWatcher {
   }
 
   /** Notes whether a value with this name puts an object into the field. */
-  #noteObject(name: string, value: unknown, depth = HOLDER_DEPTH): void {
+  #noteObject(name: string, value: unknown, depth = HOLDER_DEPTH, budget = comparing()): void {
     if (this.#history.hasObjects || !isContainer(value)) return;
     if (this.#covers(name)) this.#history.hasObjects = true;
-    else if (depth > 0)
-      for (const key of keysOf(value))
-        this.#noteObject(partName(name, value, key), partAt(value, key), depth - 1);
+    else if (depth > 0 && !budget.isSpent)
+      for (const key of budget.pay(keysOf(value)))
+        this.#noteObject(partName(name, value, key), partAt(value, key), depth - 1, budget);
   }
 
   /** The target is behind a call or a getter. A method such as `add` may then belong to any class. */
@@ -174,7 +175,7 @@ export class FieldWatcher {
       const [after] = probe();
       if (!isConcerned && !this.#holdsField(before) && !this.#holdsField(after)) return;
       const name = nameOf();
-      this.#compare(name, before, after, MAX_DEPTH);
+      this.#compareWhole(name, before, after);
       if (this.#field === undefined) return;
       this.#aliases.remove(name, before);
       this.#aliases.add(name, after);
@@ -207,10 +208,13 @@ export class FieldWatcher {
       // If an array's length differs after a `shift` or a `splice`, its other elements have only moved.
       const isResized = how === 'size' && size !== oldSize && this.#covers(name);
       if (isResized || !this.#covers(name)) this.#compareSizes(name, target, oldSize, size);
+      const budget = comparing();
       for (const one of isResized ? [] : keys) {
         const old = how === 'entry' ? before : partAt(before, one);
-        this.#compare(partName(name, target, one), old, partAt(target, one), MAX_DEPTH);
+        this.#compare(partName(name, target, one), old, partAt(target, one), MAX_DEPTH, budget);
+        if (budget.isSpent) break;
       }
+      if (budget.isSpent || (!isResized && keys.length >= MAX_COMPARED_PARTS)) this.#giveUp(name);
 
       if (this.#field === undefined || name === 'this') return;
       if (this.#aliases.nameOf(target) === undefined) this.#aliases.add(name, target);
@@ -218,11 +222,22 @@ export class FieldWatcher {
     };
   }
 
+  #compareWhole(name: string, before: unknown, after: unknown): void {
+    const budget = comparing();
+    this.#compare(name, before, after, MAX_DEPTH, budget);
+    if (budget.isSpent) this.#giveUp(name);
+  }
+
+  /** The history must not look complete if a change was too large to compare. */
+  #giveUp(name: string): void {
+    this.#history.add({ kind: 'oversized', name, stack: this.#stack });
+  }
+
   /** Adds the parts of the field in which two values differ. */
-  #compare(name: string, before: unknown, after: unknown, depth: number): void {
+  #compare(name: string, before: unknown, after: unknown, depth: number, budget: ReadBudget): void {
     if (Object.is(before, after)) return;
     if (this.#covers(name)) {
-      const [old, now] = [shown(before), shown(after)];
+      const [old, now] = [shown(before, budget), shown(after, budget)];
       // Two long strings may differ only in their middle, and the text of binary data is only its size.
       if (old === now && typeof after === 'string')
         return this.#add(name, JSON.stringify(before), JSON.stringify(after));
@@ -235,10 +250,11 @@ export class FieldWatcher {
       this.#compareSizes(name, after ?? before, sizeOf(before), sizeOf(after));
     }
     if (depth === 0) return;
-    for (const key of new Set([...keysOf(before), ...keysOf(after)])) {
+    for (const key of new Set(budget.pay([...keysOf(before), ...keysOf(after)]))) {
+      if (budget.isSpent) return;
       const [old, now] = [partAt(before, key), partAt(after, key)];
       if (old !== now)
-        this.#compare(partName(name, now === undefined ? before : after, key), old, now, depth - 1);
+        this.#compare(partName(name, now === undefined ? before : after, key), old, now, depth - 1, budget);
     }
   }
 
@@ -262,14 +278,14 @@ export class FieldWatcher {
     return this.#field?.covers(name) ?? true;
   }
 
-  #holdsField(value: unknown, depth = HOLDER_DEPTH): boolean {
+  #holdsField(value: unknown, depth = HOLDER_DEPTH, budget = comparing()): boolean {
     const holder = this.#searchesLists && sizeOf(value) !== undefined ? sampleOf(value) : value;
-    if (!isContainer(holder) || sizeOf(holder) !== undefined) return false;
-    return Object.keys(holder).some((key) => {
+    if (!isContainer(holder) || sizeOf(holder) !== undefined || budget.isSpent) return false;
+    return budget.pay(Object.keys(holder)).some((key) => {
       const isNamed = key.length === this.#head.length && key.toLowerCase() === this.#head;
       // A method, such as the disk's `entries`, is no field.
       if (isNamed) return typeof partAt(holder, key) !== 'function';
-      return depth > 1 && this.#holdsField(partAt(holder, key), depth - 1);
+      return depth > 1 && this.#holdsField(partAt(holder, key), depth - 1, budget);
     });
   }
 }
@@ -289,6 +305,10 @@ function areComparable(before: unknown, after: unknown): boolean {
   return (before instanceof Map && after instanceof Map) || (isPlain(before) && isPlain(after));
 }
 
-function shown(value: unknown): string | undefined {
-  return value === undefined ? undefined : textOf(value, 3);
+function shown(value: unknown, budget?: ReadBudget): string | undefined {
+  return value === undefined ? undefined : textOf(value, 3, budget);
+}
+
+function comparing(): ReadBudget {
+  return new ReadBudget(MAX_COMPARED_PARTS);
 }

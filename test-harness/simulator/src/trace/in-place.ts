@@ -1,4 +1,5 @@
 /* Finds what a call such as `Object.assign` or `sort` has changed, by comparing its target with a shallow copy. */
+import { MAX_COMPARED_PARTS } from './read-budget.ts';
 import { storedField } from './value-text.ts';
 
 /** An array's elements, or an object's fields by name. */
@@ -10,11 +11,11 @@ export type PartChange = readonly [suffix: string, before: unknown, after: unkno
 /** A `sort` can move every element, and the first few are enough to point to the line. */
 const MAX_ELEMENTS = 3;
 
-/** Copies a target's parts. */
+/** Copies a target's parts. An array that is too long to compare has none. */
 export function partsOf(target: unknown): Parts {
-  if (Array.isArray(target)) return Array.from(target);
+  if (Array.isArray(target)) return target.length > MAX_COMPARED_PARTS ? new Map() : Array.from(target);
   // Binary data can be large, and a report never names one of its bytes.
-  const names = ArrayBuffer.isView(target) ? [] : Object.keys(Object(target));
+  const names = ArrayBuffer.isView(target) ? [] : Object.keys(Object(target)).slice(0, MAX_COMPARED_PARTS);
   return new Map(names.map((name) => [name, storedField(target, name)]));
 }
 

@@ -36,3 +36,4 @@ export type { ChangeSite } from './watcher.ts';
 export { lineBeside, LineIndex, LINES_PER_FILE, MAX_SOURCE_CHARS, placeOfStack } from './source-lines.ts';
 export type { Action, LineChange, SourceFile, SourceLines, SourcePlace, StepLines } from './source-lines.ts';
 export { thinningFor } from './thinning.ts';
+export { digitsOf, ReadBudget } from './read-budget.ts';

@@ -12,8 +12,8 @@ import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
 import { Call } from './call.ts';
 import { SITE } from './chooser.ts';
-import { isCodeFree } from './code-free.ts';
-import { copyPlain, copyValue, lastCopy } from './copy.ts';
+import { isPlainObject } from './code-free.ts';
+import { copyPlain, lastCopy } from './copy.ts';
 import { crossing, guardAll } from './crossing.ts';
 import type { Deadlines } from './deadlines.ts';
 import type { IsProxy } from './engine.ts';
@@ -30,9 +30,6 @@ interface Parts {
   readonly incarnation: Incarnation;
   readonly deadlines: Deadlines;
 }
-
-/** Replaces log data that can't be shown. */
-const NOT_PLAIN = '(not plain data)';
 
 /** How many characters of a log line's data the trace keeps. */
 const MAX_LOGGED_TEXT = 300;
@@ -287,11 +284,6 @@ function makeLogger(incarnation: Incarnation, scope: string): Logger {
 
 /** Previews data without running its getters or proxies. Running them would make a recorded run differ. */
 export function previewOf(data: unknown, isProxy: IsProxy): string {
-  try {
-    if (!isCodeFree(data, isProxy)) return NOT_PLAIN;
-    const { value } = copyValue(data, 'the data');
-    return typeof value === 'string' ? value.slice(0, MAX_LOGGED_TEXT) : preview(value, MAX_LOGGED_TEXT);
-  } catch {
-    return NOT_PLAIN;
-  }
+  if (typeof data === 'string') return data.slice(0, MAX_LOGGED_TEXT);
+  return preview(data, MAX_LOGGED_TEXT, (object) => isPlainObject(object, isProxy));
 }

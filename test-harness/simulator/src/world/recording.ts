@@ -8,10 +8,10 @@ import type { Lab } from '../suite/types.ts';
 import type { Verdict } from '../suite/verdict.ts';
 import { cutPhrase } from '../trace/bounded.ts';
 import { groupBy } from '../trace/group-by.ts';
-import type { Fact, RunRecord } from '../trace/record.ts';
+import { OMITTED, type Fact, type RunRecord } from '../trace/record.ts';
 import { Account } from './accounts.ts';
 import { RecordingChooser, type Choice } from './chooser.ts';
-import { isCodeFree } from './code-free.ts';
+import { isSmallAndCodeFree } from './code-free.ts';
 import { previewOf } from './host.ts';
 import { reworded } from './reworded.ts';
 import type { Setup } from './setup.ts';
@@ -26,8 +26,9 @@ export function showState(
   news?: string | Sentence,
 ): void {
   const isPlain = typeof value !== 'object' || value === null || Sentence.isOne(value);
-  const shown = isPlain || isCodeFree(value, isProxy) ? value : previewOf(value, isProxy);
-  facts?.shown(node, name, shown);
+  const isReadable = isPlain || isSmallAndCodeFree(value, isProxy);
+  const shown = isReadable ? value : previewOf(value, isProxy);
+  facts?.shown(node, name, isReadable ? value : OMITTED);
   states?.set(node, name, reworded(shown, vocabulary), reworded(news, vocabulary));
 }
 

@@ -149,7 +149,7 @@ describe('only recorded runs read logged data, and', () => {
     const run = toyRun(program, (world) => world.sleep(5), { options: { record: true } });
     const { trace = [] } = await runSimulation(run);
     expect(trace.filter(({ kind }) => kind === 'log').map(({ text: line }) => line)).toEqual(
-      Array.from({ length: 3 }, () => 'look (not plain data)'),
+      Array.from({ length: 3 }, () => expect.stringMatching(/^look .*\(not plain data\)/) as unknown),
     );
     expect(runs).toBe(0);
   });

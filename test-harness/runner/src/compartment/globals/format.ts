@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { digitsOf, ReadBudget } from '@lockstep/simulator/trace';
 import { hostWork, WORK_STEPS } from '@lockstep/simulator/world';
 
 /** Limits on one line of `console.log`. */
@@ -47,7 +48,7 @@ function substitute(
 }
 
 function numeric(value: unknown, whole: boolean): string {
-  if (typeof value === 'bigint') return `${value}n`;
+  if (typeof value === 'bigint') return `${digitsOf(value)}n`;
   if (typeof value !== 'number' && typeof value !== 'string') return 'NaN';
   const number = Number(value);
   return String(whole ? Math.trunc(number) : number);
@@ -56,6 +57,7 @@ function numeric(value: unknown, whole: boolean): string {
 class Printer {
   readonly #locate: Locate;
   readonly #above: object[] = [];
+  readonly #budget = new ReadBudget();
   #room = MAX_CHARS;
 
   constructor(locate: Locate) {
@@ -71,7 +73,7 @@ class Printer {
     hostWork.steps += WORK_STEPS.printedValue;
     if (this.#room <= 0) return '…';
     if (typeof value === 'string') return this.#spend(quote(value));
-    if (typeof value === 'bigint') return this.#spend(`${String(value).slice(0, MAX_STRING)}n`);
+    if (typeof value === 'bigint') return this.#spend(`${digitsOf(value)}n`);
     if (typeof value === 'symbol') return this.#spend(String(value).slice(0, MAX_STRING));
     if (typeof value === 'function') return this.#spend(describeFunction(value));
     if (Object.is(value, -0)) return this.#spend('-0');
@@ -92,7 +94,8 @@ class Printer {
     const plain = atom(value);
     if (plain !== undefined) return this.#spend(plain);
     const name = className(value);
-    if (depth >= MAX_DEPTH) return this.#spend(Array.isArray(value) ? '[Array]' : `[${name || 'Object'}]`);
+    if (depth >= MAX_DEPTH || this.#budget.isSpent)
+      return this.#spend(Array.isArray(value) ? '[Array]' : `[${name || 'Object'}]`);
     this.#above.push(value);
     const text = this.#container(value, name, depth + 1);
     this.#above.pop();
@@ -105,16 +108,16 @@ class Printer {
       return `${name || 'TypedArray'} ${this.#list(value.length, indexed(value), depth, ['[', ']'])}`;
     }
     if (types.isMap(value)) {
-      const pairs = someOf(Map.prototype.entries.call(value));
+      const pairs = this.#budget.pay(someOf(Map.prototype.entries.call(value)));
       const shown = pairs.map(([key, item]) => `${this.print(key, depth)} => ${this.print(item, depth)}`);
       return `Map ${bracket(shown, ['{', '}'])}`;
     }
     if (types.isSet(value)) {
-      const items = someOf(Set.prototype.values.call(value));
+      const items = this.#budget.pay(someOf(Set.prototype.values.call(value)));
       const shown = items.map((item) => this.print(item, depth));
       return `Set ${bracket(shown, ['{', '}'])}`;
     }
-    const fields = Reflect.ownKeys(value).flatMap((key) => this.#field(value, key, depth));
+    const fields = this.#budget.pay(Reflect.ownKeys(value)).flatMap((key) => this.#field(value, key, depth));
     return `${name === '' ? '' : `${name} `}${bracket(fields, ['{', '}'])}`;
   }
 
@@ -131,6 +134,7 @@ class Printer {
     const shown: string[] = [];
     for (let i = 0; i < length && i <= MAX_ITEMS && this.#room > 0; i++)
       shown.push(this.print(item(i), depth));
+    this.#budget.pay(shown);
     const hidden = length - Math.min(shown.length, MAX_ITEMS);
     return bracket(hidden > 0 ? [...shown.slice(0, MAX_ITEMS), `… ${hidden} more`] : shown, marks);
   }
