@@ -45,6 +45,7 @@ export {
 } from './run/course-terms.ts';
 export type { CourseScoring, CourseTerms, LabInfo, PartInfo, TestInfo } from './lab-info.ts';
 export { discoverLabs, withSuites } from './run/labs.ts';
+export { STEP_BUDGET } from './child/step-counter.ts';
 export { canBeRetraced } from './run/lost-run.ts';
 export { runIdentity } from './run/run-identity.ts';
 export { runJob } from './run/run-job.ts';

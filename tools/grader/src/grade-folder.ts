@@ -153,8 +153,8 @@ async function update(
     ...withTermsOf(hasOldRows ? folder.results : undefined, short.results),
     submissions: rows,
   };
-  if (baselines?.size)
-    await keepUnbuilt(folder.code, labs, short.results, signal?.aborted === true ? [] : handedIn);
+  if (baselines?.size && signal?.aborted !== true)
+    await keepUnbuilt(folder.code, labs, short.results, handedIn);
   const { results, similarity } = baselines?.size
     ? await compare({ results: merged, roster: grading.roster, code: folder.code, baselines, handedIn })
     : { results: merged, similarity: undefined };
@@ -208,7 +208,10 @@ function withTermsOf(earlier: Results | undefined, results: Results): Results {
   return { ...results, labs };
 }
 
-/** Stores the code of the labs that weren't built. An empty entry tells a later regrade that there was none. */
+/**
+ * Stores the code of the labs that weren't built. An empty entry tells a later regrade that there was none, so an
+ * interrupted grading, which reads no more code, must not call this.
+ */
 async function keepUnbuilt(
   code: StoredCode,
   labs: readonly LabInfo[],
@@ -278,6 +281,7 @@ class SoFar {
       },
       planned: (runs, submission) => given?.planned(runs, submission),
       ran: (submission) => given?.ran(submission),
+      busy: (submission, activity) => given?.busy?.(submission, activity),
       finished: (result, spentMs) => {
         const { result: short } = withoutStack(result);
         this.#rows.push(short);

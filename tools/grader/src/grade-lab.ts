@@ -6,6 +6,7 @@ import {
   keyOf,
   partOfTest,
   recordFailures,
+  RecordingTime,
   runMany,
   scoreBroken,
   testsOf,
@@ -40,6 +41,8 @@ export interface LabTask {
   /** Called with the number of runs that were added to the plan. */
   readonly onPlanned: (runs: number) => void;
   readonly onRun: (row: Row) => void;
+  /** Wraps the recording of failures, to report progress. */
+  readonly whileRecording?: <T>(record: () => Promise<T>) => Promise<T>;
   /** Also records the failures that students mustn't see. */
   readonly keepsPrivateRuns?: boolean | undefined;
   /** If absent, no seed is replaced. */
@@ -64,6 +67,8 @@ export interface LabScores {
   readonly runs: number;
   /** CPU time that the runs took, in ms. */
   readonly spentMs: number;
+  /** CPU time that recording the failures took, in ms. Later runs don't lose it, because that could cost points. */
+  readonly recordingMs: number;
 }
 
 /**
@@ -94,6 +99,28 @@ export function withoutSecretSeeds(
   { hasSecret }: Grading,
 ): string | undefined {
   return hasSecret ? runs.reduce((text, { seed }) => text?.replaceAll(seed, '(secret)'), error) : error;
+}
+
+/**
+ * Makes the failure files, and records them in the CPU time that the submission has left.
+ *
+ * @param used what the submission has used in this lab so far.
+ * @throws `Error` after an interrupt or an internal error.
+ */
+export async function recordWithin(
+  { engine, loaded, grading, signal, known, whileRecording = (record) => record() }: LabTask,
+  tests: readonly TestInfo[],
+  failing: Parameters<typeof recordFailures>[3],
+  used: Pick<LabScores, 'spentMs' | 'recordingMs'>,
+  suitesOf = (_test: string): readonly string[] => loaded.suites,
+): Promise<Pick<LabScores, 'failures' | 'recordingMs'>> {
+  const { wallMs = Infinity } = grading.limits;
+  const time = new RecordingTime(loaded.lab, wallMs - used.spentMs, used.recordingMs);
+  const { failures, defect } = await whileRecording(() =>
+    recordFailures(engine, loaded, tests, failing, { signal, known, suitesOf, time }),
+  );
+  refuseFault(signal, withoutSecretSeeds(defect, failing, grading));
+  return { failures, recordingMs: time.spentMs };
 }
 
 /** The state of one test. */
@@ -155,7 +182,7 @@ class Scoring {
   }
 
   async #finish(): Promise<LabScores> {
-    const { engine, loaded, plan, grading, signal, known } = this.#task;
+    const { plan, grading } = this.#task;
     const undivided = this.#tests.flatMap(({ test, runs, defects, score }) =>
       score === undefined || score.status !== 'fail' || defects.length > 0
         ? []
@@ -172,14 +199,14 @@ class Scoring {
         : [],
     );
     const tests = this.#tests.map(({ test }) => test);
-    const suitesOf = (test: string): readonly string[] => plan.suitesOf(test);
-    const { failures, defect } = await recordFailures(engine, loaded, tests, failing, {
-      signal,
-      known,
-      suitesOf,
-    });
-    refuseFault(signal, withoutSecretSeeds(defect, failing, grading));
-    return { scores, undivided, failures, rows, runs: rows.length, spentMs: this.#spentMs };
+    const recorded = await recordWithin(
+      this.#task,
+      tests,
+      failing,
+      { spentMs: this.#spentMs, recordingMs: 0 },
+      (test) => plan.suitesOf(test),
+    );
+    return { scores, undivided, ...recorded, rows, runs: rows.length, spentMs: this.#spentMs };
   }
 
   #draw(progress: Progress): RunRequest {

@@ -5,6 +5,9 @@ import type { SubmissionResult } from './formats/results.ts';
 import type { MatchedClass } from './class/match.ts';
 import type { BuildWorked } from './runs/seed-check.ts';
 
+/** Work on a submission during which no run is counted. */
+export type Activity = 'compiling' | 'recording' | 'checking-races';
+
 /** Callbacks that report a grading's progress. */
 export interface GradeProgress {
   /** Called once with the number of submissions to grade. */
@@ -13,6 +16,8 @@ export interface GradeProgress {
   planned(runs: number, submission: string): void;
   /** Called after each run of a submission. */
   ran(submission: string): void;
+  /** Called when an activity begins, and with `undefined` when it ends. */
+  busy?(submission: string, activity: Activity | undefined): void;
   /** Called for each run that was executed rather than reused. */
   made?(): void;
   /** @param spentMs the wall time spent running this submission. */

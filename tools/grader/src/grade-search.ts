@@ -1,8 +1,8 @@
-import { assess, dividePoints, failedAspect, jobBase, recordFailures } from '@lockstep/runs';
+import { assess, dividePoints, failedAspect, jobBase } from '@lockstep/runs';
 import type { Searched } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
 import { isShown } from './config/grading.ts';
-import { refuseFault, withoutSecretSeeds, type LabScores, type LabTask } from './grade-lab.ts';
+import { recordWithin, refuseFault, type LabScores, type LabTask } from './grade-lab.ts';
 import { missesLimit, MOST_REPLACEMENTS, noteOnReplaced } from './runs/seed-check.ts';
 
 /**
@@ -18,8 +18,9 @@ export async function scoreSearch(
   attempt = 0,
 ): Promise<LabScores> {
   const { spentMs, undivided = [] } = tested;
-  const { engine, plan, grading, signal, known, onPlanned, onRun } = task;
-  if (plan.search === undefined) return { scores: [], failures: [], rows: [], runs: 0, spentMs: 0 };
+  const { engine, plan, grading, signal, onPlanned, onRun } = task;
+  if (plan.search === undefined)
+    return { scores: [], failures: [], rows: [], runs: 0, spentMs: 0, recordingMs: 0 };
   const { test, runs: most, tests } = plan.search;
   // The search doesn't use private suites.
   const loaded = { ...task.loaded, suites: [] };
@@ -62,13 +63,11 @@ export async function scoreSearch(
     found !== undefined && (task.keepsPrivateRuns === true || isShown(test.id, plan, grading));
   const failing = isRecorded ? [{ ...found.row, overrides: found.overrides }] : [];
   const worlds = loaded.lab.searched ?? [];
-  const { failures, defect: fault } = await recordFailures(engine, loaded, worlds, failing, {
-    signal,
-    known,
-  });
-  refuseFault(signal, withoutSecretSeeds(fault, failing, grading));
+  const searchMs = cpuMs ?? performance.now() - started;
+  const used = { spentMs: spentMs + searchMs, recordingMs: tested.recordingMs };
+  const recorded = await recordWithin({ ...task, loaded }, worlds, failing, used);
   const finding = found === undefined ? [] : [{ ...found.row, test: test.id }];
-  return { scores: [score], failures, rows: finding, runs, spentMs: cpuMs ?? performance.now() - started };
+  return { scores: [score], ...recorded, rows: finding, runs, spentMs: searchMs };
 }
 
 /** True if the search ended at a missed limit, and our own solution fails that run too. */

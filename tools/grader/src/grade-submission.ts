@@ -55,7 +55,7 @@ import {
   type LabOutcome,
 } from './unscored.ts';
 import { isAtStake, withAward } from './points/remedies.ts';
-import type { GradeOptions } from './grade-options.ts';
+import type { Activity, GradeOptions } from './grade-options.ts';
 
 const NO_TESTS = hold('no-tests', 'None of the graded tests applies.');
 
@@ -209,7 +209,9 @@ export class SubmissionGrader {
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources, lab)];
     const facts = { dialect, ...(warnings.length === 0 ? {} : { warnings }) };
-    const built = await language.build(sources, lab, { tests: testsOf(lab).map(({ id }) => id) });
+    const built = await this.#during('compiling', () =>
+      language.build(sources, lab, { tests: testsOf(lab).map(({ id }) => id) }),
+    );
     if (!built.ok) {
       // Only a compile error is certain to be the student's fault.
       if (built.code === 'syntax') return { ...unscored(plan.lab, 'refused', built.message), ...facts };
@@ -247,10 +249,11 @@ export class SubmissionGrader {
       known: (row: Row) => this.#earlierFailure(plan, bundle.hash, row),
       onPlanned: (runs: number) => progress?.planned(runs, submission.name),
       onRun: () => progress?.ran(submission.name),
+      whileRecording: (record) => this.#during('recording', record),
     } satisfies LabTask;
     const tested = await scoreLab(task);
     const searched = await scoreSearch(task, tested);
-    this.spentMs += tested.spentMs + searched.spentMs;
+    this.spentMs += sum([tested, searched].map(({ spentMs, recordingMs }) => spentMs + recordingMs));
     this.runs += tested.runs + searched.runs;
     const rows = [...tested.rows, ...searched.rows];
     if (ranOutOfTime(rows))
@@ -286,9 +289,22 @@ export class SubmissionGrader {
       ...(own.length > 0 && lab.standIns && { standIns: lab.standIns }),
     };
     const raced = plan.raceCeiling === undefined ? tested.rows : tested.rows.filter(counts);
-    const checked = inGo === undefined ? result : await withRaces(result, task, inGo, raced);
+    const checked =
+      inGo === undefined
+        ? result
+        : await this.#during('checking-races', () => withRaces(result, task, inGo, raced));
     const doubts = [...doubtOnTimeLimit(result), ...doubtsOnFailures(rows.filter(counts))];
     return { ...checked, holds: [...holds.values(), ...doubts] };
+  }
+
+  async #during<T>(activity: Activity, work: () => Promise<T>): Promise<T> {
+    const { options, submission } = this.#task;
+    options.progress?.busy?.(submission.name, activity);
+    try {
+      return await work();
+    } finally {
+      options.progress?.busy?.(submission.name, undefined);
+    }
   }
 
   /** The submission's path relative to the working directory. */

@@ -73,3 +73,4 @@ export type { Baseline, KnownCode, Similarity } from './similarity/similarity.ts
 export { withCountingAttempts } from './points/counting-attempt.ts';
 export { importsOf } from './class/renamed-files.ts';
 export { portableSettings } from './config/portable-settings.ts';
+export type { Activity } from './grade-options.ts';

@@ -277,6 +277,13 @@ describe('a graded class', () => {
     expect(await outcomeOf(toy)).toEqual({ groups: [], unreadable: 'a', alone: 'b' });
   });
 
+  test("doesn't claim that there was no code if the grading was interrupted", async () => {
+    const stop = new AbortController();
+    const progress = { begins: () => stop.abort(), planned() {}, ran() {}, finished() {} };
+    const how = { ...withBaseline(), signal: stop.signal, progress };
+    expect(await outcomeOf(makeClass(), how)).toEqual({ groups: [], 'not-stored': 'ann,bob,cem' });
+  });
+
   test('names those whose code is largely common', async () => {
     const names = 'abcdefghijk'.split('');
     const toy = classOf(

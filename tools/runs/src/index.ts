@@ -6,6 +6,7 @@
  */
 export * from './count.ts';
 export * from './failures/artefacts.ts';
+export * from './failures/recording-time.ts';
 export * from './failures/compare-versions.ts';
 export * from './failures/run-id.ts';
 export * from './files.ts';

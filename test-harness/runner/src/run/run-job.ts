@@ -137,6 +137,7 @@ class JobDriver {
     }: AttemptChanges = {},
   ): Promise<Attempt> {
     let cpuAtLastRow = this.#cpuMs;
+    let reportedAt = performance.now();
     const result = await attempt(
       record === undefined ? this.#job : { ...this.#job, record },
       runs,
@@ -150,10 +151,17 @@ class JobDriver {
         signal: this.#signal,
         isCounted,
         interruptMs: isCounted ? this.#interruptMs : (this.#job.limits?.sliceMs ?? DEFAULT_SLICE_MS),
-        onCpu: (ms) => this.#spend(ms),
+        onCpu: (ms) => {
+          reportedAt = performance.now();
+          this.#spend(ms);
+        },
         ...(stackEnd === undefined ? {} : { stackEnd }),
       },
     );
+    // A child that dies or falls silent can't report its last CPU time. Wall time depends on the machine's load, so
+    // it stands in only for a recording, which decides no verdict.
+    const isUnreported = result.openRun !== undefined || result.end.killed === 'silence';
+    if (isUnreported && this.#job.record === true) this.#spend(performance.now() - reportedAt);
     // If stack overflows are thrown as errors, one may be thrown inside the harness. So don't count the harness's
     // errors as defects in that mode.
     if (stackEnd !== 'thrown') for (const [run, message] of result.defects) this.#defects.set(run, message);

@@ -14,6 +14,12 @@ import { HANDOUT_LIMIT } from '../../../handouts/src/steps.ts';
 import { LINK_LIMITS } from '../../../site/src/shared-run.ts';
 import * as REDIS from '../../../cluster/src/redis/limits.ts';
 import { MR_LIMITS } from '../../../mr/src/limits.ts';
+import { MAX_DETAIL } from '../../../../test-harness/simulator/src/trace/detail.ts';
+import {
+  MAX_COMPARED_PARTS,
+  MAX_SHOWN_PARTS,
+} from '../../../../test-harness/simulator/src/trace/read-budget.ts';
+import { MAX_RECORDING_MS } from '../../../runs/src/failures/recording-time.ts';
 
 type Row = readonly [what: string, limit: string];
 
@@ -61,6 +67,16 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
   ],
 
   'the record of a failed run': [],
+  'the record of a failed run': [
+    ['fields and items read to show one value (the rest is cut)', count(MAX_SHOWN_PARTS)],
+    ['the text of one value (the rest is cut)', count(MAX_DETAIL, 'characters')],
+    ["fields and items compared for one change (a field's history marks the gap)", count(MAX_COMPARED_PARTS)],
+    [
+      'CPU time for all failures of a submission in a lab (the others replay, but have no timeline)',
+      count(MAX_RECORDING_MS.typeScript / 1000, 's'),
+    ],
+    ['the same in Go', count(MAX_RECORDING_MS.go / 1000, 's')],
+  ],
 
   'a Redis client': [
     ['a key or value', bytes(REDIS.MAX_STRING_BYTES)],

@@ -1,5 +1,5 @@
 import { canBeRetraced, ChildKeeper } from '@lockstep/test-harness/runner';
-import type { AskedRun, Job, Row, RunJobOptions, TestInfo } from '@lockstep/test-harness/runner';
+import type { AskedRun, Job, Row, TestInfo } from '@lockstep/test-harness/runner';
 import {
   makeFailure,
   thinningFor,
@@ -11,6 +11,7 @@ import { RUNAWAY } from '../points/shares.ts';
 import type { Engine } from '../running/engine.ts';
 import { failureContext, jobBase, type Loaded } from '../running/implementation.ts';
 import { keyOf } from '../running/run-many.ts';
+import { RecordingTime } from './recording-time.ts';
 
 /** How many runs one job records. Recordings are large, and a job holds all of its recordings until it ends. */
 const BATCH = 4;
@@ -51,6 +52,16 @@ export interface RecordOptions {
   readonly isRecorded?: boolean;
   /** Has a child that is already started. The caller closes it. */
   readonly keeper?: ChildKeeper | undefined;
+  /** The CPU time for all recordings. When it's up, the remaining files get no trace. Default: the lab's limit. */
+  readonly time?: RecordingTime;
+}
+
+/** What all repeats of one implementation's runs share. */
+interface Recorder {
+  readonly engine: Engine;
+  readonly loaded: Loaded;
+  readonly time: RecordingTime;
+  readonly signal: AbortSignal | undefined;
 }
 
 /**
@@ -95,20 +106,21 @@ export async function recordFailures(
     else if (row.traceHash === '') add(row, row);
     else repeatable.push(row);
   }
-  const retraced = await retrace(engine, loaded, lost, signal);
+  const recorder = { engine, loaded, signal, time: options.time ?? new RecordingTime(loaded.lab) };
+  const retraced = await retrace(recorder, lost);
   for (const row of lost) {
     const again = retraced.find((one) => keyOf(one) === keyOf(row) && canBeRetraced(one));
     add(again === undefined ? row : withRecording(row, again), row);
   }
-  for await (const [row, again] of recordEach(engine, loaded, repeatable, options)) {
+  for await (const [row, again] of recordEach(recorder, repeatable, options.keeper)) {
     if (again === undefined || again.traceHash === row.traceHash || again.traceHash === '') {
       add(again === undefined || isTooCostly(again) ? row : again, row);
       continue;
     }
-    const [unseen] = await record(engine, loaded, [row], { signal }, { inspect: false });
-    if (unseen?.traceHash !== row.traceHash)
-      return { failures, defect: await describeDifference(engine, loaded, row, again, signal) };
-    add(changedByLooks(unseen), row);
+    const [unseen] = await record(recorder, [row], { inspect: false });
+    if (unseen === undefined || unseen.traceHash === '') add(row, row);
+    else if (unseen.traceHash === row.traceHash) add(changedByLooks(unseen), row);
+    else return { failures, defect: await describeDifference(recorder, row, again) };
   }
   return { failures };
 }
@@ -118,27 +130,20 @@ export async function recordFailures(
  * most runs.
  */
 async function* recordEach(
-  engine: Engine,
-  loaded: Loaded,
+  recorder: Recorder,
   rows: readonly FailingRow[],
-  { signal, keeper: given }: RecordOptions,
+  given: ChildKeeper | undefined,
 ): AsyncGenerator<[row: FailingRow, recorded: Row | undefined]> {
   const keeper = given ?? new ChildKeeper();
   try {
     for (let i = 0; i < rows.length; i += BATCH) {
       const batch = rows.slice(i, i + BATCH);
-      const recorded = await record(
-        engine,
-        loaded,
-        batch,
-        { signal, keeper },
-        { recordLines: true, areFinite: true },
-      );
+      const recorded = await record(recorder, batch, { recordLines: true, areFinite: true }, keeper);
       for (const row of batch) {
         const traced = recorded.find((one) => keyOf(one) === keyOf(row));
         // Code can notice the inserted calls, for example by printing a function. Then we do without its lines.
         const isSame = traced === undefined || traced.traceHash === row.traceHash;
-        yield [row, isSame ? traced : (await record(engine, loaded, [row], { signal, keeper }))[0]];
+        yield [row, isSame ? traced : (await record(recorder, [row], {}, keeper))[0]];
       }
     }
   } finally {
@@ -150,15 +155,10 @@ async function* recordEach(
  * Repeats runs that killed their process, with recording on, until the time limit. We know where a run hung, so a small
  * budget is enough to get there, unless it stops the run at an earlier event.
  */
-async function retrace(
-  engine: Engine,
-  loaded: Loaded,
-  runs: readonly FailingRow[],
-  signal: AbortSignal | undefined,
-): Promise<Row[]> {
+async function retrace(recorder: Recorder, runs: readonly FailingRow[]): Promise<Row[]> {
   const repeat = async (some: readonly FailingRow[], budget = {}): Promise<Row[]> => {
     const settings = { areLost: true, limits: { lostMs: RETRACE_MS, ...budget } };
-    return some.length === 0 ? [] : record(engine, loaded, some, { signal }, settings);
+    return some.length === 0 ? [] : record(recorder, some, settings);
   };
   const hung = runs.filter(({ verdict }) => verdict.status === 'fail' && verdict.kind === 'hang');
   const ends = new Set(hung.map(endOf));
@@ -204,14 +204,12 @@ function isTooLarge({ verdict, counters }: Row, { dialect }: Loaded['lab']): boo
 }
 
 /** Repeats the runs with recording on. */
-async function record(
-  engine: Engine,
-  loaded: Loaded,
+function record(
+  { engine, loaded, time, signal }: Recorder,
   runs: readonly FailingRow[],
-  options: RunJobOptions,
   settings: Pick<Job, 'areFinite' | 'areLost' | 'inspect' | 'limits' | 'recordLines'> = {},
+  keeper?: ChildKeeper,
 ): Promise<Row[]> {
-  const rows: Row[] = [];
   const requests = runs.map((row): AskedRun => {
     const { test, seed, overrides, plan, counters } = row;
     return {
@@ -224,8 +222,7 @@ async function record(
   });
   // Calling `inspect()` takes time and doesn't affect verdicts, so only recorded runs do it.
   const job = { ...jobBase(loaded), inspect: true, ...settings, runs: requests, record: true };
-  await engine.runJob(job, (row) => rows.push(row), options);
-  return rows;
+  return time.run(engine, job, { signal, keeper });
 }
 
 /**
@@ -241,17 +238,12 @@ export function changedByLooks(row: Row): Row {
 }
 
 /** Records a nondeterministic run once more, and names the first event that differs. */
-async function describeDifference(
-  engine: Engine,
-  loaded: Loaded,
-  row: FailingRow,
-  again: Row,
-  signal: AbortSignal | undefined,
-): Promise<string> {
-  const [third] = await record(engine, loaded, [row], { signal });
+async function describeDifference(recorder: Recorder, row: FailingRow, again: Row): Promise<string> {
+  const [third] = await record(recorder, [row]);
   const start = `${row.test} with seed ${row.seed} gave two different runs of the same code`;
   const hashes = `trace hashes ${row.traceHash} and ${again.traceHash}`;
-  const event = firstDifference(again.trace ?? [], third?.trace ?? []);
+  if (third === undefined) return `${start} (${hashes}).`;
+  const event = firstDifference(again.trace ?? [], third.trace ?? []);
   if (event === undefined)
     return `${start} (${hashes}; two recordings agree, so recording itself changes the run).`;
   const where = `${event.node ?? 'the world'}, ${(event.atUs / 1000).toFixed(3)} ms`;

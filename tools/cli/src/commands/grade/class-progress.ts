@@ -1,4 +1,4 @@
-import { fullName, type GradeProgress, type SubmissionResult } from '@lockstep/grader';
+import { fullName, type Activity, type GradeProgress, type SubmissionResult } from '@lockstep/grader';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { Presets, SingleBar } from 'cli-progress';
 import { said, type Io } from '../../terminal/io.ts';
@@ -23,6 +23,8 @@ export class ClassProgress implements GradeProgress {
   readonly #bar: SingleBar | undefined;
   readonly #timer: NodeJS.Timeout;
   readonly #startedAt: number;
+  /** The submissions that are between runs, starting with the one that has been for longest. */
+  readonly #busy = new Map<string, Activity>();
   #saidAt: number;
 
   /** @param clock returns the time in ms. */
@@ -63,6 +65,11 @@ export class ClassProgress implements GradeProgress {
     this.#show();
   }
 
+  busy(submission: string, activity: Activity | undefined): void {
+    if (activity === undefined) this.#busy.delete(submission);
+    else this.#busy.set(submission, activity);
+  }
+
   made(): void {
     this.#pace.made();
   }
@@ -85,6 +92,7 @@ export class ClassProgress implements GradeProgress {
     const parts = [
       `${done} of ${count(all, 'submission')}`,
       count(runs, 'run'),
+      ...[...this.#busy].slice(0, 1).map(([name, activity]) => describeActivity(activity, name)),
       ...(leftMs === undefined || leftMs < 1000 || done === all ? [] : [`about ${duration(leftMs)} to go`]),
       ...(slowest === undefined
         ? []
@@ -107,4 +115,10 @@ export class ClassProgress implements GradeProgress {
     this.#saidAt = now;
     this.#io.err(said(this.#io, 'grading: ') + this.sentence());
   }
+}
+
+function describeActivity(activity: Activity, submission: string): string {
+  const name = fit(visibleText(submission), 24);
+  if (activity === 'compiling') return `compiling the code of ${name}`;
+  return activity === 'recording' ? `recording the failures of ${name}` : `checking ${name} for data races`;
 }
