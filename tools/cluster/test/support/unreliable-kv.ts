@@ -54,7 +54,7 @@ function unreliableLog(luck: Luck): StartRaft {
       }
       if (!isLeader) return undefined;
       const place = { index: ++index, term: 1 };
-      setImmediate(() => apply({ kind: 'command', ...place, command }));
+      setImmediate(() => void apply({ kind: 'command', ...place, command }));
       return place;
     },
     status: () => ({ term: 1, isLeader }),
