@@ -31,34 +31,39 @@ export function fuzz<T>(
       fc.asyncProperty(inputs, async (input) => void (await checkOne(input))),
       { seed, numRuns: runs },
     );
-  if (minutes === undefined || progressFile === undefined)
-    return test(title, () => sample(FIRST_SEED, check));
+  const run = (): Promise<void> =>
+    progressFile === undefined ? sample(FIRST_SEED, check) : search(progressFile);
+  // oxlint-disable-next-line vitest/valid-title -- The caller gives the title.
+  test(title, progressFile === undefined ? {} : { timeout: 0 }, run);
 
-  test(title, { timeout: 0 }, async () => {
+  async function search(file: string): Promise<void> {
     const end = performance.now() + (Number(minutes) * 60_000) / properties;
     let seed = FIRST_SEED;
     do {
-      let reportedAt = -Infinity;
-      await sample(seed, (input) => {
-        if (performance.now() - reportedAt > 1000) {
-          // If an input hangs or kills the process, the file still has its seed.
-          writeFileSync(progressFile, JSON.stringify({ seed, pid: process.pid }));
-          reportedAt = performance.now();
-        }
-        return withinCaps(() => check(input));
-      });
+      await sample(seed, underCaps(check, file, seed));
       seed += 1;
     } while (performance.now() < end);
     process.stdout.write(`${(seed - FIRST_SEED) * runs} inputs: ${title}\n`);
-  });
+  }
 }
 
-async function withinCaps(work: () => void | Promise<void>): Promise<void> {
-  const before = process.cpuUsage();
-  await work();
-  const { user, system } = process.cpuUsage(before);
-  const cpuMs = Math.round((user + system) / 1000);
-  if (cpuMs > MAX_CPU_MS) throw new Error(`This input took ${cpuMs} ms of CPU time.`);
-  const memoryMib = Math.round(process.memoryUsage.rss() / 2 ** 20);
-  if (memoryMib > MAX_MEMORY_MIB) throw new Error(`The process took ${memoryMib} MiB after this input.`);
+/** Adds the caps to a check. If an input hangs or kills the process, `file` still has its seed. */
+function underCaps<T>(check: (input: T) => void | Promise<void>, file: string, seed: number): typeof check {
+  let reportedAt = -Infinity;
+  let excess: string | undefined;
+  return async (input) => {
+    // Shrinking a slow input would take hours, so let every smaller one pass.
+    if (excess !== undefined) return;
+    if (performance.now() - reportedAt > 1000) {
+      writeFileSync(file, JSON.stringify({ seed, pid: process.pid }));
+      reportedAt = performance.now();
+    }
+    const before = process.cpuUsage();
+    await check(input);
+    const { user, system } = process.cpuUsage(before);
+    const [cpuMs, memoryMib] = [(user + system) / 1000, process.memoryUsage.rss() / 2 ** 20];
+    if (cpuMs <= MAX_CPU_MS && memoryMib <= MAX_MEMORY_MIB) return;
+    excess = `This input took ${Math.round(cpuMs)} ms of CPU time, and the process has ${Math.round(memoryMib)} MiB.`;
+    throw new Error(excess);
+  };
 }

@@ -43,7 +43,8 @@ async function runFuzzer(file: string, minutes: number, firstSeed: number): Prom
   clearInterval(watchdog);
   const { seed } = readProgress();
   rmSync(progress);
-  if (status !== 0) console.error(`To repeat it: LOCKSTEP_SEED=${seed} npx vitest run ${file}`);
+  const again = `npm run fuzz -- ${basename(file, ENDING)} --first-seed ${seed} --minutes 0.01`;
+  if (status !== 0) console.error(`To repeat it: ${again}`);
   return status === 0;
 }
 

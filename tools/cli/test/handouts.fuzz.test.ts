@@ -52,37 +52,12 @@ lost
 \`\`\`
 `;
 
+// prettier-ignore
 const WORDS = [
   ...'`*#|a. \n\r。>-[<'.split(''),
-  ...[
-    '\n```\n',
-    '\n```sh\n',
-    '\n```text\n',
-    '\n## a\n',
-    '\n**2. A.**\n',
-    '**2. ',
-    'Tests:',
-    '`kv/A/two`',
-    '**Question:**',
-  ],
-  ...[
-    '<!-- terminal -->',
-    '<!-- /terminal -->',
-    '<!-- terminal only -->\n',
-    '<!-- site: ',
-    '<!-- step: ',
-    '<!--value',
-    ' -->',
-  ],
-  ...[
-    '<details>',
-    '</details>',
-    '<summary>',
-    '</summary>',
-    '<!-- npx lockstep ',
-    '`npx ',
-    '/libs/a/README.md)',
-  ],
+  '\n```\n', '\n```sh\n', '\n```text\n', '\n## a\n', '\n**2. A.**\n', '**2. ', 'Tests:', '`kv/A/two`', '**Question:**',
+  '<!-- terminal -->', '<!-- /terminal -->', '<!-- terminal only -->\n', '<!-- site: ', '<!-- step: ', '<!--value',
+  ' -->', '<details>', '</details>', '<summary>', '</summary>', '<!-- npx lockstep ', '`npx ', '/libs/a/README.md)',
 ];
 
 const handouts = damagedText(fc.constant(HANDOUT), WORDS);
