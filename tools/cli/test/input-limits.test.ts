@@ -37,6 +37,11 @@ describe('a history', () => {
     },
   );
 
+  test("from Jepsen is refused if an entry's type is an object without a text", async () => {
+    const entries = ['"invoke"', '{"toString":1}'].map((type) => `{"type":${type},"process":0,"f":"read"}`);
+    expect(await refusalOf(['check', 'input'], entries.join('\n'))).toContain('line 2: `type` must be');
+  });
+
   test('in EDN may have a long string, but no long word', async () => {
     const read = (value: string): string => `{:type :invoke :process 0 :f :read :value ${value}}`;
     expect(await refusalOf(['check', 'input'], read(`"${'a'.repeat(9000)}"`))).not.toContain('the limit');
