@@ -10,8 +10,10 @@ import { filesIn, ROOT } from './files.ts';
 
 const ENDING = '.fuzz.test.ts';
 const MAX_HEAP_MIB = 1024;
-/** A fuzzer that starts no input for this long is stuck. The time includes vitest's start on a busy machine. */
+/** A fuzzer that starts no input for this long is stuck. */
 const STUCK_MS = 120_000;
+/** On a busy machine, vitest can take minutes to load the fuzzer. */
+const START_MS = 600_000;
 
 /** Runs one fuzzer, and returns whether it passed. */
 async function runFuzzer(file: string, minutes: number, firstSeed: number): Promise<boolean> {
@@ -31,11 +33,13 @@ async function runFuzzer(file: string, minutes: number, firstSeed: number): Prom
     },
   });
   const watchdog = setInterval(() => {
-    if (Date.now() - statSync(progress).mtimeMs < STUCK_MS) return;
-    console.error(`An input has run for ${STUCK_MS / 1000} s.`);
+    const silentMs = Date.now() - statSync(progress).mtimeMs;
+    if (silentMs < STUCK_MS) return;
+    const { pid } = readProgress();
+    if (pid === undefined && silentMs < START_MS) return;
+    console.error(`The fuzzer has been stuck for ${Math.round(silentMs / 1000)} s.`);
     clearInterval(watchdog);
     // A worker in an endless loop would outlive vitest, but vitest ends when its worker dies.
-    const { pid } = readProgress();
     if (pid === undefined) child.kill('SIGKILL');
     else process.kill(pid, 'SIGKILL');
   }, 1000);
