@@ -81,10 +81,12 @@ fuzz('a damaged step is printed, or refused at a limit', handouts, (handout) => 
   }
 });
 
-test('a step may nest 50 quotes, and have a paragraph with 5,000 marks, but no more', () => {
-  expect(foldsIn(`${'> '.repeat(50)}a\n\n${'a * '.repeat(5000)}`)).toEqual([]);
+test('a step may nest 50 quotes, and have a paragraph of 30,000 characters and a picture, but no more', () => {
+  expect(
+    foldsIn(`${'> '.repeat(50)}a\n\n${'a '.repeat(14_000)}![](data:image/png;base64,${'A'.repeat(1e5)})`),
+  ).toEqual([]);
   expect(() => foldsIn(`${'> '.repeat(51)}a`)).toThrow('nested more than 50 levels deep');
-  expect(() => foldsIn('a * '.repeat(5001))).toThrow('more than 5000 Markdown characters');
+  expect(() => foldsIn('a'.repeat(30_001))).toThrow('more than 30000 characters');
 });
 
 fuzz("the site's text of a damaged handout only loses passages", handouts, ({ text }) => {

@@ -1,4 +1,4 @@
-/* Splits a handout into marked's tokens. Marked recurses for each level, and is quadratic in a paragraph's markup. */
+/* Splits a handout into marked's tokens. Marked recurses for each level, and is quadratic in a paragraph's length. */
 import { PastLimit } from '@lockstep/files';
 import { Lexer, type Marked, type Token, type TokensList } from 'marked';
 
@@ -6,11 +6,11 @@ import { Lexer, type Marked, type Token, type TokensList } from 'marked';
 export const MARKDOWN_LIMITS = {
   /** Quotes, lists, emphasis and links inside each other. */
   depth: 50,
-  /** The characters in one paragraph or cell that may begin emphasis, code, a link or a tag. */
-  marks: 5000,
+  /** The length of the text between two blank lines, apart from pasted pictures. */
+  paragraphCharacters: 30_000,
 } as const;
 
-const MARK = /[*_~`[<]/;
+const PICTURE = /;base64,[\w+/=]+/g;
 
 class LimitedLexer extends Lexer {
   #depth = 0;
@@ -20,9 +20,6 @@ class LimitedLexer extends Lexer {
   }
 
   override inlineTokens(source: string, tokens?: Token[]): Token[] {
-    const { marks } = MARKDOWN_LIMITS;
-    if (source.split(MARK, marks + 2).length > marks + 1)
-      throw new PastLimit(`A paragraph has more than ${marks} Markdown characters, the limit for a handout.`);
     return this.#nested(() => super.inlineTokens(source, tokens));
   }
 
@@ -39,5 +36,9 @@ class LimitedLexer extends Lexer {
 
 /** Does what `marked.lexer` does, but throws {@link PastLimit} instead of overflowing the stack or taking hours. */
 export function tokensOf(markdown: string, marked: Marked): Token[] {
+  const { paragraphCharacters: limit } = MARKDOWN_LIMITS;
+  const paragraphs = markdown.replace(PICTURE, '').split(/\n[ \t\r]*\n/);
+  if (paragraphs.some(({ length }) => length > limit))
+    throw new PastLimit(`A paragraph has more than ${limit} characters, the limit for a handout.`);
   return new LimitedLexer(marked.defaults).lex(markdown);
 }

@@ -86,10 +86,13 @@ export function wrap(text: string, columns: number): string[] {
     }
     if (line !== '') lines.push(line);
     line = piece.trimStart();
-    while (displayWidth(line) > width) {
+    // Measuring the rest again for each line would take time with the square of a word's length.
+    let restWidth = displayWidth(line);
+    while (restWidth > width) {
       const head = headOf(line, width);
       lines.push(head);
       line = line.slice(head.length);
+      restWidth -= displayWidth(head);
     }
   }
   if (line !== '' || lines.length === 0) lines.push(line);

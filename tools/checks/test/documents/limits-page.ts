@@ -45,7 +45,10 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ["a date; a longer text isn't read as one", count(MAX_DATE_CHARACTERS, 'characters')],
     ['a handout', count(HANDOUT_LIMIT.mib, 'MiB')],
     ['nested lists, quotes and emphasis in a handout', count(MARKDOWN_LIMITS.depth, 'levels')],
-    ["characters such as `*` and `[` in a handout's paragraph", count(MARKDOWN_LIMITS.marks)],
+    [
+      "a handout's paragraph, list or table, apart from pictures",
+      count(MARKDOWN_LIMITS.paragraphCharacters, 'characters'),
+    ],
   ],
 
   'a history': [
