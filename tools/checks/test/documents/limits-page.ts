@@ -69,7 +69,6 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ['a link, unpacked', count(LINK_LIMITS.unpackedMib, 'MiB')],
   ],
 
-  'the record of a failed run': [],
   'the record of a failed run': [
     ['fields and items read to show one value (the rest is cut)', count(MAX_SHOWN_PARTS)],
     ['the text of one value (the rest is cut)', count(MAX_DETAIL, 'characters')],
