@@ -129,7 +129,7 @@ test('a store that is full of deleted keys has room once it runs with a clerk th
   const { kv, ...below } = await referenceCode('kv', 'raft');
   if (kv === undefined) throw new Error('there is no store');
   const js = kv.bundle.js.replace('dropEmptyKeys', 'unused');
-  const code = { ...below, kv: { ...kv, bundle: { ...kv.bundle, js } } };
+  const code = { kv: { ...kv, bundle: { ...kv.bundle, js } }, ...below };
   const first = new RunningCluster(clusters.in('unswept'), code, 0, { ...SMALL, isEmbedded: true });
   clusters.opened(() => first.stop());
   const redis = clusters.connect((await first.ready()).port);
