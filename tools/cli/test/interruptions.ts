@@ -21,6 +21,8 @@ export interface Scenario {
   readonly isOptional?: true;
   /** The command that uses the result. It must refuse a part of one, with this reason. */
   readonly next?: readonly [command: string, reason: RegExp];
+  /** Once most of the result is there, a second run refuses, and advises this command. */
+  readonly repair?: readonly [advice: RegExp, command: string];
   /** The exit status of an undisturbed run. The default is 0. */
   readonly status?: number;
 }
@@ -110,6 +112,8 @@ class Judge {
 
   async repetition(): Promise<string | undefined> {
     const { status, out, err } = await lockstep(this.#scenario.command.split(' '), { cwd: this.#folder });
+    const { repair } = this.#scenario;
+    if (repair?.[0].test(err) === true) await lockstep(repair[1].split(' '), { cwd: this.#folder });
     const lacking = this.#differences(this.#new);
     if (lacking.length === 0 && status !== 3) return undefined;
     return `a second run didn't write ${lacking.join(', ')}: ${(out + err).slice(-400)}`;

@@ -46,7 +46,12 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     result: /^counts\/[^.]/,
     next: NEXT_JOB,
   },
-  course: { command: 'course ours --labs raft', result: /^ours\//, isSeparable: true },
+  course: {
+    command: 'course ours --labs raft',
+    result: /^ours\//,
+    repair: [/Use\s+--update/, 'course ours --update'],
+    isSeparable: true,
+  },
   'course: update': {
     before: ['course ours --labs raft'],
     command: 'course ours --update --labs kv',

@@ -94,7 +94,7 @@ describe('a word count', () => {
     expectWhole(3);
   });
 
-  it('that is interrupted leaves nothing half-written, and the same command finishes it', async () => {
+  it('that is interrupted shows no output, and the same command finishes it', async () => {
     const controller = new AbortController();
     const held = new HeldCount(folder, 'reduce');
     const first = await folder.run(held.app, [text], {
@@ -105,8 +105,7 @@ describe('a word count', () => {
     });
     expect(first.end).toBe('interrupted');
     expect(first.committed).toBeGreaterThan(0);
-    expect(folder.outputs()).toHaveLength(first.committed);
-    expect(folder.outputs().every((name) => /^part-\d{5}$/.test(name))).toBe(true);
+    expect(folder.outputs()).toEqual([]);
 
     held.release();
     let found: unknown;

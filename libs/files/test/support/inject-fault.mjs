@@ -126,7 +126,9 @@ function watch(owner, name, style) {
         if (path !== undefined && changesDisk(name, path, args[0])) rest = inject({ name, file, path, args });
       } catch (error) {
         if (style === 'sync') throw error;
-        return style === 'callback' ? process.nextTick(callback, error) : Promise.reject(error);
+        return style === 'callback'
+          ? process.nextTick(callback, error)
+          : Promise.reject(/** @type {Error} */ (error));
       }
       if (name === 'open') return open(original, style, [file, ...rest], path);
       return original.apply(this, style === 'handle' ? rest : [file, ...rest]);
