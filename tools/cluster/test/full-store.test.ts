@@ -1,3 +1,4 @@
+import { renameSync } from 'node:fs';
 import { shardOf } from '@lockstep/api';
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
@@ -138,7 +139,9 @@ test('a store that is full of deleted keys has room once it runs with a clerk th
   redis.disconnect();
   await first.stop();
 
-  const second = await clusters.start('unswept', SMALL);
+  // This process has cached the code under its path in the folder.
+  renameSync(clusters.in('unswept'), clusters.in('swept'));
+  const second = await clusters.start('swept', SMALL);
   expect(await second.redis.append('kept', 'y')).toBe(2);
   expect(await used(second.redis)).toBeLessThan(LARGE_VALUE.length);
   await second.stop();
