@@ -54,14 +54,21 @@ export async function readHistory(file: string, { model, encoding }: ReadOptions
     throw new UsageError(`${file} is larger than ${MAX_JEPSEN_MB} MB, the limit for a Jepsen history.`);
   } catch (error) {
     if (error instanceof UnreadableText) throw new UsageError(error.describe(file, '--encoding'));
-    if (error instanceof MalformedLine) throw new UsageError(`${file}, line ${error.line}: ${error.reason}.`);
-    if (error instanceof UnusableEntry) throw new UsageError(`${file}, ${error.place}: ${error.message}.`);
+    if (error instanceof MalformedLine)
+      throw new UsageError(`${file}, line ${error.line}: ${shortened(error.reason)}.`);
+    if (error instanceof UnusableEntry)
+      throw new UsageError(`${file}, ${error.place}: ${shortened(error.message)}.`);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(`${file} cannot be read: ${error.message}.`);
     throw error;
   } finally {
     await pieces.return();
   }
+}
+
+/** A reason may quote a name or a value of any length. */
+function shortened(reason: string): string {
+  return reason.length > 800 ? `${reason.slice(0, 400)}…${reason.slice(-400)}` : reason;
 }
 
 function findFormat(model: string): SomeFormat {

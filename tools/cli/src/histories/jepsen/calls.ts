@@ -73,12 +73,9 @@ function processOf({ place, fields }: Entry): Call['process'] {
   throw new UnusableEntry(place, '`process` must be a number or a name');
 }
 
-/** Messages quote a name, and no name that we know is this long. */
-const MAX_NAME = 100;
-
 /** Some converters keep a keyword's colon in JSON. */
 function nameOf(value: unknown): string {
   // An object with a field named `toString` has no text.
   const text = typeof value === 'object' && value !== null ? '(not a name)' : String(value);
-  return text.slice(0, MAX_NAME).trim().replace(/^:/, '').toLowerCase();
+  return text.trim().replace(/^:/, '').toLowerCase();
 }
