@@ -35,6 +35,11 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
       </h1>
       {step.preface !== '' && siblings[0] === page && <div class={stop ? 'given' : 'preface'}>{preface}</div>}
       <StepText page={page} />
+      {step.question !== undefined && !trials.progress.passed.steps.includes(step.id) && (
+        <p class="soft">
+          {say("Answer the question before you run the tests: a failure's report may give the answer away.")}
+        </p>
+      )}
       {step.whenDone !== undefined && trials.progress.passed.steps.includes(step.id) && (
         <div class="text learned">
           <Text text={{ html: step.whenDone, actions: page.actions }} />
