@@ -44,3 +44,10 @@ test("a lab's tests fit a terminal of 80 columns, and a pipe gets one line for e
   expect((await linesOf(true)).filter((line) => line.length > 80)).toEqual([]);
   expect((await linesOf(false)).filter((line) => !/^(Part | {2}raft\/)/.test(line))).toEqual([]);
 });
+
+test('mistakes lists those of the step that the learner is at, and asks for a step if there is no work', async () => {
+  const cwd = makeFolder();
+  expect((await lockstep(['mistakes', 'kv'], { cwd })).err).toContain('Name a step with --step.');
+  await lockstep('new kv --step 2.3'.split(' '), { cwd });
+  expect((await lockstep(['mistakes', 'kv'], { cwd })).out).toContain('These mistakes fail step 2.3.');
+});

@@ -7,8 +7,8 @@ export function addMistakes(program: Command, io: Io, settle: (status: number) =
     .command('mistakes')
     .description('List common mistakes in one step of a lab.')
     .argument('[lab]', "the lab, e.g. raft (default: the current folder's)")
-    .requiredOption('--step <number>', "the step's number in the handout, e.g. 6")
-    .action(async (lab: string | undefined, { step }: { readonly step: string }) => {
+    .option('--step <number>', "the step's number in the handout, e.g. 6 (default: the step that you're at)")
+    .action(async (lab: string | undefined, { step }: { readonly step?: string }) => {
       const { showMistakes } = await import('./mistakes.ts');
       settle(await showMistakes(io, lab, step));
     });

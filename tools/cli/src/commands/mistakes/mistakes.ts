@@ -1,16 +1,23 @@
+import type { LabInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { onlyLab } from '../../code/choose-code.ts';
+import { findOwnWork } from '../../code/own-work.ts';
+import { progressInFolder, storedRuns } from '../../code/progress.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, offerSolution } from '../../labs/choose-step.ts';
 import { readMistakes } from '../../labs/mistakes.ts';
-import { EXIT } from '../../terminal/exit.ts';
+import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 
 /** Prints a step's mistakes, without their code. */
-export async function showMistakes(io: Io, labId: string | undefined, typed: string): Promise<number> {
+export async function showMistakes(
+  io: Io,
+  labId: string | undefined,
+  typed: string | undefined,
+): Promise<number> {
   const labs = await usableLabs();
   const lab = findLabToRead(labs, labId ?? (await onlyLab(labs)));
-  const { id, pieces } = chooseStep(io, lab, typed);
+  const { id, pieces } = chooseStep(io, lab, typed ?? currentStep(lab));
   const all = readMistakes(lab.folder);
   const mistakes = pieces.flatMap((piece) => all.filter(({ step }) => step === piece.id));
   io.out(
@@ -26,4 +33,12 @@ export async function showMistakes(io: Io, labId: string | undefined, typed: str
   io.out('');
   offerSolution(io, lab, id);
   return EXIT.ok;
+}
+
+function currentStep(lab: LabInfo): string {
+  const folder = findOwnWork(lab);
+  const isTested = folder !== undefined && storedRuns(lab, folder).length > 0;
+  const next = isTested ? progressInFolder(lab, folder).next : undefined;
+  if (next === undefined) throw new UsageError('Name a step with --step.');
+  return next;
 }
