@@ -213,3 +213,54 @@ test("full points beside a failed test come with a word that the code isn't righ
   const { out } = await lockstep('test mapreduce --impl impl --step 4.1 --jobs 1'.split(' '), { cwd });
   expect(out).toMatch(/The failed tests carry no points.*\n.* (\d+) of \1 points/);
 });
+
+/** Runs a watch until it first waits. */
+const untilWaiting = (command: string, cwd: string): ReturnType<typeof lockstep> =>
+  lockstep(`${command} --watch --advance --jobs 1 --minutes 0`.split(' '), {
+    cwd,
+    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
+  });
+
+/** A folder that has passed steps 0.1 to 1, and has then gone back to the code of step 0.1. */
+async function withOlderCode(): Promise<string> {
+  const cwd = makeFolder();
+  await lockstep('new kv --step 2.1'.split(' '), { cwd });
+  writeFiles(join(cwd, 'work/kv'), STEPS[0]?.after ?? {});
+  return cwd;
+}
+
+test('a watch returns to a step that broke while no watch ran', async () => {
+  const { out } = await untilWaiting('test kv', await withOlderCode());
+  expect(out).toMatch(/^You are at step 0\.2, .*✗ kv\/0\/versions/s);
+});
+
+test('an earlier step loses its tick when the advice on a failing step finds it broken', async () => {
+  const cwd = await withOlderCode();
+  await lockstep('test kv --impl work/kv --step 2.1 --seeds 1 --jobs 1'.split(' '), { cwd });
+  expect((await lockstep(['labs', 'kv'], { cwd })).out).toMatch(/✓ +0\.1 .*\n→ +0\.2 /);
+});
+
+test("the command that new prints also works in the work's own folder", async () => {
+  const cwd = makeFolder();
+  await lockstep(['new', 'kv'], { cwd });
+  const { out } = await untilWaiting('test kv --impl work/kv', join(cwd, 'work/kv'));
+  expect(out).toMatch(/^You are at step 0\.1, .*Write your code in kv\.ts/s);
+});
+
+test("a watch of a folder that doesn't exist ends at once", async () => {
+  const { status, err } = await untilWaiting('test kv --impl nowhere', makeFolder());
+  expect(err).toContain('There is no folder or archive nowhere.');
+  expect(status).toBe(2);
+});
+
+test(
+  'a save without a change skips an optional step, and keeps its answer hidden',
+  { tags: 'full' },
+  async () => {
+    const flags = '--step 8 --advance --seeds 1 --minutes 0'.split(' ');
+    const out = await watch(makeFolder(), ['8', '8'], ...flags);
+    expect(awaited(out)).toEqual(['9', '10']);
+    expect(out).toContain('To skip it, save your file without a change.');
+    expect(out).not.toContain('One design for step 9');
+  },
+);

@@ -66,7 +66,7 @@ async function faultOf(sample: Sample): Promise<string | undefined> {
       expect(existsSync(join(ROOT, String(path))), String(path)).toBe(true);
     if (
       !['test', 'view', 'new', 'explore'].includes(command) ||
-      (names.length === 0 && options['impl'] !== undefined) ||
+      (names.length === 0 && (options['impl'] ?? options['advance']) !== undefined) ||
       isPlaceholder(name) ||
       name.endsWith('.json')
     )

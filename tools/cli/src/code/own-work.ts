@@ -126,6 +126,8 @@ export function findOwnWork(lab: LabInfo): string | undefined {
     workFolder(lab),
     lab.id,
     ...foldersAround().map((folder) => join(folder, workFolder(lab))),
+    // Anywhere in a checkout, `new` creates the work at its top.
+    ...(projectFolders('.').includes(REPO_ROOT) ? [relative('.', join(REPO_ROOT, workFolder(lab)))] : []),
   ].find((folder) => hasEntry(folder, lab.entry));
   const around = workAround(lab);
   // The grader prefers work/raft to src.
@@ -150,6 +152,21 @@ export function ownWork(lab: LabInfo, option = '--impl'): string {
     `There is no ${lab.entry} here, in ${workFolder(lab)} or in src. Run "${ownCommand()} new ${lab.id}" ` +
       `to create one, or use ${option} to name another folder.`,
   );
+}
+
+/**
+ * Finds the folder to watch. A learner types the same command for weeks, and often in the work's own folder, so the
+ * path may start at any folder above, up to the top of the project.
+ *
+ * @throws {@link UsageError} if there is none, because no save would ever come.
+ */
+export function folderToWatch(impl: string): string {
+  if (existsSync(impl)) return impl;
+  const found = projectFolders('.')
+    .map((folder) => resolve(folder, impl))
+    .find((path) => existsSync(path));
+  if (found === undefined) throw new UsageError(`There is no folder or archive ${impl}.`);
+  return relative('.', found) || '.';
 }
 
 /** A Go package needs its module, so `src/raft` stands for `src`. */

@@ -59,9 +59,10 @@ async function testWith(
   let options = first;
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
-  const follow = async ({ options: next, isDue }: Move, signal: AbortSignal): Promise<number> => {
-    options = next;
-    return isDue ? once(signal) : EXIT.ok;
+  let skippedBy: string | undefined;
+  const follow = async (move: Move, signal: AbortSignal): Promise<number> => {
+    ({ options, skippedBy } = move);
+    return move.isDue ? once(signal) : EXIT.ok;
   };
   const once = async (signal: AbortSignal): Promise<number> => {
     passed = undefined;
@@ -72,6 +73,7 @@ async function testWith(
     }
     const suite = await unlessInterrupted(prepareSuite(labs, lab, options), signal);
     if (suite === undefined) return EXIT.interrupted;
+    if (suite.loaded.bundle.hash === skippedBy) return follow(await advance(io, suite), signal);
     const { awaitRuns, checkTypes, showTypeErrors } = startRuns(io, suite, { keepers, last }, signal);
     const built = buildAhead(suite);
     const ran = await testOnce(io, { ...suite, keepers, recorder }, awaitRuns, signal);
@@ -106,7 +108,9 @@ async function testWith(
     if (!hasSearched) explainSearch(io);
     hasSearched = true;
     const { status, hasFailed } = await searchFurther(io, passed, ms, signal);
-    if (hasFailed) takeBackPass(io, (options = passed.options));
+    if (!hasFailed) return status;
+    skippedBy = undefined;
+    takeBackPass(io, (options = passed.options));
     return status;
   });
 }

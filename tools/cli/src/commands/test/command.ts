@@ -152,7 +152,11 @@ function withRaceOptions(command: Command): Command {
     .addOption(failOnRace.implies({ race: true }));
 }
 
-async function run(io: Io, given: readonly string[], options: TestRequest): Promise<number> {
+async function run(io: Io, given: readonly string[], asked: TestRequest): Promise<number> {
+  const options =
+    asked.watch && asked.impl !== undefined
+      ? { ...asked, impl: (await import('../../code/own-work.ts')).folderToWatch(asked.impl) }
+      : asked;
   const { startEarly } = await import('@lockstep/test-harness/early');
   const { PACKAGE_LABS } = await import('../../../../../test-harness/runner/src/language-files.ts');
   const forOne = FOR_ONE.find((name) => options[name] !== undefined && options[name] !== false);

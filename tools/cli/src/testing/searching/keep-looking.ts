@@ -64,7 +64,9 @@ export async function keepLooking(
   const failed = [...failures, ...again].map(({ failure }) => failure.test.id);
   const unwritten = [...found.keys()].filter(isNotImplemented).map(({ test }) => test);
   const untried = probes.flatMap(({ test, counted, weight }) => (counted === 0 && weight > 0 ? test.id : []));
-  if (untried.length > 0) io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${some(untried)}`)));
+  // A watch searches only tests that have just passed.
+  if (untried.length > 0 && !options.watch)
+    io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${some(untried)}`)));
   if (unwritten.length > 0) io.out(said(io, `Not implemented yet: ${some(unwritten)}`));
   if (failed.length > 0) io.out(io.colors.red(said(io, `Found failures in: ${some(failed)}`)));
   // A plain `test` doesn't repeat a race, which needs another build.

@@ -4,13 +4,15 @@ import { plannedSteps, progressOfCode } from '../../code/progress.ts';
 import { filesToEdit } from '../../labs/step-files.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { stepCommand, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
+import type { SuiteRun, TestRequest } from '../plan/prepare.ts';
 
 /** What a watch tests next. */
 export interface Move {
   readonly options: TestRequest;
   /** False if it waits for a save. */
   readonly isDue: boolean;
+  /** Set for an optional step: the hash of the code before it. A save of that same code skips the step. */
+  readonly skippedBy?: string;
 }
 
 /**
@@ -32,7 +34,7 @@ export function atStep(options: TestRequest, { id, tests }: Step): TestRequest {
   return { ...options, step: id, test: tests.join() };
 }
 
-/** Moves to the step that follows a pass. */
+/** Moves to the step that follows a pass, or a skipped step. */
 export async function advance(io: Io, passed: SuiteRun): Promise<Move> {
   const [, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
   if (next === undefined) return { options: passed.options, isDue: false };
@@ -56,14 +58,11 @@ export async function beginStep(io: Io, suite: SuiteRun, step: Step): Promise<Mo
   io.out('');
   (await import('../../labs/step-text.ts')).printSteps(io, lab, shown);
   if (shown.every(({ text }) => text.includes(HARDER_FAULTS))) return { options, isDue: true };
-  const following = steps.slice(at + 1).find(({ tests }) => tests.length > 0);
-  if (isOptional(step) && following !== undefined) {
-    io.out(said(io, 'This step is optional. To skip it, press Ctrl-C and run:'));
-    io.out(`  ${stepCommand(io, suite, following.id)} --watch --advance`);
-  }
+  const isSkippable = isOptional(step) && stepAndNext(io, { ...suite, options }).length > 1;
+  if (isSkippable) io.out(said(io, 'This step is optional. To skip it, save your file without a change.'));
   io.out(fitted(io, said(io, `Write your code in ${filesToEdit(lab, shown, options.impl ?? '.')}.`)));
   showWatchedStep(io, options);
-  return { options, isDue: false };
+  return { options, isDue: false, ...(isSkippable && { skippedBy: suite.loaded.bundle.hash }) };
 }
 
 /** Says that an advancing watch has no step to move on to, and names a step that the learner has left out. */

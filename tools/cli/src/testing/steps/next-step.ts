@@ -16,6 +16,7 @@ import { whileSaying } from '../../terminal/progress.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import { adviseStep, earlierTests, type Advice, type Run } from './advised-step.ts';
 import { describeSetback, recheckUnbegun, runUnchosen } from './earlier-steps.ts';
+import { recordRuns } from './record.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from '../plan/prepare.ts';
 import type { Tested } from '../results/results.ts';
 
@@ -39,6 +40,10 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   const checking = runUnchosen(tested, earlierTests(findings), signal);
   const more = await whileSaying(io, 'checking earlier steps', checking);
   if (signal.aborted) return false;
+  // A step that an edit has broken loses its tick, and regains it with the repair.
+  const ticked = steps.filter(({ id }) => passed.includes(id)).flatMap(({ tests }) => tests);
+  const rechecked = more.filter(({ test }) => ticked.includes(test));
+  if (rechecked.length > 0) recordRuns(suite, rechecked);
   const advice = adviseStep({ ...findings, runs: [...rows, ...more] });
   showDirections(io, suite, advice, shown);
   if (!advice.isFirst && shown !== undefined) offerHelp(io, suite, advice.step, shown);

@@ -1,9 +1,10 @@
 /*
  * Finds the step at which `--watch --advance` begins if the user names none.
  *
- * 1. The stored runs name the next step. Without any, that is the first step.
- * 2. The learner may have written it since, so its tests run without a report. If they pass, go back to 1.
- * 3. The watch begins at the first step that doesn't pass.
+ * 1. If the code has changed since the passed steps ran, they run again with one seed.
+ * 2. The stored runs name the next step. Without any, that is the first step.
+ * 3. The learner may have written it since, so its tests run without a report. If they pass, go back to 2.
+ * 4. The watch begins at the first step that doesn't pass.
  */
 import { COUNTING_SEEDS, testsToCheck } from '@lockstep/handouts/progress';
 import { isOptional, type Step } from '@lockstep/handouts/steps';
@@ -37,6 +38,8 @@ export async function resume(io: Io, resuming: Resuming): Promise<Move | undefin
   const [first] = steps;
   if (first === undefined) throw new UsageError(`${lab.id} has no steps, so leave out --advance.`);
   const suite = await prepareSuite(labs, lab, atStep(options, first));
+  await recheckPassed(io, resuming, suite);
+  if (signal.aborted) return undefined;
   const latest = await catchUp(io, resuming, suite, steps);
   if (signal.aborted) return undefined;
   if (latest !== undefined) explainPass(io, lab, [latest]);
@@ -53,6 +56,32 @@ export async function resume(io: Io, resuming: Resuming): Promise<Move | undefin
   return hasOpenFailure(suite, step)
     ? { options: atStep(options, step), isDue: true }
     : beginStep(io, suite, step);
+}
+
+/** The code may have changed while no watch ran, even back to an older version. */
+async function recheckPassed(
+  io: Io,
+  { lab, options, keepers, signal }: Resuming,
+  suite: SuiteRun,
+): Promise<void> {
+  const [plan, progress] = [planOf(lab), progressOfCode(suite)];
+  if (progress.next === undefined) return;
+  const passed = plan.steps
+    .filter(({ id }) => progress.done.steps.includes(id))
+    .flatMap(({ tests }) => tests);
+  const requests = testsToCheck(plan, progress, [progress.next])
+    .filter((test) => passed.includes(test))
+    .map((test) => ({ test, seed: FIRST_SEED }));
+  if (requests.length === 0) return;
+  const running = runMany(engine, jobBase(suite.loaded), requests, {
+    parallel: options.jobs,
+    keepers,
+    signal,
+  });
+  const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
+  if (signal.aborted) return;
+  if (internalError !== undefined) throw faultOf(internalError, defects);
+  recordRuns(suite, rows);
 }
 
 /** Tries step after step until one doesn't pass. Returns the last one that did. */
