@@ -97,12 +97,6 @@ describe('a kvraft of 2025', () => {
       ['disk.SnapshotSize() > 0', 'false', RSM],
     ],
     [
-      'returns ErrMaybe after any retry',
-      'B/basic',
-      'contract',
-      ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry', CLERK],
-    ],
-    [
       'returns ErrNoKey for an old version',
       'B/basic',
       'contract',
@@ -125,6 +119,13 @@ describe('a kvraft of 2025', () => {
     ['waits for the next heartbeat', 'B/speed', 'speed', ['r.save()\n\t\tr.beatAt = time.Now()', 'r.save()']],
   ])('fails if it %s', async (_, test, property, ...edits) => {
     expect(outcomes(await rowsIn('kv', [test], edits))).toEqual([property]);
+  });
+
+  // A clerk retries only with a seed that elects another server than the one that it asks first.
+  it('fails with one of the usual seeds if it returns ErrMaybe after any retry', async () => {
+    const bug: Edit = ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry', CLERK];
+    const runs = [1, 2, 3, 4, 5].map((seed) => `B/basic ${seed}`);
+    expect(outcomes(await rowsIn('kv', runs, [bug]))).toContain('contract');
   });
 });
 

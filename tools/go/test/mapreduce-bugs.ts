@@ -35,7 +35,8 @@ const EDITS: readonly Edit[] = [
     skeleton: 'return',
     'full disk': 'f := must(os.Create("log")); for b := make([]byte, 1<<20); ; { f.Write(b) }',
     flood: 'for { must(os.CreateTemp("", "x")).Close() }',
-    'looks around': `if len(must(os.ReadDir("/etc"))) != 1 { return }`,
+    // Only our own hosts and passwd are there.
+    'looks around': `if len(must(os.ReadDir("/etc"))) != 2 { return }`,
     'writes from its stack': `deep(40, must(os.Create(fmt.Sprint(os.Getpid()))))`,
     'never exits': 'defer time.Sleep(time.Hour)',
   }),
