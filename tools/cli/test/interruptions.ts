@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { isTemporaryName } from '../../../libs/files/src/index.ts';
 import { faultsOf, runWatched, type WatchedRun } from '../../../libs/files/test/support/write-faults.ts';
 import { userVariables } from '../../../test-harness/test/user-variables.ts';
-import { lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
+import { lockstep, lockstepProcess, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 
 /** A command that writes, and the folder in which it starts. */
 export interface Scenario {
@@ -41,7 +41,7 @@ export async function interrupt(scenario: Scenario, most?: number): Promise<stri
   const [folder, start] = [makeFolder(), makeFolder()];
   try {
     for (const step of scenario.before ?? []) {
-      if (typeof step === 'string') await lockstep(step.split(' '), { cwd: folder });
+      if (typeof step === 'string') await lockstepProcess(step.split(' '), { cwd: folder });
       else writeFiles(folder, step);
     }
     cpSync(folder, start, { recursive: true, preserveTimestamps: true });
@@ -111,9 +111,11 @@ class Judge {
   }
 
   async repetition(): Promise<string | undefined> {
-    const { status, out, err } = await lockstep(this.#scenario.command.split(' '), { cwd: this.#folder });
+    const { status, out, err } = await lockstepProcess(this.#scenario.command.split(' '), {
+      cwd: this.#folder,
+    });
     const { repair } = this.#scenario;
-    if (repair?.[0].test(err) === true) await lockstep(repair[1].split(' '), { cwd: this.#folder });
+    if (repair?.[0].test(err) === true) await lockstepProcess(repair[1].split(' '), { cwd: this.#folder });
     const lacking = this.#differences(this.#new);
     if (lacking.length === 0 && status !== 3) return undefined;
     return `a second run didn't write ${lacking.join(', ')}: ${(out + err).slice(-400)}`;

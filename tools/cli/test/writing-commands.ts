@@ -5,6 +5,8 @@ const CLASS = {
   'grading.yaml':
     'version: lockstep-grading/1\nseeds: 1\nlabs:\n  raft: { tests: [raft/A/initial-election] }\n',
   'class/ann/raft.ts': idleRaft(),
+  // A single submission is only a trial, so the class's secret would be drawn in the run that we interrupt.
+  'class/cyd/raft.ts': idleRaft('// Cyd'),
 };
 const GRADE = 'grade class --config grading.yaml --jobs 1 --out results';
 const LATECOMER = { 'class/bob/raft.ts': idleRaft('// Bob') };
@@ -132,7 +134,7 @@ export const OTHER_COMMANDS: Readonly<Record<string, string>> = {
   worker: 'It writes only to a temporary folder.',
   chaos: 'Each run clears its folder, and no command goes on from it.',
   run: 'The tests of libs/host interrupt the writes of a store.',
-  backup: 'The tests of tools/cluster interrupt it.',
-  restore: 'The tests of tools/cluster interrupt it.',
-  standby: 'The tests of tools/cluster interrupt it.',
+  backup: 'interrupted-stores.ci.test.ts interrupts it.',
+  restore: 'interrupted-stores.ci.test.ts interrupts it.',
+  standby: 'interrupted-stores.ci.test.ts interrupts it.',
 };
