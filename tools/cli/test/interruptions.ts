@@ -144,11 +144,18 @@ function resultIn(folder: string, { result, isTimed }: Scenario): Result {
 function textOf(file: string): string {
   const bytes = readFileSync(file);
   try {
+    if (file.endsWith('.json')) return JSON.stringify(JSON.parse(String(bytes)), withSortedKeys);
     if (!file.endsWith('.zip')) return bytes.toString('latin1');
     return Object.entries(unzipSync(bytes))
       .map(([name, entry]) => `${name}\n${Buffer.from(entry).toString('latin1')}`)
       .join('\n');
   } catch {
-    return 'a broken archive';
+    return bytes.toString('latin1');
   }
+}
+
+/** A failure that was read back has its keys in another order. */
+function withSortedKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
