@@ -83,7 +83,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     result: /^results\/oral\//,
     isSeparable: true,
   },
-  autograder: { before: [CLASS], command: 'autograder --config grading.yaml', result: /\.zip$/ },
+  autograder: { before: [CLASS, GRADE], command: 'autograder --config grading.yaml', result: /\.zip$/ },
   site: { command: 'site --labs raft --out public', result: /^public\//, isSeparable: true },
   test: {
     before: [WORK],
