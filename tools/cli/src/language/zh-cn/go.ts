@@ -14,6 +14,8 @@ export const GO: Translation<typeof ENGLISH> = {
   'not implemented/clerk': '{node} 上的 {operation} 没有发送 RPC 就返回了，与框架代码相同',
   'progress/gave up': '一个 clerk 等待了 {seconds} s 之后，{node} 崩溃：{error}。clerk 应当一直重试。',
   'progress/healed': '分区恢复后的 {seconds} s 内，少数派一侧没有任何 clerk 得到回复',
+  'progress/slow':
+    '每次操作平均耗时 {ms} ms。MIT 的测试要在 120 s 内完成 800 次操作，所以上限是 {limit} ms。',
   'progress/time limit': '测试没有在 {seconds} s 内结束',
   'snapshot kept/never': '又提交了 200 条命令，{node} 仍未保存快照。',
   'unsupported call': '代码调用了 {name}，只有 MIT 的测试程序支持它。请删除这个调用。',
@@ -24,16 +26,28 @@ export const GO: Translation<typeof ENGLISH> = {
     '代码读取了 {path}，但 Lockstep 不提供隐藏文件和链接，而且每个文件最多 1 MiB，总共最多 4 MiB。' +
     '请把代码需要的内容放进一个较小的普通文件。',
   'file outside': '代码查找过 {path}，但它在解答的文件夹之外。请把这个文件移到包所在的文件夹。',
-  'file from caller':
-    '代码查找过 {path}，但在这里 runtime.Caller 给出的不是真实的文件夹。请使用相对于包所在文件夹的路径。',
-  'not in WebAssembly': 'Lockstep 以 WebAssembly 运行 Go，其中没有这个系统调用。请不要依赖它的结果。',
+  'file from caller': '代码查找过 {path}，但那个源码文件夹在这里的路径不同。请使用相对于包所在文件夹的路径。',
+  'not in WebAssembly':
+    '代码用到了 {call}，它在 Linux 上可用，在 Lockstep 的 WebAssembly 中却不可用。请改用别的办法。',
+  'disk limit': 'Lockstep 最多只能存放 {mib} MiB 的文件。请少写一些，或者删除旧文件。',
+  'file limit': '在 Lockstep 中，一个作业最多只能创建 {count} 个文件。',
   doubt: 'go test 在这里未必会失败。{reason}',
+  'other operations': '存储服务当时仍在回复，而 MIT 的测试所需的操作可能比我们的少。',
+  'still calling': 'Raft 当时仍在发送 RPC，所以这次调用也许稍后就会返回。请不要在 Call 期间持有锁。',
   'memory limit': '在 Lockstep 中，每台服务器只有 {mib} MiB 内存。',
   'stack limit': '在 Lockstep 中，goroutine 的栈只有 256 KiB。无限递归在 go test 中同样会崩溃。',
   'late Register': '共用一个进程的服务器也共用已注册的类型。请在 init 函数中调用 Register。',
   'globals/changed':
-    '多台机器修改了全局变量 {name}。在 MIT 的测试程序中它们共用这个变量，而在这里各有一份副本。',
-  'globals/channel': '在 MIT 的测试程序中，所有机器共用全局 channel {name}，而在这里每台机器各有一个。',
+    '一台机器修改了全局变量 {name}，另一台用到了它。' +
+    '在 MIT 的测试程序中它们共用这个变量，而在这里各有一份副本。',
+  'globals/environment':
+    '一台机器修改了环境变量，另一台读取了它。在 MIT 的测试程序中它们共用环境变量，而在这里各有一份副本。',
+  'globals/addresses':
+    '多台机器把指针的地址当作值来用。' +
+    '在 MIT 的测试程序中，不同对象的地址不同，而在这里每台机器有自己的内存。',
+  'globals/map':
+    '在 MIT 的测试程序中，各服务器共用全局 map {name}，只有两台恰好同时使用它，Go 才会崩溃。' +
+    '请用全局互斥锁保护它，或者把它移到服务器的结构体中。',
   'globals/lock': '一台机器修改全局整数时，另一台正持有全局锁 {name}，而这把锁在这里不是共用的。',
   'globals/unset':
     '只有其他机器给全局变量 {name} 赋过值。在 MIT 的测试程序中它们共用这个变量，而在这里各有一份副本。',
@@ -84,6 +98,7 @@ export const GO: Translation<typeof ENGLISH> = {
   'write replaced': '{node} 回复说 {write} 成功了，却在多数派保存该条目之前丢弃了它。',
   'snapshot arrived': '{node} 收到 {from} 的快照。',
   'contract/ErrMaybe': '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的是版本 {found}',
+  'contract/Leader': 'clerk 的 Leader() 返回了 {leader}，这不是任何服务器的下标',
   restarted: '{node} 重启了。',
   spins:
     '{node} 上 {place} 处的循环一直运行，从不阻塞。这会让测试变慢。请等待 channel 或 sync.Cond，或者在不持有锁时休眠 10 ms。',

@@ -4,6 +4,7 @@ import type { PRIMARY_BACKUP_EXPLAIN as ENGLISH } from '../../../../../labs/prim
 /** The sentences of this lab's explainers. */
 export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
   'never got': '{primary} 在第 {due} 条指令处注入了{what}，{node} 上的虚拟机程序却一直没有得到。',
+  'other kind': '{node} 试图注入 "{kind}" 类型的输入，但 {primary} 的下一个输入是第 {due} 条指令处的{what}。',
   'ran past': '{primary} 在第 {due} 条指令处注入了{what}，{node} 却没有注入它就越过了这条指令。',
   'stopped before':
     '{node} 上的虚拟机程序只运行到第 {count} 条指令，它的下一个输入是第 {due} 条指令处的{what}。',
@@ -19,6 +20,7 @@ export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
     '{live} 赢得下一个纪元之后，{from} 才发出数据包 {number}，而 {live} 上的虚拟机程序不会产生这个包。',
   unacknowledged:
     '{live} 还没有确认数据包 {number} 之前的日志，{from} 就发出了它，随后 {live} 在缺少它的情况下接管了服务。',
+  'not claimed': '{node} 既没有得到 {backup} 的确认，也没有赢得纪元 {epoch}，就发出了{what}。',
   'won without a copy': '{from} 已赢得纪元 {epoch} 并独自继续运行，{live} 却在没有机器副本的情况下接管了。',
   'left the log': [
     '{from} 收到 {live} 的消息后发出了第 {due} 条指令产生的数据包 {number}，',
@@ -35,14 +37,18 @@ export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
   'not saved': '{node} 需要新的备节点，却没有为此生成快照。',
   'not restored': '{node} 为新的备节点生成了快照，但正在运行的候补节点都没有恢复它。',
   'ran in vain': '{node} 反复调用 machine.run，调用立即返回，仍停在第 {count} 条指令。',
-  injected: '{node} 在第 {count} 条指令处注入了{what}。',
+  'called inject': '{node} 在第 {count} 条指令处注入了{what}',
+  'called run': '{node} 在第 {count} 条指令处调用了 machine.run({until})',
+  packet: '数据包 {number}',
+  'disk write': '磁盘写请求 {number}',
+  'no answer': '{node} 对 {backup} 的一次调用失败了，此后再没有收到 {backup} 的消息。',
   made: '{node} 上的虚拟机程序在第 {count} 条指令处产生了数据包 {number}。',
   requested: '{node} 上的虚拟机程序发起了磁盘{operation}请求 {id}。',
   read: '读',
   write: '写',
   'request arrived': '{node} 收到了引起这个输出的客户端请求。',
-  saved: '{node} 在第 {count} 条指令处生成了快照。',
-  restored: '{node} 恢复了这个快照。',
+  'called snapshot': '{node} 在第 {count} 条指令处生成了快照',
+  'called restore': '{node} 恢复了这个快照',
   restores: '在这一任主节点期间，{node} 恢复了 {count} 次快照，其中 {repeats} 次是重复的。',
   claimed: '{node} 抢占了下一个纪元。',
   won: '{node} 赢得了纪元 {epoch}。',
@@ -74,7 +80,7 @@ export const PRIMARY_BACKUP_EXPLAIN: Translation<typeof ENGLISH> = {
   'rule/whole log': '备节点必须在每个输入的位置停下虚拟机程序，所以只能运行到日志条目齐全的位置（§2.1）。',
   'rule/copy': '新备节点需要快照之后的所有输入，包括复制期间到达的输入（§3.1）。',
   'rule/unsent': '副本必须带上所有可能还没发出的包。',
-  'rule/keep': '备节点要保留每个可能还没发出的数据包，并在接管服务时发出。',
+  'rule/keep': '数据包发出之后，主节点才能报告它已发送。备节点要保留其余所有数据包，并在接管服务时发出。',
   'rule/retry': 'network.send 成功之前，主节点必须重试，备节点或副本也必须保留这个包。',
   'rule/alone': '主节点只有自己赢得下一个纪元，才可以不再等待备节点（§2.3）。',
   'rule/output': '输出必须等到备节点确认了此前的日志（§2.2）。',

@@ -213,6 +213,8 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'follower began a term': '在 {at} ms，{node} 开始了任期 {term}。',
   'without the snapshot': '上层服务的最新快照不计入这个上限。',
   'snapshot kept/gone': '服务器生成了快照，磁盘却几乎是空的；Raft 必须持久化快照',
+  'snapshot kept/torn':
+    '{node} 在保存快照时崩溃，磁盘上既没有快照，也没有快照涵盖的条目；请在同一次写入中保存快照并删除条目',
   takes: '在任期 {term} 接受 {command}，索引为 {index}',
   'becomes leader': '成为任期 {term} 的领导者',
   'steps down': '退位；{role}',

@@ -72,6 +72,8 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '服务器所在的组已不负责任何分片，它却仍存有 {value} 字节。上限是 {limit}。',
   'bound/too slow/ms per operation on an unmoved shard':
     '分片并未迁移，对它的一次操作却耗时 {value} ms。上限是 {limit} ms。',
+  'bound/too slow/ms per operation after a handover':
+    '没有任何故障，分片的迁移也早该结束，一次 get 却耗时 {value} ms。上限是 {limit} ms。',
   'bound/too many calls/calls per second while a group is down': [
     '一个组停机期间，某台服务器每秒发起 {value} 次调用（不含 Raft 的调用）。无论有多少交接和事务在等待，',
     '上限都是 {limit}。',
