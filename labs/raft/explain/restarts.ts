@@ -4,9 +4,18 @@
  */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import { describeWrite, factsOf, groupBy, observationsOf, restartOf } from '@lockstep/test-harness/explain';
+import {
+  contains,
+  describeWrite,
+  factsOf,
+  groupBy,
+  isHarmlessLoss,
+  observationsOf,
+  restartOf,
+} from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Stamp, Wrote } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
+import type { Inspected } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** The fields of `inspect()` that must survive a crash. */
@@ -50,9 +59,23 @@ function hasFinishedBooting(run: LogRun, boot: Stamp, byMs: number): boolean {
 /** Returns the last write of each kind, newest first. Otherwise a run of entries would hide the write of the vote. */
 function lastWritesBefore(run: LogRun, boot: Stamp): Wrote[] {
   const writes = factsOf(run, 'wrote').filter(({ node, atMs }) => node === boot.node && atMs < boot.atMs);
-  const newestFirst = writes.filter(({ entries }) => entries.length > 0).toReversed();
+  const newestFirst = writes
+    .filter((write) => write.entries.length > 0 && !isHarmlessLoss(run, write))
+    .toReversed();
   const byKind = groupBy(newestFirst, kindOfWrite);
-  return byKind.slice(0, MAX_WRITES).map(([newest]) => newest);
+  const vote = forgottenVote(run, boot);
+  return byKind.slice(0, MAX_WRITES).map((ofKind) => {
+    // If the vote was on the disk, the loss of a later write isn't why the server forgot it.
+    const kept = ofKind.find(({ lostMs }) => lostMs === undefined);
+    return vote !== undefined && kept !== undefined && contains(kept.entries, vote) ? kept : ofKind[0];
+  });
+}
+
+/** Returns the vote that a server lacked after a restart, although it came back in the same term. */
+function forgottenVote(run: LogRun, boot: Stamp): NodeId | undefined {
+  const { before, after } = statesAround(run, boot);
+  const isForgotten = after?.currentTerm === before?.currentTerm && after?.votedFor === undefined;
+  return isForgotten ? before?.votedFor : undefined;
 }
 
 /** Writes are of one kind if their keys differ only in numbers, like `log/7` and `log/8`. */
@@ -82,9 +105,7 @@ export function seemsIntact(run: LogRun, node: NodeId, toMs = Infinity): boolean
 
 /** Compares `inspect()` before and after a restart. Returns `undefined` if either is unknown. */
 export function changesAt(run: LogRun, boot: Stamp): Sentence[] | undefined {
-  const states = observationsOf(run, 'inspected').filter(({ node }) => node === boot.node);
-  const before = states.findLast(({ atMs }) => atMs < boot.atMs)?.seen;
-  const after = states.find(({ atMs }) => atMs >= boot.atMs)?.seen;
+  const { before, after } = statesAround(run, boot);
   if (before === undefined || after === undefined) return undefined;
   // A later term shows that the server has moved on since it read its state.
   if (after.currentTerm > before.currentTerm) return undefined;
@@ -98,4 +119,12 @@ export function changesAt(run: LogRun, boot: Stamp): Sentence[] | undefined {
     if (old !== now) changes.push(say('changed', { field, old, now }));
   }
   return changes;
+}
+
+function statesAround(run: LogRun, boot: Stamp): Record<'before' | 'after', Inspected | undefined> {
+  const states = observationsOf(run, 'inspected').filter(({ node }) => node === boot.node);
+  return {
+    before: states.findLast(({ atMs }) => atMs < boot.atMs)?.seen,
+    after: states.find(({ atMs }) => atMs >= boot.atMs)?.seen,
+  };
 }

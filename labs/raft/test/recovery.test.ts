@@ -1,6 +1,7 @@
 import type { Fact } from '@lockstep/test-harness/explain';
 import { expect, it } from 'vitest';
 import { badRecovery } from '../explain/recovery.ts';
+import { describeRestart } from '../explain/restarts.ts';
 
 const fact = (kind: Fact['kind'], atMs: number, more = {}): object => ({
   kind,
@@ -39,4 +40,21 @@ it('an unread key is a mistake only if nothing else explains a change of state',
   expect(mistakesAfter('', 'log/', 0)).toEqual(['saved state not read back']);
   expect(mistakesAfter('', 'log/', 3)).toEqual([]);
   expect(mistakesAfter('log/3', 'log/', 2)).toEqual([undefined]);
+});
+
+it.each([
+  ['repeats what is durable', { log: [1] }, { log: [1] }, false],
+  ['adds an entry to a durable vote', { vote: 'n2', log: [] }, { vote: 'n2', log: [1] }, false],
+  ['is the first with the vote', { log: [] }, { vote: 'n2', log: [] }, true],
+])('if a server forgets its vote, a lost write that %s is blamed or not', (_, durable, lost, isBlamed) => {
+  const facts = [
+    fact('wrote', 1, { entries: [['state', durable]], durableMs: 2 }),
+    fact('wrote', 8, { entries: [['state', lost]], lostMs: 10 }),
+    fact('seen', 9, { seen: { kind: 'inspected', currentTerm: 2, votedFor: 'n2' } }),
+    fact('crash', 10),
+    fact('boot', 11),
+    fact('seen', 12, { seen: { kind: 'inspected', currentTerm: 2 } }),
+  ];
+  const [write] = describeRestart({ facts, settings: {} } as never, 'n1');
+  expect(String(write?.sentence)).toMatch(isBlamed ? /discarded that write/ : /^n1 wrote "state"/);
 });

@@ -49,3 +49,15 @@ test("a commit before the followers' writes have finished comes with the line of
   );
   expect(report).toMatch(/n1, n3 had replied.*n[13] began to write "raft\/entry \d+".{0,50}\(raft\.ts:\d+\)/);
 });
+
+test('a vote that is saved but never restored comes with its history, and with no lost write', async () => {
+  const report = await reportOn(
+    'raft/async-loops',
+    'state.ts',
+    /, state\.#votedFor\] = vote/,
+    '] = vote',
+    'raft/C/persist-vote',
+  );
+  expect(report).toMatch(/wrote "raft\/vote".*restarted.*History .* --field \S*votedFor/);
+  expect(report).not.toContain('discarded');
+});

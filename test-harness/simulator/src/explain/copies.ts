@@ -10,6 +10,7 @@ import { factsOf, listNodes, type Facts } from './facts.ts';
 import { asSentence, describeBatch, stepOf } from './follow/step.ts';
 import { FOLLOW } from './follow/words.ts';
 import { MAX_KEY } from './shares.ts';
+import { fingerprint } from './store/data.ts';
 import { contains, quoteBriefly } from './values.ts';
 import { say } from './words.ts';
 
@@ -92,6 +93,18 @@ export function describeMove(move: Move, value: string | Sentence): Sentence {
 export function describeHolders(moves: readonly Move[], value: string): Sentence {
   const nodes = holdersAt(moves);
   return say(nodes.length === 0 ? 'on no disk' : 'on disks', { value, nodes });
+}
+
+/** True if a crash discarded a write whose values were durable already. That loss explains nothing. */
+export function isHarmlessLoss(run: Facts, { node, entries, lostMs }: Wrote): boolean {
+  if (lostMs === undefined) return false;
+  const durable = factsOf(run, 'wrote')
+    .filter((write) => write.node === node && (write.durableMs ?? Infinity) <= lostMs)
+    .toSorted((a, b) => (a.durableMs ?? 0) - (b.durableMs ?? 0));
+  const disk = new Map(durable.flatMap((write) => write.entries));
+  return entries.every(
+    ([key, value]) => value !== OMITTED && fingerprint(value) === fingerprint(disk.get(key)),
+  );
 }
 
 /** Describes a write by its keys, and says whether a crash discarded it. */

@@ -32,6 +32,7 @@ export {
   describeMove,
   describeWrite,
   holdersAt,
+  isHarmlessLoss,
   movesOf,
   type Move,
 } from './copies.ts';

@@ -16,3 +16,14 @@ test.each([
   const note: CodeNote = { ...STEP, kind: 'changed', stack: [1], name, after };
   expect(suspectAmong([note], { step: STEP, text })).toBe(isSuspect ? note : undefined);
 });
+
+test.each([
+  ['votedFor', 'n1', true],
+  ['votedFor', 'n2', false],
+  ['term', 'n1', false],
+  ['votes', 'n1', false],
+])('after a double vote, an earlier change of %s on %s is a suspect: %s', (name, node, isSuspect) => {
+  const note: CodeNote = { node, atMs: 1, kind: 'changed', stack: [1], name, after: '2' };
+  const text = 'n1 voted for both n2 and n3 in term 2.';
+  expect(suspectAmong([note], { step: STEP, text })).toBe(isSuspect ? note : undefined);
+});

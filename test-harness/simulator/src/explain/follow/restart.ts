@@ -5,7 +5,7 @@
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
 import type { Read, Stamp, Wrote } from '../../trace/record.ts';
-import { deliveriesOf, describeWrite } from '../copies.ts';
+import { deliveriesOf, describeWrite, isHarmlessLoss } from '../copies.ts';
 import { factsOf, leadOf, namedIn, restartAfter, restartOf } from '../facts.ts';
 import { hasString } from '../store/data.ts';
 import { contains, quote, quoteBriefly } from '../values.ts';
@@ -57,7 +57,7 @@ function lostWrite(
   if (ofValue.length > 0) return latestOf(ofValue);
 
   // A disk that kept a later write is in a state that the code never had.
-  const ofKey = lostWritesOfKey(run);
+  const ofKey = lostWritesOfKey(run).filter((write) => !isHarmlessLoss(run, write));
   const overtaken = ofKey.filter((write) => laterWriteKept(run, write) !== undefined);
   if (overtaken.length > 0) return latestOf(overtaken);
 

@@ -1,7 +1,7 @@
 /*
  * Decides whether a report suggests a field's history. Most lines in a report are correct code that passed a wrong
  * value on, and their history would lead away from the mistake. So we suggest one only if a step is known to have gone
- * wrong, and it changed the value that the first sentence names.
+ * wrong, and its node changed the value that the first sentence names.
  */
 import type { CodeNote } from '../../trace/change-log.ts';
 import { fieldOf } from './fields.ts';
@@ -17,12 +17,21 @@ export interface Accusation {
 /**
  * Returns the first change of the wrong step whose field the sentence names, or one of whose tokens it quotes. No
  * other value counts, because many fields hold the same index, term or node by chance.
+ *
+ * A name of several words, such as `votedFor`, comes first, and counts in that node's earlier steps too. A single word
+ * doesn't, because most sentences mention a term or a log.
  */
 export function suspectAmong(notes: readonly CodeNote[], { step, text }: Accusation): CodeNote | undefined {
   const sentence = inWords(text);
   const quoted = tokensIn(text);
-  return notes.find(({ kind, node, atMs, name = '', before, after }) => {
-    if (kind !== 'changed' || node !== step.node || atMs !== step.atMs) return false;
+  const changes = notes.filter(({ kind, node }) => kind === 'changed' && node === step.node);
+  const spelledOut = changes.find(({ name = '' }) => {
+    const words = inWords(fieldOf(name));
+    return words.trim().includes(' ') && sentence.includes(words);
+  });
+  if (spelledOut !== undefined) return spelledOut;
+  return changes.find(({ atMs, name = '', before, after }) => {
+    if (atMs !== step.atMs) return false;
     const tokens = [...tokensIn(before), ...tokensIn(after)];
     return sentence.includes(inWords(fieldOf(name))) || tokens.some((token) => quoted.includes(token));
   });
