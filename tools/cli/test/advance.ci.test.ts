@@ -1,6 +1,6 @@
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { discoverLabs } from '@lockstep/test-harness/runner';
-import { readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findLab } from '../src/labs/choose.ts';
@@ -23,6 +23,22 @@ async function watch(cwd: string, saves: readonly string[], ...flags: string[]):
       if (text.split('Watching').length - 1 <= count) return;
       if (++count < saves.length) save();
       else interrupt();
+    },
+  });
+  return out;
+}
+
+/** Starts a watch, edits a file when it first waits, and ends it when it waits again. */
+async function withOneSave(args: readonly string[], cwd: string, file: string): Promise<string> {
+  let isSaved = false;
+  const { out } = await lockstep([...args], {
+    cwd,
+    onOutput: (text, interrupt) => {
+      const waits = text.split('Watching').length - 1;
+      if (waits > 1) interrupt();
+      if (waits === 0 || isSaved) return;
+      isSaved = true;
+      appendFileSync(join(cwd, file), '\n');
     },
   });
   return out;
@@ -55,22 +71,20 @@ test('a watch without a lab resumes the latest work, at a step that an edit has 
   await lockstep('new kv --step 1'.split(' '), { cwd });
   writeFiles(join(cwd, 'work/kv'), STEPS[0]?.after ?? {});
   await lockstep('test kv --impl work/kv --step 0.2 --jobs 1'.split(' '), { cwd });
-  const { out } = await lockstep('test --watch --advance --jobs 1'.split(' '), {
+  const { out, err } = await lockstep('test --advance --jobs 1'.split(' '), {
     cwd,
     onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
   });
   expect(out).toMatch(/^You are at step 0\.2, .*✗ kv\/0\/versions/s);
   expect(out).not.toContain('Step 0.2: ');
+  expect(err).toContain('Continuing with the lab kv.');
 });
 
 test('a watch says when the last step has passed', { tags: 'full' }, async () => {
   const cwd = makeFolder();
   await lockstep('new kv --step 11'.split(' '), { cwd });
   writeFiles(join(cwd, 'work/kv'), STEPS.at(-1)?.after ?? {});
-  const { out } = await lockstep('test kv --step 11 --watch --advance --jobs 1'.split(' '), {
-    cwd,
-    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
-  });
+  const out = await withOneSave('test kv --step 11 --advance --jobs 1'.split(' '), cwd, 'work/kv/kv.ts');
   expect(out).toMatch(/Every step is done\.\nNext: .* test kv --impl work.kv --watch/);
 });
 
@@ -158,11 +172,9 @@ test("the first evening doesn't end while the store gets an edge case wrong", as
 });
 
 test('a watch stays on a step that breaks an earlier one', async () => {
-  const { out } = await lockstep([...AT_STOP, '--watch', '--advance'], {
-    cwd: await stopWithDoubleVotes(),
-    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
-  });
-  expect(awaited(out)).toEqual(['5b']);
+  const out = await withOneSave([...AT_STOP, '--advance'], await stopWithDoubleVotes(), 'short/raft/raft.ts');
+  expect(out).toContain("Step 5b isn't done yet");
+  expect(awaited(out)).toEqual(['5b', '5b']);
 });
 
 test('a watch takes a pass back for as long as an earlier step fails with a later seed', async () => {
@@ -247,6 +259,24 @@ test("the command that new prints also works in the work's own folder", async ()
   expect(out).toMatch(/^You are at step 0\.1, .*Write your code in kv\.ts/s);
 });
 
+test('a watch that begins at a named step prints it, and tests nothing before a save', async () => {
+  const cwd = makeFolder();
+  await lockstep(['new', 'kv'], { cwd });
+  const { out } = await untilWaiting('test kv --step 3b', cwd);
+  expect(out).toMatch(/Step 3b: .*Answer the question before you save.*next save tests step 3b/s);
+  expect(out).not.toContain('✗');
+});
+
+test('a watch without --impl tests the work, also without --advance', async () => {
+  const cwd = makeFolder();
+  await lockstep('new kv --step 0.2'.split(' '), { cwd });
+  const { out, err } = await lockstep('test kv --step 0.1 --watch --jobs 1 --minutes 0'.split(' '), {
+    cwd,
+    onOutput: (text, interrupt) => void (text.includes('Watching') && interrupt()),
+  });
+  expect(out + err).toMatch(/✓ kv\/0\/put-and-get.*Watching.*work.kv/s);
+});
+
 test("a watch of a folder that doesn't exist ends at once", async () => {
   const { status, err } = await untilWaiting('test kv --impl nowhere', makeFolder());
   expect(err).toContain('There is no folder or archive nowhere.');
@@ -257,10 +287,21 @@ test(
   'a save without a change skips an optional step, and keeps its answer hidden',
   { tags: 'full' },
   async () => {
-    const flags = '--step 8 --advance --seeds 1 --minutes 0'.split(' ');
+    const flags = '--step 9 --advance --seeds 1 --minutes 0'.split(' ');
     const out = await watch(makeFolder(), ['8', '8'], ...flags);
     expect(awaited(out)).toEqual(['9', '10']);
     expect(out).toContain('To skip it, save your file without a change.');
     expect(out).not.toContain('One design for step 9');
   },
 );
+
+test("Ctrl-C during a watch's search calls no passed test unpassed", async () => {
+  const cwd = makeFolder();
+  await lockstep('new kv --step 0.2'.split(' '), { cwd });
+  const { out } = await lockstep('test kv --step 0.1 --watch --jobs 1'.split(' '), {
+    cwd,
+    onOutput: (text, interrupt) => void (text.includes('Meanwhile') && interrupt()),
+  });
+  expect(out).toContain('runs with new seeds');
+  expect(out).not.toContain('not passed');
+});

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labs } from '../src/commands/labs/labs.ts';
 import { processIo } from '../src/terminal/io.ts';
@@ -50,4 +51,30 @@ test('mistakes lists those of the step that the learner is at, and asks for a st
   expect((await lockstep(['mistakes', 'kv'], { cwd })).err).toContain('Name a step with --step.');
   await lockstep('new kv --step 2.3'.split(' '), { cwd });
   expect((await lockstep(['mistakes', 'kv'], { cwd })).out).toContain('These mistakes fail step 2.3.');
+});
+
+test.each([
+  ['solution raft', 'solution raft --step 5a --yes'],
+  ['labs raft --hint 1', 'labs raft --step 5a --hint 2'],
+])('`%s` is about the step that the learner is at', async (command, offer) => {
+  const cwd = makeFolder();
+  await lockstep('new raft --step 5a'.split(' '), { cwd });
+  const { out, err } = await lockstep(command.split(' '), { cwd });
+  expect(out + err).toContain(offer);
+});
+
+test("in the work's own folder, the total names that folder", async () => {
+  const cwd = makeFolder();
+  await lockstep('new raft mine --step 2'.split(' '), { cwd });
+  expect((await lockstep(['labs', 'raft'], { cwd: join(cwd, 'mine') })).out).toMatch(
+    /^mine: 3 of \d+ steps/m,
+  );
+});
+
+test('new says how to continue work that is begun, and sends nobody back to the first steps', async () => {
+  const cwd = makeFolder();
+  await lockstep('new raft --step 2'.split(' '), { cwd });
+  const { out } = await lockstep(['new', 'raft'], { cwd });
+  expect(out).toMatch(/To continue: .* --watch --advance/);
+  expect(out).not.toContain('first steps');
 });

@@ -146,7 +146,7 @@ test("a question's folder doesn't advance to the next step, but a folder for the
 test('a step names the files that the learner has, and the entry in place of the others', async () => {
   const cwd = makeFolder({ 'work/raft/raft.ts': '', 'work/raft/rpc.ts': '' });
   const read = async (step: string) => (await lockstep(`labs raft --step ${step}`.split(' '), { cwd })).out;
-  expect(await read('5b')).toContain('Write your code in work/raft/raft.ts, work/raft/rpc.ts.');
+  expect(await read('5b')).toContain('Write your code in work/raft/raft.ts and work/raft/rpc.ts.');
   expect(await read('7b')).toContain('Write your code in work/raft/raft.ts.');
 });
 
@@ -204,7 +204,7 @@ test('only `solution --yes` prints the answer, beside its diff', async () => {
 });
 
 test.each([
-  ['labs raft --hint 1', '--hint and --stop need --step.'],
+  ['labs raft --hint 1', 'Name a step with --step.'],
   ['labs raft --step 6 --stop', 'no stop at step 6'],
   ['labs raft --step 99', 'has no step "99"'],
 ])('`%s` is refused', async (command, message) => {

@@ -12,7 +12,7 @@ import { fitted } from '../terminal/fitted.ts';
 import { CODE_CHANGED, interruptible } from '../terminal/interrupt.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { LOOK_MINUTES } from '../terminal/seed-option.ts';
-import { advance, showWatchedStep, takeBackPass, type Move } from './steps/advance.ts';
+import { advance, beginNamedStep, showWatchedStep, takeBackPass, type Move } from './steps/advance.ts';
 import { showCauses } from './explaining/causes.ts';
 import { confirmPass, tryEarlierSteps } from './steps/earlier-steps.ts';
 import { recordTested } from './steps/record.ts';
@@ -60,7 +60,9 @@ async function testWith(
   const last = new LastFailures();
   let passed: SuiteRun | undefined;
   let skippedBy: string | undefined;
+  let hasBegun = options.advance !== true;
   const follow = async (move: Move, signal: AbortSignal): Promise<number> => {
+    hasBegun = true;
     ({ options, skippedBy } = move);
     return move.isDue ? once(signal) : EXIT.ok;
   };
@@ -73,6 +75,7 @@ async function testWith(
     }
     const suite = await unlessInterrupted(prepareSuite(labs, lab, options), signal);
     if (suite === undefined) return EXIT.interrupted;
+    if (!hasBegun) return follow(await beginNamedStep(io, suite), signal);
     if (suite.loaded.bundle.hash === skippedBy) return follow(await advance(io, suite), signal);
     const { awaitRuns, checkTypes, showTypeErrors } = startRuns(io, suite, { keepers, last }, signal);
     const built = buildAhead(suite);

@@ -1,10 +1,9 @@
 import { Option, type Command } from 'commander';
-import { UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
 import { parseCount } from '../../terminal/options.ts';
 import type { StepOptions } from './step.ts';
 
-type LabsOptions = Partial<StepOptions> & { readonly json?: true; readonly tests?: true };
+type LabsOptions = StepOptions & { readonly json?: true; readonly tests?: true };
 
 /** Adds `lockstep labs`. */
 export function addLabs(program: Command, io: Io, settle: (status: number) => void): void {
@@ -17,13 +16,20 @@ export function addLabs(program: Command, io: Io, settle: (status: number) => vo
     .addOption(
       new Option('--step <number>', 'print this step of the handout, without its answer').conflicts('json'),
     )
-    .option('--hint <n>', "with --step: print only the step's nth hint", parseCount)
-    .option('--stop', "with --step: begin with the text of the short course's stop")
-    .action(async (lab: string | undefined, { step, ...options }: LabsOptions) => {
-      if (step !== undefined)
-        return settle(await (await import('./step.ts')).readStep(io, lab, { ...options, step }));
-      if ((options.hint ?? options.stop) !== undefined)
-        throw new UsageError('--hint and --stop need --step.');
+    .addOption(
+      new Option('--hint <n>', 'print only the nth hint of your step, or of --step')
+        .argParser(parseCount)
+        .conflicts(['json', 'tests']),
+    )
+    .addOption(
+      new Option('--stop', "begin the step with the text of the short course's stop").conflicts([
+        'json',
+        'tests',
+      ]),
+    )
+    .action(async (lab: string | undefined, options: LabsOptions) => {
+      if ((options.step ?? options.hint ?? options.stop) !== undefined)
+        return settle(await (await import('./step.ts')).readStep(io, lab, options));
       const { labs } = await import('./labs.ts');
       settle(await labs(io, options, lab));
     });

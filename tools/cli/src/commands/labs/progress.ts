@@ -5,7 +5,7 @@ import { sum } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { findOwnWork } from '../../code/own-work.ts';
 import { plannedSteps, planOf, progressInFolder, storedRuns } from '../../code/progress.ts';
 import { commandName } from '../../labs/assignments.ts';
@@ -78,15 +78,17 @@ export function showSteps(io: Io, lab: LabInfo): void {
 function showWayOn(io: Io, lab: LabInfo, work: Work | undefined): void {
   if (work === undefined) return io.out(said(io, `To begin: ${nextCommand(io, `new ${lab.id}`)}`));
   const { folder, progress } = work;
+  // A path of only dots would read as punctuation.
+  const name = /^[./\\]+$/.test(folder) ? basename(resolve(folder)) : folder;
   const test = `test ${commandName(lab)} --impl ${shellWord(folder)}`;
   const resume = nextCommand(io, `${test} --watch --advance`);
   if (progress === undefined) {
-    io.out(fitted(io, said(io, `${folder} hasn't been tested here yet. This command finds your step:`)));
+    io.out(fitted(io, said(io, `${name} hasn't been tested here yet. This command finds your step:`)));
     return io.out(`  ${resume}`);
   }
   const [points, possible] = [formatPoints(progress.points), formatPoints(progress.maxPoints)];
   const [done, all] = [progress.done.steps.length, progress.steps.size];
-  io.out(io.colors.bold(said(io, `${folder}: ${done} of ${all} steps, ${points} of ${possible} points`)));
+  io.out(io.colors.bold(said(io, `${name}: ${done} of ${all} steps, ${points} of ${possible} points`)));
   if (progress.hasOutdatedPoints)
     io.out(fitted(io, said(io, 'Some of these points are for tests that passed earlier, but fail now.')));
   if (progress.next === undefined) return io.out(said(io, `Next: ${nextCommand(io, test)}`));

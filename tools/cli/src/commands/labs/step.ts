@@ -7,6 +7,7 @@ import { onlyLab } from '../../code/choose-code.ts';
 import { workAround } from '../../code/own-work.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, offerMistakes } from '../../labs/choose-step.ts';
+import { currentStep } from '../../labs/current-step.ts';
 import { findStop, stopFolder } from '../../labs/documents.ts';
 import { isLabInGo } from '../../labs/go-course.ts';
 import { handoutToPrint, readCommand } from '../../labs/handout-order.ts';
@@ -20,7 +21,7 @@ import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 
 /** The options of `lockstep labs --step`. */
 export interface StepOptions {
-  readonly step: string;
+  readonly step?: string;
   readonly hint?: number;
   readonly stop?: true;
 }
@@ -31,7 +32,7 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
   const lab = findLabToRead(labs, labId ?? (await onlyLab(labs)));
   if (handoutToPrint(io, lab) === undefined)
     throw new UsageError(`This copy of Lockstep has no handout for ${lab.id}.`);
-  const { id, step, pieces, next, continues } = chooseStep(io, lab, options.step);
+  const { id, step, pieces, next, continues } = chooseStep(io, lab, options.step ?? currentStep(lab));
   const isInGo = lab.course !== undefined && isLabInGo(lab.id, [lab.course]);
   if (isInGo) io.err(said(io, "The handout's steps are for TypeScript. In Go, use --part or -run."));
   if (options.hint !== undefined) return showHint(io, lab, id, pieces, options.hint);
@@ -42,7 +43,7 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
   if (!isInGo && pieces.some(({ tests }) => tests.length > 0)) {
     const found = folderOfStep(lab, id, stop !== undefined);
     const folder = shellWord(found);
-    io.out(fitted(io, said(io, `Write your code in ${filesToEdit(lab, pieces, found)}.`)));
+    io.out(fitted(io, said(io, `Write your code in ${filesToEdit(io, lab, pieces, found)}.`)));
     io.out(said(io, `To test the step: ${nextCommand(io, `test ${lab.id} --impl ${folder} --step ${id}`)}`));
   }
   if (continues && next !== undefined)

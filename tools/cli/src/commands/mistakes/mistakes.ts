@@ -1,12 +1,10 @@
-import type { LabInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { onlyLab } from '../../code/choose-code.ts';
-import { findOwnWork } from '../../code/own-work.ts';
-import { progressInFolder, storedRuns } from '../../code/progress.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, offerSolution } from '../../labs/choose-step.ts';
+import { currentStep } from '../../labs/current-step.ts';
 import { readMistakes } from '../../labs/mistakes.ts';
-import { EXIT, UsageError } from '../../terminal/exit.ts';
+import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 
 /** Prints a step's mistakes, without their code. */
@@ -33,12 +31,4 @@ export async function showMistakes(
   io.out('');
   offerSolution(io, lab, id);
   return EXIT.ok;
-}
-
-function currentStep(lab: LabInfo): string {
-  const folder = findOwnWork(lab);
-  const isTested = folder !== undefined && storedRuns(lab, folder).length > 0;
-  const next = isTested ? progressInFolder(lab, folder).next : undefined;
-  if (next === undefined) throw new UsageError('Name a step with --step.');
-  return next;
 }

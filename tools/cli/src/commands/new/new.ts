@@ -6,7 +6,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Files } from '@lockstep/handouts/files';
 import type { Step } from '@lockstep/handouts/steps';
-import { workAround } from '../../code/own-work.ts';
+import { isBegun, workAround } from '../../code/own-work.ts';
 import { startProgress } from '../../code/progress.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { withComments } from '../../labs/comments.ts';
@@ -100,7 +100,7 @@ function beginStep(io: Io, lab: LabInfo, step: Step, target: string): void {
   // A stop or a question leads to another folder, not to the next step.
   const isSingle = step.tests.length > 0 && (stop !== undefined || isOnPath(lab, step, target));
   const tests = isSingle ? `--step ${step.id} --watch` : '--watch --advance';
-  const files = filesToEdit(lab, [step], target);
+  const files = filesToEdit(io, lab, [step], target);
   io.out(fitted(io, said(io, `Write your code in ${files}. This command tests it whenever you save:`)));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);
 }
@@ -227,10 +227,12 @@ function showNext(io: Io, lab: LabInfo, target: string): void {
   const part = lab.firstSteps?.id ?? lab.parts[0]?.id ?? 'A';
   const hasSteps = readSteps(lab).some((step) => step.tests.length > 0);
   const tests = hasSteps ? '--watch --advance' : `--part ${part} --watch`;
+  const command = nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} ${tests}`);
+  if (hasSteps && isBegun(lab, target)) return io.out(said(io, `To continue: ${command}`));
   const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
   const handout = join('labs', lab.id, 'README.md');
   // A course keeps its handouts outside the installed package.
   const shown = existsSync(handout) ? handout : shortPath(join(lab.folder, 'README.md'));
   io.out(said(io, `Next: open ${shown}, ${what}, and see what passes:`));
-  io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} ${tests}`)}`);
+  io.out(`  ${command}`);
 }

@@ -8,7 +8,7 @@ export function addSolution(program: Command, io: Io, settle: (status: number) =
     .command('solution')
     .description('Show our solution to one step of a lab, as a diff.')
     .argument('[lab]', "the lab, e.g. raft (default: the current folder's)")
-    .requiredOption('--step <number>', "the step's number in the handout, e.g. 6")
+    .option('--step <number>', "the step's number in the handout, e.g. 6 (default: the step that you're at)")
     .option('--yes', 'skip the warning, and print the diff')
     .action(async (lab: string | undefined, options: SolutionOptions) => {
       const { showSolution } = await import('./solution.ts');

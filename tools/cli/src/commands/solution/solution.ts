@@ -2,6 +2,7 @@ import { diffOf } from '@lockstep/handouts/worked-solution';
 import { onlyLab } from '../../code/choose-code.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, solutionTo } from '../../labs/choose-step.ts';
+import { currentStep } from '../../labs/current-step.ts';
 import { designBlocks } from '../../labs/step-text.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';
@@ -10,7 +11,7 @@ import { nextCommand } from '../../terminal/shell.ts';
 
 /** The options of `lockstep solution`. */
 export interface SolutionOptions {
-  readonly step: string;
+  readonly step?: string;
   readonly yes?: true;
 }
 
@@ -25,7 +26,7 @@ export async function showSolution(
 ): Promise<number> {
   const labs = await usableLabs();
   const lab = findLabToRead(labs, labId ?? (await onlyLab(labs)));
-  const { step, pieces, id, next } = chooseStep(io, lab, options.step);
+  const { step, pieces, id, next } = chooseStep(io, lab, options.step ?? currentStep(lab));
   const [{ before }, { after }] = [solutionTo(lab, step), solutionTo(lab, pieces.at(-1) ?? step)];
   const title = pieces.map((piece) => piece.title).join('; ');
   const tell = (message: string): void => io.err(fitted(io, message));

@@ -123,9 +123,11 @@ function withRunOptions(command: Command): Command {
     )
     .option('--bail', 'stop at the first failure')
     .option('--watch', 'run again whenever your code changes')
-    .option(
-      '--advance',
-      'with --watch: continue at your step, or at --step, and move on whenever a step passes',
+    .addOption(
+      new Option(
+        '--advance',
+        'watch your code from your step or --step, and move on whenever a step passes',
+      ).implies({ watch: true }),
     )
     .optionsGroup('Output:')
     .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
@@ -179,9 +181,10 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
     const labs = await labsFor(named, options);
     const isResumed = options.advance === true && given.length === 0 && options.impl === undefined;
     const names = isResumed ? [(await import('./latest-work.ts')).labToResume(labs)] : given;
-    const code = options.advance === true ? 'own' : 'around';
+    const code = options.watch ? 'own' : 'around';
     const chosen = await chooseCode(labs, names, options, { code, tests: choiceOf(options) });
     const [[{ isFound = false }], ids] = [chosen, chosen.map(({ lab }) => lab.id)];
+    if (isResumed) io.err(said(io, `Continuing with the lab ${chosen[0].lab.id}.`));
     if (isFound) io.err(said(io, `Found work on these labs: ${ids.join(', ')}`));
     const areSeveral = Math.max(given.length, ids.length) > 1 || (isFound && forOne === undefined);
     early ??= start(ids, areSeveral);

@@ -28,7 +28,6 @@ export function requestOf(
     );
   if (flags.failOnRace === true && flags.race === false)
     throw new UsageError("You can't combine --fail-on-race with --no-race.");
-  if (flags.advance === true && flags.watch !== true) throw new UsageError('--advance needs --watch.');
   const choice = (['part', 'test', 'run'] as const).find((name) => flags[name] !== undefined);
   if (flags.advance === true && choice !== undefined)
     throw new UsageError(`--advance chooses the tests, so you can't combine it with --${choice}.`);

@@ -34,6 +34,13 @@ export function atStep(options: TestRequest, { id, tests }: Step): TestRequest {
   return { ...options, step: id, test: tests.join() };
 }
 
+/** Begins at the step that `--step` names, or at the first of its pieces. */
+export async function beginNamedStep(io: Io, suite: SuiteRun): Promise<Move> {
+  const { lab, options } = suite;
+  const step = findSteps(plannedSteps(lab, io.page?.tag), options.step).find(({ tests }) => tests.length > 0);
+  return step === undefined ? { options, isDue: true } : beginStep(io, suite, step);
+}
+
 /** Moves to the step that follows a pass, or a skipped step. */
 export async function advance(io: Io, passed: SuiteRun): Promise<Move> {
   const [, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
@@ -60,7 +67,7 @@ export async function beginStep(io: Io, suite: SuiteRun, step: Step): Promise<Mo
   if (shown.every(({ text }) => text.includes(HARDER_FAULTS))) return { options, isDue: true };
   const isSkippable = isOptional(step) && stepAndNext(io, { ...suite, options }).length > 1;
   if (isSkippable) io.out(said(io, 'This step is optional. To skip it, save your file without a change.'));
-  io.out(fitted(io, said(io, `Write your code in ${filesToEdit(lab, shown, options.impl ?? '.')}.`)));
+  io.out(fitted(io, said(io, `Write your code in ${filesToEdit(io, lab, shown, options.impl ?? '.')}.`)));
   showWatchedStep(io, options);
   return { options, isDue: false, ...(isSkippable && { skippedBy: suite.loaded.bundle.hash }) };
 }
