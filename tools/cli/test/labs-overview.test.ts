@@ -23,6 +23,9 @@ test('the overview and the list of steps show the progress in work, and mark the
   ]);
   expect(out).toMatch(/^✓ +1 +(\d+) of \1 .*\n→ +2 +0 of \d/m);
   expect(out).toContain('test raft --impl work/raft --watch --advance');
+  const chinese = await lockstep('labs raft --lang zh-CN'.split(' '), { cwd });
+  expect(chinese.out).toMatch(/work\/raft：已完成 3\/\d+ 步/);
+  expect(chinese.out).not.toMatch(/\d of \d/);
 });
 
 test('work without stored runs gets no ticks, but the command that finds its step', async () => {

@@ -14,7 +14,7 @@ import { readCommand } from '../../labs/handout-order.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
-import { formatPoints, renderTable } from '../../terminal/table.ts';
+import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
 
 /** What the other columns of each table take, at most. */
 const BESIDE_TITLE = { overview: 48, steps: 24 };
@@ -34,7 +34,7 @@ export function showOverview(io: Io, labs: readonly LabInfo[]): void {
     const { folder, progress } = works[i] ?? {};
     const title = titleOf(io, said(io, lab.title), BESIDE_TITLE.overview);
     const { length } = plannedSteps(lab);
-    const steps = outOf(io, progress?.done.steps.length, length);
+    const steps = reachedOf(io, progress?.done.steps.length, length);
     const next =
       progress === undefined ? (folder === undefined ? '' : '?') : (progress.next ?? marksOf(io).done);
     return [io.colors.bold(lab.id), steps, pointsOf(io, progress, maxPointsOf(lab)), next, title];
@@ -140,13 +140,11 @@ function maxPointsOf(lab: LabInfo): number {
 }
 
 function pointsOf(io: Io, score: Pick<Score, 'points'> | undefined, possible: number): string {
-  return possible === 0 ? '' : outOf(io, score?.points, possible);
+  return possible === 0 ? '' : reachedOf(io, score?.points, possible);
 }
 
-function outOf(io: Io, reached: number | undefined, all: number): string {
-  return reached === undefined
-    ? formatPoints(all)
-    : said(io, `${formatPoints(reached)} of ${formatPoints(all)}`);
+function reachedOf(io: Io, reached: number | undefined, all: number): string {
+  return reached === undefined ? formatPoints(all) : outOf(io, formatPoints(reached), formatPoints(all));
 }
 
 function titleOf(io: Io, title: string, beside: number): string {
