@@ -303,10 +303,10 @@ describe('a sharded store of 2024', () => {
       { 'B/handover-worlds 2': 'linearizability' },
       ['!ok && command.Num == config.Num', '(ok || !ok) && command.Num == config.Num', OLD_GROUP],
     ],
-    ['replaces its state with a snapshot', { 'B/deposed-owner 2': 'pass' }],
+    ['replaces its state with a snapshot', { 'B/deposed-owner': 'pass' }],
     [
       'decodes a snapshot into its old maps',
-      { 'B/deposed-owner 2': 'progress' },
+      { 'B/deposed-owner': 'progress' },
       ['s.state = State{}', '', OLD_GROUP],
     ],
     [
