@@ -1,128 +1,53 @@
 /**
- * `nx run bench:all` measures the headline figures. Each figure compares the times of two commands. The commands take
- * turns, so other load on the machine affects both. `--beside FOLDER` adds comparisons with the version of Lockstep
- * installed there. `--rounds N` sets the number of rounds (default 3), and `--only WORD` selects the lines that
- * contain WORD.
+ * `nx bench [NAME...]` times every feature, with its usual input and one of ten times that size. It prints the table of
+ * docs/speed.md, which explains the options.
  */
-import { writeWhole } from '@lockstep/files';
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { randomInt } from 'node:crypto';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { generateText } from '@lockstep/mr';
-import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { historyOf } from './history.ts';
-import { median, timed, type Cost } from './measure.ts';
+import { isInstalled } from './cluster/programs.ts';
+import { print, quoted } from './measure.ts';
+import { sampled } from './process-tree.ts';
+import { header, rowLine } from './table/markdown.ts';
+import { measureRows } from './table/rows.ts';
+import { selectScenarios } from './table/scenarios.ts';
+import { COMMAND } from './table/trial.ts';
 
-/** Both versions grade the same submissions, which come from the examples of the version named by `--beside`. */
-const CLASS = 'examples/submissions/raft';
-const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv'];
-const COMMAND = 'tools/cli/bin/lockstep.mjs';
-const COUNT_WORDS =
-  '{ gsub(/[^A-Za-z]+/, " "); for (i = 1; i <= NF; i++) n[$i]++ } END { for (w in n) print w, n[w] }';
-
-interface Pair {
-  readonly title: string;
-  readonly ours: () => string;
-  readonly theirs: () => string;
-}
-
-const { values: options } = parseArgs({
+const { values: options, positionals: names } = parseArgs({
+  allowPositionals: true,
   options: {
+    seed: { type: 'string', default: String(randomInt(1_000_000)) },
+    scale: { type: 'string', default: '1' },
     beside: { type: 'string' },
-    rounds: { type: 'string', default: '3' },
-    only: { type: 'string', default: '' },
+    keep: { type: 'boolean', default: false },
   },
 });
-const rounds = Number(options.rounds);
-if (!Number.isInteger(rounds) || rounds < 1)
-  throw new RangeError('--rounds must be a whole number, 1 or more');
+const scenarios = selectScenarios(names);
+const scale = Number(options.scale);
+if (!(scale > 0 && scale < Infinity)) throw new RangeError('--scale takes a number above 0');
+const others = options.beside === undefined ? [] : [resolve(process.env['INIT_CWD'] ?? '.', options.beside)];
+for (const other of others)
+  if (!existsSync(join(other, COMMAND))) throw new Error(`--beside ${other}: there is no ${COMMAND} in it`);
+
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-let outputs = 0;
-
-/** Returns an unused path, so that a command can't reuse the work of an earlier round. */
-function newOutput(): string {
-  return join(folder, `out-${outputs++}`);
+const settings = { roots: [REPO_ROOT, ...others], folder, seed: options.seed, scale };
+const floor = await sampled(quoted(process.execPath, '--eval', ''));
+print(`Seed ${options.seed}, Node ${process.version}, ${cpus().length} cores of ${cpus()[0]?.model}\n`);
+print(header(others.length > 0));
+for (const scenario of scenarios) {
+  try {
+    const missing = scenario.needs?.find((program) => !isInstalled(program));
+    if (missing !== undefined) throw new Error(`${missing} isn't on the PATH.`);
+    const [ours = [], theirs = []] = await measureRows(scenario, settings);
+    for (const [i, row] of ours.entries()) print(rowLine(row, floor, theirs[i]));
+  } catch (error) {
+    // The whole table takes minutes, so one broken scenario doesn't cost the others.
+    process.stderr.write(`${scenario.name} has no figures: ${String(error)}\n`);
+    process.exitCode = 1;
+  }
 }
-
-function lockstep(root: string, ...args: readonly string[]): string {
-  return [process.execPath, join(root, COMMAND), ...args].map((part) => `'${part}'`).join(' ');
-}
-
-/** Returns the benchmarks that compare this version of Lockstep with another version. */
-function besideOther(other: string): Pair[] {
-  const history = join(folder, 'history.jsonl');
-  writeWhole(history, historyOf({ operations: 100_000, clients: 50, keys: 10, values: Infinity }), {
-    isScratch: true,
-  });
-  const both = (title: string, ...args: readonly string[]): Pair => ({
-    title,
-    ours: () => lockstep(REPO_ROOT, ...args),
-    theirs: () => lockstep(other, ...args),
-  });
-  return [
-    {
-      title: `one seed of all five labs in one command, compared with five commands in ${other}`,
-      ours: () => lockstep(REPO_ROOT, 'test', ...LABS, '--seeds', '1'),
-      theirs: () => LABS.map((lab) => lockstep(other, 'test', lab, '--seeds', '1')).join(' && '),
-    },
-    ...LABS.map((lab) => both(`one seed of ${lab}, compared with ${other}`, 'test', lab, '--seeds', '1')),
-    gradeClass(other),
-    both(`a history of 100,000 operations, compared with ${other}`, 'check', history),
-  ];
-}
-
-function gradeClass(other: string): Pair {
-  const grade = (root: string): string =>
-    lockstep(root, 'grade', join(other, CLASS), '--lab', 'raft', '--seeds', '5', '--out', newOutput());
-  return {
-    title: `the class of Raft examples with five seeds, compared with ${other}`,
-    ours: () => grade(REPO_ROOT),
-    theirs: () => grade(other),
-  };
-}
-
-async function wordCount(): Promise<Pair> {
-  const input = join(folder, 'text');
-  await generateText({ seed: '1', files: 8, bytes: 30_000_000, words: 20_000, folder: input });
-  return {
-    title: 'word count of 30 MB with two workers, compared with awk and sort',
-    ours: () =>
-      lockstep(
-        REPO_ROOT,
-        'mr',
-        'run',
-        'word-count',
-        input,
-        '--out',
-        newOutput(),
-        '--reduce',
-        '4',
-        '--workers',
-        '2',
-      ),
-    theirs: () => `awk '${COUNT_WORDS}' '${input}'/* | sort`,
-  };
-}
-
-/** The first round warms the file and bundle caches, and isn't counted. */
-async function compare({ title, ours, theirs }: Pair): Promise<void> {
-  const costs: [Cost, Cost][] = [];
-  for (let round = 0; round <= rounds; round++) costs.push([await timed(ours()), await timed(theirs())]);
-  const counted = costs.slice(1);
-  const ratio = (of: keyof Cost): string =>
-    median(counted.map(([own, other]) => own[of] / other[of])).toFixed(2);
-  const seconds = median(counted.map(([own]) => own.wall)).toFixed(2);
-  const text = `${ratio('wall')} times the wall time, ${ratio('cpu')} times the CPU time (${seconds} s)`;
-  process.stdout.write(`${title}: ${text}\n`);
-}
-
-try {
-  const other = options.beside === undefined ? undefined : resolve(options.beside);
-  if (other !== undefined && !existsSync(join(other, COMMAND)))
-    throw new Error(`--beside ${other}: there is no ${COMMAND} in it`);
-  const pairs = [...(other === undefined ? [] : besideOther(other)), await wordCount()];
-  for (const pair of pairs) if (pair.title.includes(options.only)) await compare(pair);
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+if (options.keep) process.stderr.write(`The inputs and commands are in ${folder}.\n`);
+else rmSync(folder, { recursive: true, force: true });

@@ -1,5 +1,8 @@
-/** The shape of a synthetic key/value history. */
+import type { Random } from '@lockstep/api';
+
+/** The shape of a synthetic history. */
 interface Shape {
+  readonly model: keyof typeof MODELS;
   readonly operations: number;
   /** At any moment, half of the clients have an operation in flight. */
   readonly clients: number;
@@ -8,20 +11,72 @@ interface Shape {
   readonly values: number;
 }
 
-/** Generates a linearizable history as JSON lines. Operation n takes effect at time n. */
-export function historyOf({ operations, clients, keys, values }: Shape): string {
-  const store = new Map<string, string>();
-  const lines = Array.from({ length: operations }, (_, n) => {
-    // Multiples of the golden ratio are evenly spread and deterministic.
-    const drawn = (n * 0.618_033_988_749) % 1;
-    const key = `k${Math.floor(drawn * keys)}`;
-    const op = ['get', 'put', 'append'][Math.floor(drawn * 3_000) % 3];
-    const [seen = '', arg] = [store.get(key), `${n % values};`];
-    if (op !== 'get') store.set(key, op === 'put' ? arg : `${seen}${arg}`);
+/** One line of a history's file. */
+export interface Recorded extends Effect {
+  readonly client: number;
+  readonly key: string;
+  readonly call: number;
+  readonly ret: number;
+}
+
+interface Effect {
+  readonly op: string;
+  readonly arg?: unknown;
+  readonly out?: unknown;
+}
+
+/** Performs one operation on one key. `choice` is 0, 1 or 2, and `value` is the value to write. */
+type Perform = (choice: number, value: number) => Effect;
+
+/** Each function creates the state of one key. */
+const MODELS = {
+  kv(): Perform {
+    let text = '';
+    return (choice, value) => {
+      if (choice === 0) return { op: 'get', out: text };
+      text = `${choice === 1 ? '' : text}${value};`;
+      return { op: choice === 1 ? 'put' : 'append', arg: `${value};` };
+    };
+  },
+  register(): Perform {
+    let stored: number | null = null;
+    return (choice, value) => {
+      if (choice === 0) return { op: 'read', out: stored };
+      stored = value;
+      return { op: 'write', arg: value };
+    };
+  },
+  queue(): Perform {
+    const items: number[] = [];
+    return (choice, value) => {
+      if (choice === 0 || (choice === 1 && items.length > 10))
+        return { op: 'dequeue', out: items.shift() ?? null };
+      items.push(value);
+      return { op: 'enqueue', arg: value };
+    };
+  },
+  counter(): Perform {
+    let count = 0;
+    return (choice) => {
+      count += choice;
+      return choice === 0 ? { op: 'read', out: count } : { op: 'add', arg: choice };
+    };
+  },
+};
+
+/** Generates a linearizable history. Operation n takes effect at time n. */
+export function historyOf({ model, operations, clients, keys, values }: Shape, random: Random): Recorded[] {
+  const states = Array.from({ length: keys }, MODELS[model]);
+  return Array.from({ length: operations }, (_, n) => {
+    const key = random.integer(0, keys - 1);
+    const effect = states[key]?.(random.integer(0, 2), n % values) ?? { op: '' };
     // This client's next operation is number n + clients.
-    const half = drawn * (clients / 2 - 1);
-    const told = op === 'get' ? { out: seen } : { arg, out: null };
-    return JSON.stringify({ client: n % clients, key, op, ...told, call: n - half, ret: n + half });
+    const half = Math.floor(random.uniform() * (clients / 2 - 1) * 64) / 64;
+    return { client: n % clients, key: `k${key}`, ...effect, call: n - half, ret: n + half };
   });
-  return `${lines.join('\n')}\n`;
+}
+
+/** Returns a history as JSON lines. */
+export function asLines(history: readonly Recorded[]): string {
+  return history.map((operation) => `${JSON.stringify(operation)}\n`).join('');
 }

@@ -3,8 +3,9 @@
  * clients. The checker needs no search if all written values are unique, and a full search if values repeat.
  */
 import { parseArgs } from 'node:util';
+import { makeRandom } from '@lockstep/host';
 import { check, formatNamed, HistoryReader } from '@lockstep/linearizability';
-import { historyOf } from './history.ts';
+import { asLines, historyOf } from './history.ts';
 import { print } from './measure.ts';
 
 // There are no options, so this refuses any argument.
@@ -17,7 +18,8 @@ if (format === undefined) throw new Error('there is no model kv');
 for (const values of [Infinity, 20]) {
   for (const clients of [5, 10, 15, 20, 25]) {
     const reader = new HistoryReader(format);
-    reader.push(historyOf({ operations: 1_000, clients, keys: 1, values }));
+    const random = makeRandom('1');
+    reader.push(asLines(historyOf({ model: 'kv', operations: 1_000, clients, keys: 1, values }, random)));
     const history = reader.end();
     const began = performance.now();
     const limit = { now: () => performance.now(), deadline: began + LIMIT_MS };

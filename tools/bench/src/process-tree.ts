@@ -11,7 +11,7 @@ export class ProcessSampler {
   mib = 0;
   readonly #earlier = descendants(process.pid);
   readonly #cpuMs = new Map<number, number>();
-  readonly #timer = setInterval(() => this.sample(), 100);
+  #timer = this.#sampleAfter(10);
 
   /** Returns their CPU time so far, in seconds. */
   sample(): number {
@@ -22,7 +22,15 @@ export class ProcessSampler {
   }
 
   stop(): void {
-    clearInterval(this.#timer);
+    clearTimeout(this.#timer);
+  }
+
+  /** The first samples are closer together, because many commands end within a fraction of a second. */
+  #sampleAfter(ms: number): NodeJS.Timeout {
+    return setTimeout(() => {
+      this.sample();
+      this.#timer = this.#sampleAfter(Math.min(ms + 10, 100));
+    }, ms);
   }
 }
 

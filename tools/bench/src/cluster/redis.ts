@@ -40,7 +40,7 @@ export class RedisClients {
 }
 
 /** Starts a single Redis server that syncs every write before it replies. */
-export async function startRedis(folder: string): Promise<RunningStore> {
+export async function startRedis(folder: string): Promise<RunningStore & { readonly port: number }> {
   mkdirSync(folder, { recursive: true });
   const [port = 0] = await findFreePorts(1);
   const program = startProgram('redis-server', {
@@ -57,6 +57,7 @@ export async function startRedis(folder: string): Promise<RunningStore> {
     await client?.get('key');
   });
   return {
+    port,
     connect: (count) => clients.connect(count),
     stop: () => {
       clients.close();
