@@ -2,7 +2,8 @@ import { OutcomeUnknown } from '@lockstep/api';
 import type { CallOptions, Client, Host, KvClerk, KvClerkFactory, KvEntry, NodeId } from '@lockstep/api';
 import { drawNonce, LeaderClient, SequenceNumbers, SWEEP } from '@lockstep/rsm';
 import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
-import type { KvRpc, Outcome, Pipelined, Read, WriteInSession } from './messages.ts';
+import type { Batch, Found, Query } from './batch.ts';
+import type { Change, KvRpc, Outcome } from './messages.ts';
 
 /**
  * The delay after a round in which no server was the leader. Its upper bound doubles each round, so that clerks don't
@@ -53,40 +54,14 @@ class Clerk implements KvClerk {
     await this.#write(SWEEP);
   }
 
-  /** Not part of the lab. Reads the keys at one instant, but only the first few if their values are long. */
-  async getInOrder([key = '', ...following]: readonly string[]): Promise<readonly KvEntry[]> {
-    const read = await this.#ask<Pipelined<Read, KvEntry>>((server, options) =>
-      server.get({ key, following }, options),
-    );
-    return [read.entry, ...(read.following ?? [])];
+  /** Reads several keys at one instant. It isn't in the lab's contract. */
+  query(query: Query): Promise<Found> {
+    return this.#ask<Found>((server, options) => server.query(query, options));
   }
 
-  /** Not part of the lab. Sends the puts together, and none takes effect before an earlier one. */
-  async putInOrder(puts: readonly { readonly key: string; readonly value: string }[]): Promise<void> {
-    const opened = (this.#session ??= this.#open());
-    const { number, sequence: sequences } = await opened;
-    const pending = puts.map(({ key, value }): WriteInSession => ({
-      kind: 'write',
-      session: number,
-      sequence: sequences.take(),
-      settledBelow: sequences.firstOutstanding,
-      write: { op: 'put', key, value },
-    }));
-    for (;;) {
-      const [first, ...following] = pending;
-      if (first === undefined) return;
-      const reply = await this.#ask<Pipelined<Outcome, Outcome>>((server, options) =>
-        server.submit({ ...first, following }, options),
-      );
-      const outcomes = [reply, ...(reply.following ?? [])];
-      if (outcomes.some(({ kind }) => kind !== 'written')) {
-        if (opened === this.#session) this.#session = undefined;
-        throw new OutcomeUnknown(
-          'the servers have forgotten this clerk, so what became of the puts is unknown',
-        );
-      }
-      for (const done of pending.splice(0, outcomes.length)) sequences.settle(done.sequence);
-    }
+  /** Changes several keys atomically. It isn't in the lab's contract. */
+  writeBatch(batch: Batch): Promise<WriteResult> {
+    return this.#submit({ batch });
   }
 
   async #unconditionally(write: Write): Promise<number> {
@@ -96,14 +71,18 @@ class Clerk implements KvClerk {
     return version;
   }
 
+  #write(write: Write | Sweep): Promise<WriteResult> {
+    return this.#submit({ write });
+  }
+
   /** Every retry uses the same sequence number, so the servers can tell that it's the same write. */
-  async #write(write: Write | Sweep): Promise<WriteResult> {
+  async #submit(change: Change): Promise<WriteResult> {
     const opening = (this.#session ??= this.#open());
     const { number: session, sequence: numbers } = await opening;
     const sequence = numbers.take();
     const outcome = await this.#ask<Outcome>((server, options) =>
       server.submit(
-        { kind: 'write', session, sequence, settledBelow: numbers.firstOutstanding, write },
+        { kind: 'write', session, sequence, settledBelow: numbers.firstOutstanding, ...change },
         options,
       ),
     );
@@ -114,7 +93,7 @@ class Clerk implements KvClerk {
     // The next write opens a new session. Other pending writes in this session will fail the same way.
     if (this.#session === opening) this.#session = undefined;
     throw new OutcomeUnknown(
-      `the servers do not remember this clerk, so what became of ${write?.op ?? 'a sweep'} is unknown`,
+      `the servers do not remember this clerk, so what became of ${change.write?.op ?? 'the write'} is unknown`,
     );
   }
 

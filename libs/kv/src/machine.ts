@@ -1,6 +1,7 @@
 import type { KvEntry } from '@lockstep/api';
 import { Store } from '@lockstep/rsm';
 import type { StateMachine, StoredEntries } from '@lockstep/rsm';
+import { applyBatch } from './batch.ts';
 import type { Command, Outcome, WriteInSession } from './messages.ts';
 import { Sessions } from './sessions.ts';
 import type { KnownWrite, StoredSessions } from './sessions.ts';
@@ -28,11 +29,11 @@ export class KvMachine implements StateMachine<Command, Outcome> {
     return this.#write(command);
   }
 
-  #write({ session, sequence, settledBelow, write }: WriteInSession): Outcome {
+  #write({ session, sequence, settledBelow, write, batch }: WriteInSession): Outcome {
     this.#sessions.touch(session, settledBelow);
     const known = this.#sessions.look(session, sequence);
     if (known.kind !== 'new') return known;
-    const version = this.#store.write(write);
+    const version = batch === undefined ? this.#store.write(write) : applyBatch(this.#store, batch);
     this.#sessions.record(session, sequence, version);
     return { kind: 'written', version };
   }

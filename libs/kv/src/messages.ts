@@ -1,5 +1,6 @@
 import type { KvEntry } from '@lockstep/api';
 import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
+import type { Batch, Found, Query } from './batch.ts';
 
 /** The commands in the log. */
 export type Command = OpenSession | WriteInSession;
@@ -15,15 +16,22 @@ export interface OpenSession {
 }
 
 /** A write, with the session information needed to execute it only once. */
-export interface WriteInSession {
+export type WriteInSession = Change & {
   readonly kind: 'write';
   readonly session: number;
   /** The write's number within its session. A retry uses the same number. */
   readonly sequence: number;
   /** The number of the clerk's oldest unfinished write. The server can discard the results of all earlier writes. */
   readonly settledBelow: number;
-  readonly write: Write | Sweep;
-}
+};
+
+/**
+ * What a write changes. A batch has no `write`, and that stops a server that doesn't know batches. Otherwise such a
+ * server would take the batch for a put, and diverge from the others.
+ */
+export type Change =
+  | { readonly write: Write | Sweep; readonly batch?: undefined }
+  | { readonly write?: undefined; readonly batch: Batch };
 
 /** The result of a command. */
 export type Outcome =
@@ -40,14 +48,10 @@ export interface Read {
   readonly entry: KvEntry;
 }
 
-/**
- * The first request or result of a pipeline, with those that follow it. A server may answer only the first few
- * requests. The clerk then sends the rest again.
- */
-export type Pipelined<First, Following> = First & { readonly following?: readonly Following[] };
-
 /** The RPCs that clerks send to servers. */
 export interface KvRpc {
-  submit(command: Pipelined<Command, Command>): Promise<Pipelined<Outcome, Outcome> | NotLeader>;
-  get(args: Pipelined<{ readonly key: string }, string>): Promise<Pipelined<Read, KvEntry> | NotLeader>;
+  submit(command: Command): Promise<Outcome | NotLeader>;
+  get(args: { readonly key: string }): Promise<Read | NotLeader>;
+  /** Not part of the lab. */
+  query(query: Query): Promise<Found | NotLeader>;
 }

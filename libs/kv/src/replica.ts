@@ -1,6 +1,8 @@
 import type { Host, KvDeps, KvOptions, NodeId } from '@lockstep/api';
 import { notLeader, ReplicatedStateMachine } from '@lockstep/rsm';
 import type { NotLeader } from '@lockstep/rsm';
+import { answerQuery } from './batch.ts';
+import type { Found, Query } from './batch.ts';
 import { KvMachine } from './machine.ts';
 import type { Command, Outcome, Read } from './messages.ts';
 
@@ -8,8 +10,7 @@ import type { Command, Outcome, Read } from './messages.ts';
 export interface Replica {
   submit(command: Command): Promise<Outcome | NotLeader>;
   get(key: string): Promise<Read | NotLeader>;
-  /** Runs a query that reads several keys at one instant. */
-  query<Result>(read: (machine: KvMachine) => Result): Promise<Result | NotLeader>;
+  query(query: Query): Promise<Found | NotLeader>;
   /**
    * Returns a command's outcome if it's already known and final. Returns `undefined` if the command must be
    * submitted.
@@ -35,7 +36,7 @@ function single(machine: KvMachine): Execution {
   return {
     submit: (command) => Promise.resolve(machine.apply(command)),
     get: (key) => Promise.resolve({ kind: 'entry', entry: machine.get(key) }),
-    query: (read) => Promise.resolve(read(machine)),
+    query: (query) => Promise.resolve(answerQuery(machine, query)),
   };
 }
 
@@ -54,8 +55,8 @@ function replicated(
       if (answered.kind !== 'answered') return notLeader(rsm.leaderHint, self);
       return { kind: 'entry', entry: answered.value };
     },
-    query: async (read) => {
-      const queried = await rsm.read(() => read(machine));
+    query: async (query) => {
+      const queried = await rsm.read(() => answerQuery(machine, query));
       return queried.kind === 'answered' ? queried.value : notLeader(rsm.leaderHint, self);
     },
   };

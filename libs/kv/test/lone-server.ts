@@ -21,6 +21,7 @@ export async function startLoneServer(options: KvOptions = {}): Promise<LoneServ
   let beforeTimeout: (() => Promise<unknown>) | undefined;
   const peer: KvRpc = {
     get: (args) => service.get(args),
+    query: (query) => service.query(query),
     async submit(command) {
       received.push(command);
       const reply = await service.submit(command);

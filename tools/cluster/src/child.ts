@@ -33,9 +33,9 @@ import type { SessionParts } from './redis/session.ts';
 import { openStore, STORE } from './open-store.ts';
 import { watchPeers } from './size/grace.ts';
 import { MoveGrace } from './size/move-grace.ts';
-import { announceSweeps } from './size/sweeps.ts';
 import { minLogBytes, UsageMeter } from './size/usage.ts';
 import { describeCluster, serveStatus } from './status.ts';
+import { announceUpgrade } from './upgrades.ts';
 
 /** How often a process checks its status and command count for changes. */
 const LOOK_EVERY_MS = 50;
@@ -165,7 +165,7 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   const meter = new UsageMeter(settings.maxBytes);
   const recorder = new Recorder(meter);
   serveBackups(host, recorder);
-  announceSweeps(host);
+  announceUpgrade(host);
   let raft: Raft | undefined;
   let hasStarted = false;
   const status = (): RaftStatus => raft?.status() ?? { term: 0, isLeader: false };

@@ -14,6 +14,7 @@ import type { Store } from './redis/store.ts';
 import { watchSizes } from './size/grace.ts';
 import { Quota, type QuotaParts } from './size/quota.ts';
 import { openSweeps } from './size/sweeps.ts';
+import { watchUpgrades } from './upgrades.ts';
 
 /** The RPC scope of the store's servers and clerks. */
 export const STORE = 'store';
@@ -67,11 +68,12 @@ export async function openStore(
   const { clerk: openClerk } = loadKv(code['kv']);
   const clerks = clerksOf(running, graceMs, (host) => openClerk(host, servers));
   const settle = (): Promise<unknown> => clerks.ask((clerk) => clerk.get(''));
+  const isUpgraded = watchUpgrades(running.host, remoteServersOf(settings));
   const quota = quotaOf(DELETE, settle, {
     pad: (padding) => clerks.ask((clerk) => clerk.putIf('', padding, NO_VERSION)),
-    sweep: openSweeps(running.host, clerks, remoteServersOf(settings)),
+    sweep: openSweeps(clerks, isUpgraded),
   });
-  return { store: new KvStrings(clerks, quota.admit), settle, measure: () => quota.size() };
+  return { store: new KvStrings(clerks, quota.admit, isUpgraded), settle, measure: () => quota.size() };
 }
 
 async function openSharded(
@@ -87,7 +89,7 @@ async function openSharded(
   const clerks = clerksOf(running, graceMs, (own) => clerk(own, sharding.controllers));
   const advice = isSpread === true ? DELETE : `LOCKSTEP ADDGROUP spreads the shards. ${DELETE}`;
   const controller = administrator(host.scope(STORE), sharding.controllers);
-  const sweep = openSweeps(host, clerks, remoteServersOf(settings));
+  const sweep = openSweeps(clerks, watchUpgrades(host, remoteServersOf(settings)));
   const shards = new Shards(
     host.scope(STORE),
     controller,

@@ -19,6 +19,7 @@ const VALUE = 'v'.repeat(256);
 const SIZES: Readonly<Record<string, Size>> = {
   kv: { system: 'kv', servers: 3 },
   shardkv: { system: 'shardkv', servers: 3, groups: 2 },
+  dynamo: { system: 'dynamo', servers: 3 },
 };
 
 const put = (n: number): string[] => ['set', `key-${n % KEYS}`, VALUE];
@@ -54,7 +55,7 @@ async function measure(port: number, command: (n: number) => string[]): Promise<
 
 async function compare(system: string, folder: string): Promise<void> {
   const size = SIZES[system];
-  if (size === undefined) throw new Error(`There is no store "${system}": choose kv or shardkv.`);
+  if (size === undefined) throw new Error(`There is no store "${system}": choose kv, shardkv or dynamo.`);
   const clusters: RunningLockstep[] = [];
   try {
     for (const [i, root] of roots.entries()) {

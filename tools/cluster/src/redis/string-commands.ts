@@ -2,7 +2,7 @@ import { MAX_STRING_BYTES } from './limits.ts';
 import { OK, RedisError, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
-import type { StoreCommand } from './store.ts';
+import type { SentCommand, StoreCommand } from './store.ts';
 
 /** The keys that a command works on. A missing key is undefined. */
 export interface Keyspace {
@@ -17,6 +17,9 @@ export interface StringCommand extends StoreCommand {
   /** @param args the words after the command's name. */
   readonly run: (keyspace: Keyspace, args: Request) => Reply;
 }
+
+/** A string command that a client sent. */
+export type Sent = SentCommand<StringCommand>;
 
 /** Redis integers have 64 bits. */
 const LEAST_INTEGER = -(2n ** 63n);
@@ -59,9 +62,12 @@ export const STRING_COMMANDS: Readonly<Record<string, StringCommand>> = {
   decrby: { arity: 3, keyStep: 0, isWrite: true, run: subtract },
 };
 
-/** The distinct keys of a command. */
-export function keysOf({ keyStep }: StringCommand, args: Request): string[] {
-  return keyStep === 0 ? args.slice(0, 1) : [...new Set(args.filter((_, place) => place % keyStep === 0))];
+/** The distinct keys of some commands. */
+export function keysOf(commands: readonly Sent[]): string[] {
+  const keys = commands.flatMap(({ command: { keyStep }, args }) =>
+    keyStep === 0 ? args.slice(0, 1) : args.filter((_, place) => place % keyStep === 0),
+  );
+  return [...new Set(keys)];
 }
 
 function exists(keys: Keyspace, names: Request): number {

@@ -58,14 +58,16 @@ const transaction = (requests: fc.Arbitrary<Request>): fc.Arbitrary<Unit> =>
 const pipeline = (units: fc.Arbitrary<Unit>): fc.Arbitrary<Unit[]> =>
   fc.array(units, { minLength: 2, maxLength: 6 });
 
-/** Runs of one kind of command are sent together, so they need to be common. */
+/** A batch that only reads or only writes takes a shorter path, so such batches need to be common. */
 const uniform = [pipeline(alone(get)), pipeline(alone(set))];
 const onFirstKey = oneKey.map((request) => request.with(1, '@a'));
-const KV = fc.oneof(
+const ONE_KEY_EACH = fc.oneof(
   ...uniform,
   pipeline(alone(oneKey)),
   pipeline(fc.oneof(alone(oneKey), transaction(onFirstKey))),
 );
+const counting = command(fc.constantFrom('del', 'exists'), key, key, key);
+const KV = fc.oneof({ arbitrary: ONE_KEY_EACH, weight: 2 }, pipeline(alone(fc.oneof(set, counting))));
 const SHARDKV = fc.oneof(
   ...uniform,
   pipeline(alone(oneKey)),
@@ -158,7 +160,7 @@ fuzzInMemory(
 
 fuzzInMemory(
   'kv gives what Redis could give, with a clerk that only keeps the contract',
-  KV,
+  ONE_KEY_EACH,
   async (luck) => {
     const server = await startUnreliableKv(luck);
     return () => new KvStrings(through(relayed(server.clerk(), (request) => request())));

@@ -31,6 +31,7 @@ export async function startUnreliableKv(
   };
   const peer: KvRpc = {
     get: (args) => call('get', () => service.get(args)),
+    query: (query) => call('query', () => service.query(query)),
     submit: (command) => call('submit', () => service.submit(command)),
   };
   // Every draw differs, so no two sessions have the same nonce.
@@ -42,7 +43,7 @@ export async function startUnreliableKv(
   return { clerk: () => createClerk(host, ['n1']), calls };
 }
 
-/** A log whose leader sometimes steps down for a turn, so that only the first few commands of a message get in. */
+/** A log whose leader sometimes steps down for a turn, so that a command has to be sent again. */
 function unreliableLog(luck: Luck): StartRaft {
   let index = 0;
   let isLeader = true;

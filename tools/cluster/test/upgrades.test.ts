@@ -1,6 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { expect, test } from 'vitest';
 import { openSweeps } from '../src/size/sweeps.ts';
+import { watchUpgrades } from '../src/upgrades.ts';
 import { through } from './support/memory-clerk.ts';
 
 /** Starts a front end of n1 and n2, of which only `answering` know sweeps. Returns whether it sends one. */
@@ -13,11 +14,15 @@ async function sendsSweep(disk: Map<string, unknown>, answering: readonly string
       write: async (batch: object) => Object.entries(batch).forEach((entry) => disk.set(...entry)),
     },
     peer: (id: string) => ({
-      canSweep: async () => answering.includes(id) || Promise.reject(new Error('unknown method')),
+      knowsSweepsAndBatches: async () =>
+        answering.includes(id) || Promise.reject(new Error('unknown method')),
     }),
   } as unknown as Host;
   let isSent = false;
-  const sweep = openSweeps(host, through({ dropEmptyKeys: () => (isSent = true) }), ['n1', 'n2']);
+  const sweep = openSweeps(
+    through({ dropEmptyKeys: () => (isSent = true) }),
+    watchUpgrades(host, ['n1', 'n2']),
+  );
   await new Promise(setImmediate);
   await sweep();
   return isSent;
