@@ -1,3 +1,4 @@
+import { PartCount } from './part-count.ts';
 import { describeKind, isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData, TAG } from './value.ts';
 import type { Value } from './value.ts';
 
@@ -55,7 +56,7 @@ export function encode(value: unknown, what = 'value'): Uint8Array {
   // Clear `idle` while we use the writer, because a getter on the value may call `encode` again.
   const out = idle ?? new Writer();
   idle = undefined;
-  write(out, value, what, 0);
+  write(out, value, what, 0, new PartCount(value, what));
   const bytes = out.finish();
   if (bytes.length <= MAX_IDLE_BYTES) idle = out;
   return bytes;
@@ -76,7 +77,7 @@ function isPair(text: string, i: number): boolean {
   return low >= 0xdc00 && low <= 0xdfff;
 }
 
-function write(out: Writer, value: unknown, path: string, depth: number): void {
+function write(out: Writer, value: unknown, path: string, depth: number, parts: PartCount): void {
   if (depth > MAX_VALUE_DEPTH) {
     throw new NotPlainData(`${path} is nested deeper than ${MAX_VALUE_DEPTH} levels, or cyclic`);
   }
@@ -88,13 +89,14 @@ function write(out: Writer, value: unknown, path: string, depth: number): void {
     case 'number':
       return writeNumber(out, value);
     case 'string':
+      parts.addText(value.length);
       out.byte(TAG.string);
       return out.text(value);
     case 'bigint':
       out.byte(TAG.bigint);
       return out.text(value.toString());
     case 'object':
-      return writeObject(out, value, path, depth);
+      return writeObject(out, value, path, depth, parts);
     default:
       throw new NotPlainData(`${path} is ${describeKind(value)}; only plain data can be sent or stored`);
   }
@@ -110,15 +112,17 @@ function writeNumber(out: Writer, value: number): void {
   }
 }
 
-function writeObject(out: Writer, value: object | null, path: string, depth: number): void {
+function writeObject(out: Writer, value: object | null, path: string, depth: number, parts: PartCount): void {
   if (value === null) return out.byte(TAG.null);
   if (Array.isArray(value)) {
+    parts.add(value.length);
     out.byte(TAG.array);
     out.varint(value.length);
-    for (let i = 0; i < value.length; i++) write(out, value[i], `${path}[${i}]`, depth + 1);
+    for (let i = 0; i < value.length; i++) write(out, value[i], `${path}[${i}]`, depth + 1, parts);
     return;
   }
   if (isBytes(value)) {
+    parts.addText(value.length);
     out.byte(TAG.bytes);
     out.varint(value.length);
     return out.bytes(value);
@@ -131,8 +135,9 @@ function writeObject(out: Writer, value: object | null, path: string, depth: num
   out.byte(TAG.object);
   out.varint(keys.length);
   for (const key of keys) {
+    parts.addField(key);
     out.text(key);
-    write(out, record[key], `${path}.${key}`, depth + 1);
+    write(out, record[key], `${path}.${key}`, depth + 1, parts);
   }
 }
 

@@ -1,4 +1,5 @@
 import { encode } from './codec.ts';
+import { PartCount } from './part-count.ts';
 import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
 import type { Value } from './value.ts';
 
@@ -16,7 +17,7 @@ const REFUSED = new NotPlainData('not plain data');
  */
 export function copyOf(value: unknown, what = 'value'): Value {
   try {
-    return copy(value, 0);
+    return copy(value, 0, new PartCount(value, what));
   } catch (error) {
     if (error !== REFUSED) throw error;
     encode(value, what);
@@ -24,24 +25,27 @@ export function copyOf(value: unknown, what = 'value'): Value {
   }
 }
 
-function copy(value: unknown, depth: number): Value {
+function copy(value: unknown, depth: number, parts: PartCount): Value {
   if (depth > MAX_VALUE_DEPTH) throw REFUSED;
-  if (typeof value === 'object' && value !== null) return copyObject(value, depth);
+  if (typeof value === 'object' && value !== null) return copyObject(value, depth, parts);
+  if (typeof value === 'string') parts.addText(value.length);
   if (typeof value === 'function' || typeof value === 'symbol') throw REFUSED;
   return value as Value;
 }
 
-function copyObject(value: object, depth: number): Value {
-  if (Array.isArray(value)) return copyArray(value, depth + 1);
+function copyObject(value: object, depth: number, parts: PartCount): Value {
+  if (Array.isArray(value)) return copyArray(value, depth + 1, parts);
   if (!isPlainPrototype(Object.getPrototypeOf(value))) {
-    if (isBytes(value)) return new Uint8Array(value);
-    throw REFUSED;
+    if (!isBytes(value)) throw REFUSED;
+    parts.addText(value.length);
+    return new Uint8Array(value);
   }
   const source = value as Record<string, unknown>;
   const result: Record<string, Value> = {};
   // The prototype is Object.prototype or null, so the loop sees no inherited keys.
   for (const key in source) {
-    const item = copy(source[key], depth + 1);
+    parts.addField(key);
+    const item = copy(source[key], depth + 1, parts);
     if (INHERITED.has(key)) {
       Object.defineProperty(result, key, {
         value: item,
@@ -54,12 +58,14 @@ function copyObject(value: object, depth: number): Value {
   return result;
 }
 
-function copyArray(items: readonly unknown[], depth: number): Value {
+function copyArray(items: readonly unknown[], depth: number, parts: PartCount): Value {
+  parts.add(items.length);
   // Use literals for short arrays, because pushing to an empty array allocates room for 17 items.
-  if (items.length === 1) return [copy(items[0], depth)];
-  if (items.length === 2) return [copy(items[0], depth), copy(items[1], depth)];
-  if (items.length === 3) return [copy(items[0], depth), copy(items[1], depth), copy(items[2], depth)];
+  if (items.length === 1) return [copy(items[0], depth, parts)];
+  if (items.length === 2) return [copy(items[0], depth, parts), copy(items[1], depth, parts)];
+  if (items.length === 3)
+    return [copy(items[0], depth, parts), copy(items[1], depth, parts), copy(items[2], depth, parts)];
   const result: Value[] = [];
-  for (let i = 0; i < items.length; i++) result.push(copy(items[i], depth));
+  for (let i = 0; i < items.length; i++) result.push(copy(items[i], depth, parts));
   return result;
 }

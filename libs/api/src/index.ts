@@ -23,6 +23,7 @@ export { MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
 export type { Value } from './value.ts';
 export { decode, encode } from './codec.ts';
 export { copyOf } from './copy.ts';
+export { PartCount } from './part-count.ts';
 export { sizeOf } from './size.ts';
 export { RAFT_CONTRACT } from './raft.ts';
 export type {

@@ -1,4 +1,5 @@
 import { encode, integerSize, utf8Size, varintSize } from './codec.ts';
+import { PartCount } from './part-count.ts';
 import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH } from './value.ts';
 
 /**
@@ -8,12 +9,12 @@ import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH } from './value.ts';
  * @throws NotPlainData with the path to the part that isn't plain data.
  */
 export function sizeOf(value: unknown, what = 'value'): number {
-  const size = measure(value, 0);
+  const size = measure(value, 0, new PartCount(value, what));
   // NaN means that some part isn't plain data. In that case, `encode` throws an error with that part's path.
   return Number.isNaN(size) ? encode(value, what).length : size;
 }
 
-function measure(value: unknown, depth: number): number {
+function measure(value: unknown, depth: number, parts: PartCount): number {
   if (depth > MAX_VALUE_DEPTH) return NaN;
   switch (typeof value) {
     case 'undefined':
@@ -22,11 +23,12 @@ function measure(value: unknown, depth: number): number {
     case 'number':
       return Number.isSafeInteger(value) && !Object.is(value, -0) ? 1 + integerSize(value) : 9;
     case 'string':
+      parts.addText(value.length);
       return 1 + sizeOfText(value);
     case 'bigint':
       return 1 + sizeOfText(value.toString());
     case 'object':
-      return value === null ? 1 : measureObject(value, depth);
+      return value === null ? 1 : measureObject(value, depth, parts);
     default:
       return NaN;
   }
@@ -37,21 +39,28 @@ function sizeOfText(text: string): number {
   return varintSize(size) + size;
 }
 
-function measureObject(value: object, depth: number): number {
+function measureObject(value: object, depth: number, parts: PartCount): number {
   if (Array.isArray(value)) {
     let size = 1 + varintSize(value.length);
-    for (let i = 0; i < value.length; i++) size += measure(value[i], depth + 1);
+    parts.add(value.length);
+    for (let i = 0; i < value.length && !Number.isNaN(size); i++) size += measure(value[i], depth + 1, parts);
     return size;
   }
-  if (!isPlainPrototype(Object.getPrototypeOf(value)))
-    return isBytes(value) ? 1 + varintSize(value.length) + value.length : NaN;
+  if (!isPlainPrototype(Object.getPrototypeOf(value))) {
+    if (!isBytes(value)) return NaN;
+    parts.addText(value.length);
+    return 1 + varintSize(value.length) + value.length;
+  }
   const source = value as Record<string, unknown>;
   let size = 0;
   let count = 0;
   // The prototype is Object.prototype or null, so the loop sees no inherited keys.
   for (const key in source) {
+    // Stop at the first bad part, because a cyclic value may have endless paths.
+    if (Number.isNaN(size)) break;
     count++;
-    size += sizeOfText(key) + measure(source[key], depth + 1);
+    parts.addField(key);
+    size += sizeOfText(key) + measure(source[key], depth + 1, parts);
   }
   return 1 + varintSize(count) + size;
 }

@@ -63,6 +63,14 @@ describe('a value that is not plain data', () => {
         return self;
       })(),
     ],
+    [
+      'a value that holds itself twice',
+      (() => {
+        const self: Record<string, unknown[]> = { left: [], right: [] };
+        for (const side of Object.values(self)) side.push(self, self);
+        return self;
+      })(),
+    ],
     ['a value that is too deep', nested(MAX_VALUE_DEPTH + 1, 1)],
   ])('gets the same error from copyOf, sizeOf and encode: %s', (_, value) => {
     const [first, ...others] = outcomes(value);
@@ -74,5 +82,31 @@ describe('a value that is not plain data', () => {
     const [first, ...others] = outcomes(nested(MAX_VALUE_DEPTH, core));
     expect(first).toBeGreaterThan(MAX_VALUE_DEPTH);
     expect(others).toEqual([first, first]);
+  });
+});
+
+describe('a value with shared parts', () => {
+  const doubled = (levels: number, core: unknown): unknown =>
+    levels === 0 ? core : doubled(levels - 1, levels % 2 === 0 ? [core, core] : { a: core, b: core });
+  const grid = (rows: number, columns: number): unknown => Array(rows).fill(Array(columns).fill(0));
+
+  it.each([
+    ['40 levels that each double it', doubled(40, 1)],
+    ['a few levels around a long text', doubled(12, 'a'.repeat(1e6))],
+    ['a few levels around many bytes', doubled(12, new Uint8Array(1e6))],
+    ['a few levels around a long key', doubled(12, { ['a'.repeat(1e6)]: 1 })],
+    ['one item past the limit', grid(1000, 1000)],
+    ['an array with a billion holes', Object.assign([], { 1e9: 1 })],
+  ])('is rejected by copyOf, sizeOf and encode: %s', (_, value) => {
+    const refusal = expect.stringContaining('NotPlainData: it has so many shared parts or array holes');
+    expect(outcomes(value)).toEqual([refusal, refusal, refusal]);
+  });
+
+  it.each([
+    ['a million fields and items', grid(1000, 999)],
+    ['more, if a large part appears only a few times', grid(3, 400_000)],
+    ['more, if many keys have the same long value', Array(70).fill('a'.repeat(1 << 20))],
+  ])('may have %s', (_, value) => {
+    expect(sizeOf(copyOf(value))).toBe(encode(value).length);
   });
 });

@@ -1,6 +1,7 @@
-import { copyOf, encode, MAX_VALUE_DEPTH, NotPlainData } from '@lockstep/api';
+import { copyOf, encode, MAX_VALUE_DEPTH, NotPlainData, PartCount } from '@lockstep/api';
 import { Sentence, type Phrase } from '@lockstep/sentences';
 import { isPhrase } from '../trace/bounded.ts';
+import { hostWork } from './host-work.ts';
 
 /**
  * A copy of a value that passes between nodes, devices and the script. Every message needs one, so a single pass
@@ -16,6 +17,10 @@ export interface Copied {
 
 let bytes = 0;
 let hash = 0;
+let parts = new PartCount(undefined, '');
+
+/** As on a real host. Many references to one long string take little memory, but each must be hashed. */
+export const MAX_COPY_BYTES: number = 1024 * 1_048_576;
 
 /** Assigning to these names doesn't create an own property, or throws if the intrinsics are frozen. */
 const INHERITED = new Set(Object.getOwnPropertyNames(Object.prototype));
@@ -45,6 +50,8 @@ export function copyPlain(value: unknown, what: string): unknown {
   // A getter may call the Host and reenter this function, so save the outer walk's totals.
   const outerBytes = bytes;
   const outerHash = hash;
+  const outerParts = parts;
+  parts = new PartCount(value, what);
   bytes = 0;
   hash = 0x2545f491;
   try {
@@ -54,6 +61,9 @@ export function copyPlain(value: unknown, what: string): unknown {
     allCopies.bytes += bytes;
     return copy;
   } catch (error) {
+    // Otherwise a loop could retry a huge value for hours within its budget.
+    hostWork.steps += bytes;
+    if (bytes > MAX_COPY_BYTES) throw new NotPlainData(`${what} has more than ${MAX_COPY_BYTES} bytes`);
     if (error !== REFUSED) throw error;
     encode(value, what);
     // Throw a new error. Code under test could use the shared one to pass data between nodes.
@@ -61,6 +71,7 @@ export function copyPlain(value: unknown, what: string): unknown {
   } finally {
     bytes = outerBytes;
     hash = outerHash;
+    parts = outerParts;
   }
 }
 
@@ -70,12 +81,13 @@ function mixIn(n: number): void {
 }
 
 function walk(value: unknown, depth: number): unknown {
-  if (depth > MAX_VALUE_DEPTH) throw REFUSED;
+  if (depth > MAX_VALUE_DEPTH || bytes > MAX_COPY_BYTES) throw REFUSED;
   switch (typeof value) {
     case 'number':
       addNumber(value);
       return value;
     case 'string':
+      parts.addText(value.length);
       bytes += 1;
       mixIn(6);
       addText(value);
@@ -213,6 +225,7 @@ function walkObject(value: object, depth: number): unknown {
   // `for … in` is safe here: the prototype has no enumerable properties.
   for (const key in source) {
     count++;
+    parts.addField(key);
     addText(key);
     const item = walk(source[key], depth + 1);
     if (INHERITED.has(key)) {
@@ -259,6 +272,7 @@ function addPhraseValue(value: unknown): void {
 
 function walkArray(value: readonly unknown[], depth: number): unknown[] {
   const length = value.length;
+  parts.add(length);
   bytes += 1;
   mixIn(9);
   addLength(length);
@@ -274,6 +288,7 @@ function walkArray(value: readonly unknown[], depth: number): unknown[] {
 
 function walkBytes(value: Uint8Array): Uint8Array {
   const copy = new Uint8Array(value);
+  parts.addText(copy.length);
   bytes += 1 + copy.length;
   mixIn(10);
   addLength(copy.length);

@@ -2,6 +2,7 @@ import { encode, MAX_VALUE_DEPTH } from '@lockstep/api';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyValue } from '../../src/world/copy.ts';
+import { hostWork } from '../../src/world/host-work.ts';
 
 const scalar = fc.oneof(
   fc.constantFrom(
@@ -116,5 +117,21 @@ describe('a copied value', () => {
       },
     };
     expect(copyValue(sneaky, 'value').bytes).toBe(encode({ a: 1, b: 2 }).length);
+  });
+});
+
+describe('a value that expands when it is copied', () => {
+  const doubled = (levels: number, core: unknown): unknown =>
+    levels === 0 ? core : doubled(levels - 1, levels % 2 === 0 ? [core, core] : { a: core, b: core });
+
+  it.each([
+    ['a number', 1],
+    ['a long text', 'a'.repeat(1e6)],
+    ['many bytes', new Uint8Array(1e6)],
+  ])("is rejected, and the attempt counts as the code's work: %s, doubled 40 times", (_, core) => {
+    const before = hostWork.steps;
+    expect(() => copyValue(doubled(40, core), 'the batch')).toThrow('the batch has so many shared parts');
+    expect(hostWork.steps - before).toBeGreaterThan(1e6);
+    expect(copyValue([1], 'the next batch').bytes).toBe(4);
   });
 });
