@@ -58,6 +58,7 @@ const WORDS = [
   '\n```\n', '\n```sh\n', '\n```text\n', '\n## a\n', '\n**2. A.**\n', '**2. ', 'Tests:', '`kv/A/two`', '**Question:**',
   '<!-- terminal -->', '<!-- /terminal -->', '<!-- terminal only -->\n', '<!-- site: ', '<!-- step: ', '<!--value',
   ' -->', '<details>', '</details>', '<summary>', '</summary>', '<!-- npx lockstep ', '`npx ', '/libs/a/README.md)',
+  '\n```ts\n', ' ? ',
 ];
 
 const handouts = damagedText(fc.constant(HANDOUT), WORDS);
@@ -87,6 +88,11 @@ test('a step may nest 50 quotes, and have a paragraph of 30,000 characters and a
   ).toEqual([]);
   expect(() => foldsIn(`${'> '.repeat(51)}a`)).toThrow('nested more than 50 levels deep');
   expect(() => foldsIn('a'.repeat(30_001))).toThrow('more than 30000 characters');
+});
+
+test("a sample's line stays whole if it can only break before its first word", () => {
+  const line = `  ? ${'a'.repeat(200)}`;
+  expect(plainBlocks(quietIo().io, `\`\`\`ts\n${line}\n\`\`\``, 'README.md')).toEqual([`  ${line}`]);
 });
 
 fuzz("the site's text of a damaged handout only loses passages", handouts, ({ text }) => {

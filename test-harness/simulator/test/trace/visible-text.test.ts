@@ -47,6 +47,8 @@ describe('text that is safe to show', () => {
 describe('wrapped lines', () => {
   it('break between words, or else anywhere except before closing punctuation', () => {
     expect(wrap('one two three', 7)).toEqual(['one two', 'three']);
+    // No line may begin with a full stop, so this is one word. It once took minutes.
+    expect(wrap('。'.repeat(156_000), 80)).toEqual(Array(4000).fill('。'.repeat(39)));
     expect(wrap('它回来之后，另一台来要选票', 10)).toEqual(['它回来之', '后，另一台', '来要选票']);
     expect(wrap('n2 在 10 ms 起就在领导它，重启之后', 20)).toEqual([
       'n2 在 10 ms 起就在领',

@@ -32,7 +32,8 @@ function fitLine(line: string, columns: number): string[] {
 function breakCode(line: string, indent: string, columns: number): string[] {
   if (displayWidth(line) <= columns) return [line];
   const breaks = [...withoutStrings(line).matchAll(SAFE_BREAK)].filter(
-    ({ index }) => displayWidth(line.slice(0, index)) <= columns,
+    // A break within the indentation would leave the same line again.
+    ({ index }) => line.slice(0, index).trim() !== '' && displayWidth(line.slice(0, index)) <= columns,
   );
   const last = breaks.findLast(([space]) => space !== '') ?? breaks.at(-1);
   if (last === undefined) return [line];
