@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 
 /** The largest file of some kind that we read. */
 export interface SizeLimit {
@@ -20,7 +20,9 @@ export function readLimited(path: string, limit: SizeLimit): Buffer {
   const refusal = `${path} is larger than ${limit.mib} MiB, the limit for ${limit.of}.`;
   const file = openSync(path, 'r');
   try {
-    if (fstatSync(file).size > maxBytes) throw new PastLimit(refusal);
+    const stats = fstatSync(file);
+    if (stats.size > maxBytes) throw new PastLimit(refusal);
+    if (stats.isFile() && stats.size > 0) return readFileSync(file);
     // A pipe or a device has no size, and may never end.
     const buffer = Buffer.allocUnsafe(PIECE_BYTES);
     const pieces: Buffer[] = [];
@@ -31,6 +33,17 @@ export function readLimited(path: string, limit: SizeLimit): Buffer {
       pieces.push(Buffer.from(buffer.subarray(0, length)));
     }
     return Buffer.concat(pieces);
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** Reads at most the first bytes of a regular file. */
+export function readStart(path: string, bytes: number): Buffer {
+  const file = openSync(path, 'r');
+  try {
+    const buffer = Buffer.alloc(bytes);
+    return buffer.subarray(0, readSync(file, buffer));
   } finally {
     closeSync(file);
   }

@@ -1,3 +1,4 @@
+import { truncateSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { makeTgz, makeZip } from '../../../test-harness/runner/test/submission/make-archive.ts';
 import { readExportNames } from '../src/formats/export-names.ts';
@@ -276,6 +277,30 @@ test("a stray byte in Blackboard's receipt costs nothing, and garbles no name", 
     [{ id: 'ann', name: 'Ann Li' }],
     [{ id: 'zoe' }],
   ]);
+});
+
+describe("one student's huge or odd file doesn't stop the class:", () => {
+  /** The file ends with a hole, which takes no room. */
+  const putHuge = (path: string, start = ''): void => truncateSync(put(path, start), 2 ** 31 + 1);
+
+  test('a receipt', async () => {
+    putHuge('Lab_ann_attempt_2026-10-01-10-00-00.txt', 'Name: Ann Li (ann)\n\n');
+    put('Lab_ann_attempt_2026-10-01-10-00-00_toy.ts');
+    expect((await find()).map(({ students }) => students)).toEqual([[{ id: 'ann', name: 'Ann Li' }]]);
+  });
+
+  test('a source file or a zip', async () => {
+    put('ann/toy.ts');
+    putHuge('bob.ts');
+    putHuge('cy.zip');
+    expect(await contents()).toEqual({ ann: ['toy.ts'], bob: [], cy: 'The archive is larger than 128 MiB.' });
+  });
+
+  test.each(['<', '<style'])('typed text that repeats %s', async (tag) => {
+    put('Ann Li_55_assignsubmission_file/toy.ts');
+    put('Ann Li_55_assignsubmission_onlinetext/onlinetext.html', `See ${tag.repeat(1e6 / tag.length)}`);
+    expect((await find())[0]?.notes).toEqual([expect.stringContaining('Typed text was ignored')]);
+  });
 });
 
 describe('other folders', () => {

@@ -1,8 +1,9 @@
+import { readStart } from '@lockstep/files';
 import { UNREADABLE_WORK } from '@lockstep/runs';
 import { decodeLossy } from '@lockstep/test-harness/decode';
 import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource } from '@lockstep/test-harness/runner';
-import { readdirSync, readFileSync, type Dirent } from 'node:fs';
+import { readdirSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
 import { contentOf } from './file-digests.ts';
 import { parseMoment } from '../time/moments.ts';
@@ -142,6 +143,9 @@ function isSame({ known: one }: Upload, { known: other }: Upload): boolean {
   return a === b;
 }
 
+/** Enough for the 2,000 characters that we look at, in any encoding. */
+const RECEIPT_BYTES = 8192;
+
 /**
  * Reads `Name: Jane Doe (jdoe)` and the time of submission from the top of a receipt. The labels depend on the site's
  * language. The student's own text comes after the first empty line. It may have any bytes, which must not stop the
@@ -149,7 +153,7 @@ function isSame({ known: one }: Upload, { known: other }: Upload): boolean {
  */
 function readReceipt(receipt: Upload | undefined): Pick<Chosen, 'person' | 'handedIn'> {
   if (receipt?.item.isFile() !== true) return {};
-  const [top = ''] = decodeLossy(readFileSync(receipt.path))
+  const [top = ''] = decodeLossy(readStart(receipt.path, RECEIPT_BYTES))
     .slice(0, 2000)
     .split(/\r?\n\r?\n/);
   const [first = '', , time = ''] = top.split(/\r?\n/).map((line) => line.replace(/^[^:：]*[:：]\s*/, ''));

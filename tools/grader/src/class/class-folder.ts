@@ -1,5 +1,6 @@
+import { readLimited } from '@lockstep/files';
 import { UNREADABLE_WORK } from '@lockstep/runs';
-import { readdirSync, readFileSync, existsSync, type Dirent } from 'node:fs';
+import { readdirSync, existsSync, type Dirent } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -240,6 +241,9 @@ function remarksOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): R
   return { notes: [...notes, ...ignored.notes], holds: ignored.holds };
 }
 
+/** A larger page counts as text, without being read. */
+const TYPED_PAGE_LIMIT = { mib: 1, of: 'a typed answer' } as const;
+
 /** True if the student typed anything. The platform adds HTML around the text. */
 function hasText(path: string): boolean {
   try {
@@ -252,8 +256,12 @@ function hasText(path: string): boolean {
 /** Canvas exports the text as a file, Moodle as a file inside a folder. */
 function typedText(path: string): string {
   const file = path.endsWith('.html') ? path : join(path, 'onlinetext.html');
-  const page = readFileSync(file, 'utf8').replace(/<(head|style|script)\b.*?<\/\1>/gis, '');
-  return page.replace(/<[^>]*>|&nbsp;/g, '').trim();
+  const page = readLimited(file, TYPED_PAGE_LIMIT).toString();
+  // Neither pattern may search to the end again for each tag that is never closed.
+  return page
+    .replace(/<(head|style|script)\b.*?(?:<\/\1>|$)/gis, '')
+    .replace(/<[^<>]*>|&nbsp;/g, '')
+    .trim();
 }
 
 /** The most file names that a message lists. */

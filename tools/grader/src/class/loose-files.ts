@@ -1,5 +1,6 @@
+import { readStart } from '@lockstep/files';
+import { INGEST_LIMITS } from '@lockstep/test-harness/load';
 import { isOtherSource, LANGUAGE_FILES } from '@lockstep/test-harness/runner';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { earlierName, withLowerExtension } from './renamed-files.ts';
 
@@ -58,5 +59,5 @@ export function looseFiles(
 
 /** The teacher may keep hidden tests next to the submissions. */
 function isSuite(path: string): boolean {
-  return /\bdefinePart\b/.test(readFileSync(path, 'utf8'));
+  return /\bdefinePart\b/.test(readStart(path, INGEST_LIMITS.fileBytes).toString());
 }
