@@ -2,6 +2,9 @@ import { MachineError } from './machine.ts';
 import { finish, hashWords, type Hash } from './hash.ts';
 import { MEMORY_BASE, PAGE_BYTES } from './layout.ts';
 
+/** The most memory that a machine can have. */
+export const MAX_MEMORY_BYTES = 0x4000_0000;
+
 /** This page's hash is up to date, so a store must invalidate it. */
 const CLEAN = 1;
 /** This page has decoded instructions, so a store must invalidate them. */
@@ -45,8 +48,16 @@ export class Memory {
   readonly #scratch: Hash = { low: 0, high: 0 };
 
   constructor(size: number) {
-    if (!Number.isSafeInteger(size) || size < PAGE_BYTES || size > 0x4000_0000 || size % PAGE_BYTES !== 0)
-      throw new MachineError('misuse', `Expected memoryBytes to be a multiple of 4096, got ${size}.`);
+    if (
+      !Number.isSafeInteger(size) ||
+      size < PAGE_BYTES ||
+      size > MAX_MEMORY_BYTES ||
+      size % PAGE_BYTES !== 0
+    )
+      throw new MachineError(
+        'misuse',
+        `Expected memoryBytes to be a multiple of 4096, up to ${MAX_MEMORY_BYTES}, got ${size}.`,
+      );
     const pages = size / PAGE_BYTES;
     this.bytes = new Uint8Array(size);
     this.view = new DataView(this.bytes.buffer);

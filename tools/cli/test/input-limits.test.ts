@@ -1,5 +1,5 @@
 import { formatNamed, HISTORY_LIMITS, HistoryReader, type SomeFormat } from '@lockstep/linearizability';
-import { readFileSync, truncateSync } from 'node:fs';
+import { readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
@@ -105,6 +105,58 @@ describe('a run', () => {
     expect(await refusal(Array.from({ length: 2001 }, (_, i) => `${i}.ts`))).toContain(
       'more than 2000 files',
     );
+  });
+});
+
+describe("a teacher's file", () => {
+  const SETTINGS = 'version: lockstep-grading/1\nlabs: { raft: {} }\nsecret: none\n';
+  const CLASS = { 'grading.yaml': SETTINGS, 'class/ann/raft.ts': '', 'class/bo/raft.ts': '' };
+
+  /** Grades a class beside one more file, which must stay as it is. */
+  async function refusalWith(name: string, text: string, size = text.length): Promise<string> {
+    const cwd = makeFolder({ ...CLASS, [name]: text });
+    truncateSync(join(cwd, name), size);
+    const { status, err } = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], {
+      cwd,
+    });
+    expect(status, err).toBe(2);
+    expect(statSync(join(cwd, name)).size).toBe(size);
+    return err.replace(/\s+/g, ' ');
+  }
+
+  test.for([
+    ['out/results.json', 512],
+    ['grading.lock.json', 64],
+  ] as const)('%s is refused if it is larger than %i MiB or nested too deep', async ([name, mib]) => {
+    expect(await refusalWith(name, '', (mib << 20) + 1)).toContain(`is larger than ${mib} MiB`);
+    expect(await refusalWith(name, nested(501))).toContain('is nested more than 500 levels deep');
+  });
+
+  test.for(['grading.yaml', 'class/submission_metadata.yml'])(
+    '%s is refused if it is nested too deep',
+    async (name) => {
+      for (const text of [nested(101), nested(100_000), '- '.repeat(100_000)])
+        expect(await refusalWith(name, text)).toContain('is nested more than 100 levels deep');
+    },
+  );
+
+  test('may have 100 levels of YAML', async () => {
+    expect(await refusalWith('grading.yaml', nested(100))).toContain('expected settings');
+  });
+
+  test('with a bug is refused if it is too large', async () => {
+    const refusal = await refusalOf(['test', 'raft', '--patch', 'input'], '', 2 << 20);
+    expect(refusal).toContain('is larger than 1 MiB, the limit for a bug file');
+  });
+});
+
+describe('a guest program', () => {
+  test('is refused if its image is too large', async () => {
+    expect(await refusalOf(['guest', 'run', 'input'], '', 257 << 20)).toContain('is larger than 256 MiB');
+  });
+
+  test('is refused if it asks for too much memory', async () => {
+    expect(await refusalOf(['guest', 'run', 'input', '--memory', '2097152'])).toContain('up to 1073741824');
   });
 });
 

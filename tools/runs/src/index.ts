@@ -10,6 +10,7 @@ export * from './failures/recording-time.ts';
 export * from './failures/compare-versions.ts';
 export * from './failures/run-id.ts';
 export * from './files.ts';
+export * from './read-json.ts';
 export * from './points/ceiling.ts';
 export * from './points/credit.ts';
 export * from './points/deductions.ts';

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { applyBug, parseBug, PatchError } from '../submission/patch.ts';
+import { applyBug, PatchError } from '../submission/patch.ts';
+import { readBug } from '../submission/read-bug.ts';
 import { bundleOwnSources, bundleSources, type BundleOptions } from './bundle.ts';
 import { ingestFolder, readSubmission } from '../submission/ingest.ts';
 import { Refusal, digestSources, type Sources } from '../submission/sources.ts';
@@ -59,7 +60,7 @@ export async function buildReference(
     const sources = withLibraries(ingestFolder(folder, { isOwn: true }), lab.libraries);
     const given: BundleOptions = { name: 'reference', ...options, debug: options.debug === true };
     if (patchFile === undefined) return bundleReference(sources, entry, given);
-    const bug = parseBug(readPatch(patchFile), patchFile);
+    const bug = readBug(patchFile);
     const patched: Sources = { ...sources, files: applyBug(bug, sources.files) };
     return bundleSources(patched, entry, { ...given, name: `reference + ${bug.id}` });
   });
@@ -159,14 +160,6 @@ function readPrebuilt(file: string): Bundle | undefined {
 /** A reference's sources are the files in its entry's folder and below it. */
 function splitReference(reference: string): { folder: string; entry: string } {
   return { folder: dirname(reference), entry: basename(reference) };
-}
-
-function readPatch(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    throw new PatchError(`There is no bug file ${file}.`);
-  }
 }
 
 async function refusable(build: () => Promise<BuildOutcome>): Promise<BuildOutcome> {

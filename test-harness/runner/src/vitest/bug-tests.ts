@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { applyBug, parseBug, type Bug } from '../submission/patch.ts';
+import { applyBug, type Bug } from '../submission/patch.ts';
+import { readBug } from '../submission/read-bug.ts';
 import { buildReference, readReference, type ReferenceSources } from '../bundle/build.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
 import { runJob } from '../run/run-job.ts';
@@ -59,7 +60,7 @@ export function testsOfBugs(
   const names = readdirSync(folder)
     .filter((name) => name.endsWith('.json'))
     .toSorted();
-  const bugs = names.map((name) => parseBug(readFileSync(join(folder, name), 'utf8'), name));
+  const bugs = names.map((name) => readBug(join(folder, name), name));
   const trials = new Trials(labs, lab);
   vitest.describe('the catalogue of bugs', () => {
     vitest.afterAll(async () => trials.close());
@@ -101,7 +102,7 @@ export async function variantTests(labId: string, vitest: CatalogueVitest): Prom
   vitest.describe('a correct variant of the reference', () => {
     vitest.afterAll(async () => trials.close());
     for (const [i, name] of readdirSync(folder).toSorted().entries()) {
-      const variant = parseBug(readFileSync(join(folder, name), 'utf8'), name);
+      const variant = readBug(join(folder, name), name);
       const tests = i === 0 ? all : inThisTurn(all, i);
       if (vitest.isSample === true && (i > 0 || process.env['LOCKSTEP_CI'] !== '1'))
         vitest.test(`${name} applies`, async () => void trials.changedBy(variant));

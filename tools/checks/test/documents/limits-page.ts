@@ -20,6 +20,17 @@ import {
   MAX_SHOWN_PARTS,
 } from '../../../../test-harness/simulator/src/trace/read-budget.ts';
 import { MAX_RECORDING_MS } from '../../../runs/src/failures/recording-time.ts';
+import { SHARING_LIMITS } from '../../../../libs/api/src/part-count.ts';
+import { MAX_VALUE_DEPTH } from '../../../../libs/api/src/value.ts';
+import { MAX_MEMORY_BYTES } from '../../../../libs/guest-machine/src/memory.ts';
+import { BUG_FILE_LIMIT } from '../../../../test-harness/runner/src/submission/read-bug.ts';
+import { MAX_COPY_BYTES } from '../../../../test-harness/simulator/src/world/copy.ts';
+import { IMAGE_LIMIT } from '../../../cli/src/commands/guest/guest.ts';
+import { EXPLAINED_LIMIT } from '../../../cli/src/commands/mutants/mutants.ts';
+import { LOCK_LIMIT } from '../../../cli/src/grading/lock-file.ts';
+import { CLASS_ZIP_LIMITS } from '../../../grader/src/class/class-archive.ts';
+import { MAX_YAML_DEPTH } from '../../../grader/src/formats/yaml-depth.ts';
+import { MAX_JSON_DEPTH, RESULTS_LIMIT } from '../../../runs/src/read-json.ts';
 
 type Row = readonly [what: string, limit: string];
 
@@ -40,8 +51,29 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ["a file's path", count(INGEST_LIMITS.pathCharacters, 'characters')],
   ],
 
+  'a value that code sends or stores': [
+    ['its size in the simulator', bytes(MAX_COPY_BYTES)],
+    ['nested arrays and objects', count(MAX_VALUE_DEPTH, 'levels')],
+    [
+      `fields and items, if shared parts or array holes make its copy over ${SHARING_LIMITS.growth} times as large ` +
+        `(${SHARING_LIMITS.textPerPart} characters or bytes count as one)`,
+      count(SHARING_LIMITS.parts),
+    ],
+  ],
+
   "a teacher's files": [
     ['settings, a roster, a gradebook or another list', count(TEACHERS_FILE_LIMIT.mib, 'MiB')],
+    ['nested lists and maps in YAML', count(MAX_YAML_DEPTH, 'levels')],
+    [
+      "a class's zip (a larger one is taken for a submission, so unpack it)",
+      count(CLASS_ZIP_LIMITS.size.mib, 'MiB'),
+    ],
+    ["files and folders in a class's zip (the same)", count(CLASS_ZIP_LIMITS.entries)],
+    ['`results.json`, expected scores, or the results of `mutants`', count(RESULTS_LIMIT.mib, 'MiB')],
+    ['a lock file', count(LOCK_LIMIT.mib, 'MiB')],
+    ['nested arrays and objects in results or a lock file', count(MAX_JSON_DEPTH, 'levels')],
+    ['a bug file', count(BUG_FILE_LIMIT.mib, 'MiB')],
+    ['a list of explained mutants', count(EXPLAINED_LIMIT.mib, 'MiB')],
     ["a date; a longer text isn't read as one", count(MAX_DATE_CHARACTERS, 'characters')],
     ['a handout', count(HANDOUT_LIMIT.mib, 'MiB')],
     ['nested lists, quotes and emphasis in a handout', count(MARKDOWN_LIMITS.depth, 'levels')],
@@ -90,12 +122,15 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ['connections to one node', count(REDIS.MAX_CLIENTS)],
   ],
 
-  'a store': [],
-
   'a backup': [
     ['the data of one group', bytes(BACKUP_LIMITS.groupBytes)],
     ['groups, including removed ones', count(BACKUP_LIMITS.groups)],
     ['the header', bytes(BACKUP_LIMITS.headerBytes)],
+  ],
+
+  'a guest program': [
+    ['the image', count(IMAGE_LIMIT.mib, 'MiB')],
+    ['`--memory`', bytes(MAX_MEMORY_BYTES)],
   ],
 
   'a MapReduce job': [

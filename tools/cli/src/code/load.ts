@@ -1,5 +1,5 @@
 import { listSuites, type Loaded, type Source } from '@lockstep/runs';
-import { parseBug } from '@lockstep/test-harness/load';
+import { readBug } from '@lockstep/test-harness/load';
 import {
   buildReference,
   hasReference,
@@ -8,7 +8,7 @@ import {
   type BuildOutcome,
   type LabInfo,
 } from '@lockstep/test-harness/runner';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { findLab } from '../labs/choose.ts';
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
@@ -112,7 +112,7 @@ function readyOf(outcome: BuildOutcome): Loaded['bundle'] {
 /** Reads the layer that a bug file names. Invalid files are reported later, by the build. */
 function layerOf(file: string): string | undefined {
   try {
-    return parseBug(readFileSync(file, 'utf8'), file).layer;
+    return readBug(file).layer;
   } catch {
     return undefined;
   }

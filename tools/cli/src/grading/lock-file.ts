@@ -1,17 +1,19 @@
 /* The record of what students were told. `lockstep course` keeps it beside the settings, for the grader. */
-import { writeWhole } from '@lockstep/files';
+import { PastLimit, writeWhole } from '@lockstep/files';
 import { BadGrading, type ReadConfig } from '@lockstep/grader';
-import { toJson } from '@lockstep/runs';
+import { readJson, toJson } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
 import { readEdition } from '../labs/course-edition.ts';
-import { readText } from '../system/read-files.ts';
 import { ownCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { publicationSchema, publicationsIn, termsIn, type Publication } from './course-terms.ts';
 import { upgradeLock } from './migrations/lock-file.ts';
 
 const VERSION = 'lockstep-lock/2';
+
+/** An assignment takes a few KiB. */
+export const LOCK_LIMIT = { mib: 64, of: 'a lock file' } as const;
 
 const lockSchema = z.object({
   version: z.literal(VERSION),
@@ -37,13 +39,14 @@ export function writeLock(config: string, lock: Lock): void {
   writeWhole(lockFileOf(config), toJson({ version: VERSION, ...lock }));
 }
 
-/** Reads the lock file, if there is one. Throws `BadGrading`. */
+/** Reads the lock file, if there is one. Throws `BadGrading` or {@link PastLimit}. */
 export function readLock(config: string): Lock | undefined {
   const file = lockFileOf(config);
   if (!existsSync(file)) return undefined;
   try {
-    return lockSchema.parse(upgradeLock(JSON.parse(readText(file))));
-  } catch {
+    return lockSchema.parse(upgradeLock(readJson(file, LOCK_LIMIT)));
+  } catch (error) {
+    if (error instanceof PastLimit) throw error;
     throw new BadGrading(
       `${file} is damaged. To write it again, run "lockstep course" with --update and --config.`,
     );

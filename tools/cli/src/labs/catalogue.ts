@@ -1,6 +1,6 @@
-import { parseBug, PatchError, type Bug } from '@lockstep/test-harness/load';
+import { PatchError, readBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../terminal/exit.ts';
 import { suggest } from '../terminal/nearest.ts';
@@ -33,7 +33,7 @@ export function readCatalogue(lab: LabInfo, wanted?: readonly string[]): Catalog
 
 function read(file: string, name: string): Bug {
   try {
-    return parseBug(readFileSync(file, 'utf8'), name);
+    return readBug(file, name);
   } catch (error) {
     if (error instanceof PatchError) throw new UsageError(error.message);
     throw error;

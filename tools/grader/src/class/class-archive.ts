@@ -1,8 +1,12 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { PastLimit, readLimited } from '@lockstep/files';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { readExportNames } from '../formats/export-names.ts';
 import { METADATA } from './gradescope.ts';
+
+/** We only list a class's zip, to tell it from a submission. Node reads no file above 2 GiB in one piece. */
+export const CLASS_ZIP_LIMITS = { size: { mib: 2000, of: "a class's zip" }, entries: 1_000_000 } as const;
 
 /** If the archive is the export of a whole class, returns the platform that made it. */
 export function platformOfArchive(path: string): string | undefined {
@@ -31,14 +35,17 @@ export function isUnpackedInPlace(zip: string): boolean {
   return filesIn(zip).every(isThere) && platformOfArchive(zip) !== undefined;
 }
 
-/** Lists the files in a zip. A damaged zip counts as empty here, and is reported when it's graded. */
+/**
+ * Lists the files in a zip. One that is damaged or past a limit may be a student's, and must not stop the class. It
+ * counts as empty here, and is refused when it's graded.
+ */
 function filesIn(path: string): UnzipFileInfo[] {
   const files: UnzipFileInfo[] = [];
   if (!path.toLowerCase().endsWith('.zip')) return files;
   try {
-    unzipSync(readFileSync(path), {
+    unzipSync(readLimited(path, CLASS_ZIP_LIMITS.size), {
       filter: (file) => {
-        files.push(file);
+        if (files.push(file) > CLASS_ZIP_LIMITS.entries) throw new PastLimit(`${path} has too many files.`);
         return false;
       },
     });

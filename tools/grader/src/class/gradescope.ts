@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join, dirname } from 'node:path';
-import { parseAllDocuments } from 'yaml';
+import { Composer } from 'yaml';
 import * as z from 'zod';
+import { BadGrading } from '../formats/bad-grading.ts';
 import type { Person } from '../formats/submission.ts';
 import { readText } from '../formats/tables.ts';
+import { yamlTokens } from '../formats/yaml-depth.ts';
 
 const text = z.union([z.string(), z.number()]).nullish();
 
@@ -28,12 +30,12 @@ export interface GradescopeEntry {
 
 /**
  * Reads the students and times in an export's `submission_metadata.yml`, keyed by folder name. Returns an empty map
- * if the file is missing or isn't YAML. Throws `BadGrading` if it isn't valid text.
+ * if the file is missing or isn't YAML. Throws `BadGrading` if it isn't valid text, or is past a limit.
  */
 export function readGradescope(folder: string): ReadonlyMap<string, GradescopeEntry> {
   const file = join(folder, METADATA);
   if (!existsSync(file)) return new Map();
-  const entries = Object.entries(parseYaml(readText(file)));
+  const entries = Object.entries(readYaml(file));
   return new Map(
     entries.flatMap(([name, value]) => {
       const parsed = entrySchema.safeParse(value);
@@ -57,15 +59,15 @@ function entryOf(entry: z.infer<typeof entrySchema>): GradescopeEntry {
 const MOST_ALIASES = 100_000;
 
 /** Merges all YAML documents, because the file sometimes has end markers between submissions. */
-function parseYaml(source: string): Record<string, unknown> {
+function readYaml(file: string): Record<string, unknown> {
   try {
-    const documents = parseAllDocuments(source);
-    const parts = Array.isArray(documents) ? documents : [];
+    const parts = [...new Composer().compose(yamlTokens(file, readText(file)))];
     return Object.assign(
       {},
       ...parts.map((part) => (part.errors.length === 0 ? part.toJS({ maxAliasCount: MOST_ALIASES }) : {})),
     ) as Record<string, unknown>;
-  } catch {
+  } catch (error) {
+    if (error instanceof BadGrading) throw error;
     return {};
   }
 }

@@ -9,6 +9,7 @@ import { atSetting, locator, type Locate } from './places.ts';
 import { gradingFileSchema, gradingSchema, type GradingConfig } from '../formats/schema.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import { readBytes, readText } from '../formats/tables.ts';
+import { checkYamlDepth } from '../formats/yaml-depth.ts';
 
 /** A parsed `grading.yaml`, and the folder that its paths are relative to. */
 export interface ReadConfig {
@@ -26,6 +27,7 @@ export interface ReadConfig {
 /** Reads `grading.yaml`. Throws {@link BadGrading}. */
 export function readGradingConfig(file: string): ReadConfig {
   const text = plainYaml(readText(file));
+  checkYamlDepth(file, text);
   let data: unknown;
   try {
     data = parse(text, { maxAliasCount: 100 });

@@ -3,14 +3,14 @@
  * from the first assignment on, whatever was graded last.
  */
 import { sum } from '@lockstep/runs';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import type { Person } from '../formats/submission.ts';
 import { testIdsOf } from '../formats/merge-rows.ts';
 import { latePolicy, textOfPolicy } from '../time/late.ts';
 import { needsOf, spendDays } from '../time/term-needs.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
-import { parseResults } from '../migrations/results.ts';
+import { readResults } from '../formats/read-results.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { ReadConfig } from './read.ts';
 import { findInRoster, type Roster } from './roster.ts';
@@ -160,11 +160,7 @@ function placeInTerm(
 
 /** Reads a folder's results, if it has valid ones. */
 export function resultsIn(folder: string): Results | undefined {
-  try {
-    return parseResults(JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8')));
-  } catch {
-    return undefined;
-  }
+  return readResults(join(folder, 'results.json'));
 }
 
 /** A path as messages print it. */

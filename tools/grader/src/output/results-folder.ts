@@ -4,10 +4,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, s
 import { join, resolve } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../formats/bad-grading.ts';
-import { parseResults } from '../migrations/results.ts';
+import { readResults, readTimes } from '../formats/read-results.ts';
 import type { PageSpeech } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
-import { timesSchema, type Graded, type Results, type Times } from '../formats/results.ts';
+import type { Graded, Results, Times } from '../formats/results.ts';
 import type { Similarity } from '../similarity/similarity.ts';
 import { StoredCode } from '../similarity/stored-code.ts';
 import { FAILURES, REPORT } from './failure-pages.ts';
@@ -57,9 +57,9 @@ export class ResultsFolder {
     const { ino, mtimeMs, size } = existsSync(file) ? statSync(file) : { ino: 0, mtimeMs: 0, size: 0 };
     const version = `${ino} ${mtimeMs} ${size}`;
     if (version === this.#version) return;
-    this.#version = version;
     this.#results = readResults(file);
-    this.#times = readJson(join(this.path, TIMES), (data) => timesSchema.parse(data));
+    this.#version = version;
+    this.#times = readTimes(join(this.path, TIMES));
   }
 
   /** The folder of stored runs. */
@@ -174,18 +174,5 @@ export class ResultsFolder {
     const own = new Set(times.submissions.map(({ name }) => name));
     const others = (this.times?.submissions ?? []).filter(({ name }) => !own.has(name));
     return { ...times, submissions: [...others, ...times.submissions] };
-  }
-}
-
-/** Reads a results file with any name. Returns `undefined` if it is missing or invalid. */
-export function readResults(file: string): Results | undefined {
-  return readJson(file, parseResults);
-}
-
-function readJson<T>(file: string, parse: (data: unknown) => T): T | undefined {
-  try {
-    return parse(JSON.parse(readFileSync(file, 'utf8')));
-  } catch {
-    return undefined;
   }
 }

@@ -15,10 +15,9 @@ import {
   type Preview,
   type Results,
 } from '@lockstep/grader';
-import { engine } from '@lockstep/runs';
+import { engine, readJson, RESULTS_LIMIT } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
@@ -194,7 +193,7 @@ function toErrors(io: Io): Io {
 function readExpected(file: string): Expected {
   let json: unknown;
   try {
-    json = JSON.parse(readFileSync(resolve(file), 'utf8'));
+    json = readJson(resolve(file), RESULTS_LIMIT);
   } catch (error) {
     throw new UsageError(`Can't read expected scores from ${file}: ${(error as Error).message}`);
   }

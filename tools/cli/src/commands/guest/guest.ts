@@ -1,3 +1,4 @@
+import { readLimited } from '@lockstep/files';
 import {
   createMachine,
   MachineError,
@@ -8,11 +9,13 @@ import {
   type Machine,
 } from '@lockstep/guest-machine';
 import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
 
 const DISK_SECTORS = 128;
+
+/** An ELF file can be far larger than the machine's memory, because of its debugging information. */
+export const IMAGE_LIMIT = { mib: 256, of: 'a guest image' } as const;
 
 /** The options of `lockstep guest run`. */
 export interface GuestRunOptions {
@@ -39,7 +42,7 @@ export async function runGuest(io: Io, file: string, options: GuestRunOptions): 
 function load(file: string, memory: number): Machine {
   try {
     return createMachine({
-      image: readFileSync(file),
+      image: readLimited(file, IMAGE_LIMIT),
       memoryBytes: memory * 1024,
       diskSectors: DISK_SECTORS,
     });

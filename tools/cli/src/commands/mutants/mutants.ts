@@ -1,3 +1,4 @@
+import { readLimited } from '@lockstep/files';
 import {
   account,
   explains,
@@ -16,7 +17,7 @@ import {
   type Mutant,
   type Outcome,
 } from '@lockstep/mutants';
-import { homeSeed, toJson } from '@lockstep/runs';
+import { homeSeed, readJson, RESULTS_LIMIT, toJson } from '@lockstep/runs';
 import {
   buildSources,
   readReference,
@@ -26,7 +27,7 @@ import {
   type ReferenceSources,
 } from '@lockstep/test-harness/runner';
 import { fit, visibleText } from '@lockstep/test-harness/text';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { basename, join, resolve } from 'node:path';
 import * as z from 'zod';
@@ -199,10 +200,13 @@ async function huntOrExplain(
   }
 }
 
+/** Our longest list has 140 KiB. */
+export const EXPLAINED_LIMIT = { mib: 16, of: 'a list of explained mutants' } as const;
+
 function readList(file: string): readonly ExplainedGroup[] {
   if (!existsSync(file)) throw new UsageError(`There is no file ${shortPath(file)}.`);
   try {
-    return parseExplained(readFileSync(file, 'utf8'), shortPath(file));
+    return parseExplained(readLimited(file, EXPLAINED_LIMIT).toString(), shortPath(file));
   } catch (error) {
     if (error instanceof NotAList) throw new UsageError(error.message);
     throw error;
@@ -243,7 +247,7 @@ function choose(
 function readSurvivors(file: string): ReadonlySet<string> {
   let data: unknown;
   try {
-    data = JSON.parse(readFileSync(resolve(file), 'utf8'));
+    data = readJson(resolve(file), RESULTS_LIMIT);
   } catch (error) {
     throw new UsageError(`--again: can't read ${file}: ${(error as Error).message}.`);
   }

@@ -1,8 +1,8 @@
 import type { Mistake } from '@lockstep/handouts/course';
 import { helpAsset } from '@lockstep/site/formats';
-import { parseBug } from '@lockstep/test-harness/load';
+import { readBug } from '@lockstep/test-harness/load';
 import { readReference, type LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { explainedMistakes } from '../../labs/mistakes.ts';
 import { readSolution, storedSteps } from '../../labs/stored.ts';
@@ -25,7 +25,7 @@ export function helpFor(lab: LabInfo): [string, object][] {
 function mistakesIn(folder: string): Mistake[] {
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.json')) : [];
   return names.sort().flatMap((name) => {
-    const { title, why, caughtBy, layer } = parseBug(readFileSync(join(folder, name), 'utf8'), name);
+    const { title, why, caughtBy, layer } = readBug(join(folder, name), name);
     // A bug in a lower layer isn't a mistake that one can make in this lab.
     return caughtBy === undefined || layer !== undefined ? [] : [{ title, why, test: caughtBy }];
   });
