@@ -7,7 +7,7 @@ import { onlyLab } from '../../code/choose-code.ts';
 import { workAround } from '../../code/own-work.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, offerMistakes } from '../../labs/choose-step.ts';
-import { currentStep } from '../../labs/current-step.ts';
+import { currentStep } from '../../code/current-step.ts';
 import { findStop, stopFolder } from '../../labs/documents.ts';
 import { isLabInGo } from '../../labs/go-course.ts';
 import { handoutToPrint, readCommand } from '../../labs/handout-order.ts';

@@ -2,7 +2,7 @@ import { wrap } from '@lockstep/test-harness/trace';
 import { onlyLab } from '../../code/choose-code.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, offerSolution } from '../../labs/choose-step.ts';
-import { currentStep } from '../../labs/current-step.ts';
+import { currentStep } from '../../code/current-step.ts';
 import { readMistakes } from '../../labs/mistakes.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';

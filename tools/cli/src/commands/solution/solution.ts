@@ -2,7 +2,7 @@ import { diffOf } from '@lockstep/handouts/worked-solution';
 import { onlyLab } from '../../code/choose-code.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, solutionTo } from '../../labs/choose-step.ts';
-import { currentStep } from '../../labs/current-step.ts';
+import { currentStep } from '../../code/current-step.ts';
 import { designBlocks } from '../../labs/step-text.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';

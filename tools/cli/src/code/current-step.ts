@@ -1,6 +1,6 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { findOwnWork } from '../code/own-work.ts';
-import { progressInFolder, storedRuns } from '../code/progress.ts';
+import { findOwnWork } from './own-work.ts';
+import { progressInFolder, storedRuns } from './progress.ts';
 import { UsageError } from '../terminal/exit.ts';
 
 /**
