@@ -1,9 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { chooseCode } from '../src/code/choose-code.ts';
 import { lookCommand, type TestRequest } from '../src/testing/plan/prepare.ts';
-import { lockstep, makeFolder, quietIo, ROOT, type Outcome } from './run-cli.ts';
+import { lockstep, makeFolder, quietIo, ROOT, writeFiles, type Outcome } from './run-cli.ts';
 
 /** Returns a function that tests a Zab with steps 1 to 3. Its part A also has tests of step 6. */
 async function zabBeforeStep4(): Promise<(...args: string[]) => Promise<Outcome>> {
@@ -35,6 +36,20 @@ test("--step runs a step's tests, and its commands keep to steps", async () => {
   expect(out).toMatch(/--part A --impl mine --minutes[^]*Next: .* --step 4/);
   expect((await run('--step', '99')).err).toContain('zab has no step "99"');
   expect(await run('--step', '3', '--part', 'A')).toMatchObject({ status: 2 });
+});
+
+test('a flood ends its step after the report, and the runs that were stopped count for nothing', async () => {
+  const cwd = makeFolder();
+  await lockstep(['new', 'raft', 'mine', '--step', '7a'], { cwd });
+  const pause = /void (this\.sendAppend\(follower, \[\]\);)\s+await .*sleep\(HEARTBEAT_MS\);/;
+  const code = readFileSync(join(cwd, 'mine/raft.ts'), 'utf8');
+  writeFiles(cwd, { 'mine/raft.ts': code.replace(pause, 'await $1') });
+  const { status, out } = await lockstep(['test', 'raft', '--impl', 'mine', '--step', '6'], { cwd });
+  expect(status).toBe(1);
+  expect(out).toMatch(
+    /too much traffic.*add --seeds 5\.\nStopped early, so there is no score\.\nraft\/B\/rpc-bytes passed before/s,
+  );
+  expect(out).not.toMatch(/raft\/A\/|raft\/B\/backup/);
 });
 
 test('after --bail, nothing looks like a score', async () => {

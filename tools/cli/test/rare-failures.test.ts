@@ -104,6 +104,16 @@ describe('beside a test that violates safety with every seed', () => {
   });
 });
 
+test("a flood's missed limit isn't rare just because its other seeds were skipped", () => {
+  const failing = ['budget', 'safety'].map((kind) => ({
+    test: kind,
+    verdict: { status: 'fail', kind, property: kind } as Row['verdict'],
+  }));
+  const results = failing.map(({ test: id }) => ({ id, passed: 0, runs: { length: 1 } }));
+  expect(rareFailures(failing, results, true, true)).toEqual(['safety']);
+  expect(rareFailures(failing, results, true, false)).toEqual(['budget', 'safety']);
+});
+
 describe('the check of a fix', () => {
   /** A lone leader that runs this code at its start. */
   const leader = (code: string) => ({

@@ -33,6 +33,7 @@ async function follow(failing: Record<string, number>, { children = 1, ticks = [
     keepers: Array.from({ length: children }, () => new ChildKeeper()),
     signal: new AbortController().signal,
     settles: (row) => skips && hasFailed(row),
+    stopsAtFlood: false,
     onRow: () => undefined,
     onFirstFailure: async (row) => void log.push(`report on ${keyOf(row)}`),
   });
@@ -47,7 +48,7 @@ describe('a step', () => {
   });
 
   test("doesn't look for a shorter run of a long script", async () => {
-    expect((await follow({ 'a 1': 30_000, 'a 2': 29_000 })).slice(0, 2)).toEqual(['a 1', 'report on a 1']);
+    expect((await follow({ 'a 1': 15_000, 'a 2': 14_000 })).slice(0, 2)).toEqual(['a 1', 'report on a 1']);
   });
 
   test('has the same runs and the same report, however many children finish in whatever order', async () => {
@@ -62,36 +63,60 @@ describe('a step', () => {
   });
 });
 
+type Outcomes = Record<string, readonly [status: string, events: number, eventsPerMs?: number]>;
+
+/** Runs that aren't listed pass after ten events. Like the simulator, the engine fails a run that exceeds its cap. */
+async function search(
+  outcomes: Outcomes,
+  { children = 1, ticks = [1], general = TESTS, stopsAtFlood = false, asked = requests } = {},
+) {
+  const [log, heard, left] = [[] as string[], [] as Row[], [...ticks]];
+  const runJob: Engine['runJob'] = async ({ runs }, onRow) => {
+    for (const { maxEvents = Infinity, ...run } of runs) {
+      for (let tick = left.pop() ?? 1; tick > 0; tick--) await Promise.resolve();
+      const [status, events, eventsPerMs = 1] = outcomes[keyOf(run)] ?? ['pass', 10];
+      const isCut = events > maxEvents;
+      log.push(isCut ? `${keyOf(run)} up to ${maxEvents}` : keyOf(run));
+      const counters = { events: isCut ? maxEvents + 1 : events };
+      const [verdict, simulatedMs] = [{ status: isCut ? 'fail' : status }, counters.events / eventsPerMs];
+      onRow({ ...run, verdict, traceHash: 'f', counters, simulatedMs } as Row);
+    }
+    return { rows: [] };
+  };
+  const tests = step.tests.map((one) =>
+    general.includes(one.id) ? { ...one, general: true as const } : one,
+  );
+  const options = {
+    keepers: Array.from({ length: children }, () => new ChildKeeper()),
+    signal: new AbortController().signal,
+    settles: () => false,
+    stopsAtFlood,
+    onRow: (row: Row) => void heard.push(row),
+    onFirstFailure: async (row: Row) => void log.push(`report on ${keyOf(row)}`),
+  };
+  const { rows, isFlooded } = await runStep(
+    { runJob } as Engine,
+    { ...step, requests: asked, tests },
+    options,
+  );
+  const untilReport = log.slice(0, log.findIndex((line) => line.startsWith('report')) + 1);
+  return { log, untilReport, afterReport: log.slice(untilReport.length), rows, heard, isFlooded };
+}
+
+const length = fc.oneof(
+  fc.constantFrom(1, 10_001, 20_000, 20_001, 30_000, 30_001, 120_000, 120_001),
+  fc.nat(3e4),
+  fc.nat(2e5),
+  fc.nat(3e6),
+);
+const worlds: fc.Arbitrary<Outcomes> = fc.record(
+  Object.fromEntries(
+    requests.map((run) => [keyOf(run), fc.tuple(fc.constantFrom('pass', 'pass', 'fail'), length)]),
+  ),
+);
+const timing = fc.record({ children: fc.integer({ min: 1, max: 10 }), ticks: fc.array(fc.nat(60)) });
+
 describe('a step with general tests', () => {
-  type Outcomes = Record<string, readonly [status: string, events: number]>;
-
-  /** Runs that aren't listed pass after ten events. Like the simulator, the engine fails a run that exceeds its cap. */
-  async function search(outcomes: Outcomes, { children = 1, ticks = [1] } = {}) {
-    const [log, heard, left] = [[] as string[], [] as Row[], [...ticks]];
-    const runJob: Engine['runJob'] = async ({ runs }, onRow) => {
-      for (const { maxEvents = Infinity, ...run } of runs) {
-        for (let tick = left.pop() ?? 1; tick > 0; tick--) await Promise.resolve();
-        const [status, events] = outcomes[keyOf(run)] ?? ['pass', 10];
-        const isCut = events > maxEvents;
-        log.push(isCut ? `${keyOf(run)} up to ${maxEvents}` : keyOf(run));
-        const counters = { events: isCut ? maxEvents + 1 : events };
-        onRow({ ...run, verdict: { status: isCut ? 'fail' : status }, traceHash: 'f', counters } as Row);
-      }
-      return { rows: [] };
-    };
-    const tests = step.tests.map((one) => ({ ...one, general: true as const }));
-    const options = {
-      keepers: Array.from({ length: children }, () => new ChildKeeper()),
-      signal: new AbortController().signal,
-      settles: () => false,
-      onRow: (row: Row) => void heard.push(row),
-      onFirstFailure: async (row: Row) => void log.push(`report on ${keyOf(row)}`),
-    };
-    const { rows } = await runStep({ runJob } as Engine, { ...step, tests }, options);
-    const untilReport = log.slice(0, log.findIndex((line) => line.startsWith('report')) + 1);
-    return { log, untilReport, rows, heard };
-  }
-
   test("reports a quick failure without waiting for an earlier seed's long run", async () => {
     const { untilReport } = await search({
       'a 1': ['fail', 1e6],
@@ -122,20 +147,12 @@ describe('a step with general tests', () => {
     expect(log.toSorted()).toEqual([...requests.map(keyOf), 'b 1 up to 120000', 'b 3 up to 30000'].sort());
   });
 
-  const length = fc.oneof(fc.constantFrom(1, 30_000, 30_001, 120_000, 120_001), fc.nat(2e5), fc.nat(3e6));
-  const worlds: fc.Arbitrary<Outcomes> = fc.record(
-    Object.fromEntries(
-      requests.map((run) => [keyOf(run), fc.tuple(fc.constantFrom('pass', 'pass', 'fail'), length)]),
-    ),
-  );
-  const timing = fc.record({ children: fc.integer({ min: 1, max: 10 }), ticks: fc.array(fc.nat(60)) });
-
   test('returns and announces each run once, with the result that it has without a cap', async () => {
     const resultsOf = (rows: readonly Row[]) =>
       Object.fromEntries(rows.map((row) => [keyOf(row), [row.verdict.status, row.counters.events]]));
     await fc.assert(
-      fc.asyncProperty(worlds, timing, async (outcomes, how) => {
-        const { rows, heard } = await search(outcomes, how);
+      fc.asyncProperty(worlds, timing, fc.subarray(TESTS), async (outcomes, how, general) => {
+        const { rows, heard } = await search(outcomes, { ...how, general });
         expect(resultsOf(rows)).toEqual({ ...outcomes });
         expect(rows).toHaveLength(Object.keys(outcomes).length);
         expect(heard).toEqual(expect.arrayContaining([...rows]));
@@ -156,6 +173,69 @@ describe('a step with general tests', () => {
         expect(report).toBe(shortest && `report on ${shortest[0]}`);
       }),
       { seed: 1 },
+    );
+  });
+});
+
+describe('a step with a flood', () => {
+  const scripts = { general: [], stopsAtFlood: true };
+  const flooding = (id: string, status = 'pass'): Outcomes =>
+    Object.fromEntries(['1', '2', '3'].map((seed) => [`${id} ${seed}`, [status, 100_000, 40]]));
+
+  test("reports another script's failure without waiting for the flood, and then ends", async () => {
+    const { log, isFlooded } = await search({ ...flooding('a'), 'b 2': ['fail', 9] }, scripts);
+    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, c 1, b 2, b 3, report on b 2');
+    expect(isFlooded).toBe(true);
+  });
+
+  test("reports the flood's own failure after one seed of the general tests", async () => {
+    const asked = requests.toSorted((a, b) => Number(a.test === 'c') - Number(b.test === 'c'));
+    const { log } = await search(flooding('a', 'fail'), { ...scripts, general: ['c'], asked });
+    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, b 2, b 3, c 1, a 1, report on a 1');
+  });
+
+  test('still starts with the general test that failed before the last save', async () => {
+    const asked = requests.toSorted((a, b) => Number(b.test === 'c') - Number(a.test === 'c'));
+    const { log } = await search({ 'c 1': ['fail', 9] }, { ...scripts, general: ['c'], asked });
+    expect(log.slice(0, 4)).toEqual(['c 1', 'c 2 up to 9', 'c 3 up to 9', 'report on c 1']);
+  });
+
+  test.each([
+    ['a busy script', [], 40, ['b 1 up to 20000']],
+    ['a long script', [], 1, ['b 1 up to 20000', 'c 1', 'c 2', 'c 3', 'b 1 up to 120000']],
+    ['a long general test', ['b'], 1, ['b 1 up to 120000']],
+  ])("doesn't finish %s after the report", async (_, general, eventsPerMs, expected) => {
+    const outcomes: Outcomes = { 'a 1': ['fail', 9], 'b 1': ['pass', 1e6, eventsPerMs] };
+    const { afterReport, rows } = await search(outcomes, { ...scripts, general });
+    expect(afterReport).toEqual(expected);
+    expect(rows.map(keyOf)).not.toContain('b 1');
+  });
+
+  test.each([
+    ['no run fails', flooding('a'), true],
+    ['the user has named the seeds', { ...flooding('a'), 'b 1': ['fail', 9] }, false],
+    [
+      'a run is only as long as correct code needs',
+      { 'a 1': ['fail', 9], 'b 1': ['pass', 100_000, 3] },
+      true,
+    ],
+  ] as const)('finishes every run if %s', async (_, outcomes, stopsAtFlood) => {
+    const { rows, isFlooded } = await search(outcomes, { ...scripts, stopsAtFlood });
+    expect(rows.map(keyOf).sort()).toEqual(requests.map(keyOf).sort());
+    expect(isFlooded).toBe(false);
+  });
+
+  test('reports a failure whenever there is one, and the same one however the children finish', async () => {
+    const orders = fc.shuffledSubarray(requests, { minLength: requests.length });
+    await fc.assert(
+      fc.asyncProperty(worlds, timing, fc.subarray(TESTS), orders, async (outcomes, how, general, asked) => {
+        const reportWith = async (more: object) =>
+          (await search(outcomes, { ...scripts, general, asked, ...more })).untilReport.at(-1);
+        const report = await reportWith({});
+        expect(await reportWith(how)).toBe(report);
+        expect(report !== undefined).toBe(Object.values(outcomes).some(([status]) => status === 'fail'));
+      }),
+      { seed: 1, numRuns: 300 },
     );
   });
 });

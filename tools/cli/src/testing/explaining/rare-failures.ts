@@ -12,15 +12,18 @@ type Result = { readonly id: string; readonly passed: number; readonly runs: { r
  * also explains the step's occasional failures of the same kind. A check of those is slow, and seldom conclusive.
  *
  * @param failing one failing run of each test.
+ * @param isFlooded true if a flood has left out seeds. It would have exceeded the same limits with those.
  */
 export function rareFailures(
   failing: readonly Run[],
   results: readonly Result[],
   isOneStep: boolean,
+  isFlooded = false,
 ): string[] {
-  const constant = failing.filter(({ test }) =>
-    results.some(({ id, passed, runs }) => id === test && passed === 0 && runs.length >= DEFAULT_SEEDS),
-  );
+  const constant = failing.filter(({ test, verdict }) => {
+    const seeds = isFlooded && verdict.status === 'fail' && verdict.kind === 'budget' ? 1 : DEFAULT_SEEDS;
+    return results.some(({ id, passed, runs }) => id === test && passed === 0 && runs.length >= seeds);
+  });
   const isExplained = (run: Run): boolean =>
     constant.some((other) => other === run || (isOneStep && failAlike(run, other)));
   return failing.filter((run) => !isExplained(run)).map(({ test }) => test);

@@ -8,7 +8,10 @@ export interface LabRuns {
 }
 
 /** The outcome of a lab's runs. */
-export type LabOutcome = Pick<RunsOutcome, 'rows' | 'defects' | 'internalError'>;
+export interface LabOutcome extends Pick<RunsOutcome, 'rows' | 'defects' | 'internalError'> {
+  /** A step has failed, and has skipped its other runs because of a flood. */
+  readonly isFlooded?: boolean;
+}
 
 /** Callbacks for the start and the result of each run. */
 export interface RunListeners extends Pick<RunJobOptions, 'onRepeat'> {

@@ -22,6 +22,7 @@ import { scriptedFirst, shortestFailures } from '../report/pick-failure.ts';
 import { choiceOf, namesTests, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
 import { findRaces, showRaces, type HeadStart } from './races.ts';
 import { rareFailures } from '../explaining/rare-failures.ts';
+import { showFloodStop } from '../running/floods.ts';
 import { runSuite, type AwaitRuns } from '../running/run-suite.ts';
 import { showStepSummary } from '../report/step-summary.ts';
 import { makeReport, type SuiteReport, type TestReport } from '../report/suite-report.ts';
@@ -35,8 +36,10 @@ export interface Tested extends SuiteFailures {
   readonly status: number;
   readonly report: SuiteReport;
   readonly rows: readonly Row[];
-  /** `--bail` or Ctrl-C has left out runs, so the points say nothing about the code. */
+  /** `--bail`, a flood or Ctrl-C has left out runs, so the points say nothing about the code. */
   readonly isPartial: boolean;
+  /** See `LabOutcome`. */
+  readonly isFlooded?: boolean;
 }
 
 /** Waits for a suite's runs, and prints their table. Returns `undefined` if the code has changed in the meantime. */
@@ -49,10 +52,11 @@ export async function testOnce(
   const { lab, options, loaded, tests, seeds } = suite;
   let explained: WrittenFailure | undefined;
   let first: Row | undefined;
-  const { rows, internalError, defects } = await runSuite(io, suite, awaitRuns, signal, async (row) => {
+  const outcome = await runSuite(io, suite, awaitRuns, signal, async (row) => {
     [first, explained] = [row, await explain(io, suite, row, signal)];
     io.out('');
   });
+  const { rows, internalError, defects, isFlooded = false } = outcome;
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
   if (signal.reason === CODE_CHANGED) return undefined;
   const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, rows);
@@ -65,7 +69,7 @@ export async function testOnce(
   const failing = first === undefined ? others : [first, ...others];
   // `--json` names the files for other programs, which can't replay them.
   const isRecorded = options.json !== undefined && !signal.aborted;
-  const rare = rareFailures(failing, scored.tests, options.step !== undefined);
+  const rare = rareFailures(failing, scored.tests, options.step !== undefined, isFlooded);
   const isRare = (test: string): boolean => rare.includes(test);
   const failures = await saveFailures(io, suite, others, { isRecorded, signal, isRare });
   if (explained !== undefined) failures.unshift(explained);
@@ -77,7 +81,8 @@ export async function testOnce(
   const isFolded = !namesTests(options) && new Set(report.tests.map(({ part }) => part)).size > 1;
   if (options.logs === true) await showAllLogs(io, suite, rows, failing, signal);
   const isPartial =
-    (options.bail || signal.aborted) && report.tests.some(({ runs }) => runs.length < seeds.length);
+    (options.bail || isFlooded || signal.aborted) &&
+    report.tests.some(({ runs }) => runs.length < seeds.length);
   const listed = isPartial ? report.tests.map(withoutPoints) : report.tests;
   if (explained !== undefined) showStepSummary(io, explained.failure, report.tests);
   else if (rows.length > 0 || !signal.aborted)
@@ -86,6 +91,7 @@ export async function testOnce(
       isNamed: namesTests(options),
       named,
     });
+  if (isFlooded) showFloodStop(io, suite);
   if (!isPartial) showCostlyFailures(io, suite, rows);
   await showAdvice(io, suite, rows);
   if (!signal.aborted) await showHiddenChecks(io, suite, report);
@@ -95,7 +101,8 @@ export async function testOnce(
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);
   const isPass = report.tests.every(({ status }) => status === 'pass');
   const status = isPass ? (unrun.length === 0 ? EXIT.ok : EXIT.unknown) : EXIT.failed;
-  return { suite, status, report, failing, failures, rows, isPartial, isExplained: first !== undefined };
+  const isExplained = first !== undefined;
+  return { suite, status, report, failing, failures, rows, isPartial, isFlooded, isExplained };
 }
 
 /** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */

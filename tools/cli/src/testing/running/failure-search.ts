@@ -4,6 +4,9 @@
  * One seed of a general test may fail after a million events, and another after a thousand. So the seeds run with a cap
  * on their events, which rises until it reaches the shortest known failure. A run that ends within its cap is the same
  * as without one. A run that doesn't is thrown away, and starts again later.
+ *
+ * Code that floods the network makes some scripts very long, and it often passes them. So a script has a cap too. If it
+ * exceeds that cap, it's postponed: it takes turns with the general tests, which come after all scripts.
  */
 import { keyOf, type RunRequest } from '@lockstep/runs';
 import type { AskedRun, Row, TestInfo } from '@lockstep/test-harness/runner';
@@ -13,8 +16,11 @@ import { isNotImplemented, lengthOf, shortestFailures } from '../report/pick-fai
 /** A script's runs are all alike. If one has this many events, the search for a shorter one isn't worth the wait. */
 const LONG_SCRIPT_EVENTS = 10_000;
 
-/** The cap of a run's first attempt. Correct code rarely has more events, so it rarely starts a run twice. */
-const LONG_RUN_EVENTS = 120_000;
+/** The cap of a script's first attempt. Correct code has more events in very few scripts. */
+export const SCRIPT_CAP = 20_000;
+
+/** The cap of a general test's first attempt. Correct code rarely has more events, so it rarely starts a run twice. */
+export const LONG_RUN_EVENTS = 120_000;
 
 /** The search for a shorter failure starts with this cap, and multiplies it in each round. */
 const LOWEST_CAP = 30_000;
@@ -37,32 +43,66 @@ export class FailureSearch {
   readonly #finished = new Map<string, Row | undefined>();
   /** The highest cap that each unfinished run has exceeded. */
   readonly #exceeded = new Map<string, number>();
+  /** A run's turn is its position among the runs of its test. */
+  readonly #turns = new Map<string, number>();
+  /** For each script, the first turn that is known to exceed {@link SCRIPT_CAP}. */
+  readonly #firstLongTurn = new Map<string, number>();
 
   constructor(requests: readonly RunRequest[], tests: readonly TestInfo[]) {
     this.#requests = requests;
     this.#tests = tests;
-    for (const { id } of tests)
-      this.#rivals.set(id, requests.filter(({ test }) => test === id).slice(0, DEFAULT_SEEDS));
+    for (const { id } of tests) {
+      const own = requests.filter(({ test }) => test === id);
+      this.#rivals.set(id, own.slice(0, DEFAULT_SEEDS));
+      for (const [turn, run] of own.entries()) this.#turns.set(keyOf(run), turn);
+    }
   }
 
-  get unfinished(): RunRequest[] {
-    return this.#requests.filter((run) => !this.#isFinished(run));
+  /** The next attempt of each run that hasn't ended yet. */
+  get unfinished(): AskedRun[] {
+    return this.#inOrder().flatMap((run) => (this.#isFinished(run) ? [] : this.#withScriptCap(run)));
   }
 
   /** Notes the end of an attempt, and its row if it has one. */
   note(run: AskedRun, row: Row | undefined): void {
     if (row !== undefined && exceedsCap(run, row)) this.#exceeded.set(keyOf(run), run.maxEvents ?? 0);
     else this.#finished.set(keyOf(run), row);
+    const isLong = !this.#isGeneral(run) && (row?.counters.events ?? 0) > SCRIPT_CAP;
+    if (isLong && !this.#isPostponed(run)) this.#firstLongTurn.set(run.test, this.#turnOf(run));
   }
 
   choose(): Choice {
     const needs: AskedRun[] = [];
-    for (const run of this.#requests) {
+    for (const run of this.#inOrder()) {
       const own = this.#chooseAt(run);
       needs.push(...own.needs);
       if (own.row !== undefined) return { row: own.row, needs };
     }
     return { needs };
+  }
+
+  /** Moves each postponed run behind all scripts, and behind the general tests' runs of the same turn. */
+  #inOrder(): RunRequest[] {
+    const places = this.#requests.map((run, position) => {
+      if (!this.#isPostponed(run)) return { run, position };
+      const precedes = (other: RunRequest): boolean =>
+        !this.#isGeneral(other) || this.#turnOf(other) <= this.#turnOf(run);
+      return { run, position: this.#requests.findLastIndex(precedes) + 0.5 };
+    });
+    return places.sort((a, b) => a.position - b.position).map(({ run }) => run);
+  }
+
+  /** A long run postpones its script's later seeds too, because they would exceed the same cap. */
+  #isPostponed(run: RunRequest): boolean {
+    return (this.#firstLongTurn.get(run.test) ?? Infinity) <= this.#turnOf(run);
+  }
+
+  #turnOf(run: RunRequest): number {
+    return this.#turns.get(keyOf(run)) ?? 0;
+  }
+
+  #withScriptCap(run: RunRequest): AskedRun {
+    return this.#isGeneral(run) || this.#isPostponed(run) ? run : { ...run, maxEvents: SCRIPT_CAP };
   }
 
   /** Returns the choice as if no earlier run led to a failure. */
@@ -76,13 +116,14 @@ export class FailureSearch {
     if (this.#isGeneral(run))
       return { row: shortest, needs: this.#attemptsUpTo(shortest.counters.events, run) };
     if (row.counters.events > LONG_SCRIPT_EVENTS) return { row, needs: [] };
-    return { row: shortest, needs: this.#rivalsOf(run).filter((rival) => !this.#isFinished(rival)) };
+    const open = this.#rivalsOf(run).filter((rival) => this.#mayFailWithin(LONG_SCRIPT_EVENTS, rival));
+    return { row: shortest, needs: open.map((rival) => ({ ...rival, maxEvents: SCRIPT_CAP })) };
   }
 
   /** Before we wait for the end of a long run, its rivals get a chance to fail quickly. */
   #chooseWithoutFailure(run: RunRequest): Choice {
     const whole = this.#isFinished(run) ? [] : [run];
-    if (!this.#isGeneral(run)) return { needs: whole };
+    if (!this.#isGeneral(run)) return { needs: whole.map((one) => this.#withScriptCap(one)) };
     const isLong = this.#leastEventsOf(run) > LONG_RUN_EVENTS;
     if (!isLong) return { needs: whole.map((one) => this.#firstAttemptOf(one)) };
     const shortest = this.#shortestBeside(run);
@@ -143,6 +184,9 @@ export class FailureSearch {
 }
 
 /** True if the run was stopped at its cap. Its verdict then says nothing about the code. */
-export function exceedsCap({ maxEvents = Infinity }: AskedRun, { counters }: Row): boolean {
+export function exceedsCap(
+  { maxEvents = Infinity }: Pick<AskedRun, 'maxEvents'>,
+  { counters }: Row,
+): boolean {
   return counters.events > maxEvents;
 }

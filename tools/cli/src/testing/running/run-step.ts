@@ -1,6 +1,7 @@
 import { keyOf, runMany, type Engine, type RunsOutcome } from '@lockstep/runs';
 import type { AskedRun, ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { exceedsCap, FailureSearch } from './failure-search.ts';
+import { isFlood, withFloodCap } from './floods.ts';
 import type { SuiteRun } from '../plan/prepare.ts';
 import type { LabOutcome, RunListeners } from '../plan/run-together.ts';
 
@@ -15,25 +16,32 @@ export interface StepOptions extends RunListeners {
   readonly signal: AbortSignal;
   /** See `RunManyOptions`. */
   readonly settles: (row: Row) => boolean;
+  /** Whether a flood ends the step once a failure has been explained. */
+  readonly stopsAtFlood: boolean;
 }
 
 /**
  * Hands out a step's runs one by one, and pauses for `onFirstFailure` as soon as the failure to start with is known.
  */
 export async function runStep(engine: Engine, step: Step, options: StepOptions): Promise<LabOutcome> {
-  const { keepers, signal, settles, onFirstFailure, ...listeners } = options;
+  const { keepers, signal, settles, stopsAtFlood, onFirstFailure, ...listeners } = options;
   const search = new FailureSearch(step.requests, step.tests);
   const running = new Set<string>();
   const slowTests = new Set<string>();
   const outcomes: RunsOutcome[] = [];
   const rows: Row[] = [];
   let explaining: Promise<void> | undefined;
+  let hasFlooded = false;
+  const skipping = new AbortController();
+  const ended = AbortSignal.any([signal, skipping.signal]);
   const attempt = async (run: AskedRun, keeper: ChildKeeper): Promise<Row | undefined> => {
     const job = { ...step.base, earlier: [...rows], tellLoops: slowTests.has(run.test) };
     const onRow = (row: Row): void => {
       if (!exceedsCap(run, row)) listeners.onRow(row);
     };
-    const outcome = await runMany(engine, job, [run], { keepers: [keeper], signal, ...listeners, onRow });
+    const settings = { keepers: [keeper], signal: ended, ...listeners, onRow };
+    const outcome = await runMany(engine, job, [run], settings);
+    hasFlooded ||= outcome.rows.some(isFlood);
     if (outcome.spentMs > RESTARTED_MS) slowTests.add(run.test);
     outcomes.push(outcome);
     rows.push(...outcome.rows.filter((row) => !exceedsCap(run, row)));
@@ -44,20 +52,24 @@ export async function runStep(engine: Engine, step: Step, options: StepOptions):
     return row === undefined || needs.length > 0 || signal.aborted ? undefined : onFirstFailure?.(row);
   };
   const work = async (keeper: ChildKeeper): Promise<void> => {
-    while (!signal.aborted && outcomes.every(({ internalError }) => internalError === undefined)) {
+    while (!ended.aborted && outcomes.every(({ internalError }) => internalError === undefined)) {
       const urgent = explaining === undefined ? search.choose().needs : [];
       const run = [...urgent, ...search.unfinished].find((one) => !running.has(keyOf(one)));
       if (run === undefined) return;
       const isSettled = rows.some((row) => row.test === run.test && settles(row));
+      const asked = stopsAtFlood && explaining !== undefined ? withFloodCap(run) : run;
       running.add(keyOf(run));
-      search.note(run, isSettled ? undefined : await attempt(run, keeper));
+      search.note(asked, isSettled ? undefined : await attempt(asked, keeper));
       running.delete(keyOf(run));
       explaining ??= explainIfChosen();
+      if (stopsAtFlood && hasFlooded && explaining !== undefined && search.unfinished.length > 0)
+        skipping.abort();
       await explaining;
     }
   };
   await Promise.all(keepers.map(work));
   const { internalError } = outcomes.find((one) => one.internalError !== undefined) ?? {};
   const defects = outcomes.flatMap((one) => one.defects);
-  return { rows, defects, ...(internalError === undefined ? {} : { internalError }) };
+  const isFlooded = skipping.signal.aborted;
+  return { rows, defects, isFlooded, ...(internalError === undefined ? {} : { internalError }) };
 }

@@ -5,6 +5,7 @@ import { Progress } from '../../terminal/progress.ts';
 import { count } from '../../terminal/table.ts';
 import { isCostlyFailure, settlesTest } from '../explaining/costly-failures.ts';
 import { keepCosts, readCosts } from './costs.ts';
+import { mayStopAtFlood } from './floods.ts';
 import { announceSoon } from '../explaining/early-verdict.ts';
 import { earlyReport } from '../explaining/last-failures.ts';
 import { explainsAtOnce, replayOfRun, seedsOf, type SuiteRun } from '../plan/prepare.ts';
@@ -20,8 +21,9 @@ export type AwaitRuns = (listeners: RunListeners) => Promise<LabOutcome>;
 export function runsOf(suite: SuiteRun, keepers: readonly ChildKeeper[], signal: AbortSignal): AwaitRuns {
   const { lab, options, base, requests } = suite;
   const settles = settlesTest(suite);
+  const stopsAtFlood = mayStopAtFlood(options);
   if (explainsAtOnce(options))
-    return (listeners) => runStep(engine, suite, { keepers, signal, settles, ...listeners });
+    return (listeners) => runStep(engine, suite, { keepers, signal, settles, stopsAtFlood, ...listeners });
   const settings = { parallel: options.jobs, bail: options.bail, keepers, signal, settles };
   return (listeners) =>
     runMany(engine, base, requests, { ...settings, costs: readCosts(lab.id), ...listeners });
@@ -119,9 +121,10 @@ export function replacingVoidRuns(
   };
 }
 
-function hasStopped({ rows, internalError }: LabOutcome, bail: boolean, signal: AbortSignal): boolean {
+function hasStopped(outcome: LabOutcome, bail: boolean, signal: AbortSignal): boolean {
+  const { rows, internalError, isFlooded = false } = outcome;
   const hasBailed = bail && rows.some(({ verdict }) => verdict.status === 'fail');
-  return hasBailed || internalError !== undefined || signal.aborted;
+  return hasBailed || isFlooded || internalError !== undefined || signal.aborted;
 }
 
 /** Runs the tests in the work folder after the others. They get their own children, so they can't affect the points. */

@@ -38,9 +38,9 @@ export async function withKnownFailures(
   signal: AbortSignal,
   checkMs = CHECK_MS,
 ): Promise<Tested> {
-  const { suite, rows, status } = tested;
+  const { suite, rows, status, isFlooded } = tested;
   const { options } = suite;
-  if (signal.aborted || (options.bail && status === EXIT.failed)) return tested;
+  if (signal.aborted || isFlooded === true || (options.bail && status === EXIT.failed)) return tested;
   const { failing, passing } = await repeatKnown(io, suite, rows, signal);
   const failures = await saveFailures(io, suite, failing, { isRecorded: false, signal });
   if (failures.length > 0)

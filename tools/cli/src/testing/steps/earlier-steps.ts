@@ -17,21 +17,24 @@ import { explain } from '../explaining/failures.ts';
 import { earlyReport } from '../explaining/last-failures.ts';
 import { isNotImplemented } from '../report/pick-failure.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from '../plan/prepare.ts';
+import { exceedsCap, SCRIPT_CAP } from '../running/failure-search.ts';
 import { writeReports, type Tested } from '../results/results.ts';
 
-/** Runs those of these tests that the student didn't choose, with one seed, until one fails. */
+/** Runs those of these tests that the student didn't choose, with one seed, until one fails or floods. */
 export async function runUnchosen(
-  { suite: { loaded, options, keepers = [] }, rows }: Tested,
+  { suite: { loaded, options, keepers = [] }, rows, isFlooded }: Tested,
   tests: readonly string[],
   signal: AbortSignal,
 ): Promise<readonly Row[]> {
   const known = alwaysFailing(tests, rows);
+  const cap = isFlooded === true ? { maxEvents: SCRIPT_CAP } : {};
   const requests = tests
     .slice(0, known === undefined ? undefined : tests.indexOf(known.test))
-    .flatMap((test) => (rows.some((row) => row.test === test) ? [] : { test, seed: FIRST_SEED }));
+    .flatMap((test) => (rows.some((row) => row.test === test) ? [] : { test, seed: FIRST_SEED, ...cap }));
   if (requests.length === 0 || signal.aborted) return [];
   const settings = { parallel: options.jobs, bail: true, keepers, signal };
-  return (await runMany(engine, jobBase(loaded), requests, settings)).rows;
+  const outcome = await runMany(engine, jobBase(loaded), requests, settings);
+  return outcome.rows.filter((row) => !exceedsCap(cap, row));
 }
 
 /** A single run can make work look unbegun. Drops that explanation if the first test of the work passes. */
