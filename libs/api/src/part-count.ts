@@ -59,25 +59,52 @@ function partsOfText(length: number): number {
   return Math.floor(length / SHARING_LIMITS.textPerPart);
 }
 
-/** Counts a value's parts, but those of a shared array or object only once. It may stop as soon as it has `enough`. */
+/** The parts that a string or bytes count as. Any other value has none. */
+function textIn(value: unknown): number {
+  const isText = typeof value === 'string' || (typeof value === 'object' && value !== null && isBytes(value));
+  return isText ? partsOfText(value.length) : 0;
+}
+
+function isContainer(value: unknown): value is object {
+  if (typeof value !== 'object' || value === null) return false;
+  return Array.isArray(value) || isPlainPrototype(Object.getPrototypeOf(value));
+}
+
+/** An array's or object's own items, without holes, and the parts that its own text counts as. */
+interface Contents {
+  readonly items: readonly unknown[];
+  readonly text: number;
+}
+
+function contentsOf(container: object): Contents {
+  const items: unknown[] = Object.values(container);
+  let text = 0;
+  for (const item of items) text += textIn(item);
+  if (!Array.isArray(container)) for (const key of Object.keys(container)) text += textIn(key);
+  return { items, text };
+}
+
+/**
+ * Counts a value's parts, but those of a shared array or object only once. It may stop as soon as it has `enough`.
+ *
+ * A container's own text counts for each reference to that container. A store may have saved the same large entry as
+ * its reply to hundreds of clients, and must still be able to take a snapshot.
+ */
 function countOnce(value: unknown, enough: number): number {
-  const containers = new Set<object>();
-  let parts = 0;
+  const found = new Map<object, Contents>();
+  let parts = textIn(value);
   const visit = (one: unknown): void => {
-    if (typeof one === 'string') parts += partsOfText(one.length);
-    if (typeof one !== 'object' || one === null) return;
-    if (isBytes(one)) parts += partsOfText(one.length);
-    else if (Array.isArray(one) || isPlainPrototype(Object.getPrototypeOf(one))) containers.add(one);
+    if (parts >= enough || !isContainer(one)) return;
+    let contents = found.get(one);
+    if (contents === undefined) {
+      contents = contentsOf(one);
+      found.set(one, contents);
+      parts += contents.items.length;
+    }
+    parts += contents.text;
   };
   visit(value);
-  // A loop over a set also reaches the entries that it adds.
-  for (const container of containers) {
-    // Unlike a loop, this skips an array's holes.
-    const items = Object.values(container);
-    parts += items.length;
-    if (parts >= enough) break;
-    if (!Array.isArray(container)) Object.keys(container).forEach(visit);
-    items.forEach(visit);
-  }
+  // A loop over a map also reaches the entries that it adds.
+  for (const { items } of found.values()) items.forEach(visit);
   return parts;
 }

@@ -92,9 +92,9 @@ describe('a value with shared parts', () => {
 
   it.each([
     ['40 levels that each double it', doubled(40, 1)],
-    ['a few levels around a long text', doubled(12, 'a'.repeat(1e6))],
-    ['a few levels around many bytes', doubled(12, new Uint8Array(1e6))],
-    ['a few levels around a long key', doubled(12, { ['a'.repeat(1e6)]: 1 })],
+    ['a few levels around a long text', doubled(16, 'a'.repeat(1e5))],
+    ['a few levels around many bytes', doubled(16, new Uint8Array(1e5))],
+    ['a few levels around a long key', doubled(16, { ['a'.repeat(1e5)]: 1 })],
     ['one item past the limit', grid(1000, 1000)],
     ['an array with a billion holes', Object.assign([], { 1e9: 1 })],
   ])('is rejected by copyOf, sizeOf and encode: %s', (_, value) => {
@@ -108,5 +108,11 @@ describe('a value with shared parts', () => {
     ['more, if many keys have the same long value', Array(70).fill('a'.repeat(1 << 20))],
   ])('may have %s', (_, value) => {
     expect(sizeOf(copyOf(value))).toBe(encode(value).length);
+  });
+
+  it("may be a store's snapshot in which a thousand clients' replies have the same large entry", () => {
+    const entry = { value: 'a'.repeat(1 << 20), version: 1 };
+    const sessions = Array.from({ length: 1000 }, (_, id) => ({ id, reply: { entries: [entry] } }));
+    expect(sizeOf(copyOf({ entries: { key: entry }, sessions }))).toBeGreaterThan(1000 << 20);
   });
 });

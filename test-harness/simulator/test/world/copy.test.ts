@@ -126,8 +126,8 @@ describe('a value that expands when it is copied', () => {
 
   it.each([
     ['a number', 1],
-    ['a long text', 'a'.repeat(1e6)],
-    ['many bytes', new Uint8Array(1e6)],
+    ['a long text', 'a'.repeat(1e5)],
+    ['many bytes', new Uint8Array(1e5)],
   ])("is rejected, and the attempt counts as the code's work: %s, doubled 40 times", (_, core) => {
     const before = hostWork.steps;
     expect(() => copyValue(doubled(40, core), 'the batch')).toThrow('the batch has so many shared parts');
