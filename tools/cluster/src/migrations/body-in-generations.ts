@@ -16,14 +16,16 @@ export interface Body {
   readonly count: number;
   readonly isCounter: boolean;
   readonly members: readonly string[];
+  /** See `register-without-head.ts`. */
+  readonly register: string | undefined;
 }
 
 /** Reads one generation of a key. */
 export async function readBody(store: MergingStore, name: string, generation: number): Promise<Body> {
   const key = generation === 0 ? name : `${name}${SEPARATOR}${generation}`;
   const markKey = `${name}${SEPARATOR}mark ${generation}`;
-  const [{ count, members }, mark] = await Promise.all([store.read(key), store.read(markKey)]);
-  return { name, generation, key, count, members, isCounter: count !== 0 || mark.count > 0 };
+  const [{ count, members, value }, mark] = await Promise.all([store.read(key), store.read(markKey)]);
+  return { name, generation, key, count, members, register: value, isCounter: count !== 0 || mark.count > 0 };
 }
 
 /** Returns true if a body adds nothing to its key. */

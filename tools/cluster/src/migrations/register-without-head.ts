@@ -1,4 +1,5 @@
-import type { Head, MergingStore } from '../redis/merged-layout.ts';
+import type { Head } from '../redis/merged-layout.ts';
+import type { Body } from './body-in-generations.ts';
 
 /**
  * The first releases stored a Redis key under its own name, without a head. A counter or a set is then the body of
@@ -6,7 +7,6 @@ import type { Head, MergingStore } from '../redis/merged-layout.ts';
  *
  * This applies whenever a key has no head, and writes nothing: a write could win over a concurrent SET or DEL.
  */
-export async function headOfBareRegister(store: MergingStore, name: string): Promise<Head | undefined> {
-  const { value } = await store.read(name);
+export function headOfBareRegister({ register: value }: Body): Head | undefined {
   return value === undefined ? undefined : { generation: 1, reset: [], value };
 }

@@ -43,16 +43,16 @@ export class MergedKey {
   static async read(server: MergingServer, name: string): Promise<MergedKey> {
     const { store } = server;
     // Each read waits for the disk's pending writes, so start as many as possible at once.
-    const [ownHead, bareHead, { members }, { members: listed }] = await Promise.all([
+    const [ownHead, firstBody, { members }, { members: listed }] = await Promise.all([
       readHead(store, name),
-      headOfBareRegister(store, name),
+      readBody(store, name, 0),
       store.read(membersKey(name)),
       store.read(talliesKey(name)),
     ]);
-    const head = ownHead ?? bareHead ?? NO_HEAD;
+    const head = ownHead ?? headOfBareRegister(firstBody) ?? NO_HEAD;
     const counting = listed.filter((id) => !head.reset.includes(id));
     const [body, counts] = await Promise.all([
-      readBody(store, name, head.generation),
+      head.generation === 0 ? firstBody : readBody(store, name, head.generation),
       Promise.all(counting.map(async (id) => [id, (await store.read(tallyKey(name, id))).count] as const)),
     ]);
     const tallies = new Map(counts);
