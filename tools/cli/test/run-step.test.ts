@@ -48,7 +48,7 @@ describe('a step', () => {
   });
 
   test("doesn't look for a shorter run of a long script", async () => {
-    expect((await follow({ 'a 1': 15_000, 'a 2': 14_000 })).slice(0, 2)).toEqual(['a 1', 'report on a 1']);
+    expect((await follow({ 'a 1': 30_000, 'a 2': 29_000 })).slice(0, 2)).toEqual(['a 1', 'report on a 1']);
   });
 
   test('has the same runs and the same report, however many children finish in whatever order', async () => {
@@ -72,9 +72,10 @@ async function search(
 ) {
   const [log, heard, left] = [[] as string[], [] as Row[], [...ticks]];
   const runJob: Engine['runJob'] = async ({ runs }, onRow) => {
-    for (const { maxEvents = Infinity, ...run } of runs) {
+    for (const { maxEvents: cap = Infinity, stopsFlood, ...run } of runs) {
       for (let tick = left.pop() ?? 1; tick > 0; tick--) await Promise.resolve();
       const [status, events, eventsPerMs = 1] = outcomes[keyOf(run)] ?? ['pass', 10];
+      const maxEvents = stopsFlood === true && eventsPerMs > 10 ? Math.min(cap, 20_000) : cap;
       const isCut = events > maxEvents;
       log.push(isCut ? `${keyOf(run)} up to ${maxEvents}` : keyOf(run));
       const counters = { events: isCut ? maxEvents + 1 : events };
@@ -111,7 +112,10 @@ const length = fc.oneof(
 );
 const worlds: fc.Arbitrary<Outcomes> = fc.record(
   Object.fromEntries(
-    requests.map((run) => [keyOf(run), fc.tuple(fc.constantFrom('pass', 'pass', 'fail'), length)]),
+    requests.map((run) => [
+      keyOf(run),
+      fc.tuple(fc.constantFrom('pass', 'pass', 'fail'), length, fc.constantFrom(1, 40)),
+    ]),
   ),
 );
 const timing = fc.record({ children: fc.integer({ min: 1, max: 10 }), ticks: fc.array(fc.nat(60)) });
@@ -153,7 +157,8 @@ describe('a step with general tests', () => {
     await fc.assert(
       fc.asyncProperty(worlds, timing, fc.subarray(TESTS), async (outcomes, how, general) => {
         const { rows, heard } = await search(outcomes, { ...how, general });
-        expect(resultsOf(rows)).toEqual({ ...outcomes });
+        for (const [key, [status, events]] of Object.entries(outcomes))
+          expect(resultsOf(rows)[key]).toEqual([status, events]);
         expect(rows).toHaveLength(Object.keys(outcomes).length);
         expect(heard).toEqual(expect.arrayContaining([...rows]));
         expect(heard).toHaveLength(rows.length);
@@ -194,6 +199,11 @@ describe('a step with a flood', () => {
     expect(log.join(', ')).toBe('a 1 up to 20000, b 1, b 2, b 3, c 1, a 1, report on a 1');
   });
 
+  test('keeps the place of a script that is only long', async () => {
+    const { log } = await search({ 'a 1': ['fail', 100_000, 3], 'b 1': ['fail', 9] }, scripts);
+    expect(log.slice(0, 2)).toEqual(['a 1', 'report on a 1']);
+  });
+
   test('still starts with the general test that failed before the last save', async () => {
     const asked = requests.toSorted((a, b) => Number(b.test === 'c') - Number(a.test === 'c'));
     const { log } = await search({ 'c 1': ['fail', 9] }, { ...scripts, general: ['c'], asked });
@@ -202,7 +212,8 @@ describe('a step with a flood', () => {
 
   test.each([
     ['a busy script', [], 40, ['b 1 up to 20000']],
-    ['a long script', [], 1, ['b 1 up to 20000', 'c 1', 'c 2', 'c 3', 'b 1 up to 120000']],
+    ['a long script', [], 1, ['b 1 up to 120000']],
+    ['a busy general test', ['b'], 40, ['b 1 up to 20000']],
     ['a long general test', ['b'], 1, ['b 1 up to 120000']],
   ])("doesn't finish %s after the report", async (_, general, eventsPerMs, expected) => {
     const outcomes: Outcomes = { 'a 1': ['fail', 9], 'b 1': ['pass', 1e6, eventsPerMs] };

@@ -46,6 +46,8 @@ export interface RunOptions {
   readonly plan?: unknown;
   /** Fails the run after this many events. The test's own limit still applies. */
   readonly maxEvents?: number;
+  /** Fails the run in the same way as soon as `isFlood` holds. */
+  readonly stopsFlood?: boolean;
   /** Records a full trace. The hash is always computed. */
   readonly record?: boolean;
   /** Until this many events have run, the trace leaves out most of the repeated ones. */

@@ -35,5 +35,6 @@ export type { CodeHistory, CodeNote, CodeReporter } from './change-log.ts';
 export type { ChangeSite } from './watcher.ts';
 export { lineBeside, LineIndex, LINES_PER_FILE, MAX_SOURCE_CHARS, placeOfStack } from './source-lines.ts';
 export type { Action, LineChange, SourceFile, SourceLines, SourcePlace, StepLines } from './source-lines.ts';
+export { isFlood } from './flood.ts';
 export { thinningFor } from './thinning.ts';
 export { digitsOf, ReadBudget } from './read-budget.ts';

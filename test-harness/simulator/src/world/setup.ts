@@ -76,6 +76,7 @@ export function buildWorld(
     onNodeLook: options.onNodeLook,
   });
   world.census = onRepeat && new Census(onRepeat);
+  world.stopsFlood = options.stopsFlood === true;
   world.testFrames = options.testFrames;
   if (options.explore === true) world.novelty = new Novelty();
   if (options.listsActions === true) world.actionLog = new ActionLog(world);

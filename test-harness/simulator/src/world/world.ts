@@ -11,6 +11,7 @@ import type { Recorder } from '../trace/recorder.ts';
 import { StateRecorder } from '../trace/states.ts';
 import { cut } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent, type TraceKind } from '../trace/event.ts';
+import { isFlood } from '../trace/flood.ts';
 import { violationText } from '../trace/phrases.ts';
 import type { WhatIf } from './what-if.ts';
 import { TraceHash } from '../trace/hash.ts';
@@ -158,6 +159,8 @@ export class World {
   /** Set once a script has waited for a message by its name. */
   messageWaits: MessageWaits | undefined = undefined;
   /** See `RunOptions`. */
+  stopsFlood = false;
+  /** See `RunOptions`. */
   testFrames: RunOptions['testFrames'] = undefined;
   /** Counts the calls from code under test into the simulator. */
   readonly crossings = new Crossings();
@@ -302,10 +305,14 @@ export class World {
     const codeAndSource = (code << 16) ^ source;
     this.hash.add(this.nowUs, codeAndSource, detail);
     this.actionLog?.add('event', codeAndSource, detail);
-    if (this.sequence > this.limits.events) {
-      const lead = { kind: 'amount', unit: 'messages' } as const;
-      this.fail(broken('bounded work/events', { limit: this.limits.events }, { kind: 'budget', lead }));
-    }
+    if (this.sequence > this.limits.events) this.#failForEvents(this.limits.events);
+    else if (this.stopsFlood && isFlood(this.sequence, this.nowUs / 1000))
+      this.#failForEvents(this.sequence - 1);
+  }
+
+  #failForEvents(limit: number): void {
+    const lead = { kind: 'amount', unit: 'messages' } as const;
+    this.fail(broken('bounded work/events', { limit }, { kind: 'budget', lead }));
   }
 
   /** Ends the run with a violation, unless it has already ended. */

@@ -31,6 +31,28 @@ it('a message storm ends the run long before its budget is spent', async () => {
   expect(counters.messages).toBeLessThan(100_000);
 });
 
+it('a run that stops floods ends a loop of calls, and leaves a run that is only long as it is', async () => {
+  const runWith = (pauseMs: number, stopsFlood: boolean): Promise<RunResult> => {
+    const caller: ToyProgram = (host) => {
+      host.serve({ echo: () => 1 });
+      const again = (): void => {
+        void host.peer<{ echo(n: number): number }>('n2').echo(1);
+        host.clock.after(pauseMs, again);
+      };
+      if (host.id === 'n1') again();
+      return {};
+    };
+    return runSimulation({ ...toyRun(caller, (world) => world.sleep(7000 * pauseMs)), stopsFlood });
+  };
+  expect(await runWith(0.1, true)).toMatchObject({
+    verdict: { status: 'fail' },
+    counters: { events: 20_001 },
+  });
+  const long = await runWith(1, true);
+  expect(long.counters.events).toBeGreaterThan(20_001);
+  expect(long).toEqual(await runWith(1, false));
+});
+
 it("a thin recording keeps a storm's start, its end and the rarer calls, with their numbers", async () => {
   const storm: ToyProgram = (host) => {
     host.serve({ echo: () => 1, vote: () => 1 });

@@ -5,19 +5,17 @@
  * on their events, which rises until it reaches the shortest known failure. A run that ends within its cap is the same
  * as without one. A run that doesn't is thrown away, and starts again later.
  *
- * Code that floods the network makes some scripts very long, and it often passes them. So a script has a cap too. If it
- * exceeds that cap, it's postponed: it takes turns with the general tests, which come after all scripts.
+ * Code that floods the network makes some scripts very long, and it often passes them. So a script is stopped at a
+ * flood, and postponed: it takes turns with the general tests, which come after all scripts.
  */
 import { keyOf, type RunRequest } from '@lockstep/runs';
 import type { AskedRun, Row, TestInfo } from '@lockstep/test-harness/runner';
+import { isFlood } from '@lockstep/test-harness/trace';
 import { DEFAULT_SEEDS } from '../../terminal/seed-option.ts';
 import { isNotImplemented, lengthOf, shortestFailures } from '../report/pick-failure.ts';
 
 /** A script's runs are all alike. If one has this many events, the search for a shorter one isn't worth the wait. */
 const LONG_SCRIPT_EVENTS = 10_000;
-
-/** The cap of a script's first attempt. Correct code has more events in very few scripts. */
-export const SCRIPT_CAP = 20_000;
 
 /** The cap of a general test's first attempt. Correct code rarely has more events, so it rarely starts a run twice. */
 export const LONG_RUN_EVENTS = 120_000;
@@ -45,8 +43,8 @@ export class FailureSearch {
   readonly #exceeded = new Map<string, number>();
   /** A run's turn is its position among the runs of its test. */
   readonly #turns = new Map<string, number>();
-  /** For each script, the first turn that is known to exceed {@link SCRIPT_CAP}. */
-  readonly #firstLongTurn = new Map<string, number>();
+  /** For each script, the first turn that is known to be a flood. */
+  readonly #firstFloods = new Map<string, number>();
 
   constructor(requests: readonly RunRequest[], tests: readonly TestInfo[]) {
     this.#requests = requests;
@@ -65,10 +63,9 @@ export class FailureSearch {
 
   /** Notes the end of an attempt, and its row if it has one. */
   note(run: AskedRun, row: Row | undefined): void {
-    if (row !== undefined && exceedsCap(run, row)) this.#exceeded.set(keyOf(run), run.maxEvents ?? 0);
-    else this.#finished.set(keyOf(run), row);
-    const isLong = !this.#isGeneral(run) && (row?.counters.events ?? 0) > SCRIPT_CAP;
-    if (isLong && !this.#isPostponed(run)) this.#firstLongTurn.set(run.test, this.#turnOf(run));
+    if (row === undefined || !exceedsCap(run, row)) return void this.#finished.set(keyOf(run), row);
+    this.#exceeded.set(keyOf(run), row.counters.events - 1);
+    if (!this.#isGeneral(run) && !this.#isPostponed(run)) this.#firstFloods.set(run.test, this.#turnOf(run));
   }
 
   choose(): Choice {
@@ -92,9 +89,9 @@ export class FailureSearch {
     return places.sort((a, b) => a.position - b.position).map(({ run }) => run);
   }
 
-  /** A long run postpones its script's later seeds too, because they would exceed the same cap. */
+  /** A flood postpones its script's later seeds too, because they would probably flood as well. */
   #isPostponed(run: RunRequest): boolean {
-    return (this.#firstLongTurn.get(run.test) ?? Infinity) <= this.#turnOf(run);
+    return (this.#firstFloods.get(run.test) ?? Infinity) <= this.#turnOf(run);
   }
 
   #turnOf(run: RunRequest): number {
@@ -102,7 +99,7 @@ export class FailureSearch {
   }
 
   #withScriptCap(run: RunRequest): AskedRun {
-    return this.#isGeneral(run) || this.#isPostponed(run) ? run : { ...run, maxEvents: SCRIPT_CAP };
+    return this.#isGeneral(run) || this.#isPostponed(run) ? run : { ...run, stopsFlood: true };
   }
 
   /** Returns the choice as if no earlier run led to a failure. */
@@ -117,7 +114,7 @@ export class FailureSearch {
       return { row: shortest, needs: this.#attemptsUpTo(shortest.counters.events, run) };
     if (row.counters.events > LONG_SCRIPT_EVENTS) return { row, needs: [] };
     const open = this.#rivalsOf(run).filter((rival) => this.#mayFailWithin(LONG_SCRIPT_EVENTS, rival));
-    return { row: shortest, needs: open.map((rival) => ({ ...rival, maxEvents: SCRIPT_CAP })) };
+    return { row: shortest, needs: open.map((rival) => ({ ...rival, stopsFlood: true })) };
   }
 
   /** Before we wait for the end of a long run, its rivals get a chance to fail quickly. */
@@ -183,10 +180,10 @@ export class FailureSearch {
   }
 }
 
-/** True if the run was stopped at its cap. Its verdict then says nothing about the code. */
+/** True if the run was stopped at its cap or at a flood. Its verdict then says nothing about the code. */
 export function exceedsCap(
-  { maxEvents = Infinity }: Pick<AskedRun, 'maxEvents'>,
-  { counters }: Row,
+  { maxEvents = Infinity, stopsFlood = false }: Pick<AskedRun, 'maxEvents' | 'stopsFlood'>,
+  { counters: { events }, simulatedMs }: Row,
 ): boolean {
-  return counters.events > maxEvents;
+  return events > maxEvents || (stopsFlood && isFlood(events, simulatedMs));
 }

@@ -1,7 +1,7 @@
 import { keyOf, runMany, type Engine, type RunsOutcome } from '@lockstep/runs';
 import type { AskedRun, ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { exceedsCap, FailureSearch } from './failure-search.ts';
-import { isFlood, withFloodCap } from './floods.ts';
+import { FLOOD_CAP } from './floods.ts';
 import type { SuiteRun } from '../plan/prepare.ts';
 import type { LabOutcome, RunListeners } from '../plan/run-together.ts';
 
@@ -41,7 +41,7 @@ export async function runStep(engine: Engine, step: Step, options: StepOptions):
     };
     const settings = { keepers: [keeper], signal: ended, ...listeners, onRow };
     const outcome = await runMany(engine, job, [run], settings);
-    hasFlooded ||= outcome.rows.some(isFlood);
+    hasFlooded ||= outcome.rows.some((row) => exceedsCap(FLOOD_CAP, row));
     if (outcome.spentMs > RESTARTED_MS) slowTests.add(run.test);
     outcomes.push(outcome);
     rows.push(...outcome.rows.filter((row) => !exceedsCap(run, row)));
@@ -57,7 +57,7 @@ export async function runStep(engine: Engine, step: Step, options: StepOptions):
       const run = [...urgent, ...search.unfinished].find((one) => !running.has(keyOf(one)));
       if (run === undefined) return;
       const isSettled = rows.some((row) => row.test === run.test && settles(row));
-      const asked = stopsAtFlood && explaining !== undefined ? withFloodCap(run) : run;
+      const asked = stopsAtFlood && explaining !== undefined ? { ...run, ...FLOOD_CAP } : run;
       running.add(keyOf(run));
       search.note(asked, isSettled ? undefined : await attempt(asked, keeper));
       running.delete(keyOf(run));

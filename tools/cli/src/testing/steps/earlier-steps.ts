@@ -17,7 +17,8 @@ import { explain } from '../explaining/failures.ts';
 import { earlyReport } from '../explaining/last-failures.ts';
 import { isNotImplemented } from '../report/pick-failure.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from '../plan/prepare.ts';
-import { exceedsCap, SCRIPT_CAP } from '../running/failure-search.ts';
+import { exceedsCap } from '../running/failure-search.ts';
+import { FLOOD_CAP } from '../running/floods.ts';
 import { writeReports, type Tested } from '../results/results.ts';
 
 /** Runs those of these tests that the student didn't choose, with one seed, until one fails or floods. */
@@ -27,7 +28,7 @@ export async function runUnchosen(
   signal: AbortSignal,
 ): Promise<readonly Row[]> {
   const known = alwaysFailing(tests, rows);
-  const cap = isFlooded === true ? { maxEvents: SCRIPT_CAP } : {};
+  const cap = isFlooded === true ? FLOOD_CAP : {};
   const requests = tests
     .slice(0, known === undefined ? undefined : tests.indexOf(known.test))
     .flatMap((test) => (rows.some((row) => row.test === test) ? [] : { test, seed: FIRST_SEED, ...cap }));
