@@ -18,6 +18,8 @@ export {
 } from './bundle/index.ts';
 export type { BuildFolderOptions, BuildOutcome, Bundle, Program, ReferenceSources } from './bundle/index.ts';
 export { changedPlaces } from './bundle/changed-places.ts';
+export { noticesInBundle, noticesOf, noticesText, sortedNotices } from './bundle/notices.ts';
+export type { Notice } from './bundle/notices.ts';
 export { unexecutedLines } from './bundle/unexecuted-lines.ts';
 export type { LineRange } from './bundle/unexecuted-lines.ts';
 export { ChildKeeper } from './process/child-keeper.ts';

@@ -1,6 +1,6 @@
-import type { BuildOptions } from 'esbuild';
+import type { BuildOptions, Metafile } from 'esbuild';
 
 export declare function commandLineOfCheckout(): Promise<string>;
 export declare function bundleCommandLine(
   options?: BuildOptions,
-): Promise<{ files: [name: string, text: string][]; inputs: string[] }>;
+): Promise<{ files: [name: string, text: string][]; inputs: string[]; metafile: Metafile }>;

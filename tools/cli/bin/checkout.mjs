@@ -24,7 +24,7 @@ export async function commandLineOfCheckout() {
   return pathToFileURL(join(kept?.path ?? (await make(index)), 'main.mjs')).href;
 }
 
-/** Bundles the command line. Returns the bundle's files, including `main.mjs`, and the list of source files. */
+/** Bundles the command line. Returns the bundle's files, including `main.mjs`, its sources and its metafile. */
 export async function bundleCommandLine(options = {}) {
   const esbuild = await import('esbuild');
   const { outputFiles, metafile } = await esbuild.build({
@@ -56,7 +56,7 @@ export async function bundleCommandLine(options = {}) {
     ...options,
   });
   const files = outputFiles.map(({ path, text }) => [path.split(/[\\/]/).at(-1), text]);
-  return { files, inputs: Object.keys(metafile.inputs) };
+  return { files, inputs: Object.keys(metafile.inputs), metafile };
 }
 
 /** CommonJS packages load Node's modules with `require`. `url` is an expression for the URL of a file. */

@@ -43,6 +43,8 @@ describe('the package for the students of a course', () => {
     'tools/cli/bin/lockstep.mjs',
     'dist/programs/run-kv-3a22f1b185108d3a.json',
     'dist/programs/cli/main.mjs',
+    'dist/programs/THIRD-PARTY-NOTICES.txt',
+    'dist/lib/THIRD-PARTY-NOTICES.txt',
     'dist/lib/simulate.js',
     'dist/lib/types/libs/host/src/options.d.ts',
     'libs/api/src/host.ts',

@@ -1,4 +1,5 @@
 import { writeWhole } from '@lockstep/files';
+import { noticesOf } from '@lockstep/test-harness/runner';
 import { ownModule } from '../../../test-harness/runner/src/repo.ts';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { execFileSync } from 'node:child_process';
@@ -6,6 +7,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
+import { writeNotices } from './notices.ts';
 
 /** Each file in this folder is one import path of the package, such as `lockstep/raft`. */
 const EXPORTS = 'tools/editions/src/exports';
@@ -38,9 +40,10 @@ export async function compileLibraries(root: string, target: string): Promise<vo
   const entriesIn = (folder: string): string[] =>
     readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.ts') ? [`./${folder}/${name}`] : []));
   const [common, systems] = [entriesIn(EXPORTS), entriesIn(`${EXPORTS}/systems`)];
-  const options: BuildOptions = {
+  const options: BuildOptions & { metafile: true } = {
     absWorkingDir: root,
     bundle: true,
+    metafile: true,
     splitting: true,
     format: 'esm',
     platform: 'node',
@@ -48,9 +51,15 @@ export async function compileLibraries(root: string, target: string): Promise<vo
     external: ['esbuild', 'typescript'],
     tsconfigRaw: { compilerOptions: { useDefineForClassFields: false } },
   };
-  await build({ ...options, entryPoints: common, outdir: target, plugins: [requiredBuiltins] });
-  // The systems are solutions. They share no chunk with the rest, so that a course can leave their folder out.
-  await build({ ...options, entryPoints: systems, outdir: join(target, 'systems'), plugins: [sharedApi] });
+  const builds = await Promise.all([
+    build({ ...options, entryPoints: common, outdir: target, plugins: [requiredBuiltins] }),
+    // The systems are solutions. They share no chunk with the rest, so that a course can leave their folder out.
+    build({ ...options, entryPoints: systems, outdir: join(target, 'systems'), plugins: [sharedApi] }),
+  ]);
+  writeNotices(
+    target,
+    builds.flatMap(({ metafile }) => noticesOf(metafile, root)),
+  );
   const emitted = mkdtempSync(join(tmpdir(), 'lockstep-types-'));
   try {
     emitTypes(root, emitted);

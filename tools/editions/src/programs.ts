@@ -2,17 +2,27 @@ import { copyWhole, isTemporaryName, writeWhole } from '@lockstep/files';
 import { sitePrograms } from '@lockstep/cli/labs/site-programs';
 import { TYPES_PROGRAM } from '@lockstep/cli/testing/typecheck';
 import { lessonAsset, recordedLessons } from '@lockstep/site';
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { CLUSTER_PROGRAM, LOG_PROGRAM } from '@lockstep/cluster';
 import { MR_PROGRAM } from '@lockstep/mr';
-import { buildReference, bundleOf, discoverLabs, prebuiltReference } from '@lockstep/test-harness/runner';
+import {
+  buildReference,
+  bundleOf,
+  discoverLabs,
+  noticesInBundle,
+  noticesOf,
+  prebuiltReference,
+  REPO_ROOT,
+  type Notice,
+} from '@lockstep/test-harness/runner';
 import { PAGE_PROGRAM } from '@lockstep/viewer';
 import { readIndex } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
 import { BUILD_PROGRAM, labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
 import { bundleCommandLine } from '../../cli/bin/checkout.mjs';
 import { compileLibraries } from './libraries.ts';
+import { writeNotices } from './notices.ts';
 
 /** The folder of the prebuilt programs, relative to the package's root. */
 export const PROGRAMS = 'dist/programs';
@@ -29,9 +39,10 @@ const TOOLS = [BUILD_PROGRAM, MR_PROGRAM, CLUSTER_PROGRAM, LOG_PROGRAM, PAGE_PRO
 export async function makePrograms(root: string, ids?: readonly string[]): Promise<void> {
   const made = mkdtempSync(join(tmpdir(), 'lockstep-programs-'));
   try {
-    await collect(made, ids);
-    const { files } = await bundleCommandLine({ minifyWhitespace: true, legalComments: 'none' });
+    const inPrograms = await collect(made, ids);
+    const { files, metafile } = await bundleCommandLine({ minifyWhitespace: true, legalComments: 'none' });
     for (const [name, text] of files) writeWhole(join(made, 'cli', name), text, { isScratch: true });
+    writeNotices(made, [...inPrograms, ...noticesOf(metafile, REPO_ROOT)]);
     putInPlace(made, join(root, PROGRAMS));
   } finally {
     rmSync(made, { recursive: true, force: true });
@@ -62,8 +73,11 @@ function filesBelow(folder: string): string[] {
     .map((item) => relative(folder, join(item.parentPath, item.name)));
 }
 
-/** Builds what the cache lacks. It may also hold hidden tests, so only the programs named here leave it. */
-async function collect(folder: string, ids: readonly string[] | undefined): Promise<void> {
+/**
+ * Builds what the cache lacks. It may also hold hidden tests, so only the programs named here leave it. Returns the
+ * notices of their libraries.
+ */
+async function collect(folder: string, ids: readonly string[] | undefined): Promise<Notice[]> {
   const all = await discoverLabs();
   const labs = all.filter(({ id }) => ids?.includes(id) !== false);
   const programs = [
@@ -71,7 +85,8 @@ async function collect(folder: string, ids: readonly string[] | undefined): Prom
     ...all.map((lab) => labProgram(lab.id, lab.folder, [])),
     ...Object.values(sitePrograms(labs)),
   ];
-  for (const bundle of await Promise.all(programs.map(bundleOf))) copyProgram(bundle, folder);
+  const bundles = await Promise.all(programs.map(bundleOf));
+  for (const bundle of bundles) copyProgram(bundle, folder);
   for (const lesson of await recordedLessons(all, labs))
     writeWhole(join(folder, lessonAsset(lesson.id)), JSON.stringify(lesson), { isScratch: true });
   for (const lab of labs) {
@@ -79,6 +94,7 @@ async function collect(folder: string, ids: readonly string[] | undefined): Prom
     if (!built.ok) throw new Error(`can't build the reference of ${lab.id}: ${built.message}`);
     writeWhole(prebuiltReference(lab, folder), JSON.stringify(built.bundle), { isScratch: true });
   }
+  return bundles.flatMap((bundle) => noticesInBundle(readFileSync(bundle, 'utf8')));
 }
 
 /**

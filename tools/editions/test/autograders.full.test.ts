@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { join } from 'node:path';
 import { create } from 'tar';
 import { beforeAll, expect, test } from 'vitest';
-import { copyExample, emptyFolder, lockstep, packed, projectWith, run } from './installed.ts';
+import { copyExample, emptyFolder, lockstep, noticedIn, packed, projectWith, run } from './installed.ts';
 
 /** Classroom 50's runner refuses to download an autograder's folder that packs to more. */
 const CLASSROOM_50_BYTES = 10 * 1024 * 1024;
@@ -44,6 +44,7 @@ test("Gradescope's autograder installs itself, and grades by the settings on sec
   const env = { AUTOGRADER: root, PATH: `${join(root, 'bin')}:${process.env['PATH']}` };
   const setup = await run(root, 'bash', ['source/setup.sh'], env);
   expect(setup.status, setup.output).toBe(0);
+  expect(noticedIn(join(root, 'lockstep'))).toContain('commander');
 
   copyExample('raft/async-loops', join(root, 'submission'));
   const metadata = { created_at: '2026-10-02T10:00:00Z', users: [{ email: 'ann@x.edu' }] };

@@ -17,6 +17,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { z } from 'zod';
 import { userVariables } from '../../../test-harness/test/user-variables.ts';
 import { packLockstep } from '../src/index.ts';
+import { NOTICES } from '../src/notices.ts';
 
 /** An empty folder outside of the checkout. */
 export function emptyFolder(): string {
@@ -94,6 +95,16 @@ export function copyExample(example: string, target: string): string {
   mkdirSync(target, { recursive: true });
   cpSync(join(REPO_ROOT, 'examples/submissions', example), target, { recursive: true });
   return target;
+}
+
+/** Lists the libraries whose notices an installed package has. */
+export function noticedIn(project: string): string[] {
+  return ['dist/programs', 'dist/lib'].flatMap(
+    (folder) =>
+      readFileSync(join(project, 'node_modules/lockstep', folder, NOTICES), 'utf8').match(
+        /(?<=Library: )\S+/g,
+      ) ?? [],
+  );
 }
 
 /** All files below a folder with their sizes and times. */

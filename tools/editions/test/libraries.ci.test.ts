@@ -8,6 +8,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { compileLibraries } from '../src/libraries.ts';
+import { NOTICES } from '../src/notices.ts';
 import { emptyFolder, run } from './installed.ts';
 import { LIBRARIES, runSamples, samplesIn } from './samples.ts';
 
@@ -44,6 +45,18 @@ test('the package exports each entry, and its files by their paths', async () =>
     [...LIBRARIES, 'simulate'].sort(),
   );
   expect((await node(['-p', 'require("lockstep/package.json").name'])).output).toBe('lockstep\n');
+});
+
+test('each package that is bundled into the libraries has its notice', () => {
+  const folder = join(installed, 'dist/lib');
+  const code = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.js'))
+    .map((path) => readFileSync(join(folder, path), 'utf8'));
+  // The bundler puts each source's path above its code.
+  const bundled = code.join('').match(/(?<=^\/\/ .*node_modules\/)(@[^/]+\/)?[^/]+/gm) ?? [];
+  const listed = readFileSync(join(folder, NOTICES), 'utf8').match(/(?<=Library: )\S+/g) ?? [];
+  expect(listed.length).toBeGreaterThan(0);
+  expect(new Set(listed)).toEqual(new Set(bundled));
 });
 
 test("the first sample of each library's README runs on plain Node", () => runSamples(project));

@@ -12,6 +12,7 @@ import {
   hashesIn,
   install,
   lockstep,
+  noticedIn,
   packed,
   projectWith,
   run,
@@ -103,6 +104,8 @@ describe('the package, installed in an empty folder', () => {
     const hidden = ['--impl', 'class/ann', '--suite', 'hidden/hidden.ts', '--part', 'H', '--seeds', '1'];
     expect((await lockstep(project, 'test', 'raft', ...hidden)).output).toContain('1 of 1 test passed');
     expect(await lockstep(project, 'site', '--out', 'public', '--labs', 'kv')).toMatchObject({ status: 0 });
+    const licenses = filesBelow(join(project, 'public')).find((path) => path.includes('licenses-')) ?? '';
+    expect(readFileSync(licenses, 'utf8')).toContain('Marijn Haverbeke');
     expect(stateOf(join(project, 'node_modules/lockstep'))).toEqual(before);
   });
 
@@ -113,6 +116,7 @@ describe('the package, installed in an empty folder', () => {
     expect(await lockstep(teacher, 'course', course, '--labs', 'raft')).toMatchObject({ status: 0 });
     await install(course);
     await runSamples(course, COMMON);
+    for (const project of [teacher, course]) expect(noticedIn(project)).toContain('commander');
     const files = filesBelow(join(course, 'node_modules/lockstep/dist/lib'));
     expect(
       files.filter((path) => /createRaft|ReplicatedStateMachine/.test(readFileSync(path, 'utf8'))),
@@ -173,6 +177,7 @@ describe('the package, installed in an empty folder', () => {
     const graded = await lockstep(project, 'grade', 'class', '--lab', 'raft', '--seeds', '1');
     expect(graded.output).toContain('100 of 100 points');
     await runSamples(project, ['rsm', 'host']);
+    expect(noticedIn(project)).toContain('commander');
     await expectVitestToPass(project);
     if (hasGo) await expectGoToPass(project);
     if (hasGo) await expectGoFailureExplained(project);

@@ -16,6 +16,15 @@ test('the front page needs less than 300 kB in each language', async ({ open, si
   }
 });
 
+test("the front page leads to our license and to those of the site's libraries", async ({ open }) => {
+  const tab = await open();
+  await tab.click('Licenses');
+  await tab.page.locator('.licenses summary::-p-text(@codemirror/view)').click();
+  await tab.text('.licenses [open]', 'Marijn Haverbeke');
+  const libraries = (await textsOf(tab.page, '.licenses summary')).map((text) => text.split(' ')[0]);
+  expect(libraries).toEqual(expect.arrayContaining(['Lockstep', 'preact', 'typescript']));
+});
+
 test('a famous failure plays without scrolling, on a laptop and on a phone', async ({ open }) => {
   const tab = await open();
   await tab.text('.rule', 'The test fails');

@@ -56,6 +56,10 @@ test('a page is one small file that loads nothing', async () => {
   expect(page).not.toMatch(/(src|href)=/);
 });
 
+test('a page carries the license of the library that it embeds', async () => {
+  expect(await renderRunPage(view)).toMatch(/Copyright .* Jason Miller\s+Permission is hereby granted/);
+});
+
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
   test("draws a missed limit's profile, and goes to the messages of a row", { tags: 'ci' }, async () => {

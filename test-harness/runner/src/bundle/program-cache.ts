@@ -13,6 +13,7 @@ import {
 import { literalImports } from './entry-file.ts';
 import { keepOutput, renewIndex } from './keep-output.ts';
 import { digest, keptOutput, readIndex } from './kept-output.mjs';
+import { noticesComment, noticesOf } from './notices.ts';
 
 /** One of Lockstep's own programs, bundled from this repository into a single file. */
 export interface Program {
@@ -30,13 +31,16 @@ export interface Program {
   readonly options?: Pick<BuildOptions, 'format' | 'supported'>;
 }
 
+/** Raise this number when {@link build} makes something else from the same sources, or caches would hide that. */
+const BUILD_VERSION = 2;
+
 /**
  * Returns the path of the program's bundle, and builds it unless the cache is up to date. Safe to call from several
  * processes at once.
  */
 export async function bundleOf(program: Program): Promise<string> {
   // The key covers everything that affects the output, except for the sources.
-  const key = digest(JSON.stringify([program, bundlerVersion()])).slice(0, 16);
+  const key = digest(JSON.stringify([program, bundlerVersion(), BUILD_VERSION])).slice(0, 16);
   const name = `${program.name}-${key}`;
   const prebuilt = IS_CHECKOUT ? undefined : readIndex(join(PREBUILT_FOLDER, `${name}.json`));
   if (prebuilt !== undefined) return join(PREBUILT_FOLDER, prebuilt.output);
@@ -100,7 +104,7 @@ async function build(program: Program): Promise<Built> {
     .map((input) => repoPath(resolve(REPO_ROOT, input)));
   const footer =
     map === undefined ? '' : `function programSourceMap() { return ${JSON.stringify(map.text)}; }\n`;
-  return { code: file.text + footer, inputs };
+  return { code: file.text + footer + noticesComment(noticesOf(result.metafile, REPO_ROOT)), inputs };
 }
 
 /** Describes esbuild's first error, with its position. */

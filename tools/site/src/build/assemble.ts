@@ -1,7 +1,15 @@
-import { bundleOf, type Program } from '@lockstep/runner';
+import {
+  bundleOf,
+  noticesInBundle,
+  REPO_ROOT,
+  sortedNotices,
+  type Notice,
+  type Program,
+} from '@lockstep/runner';
 import { STYLE } from '@lockstep/viewer/style';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { FRAME_SCRIPT } from '../frame.ts';
 import { checkLowered } from './lower.ts';
 import { SITE_STYLE } from './style.ts';
@@ -33,11 +41,19 @@ export async function assembleSite(
     const js = readFileSync(await bundleOf(program), 'utf8');
     return [name, program.options?.supported === undefined ? js : checkLowered(name, js)];
   });
-  for (const [name, js] of await Promise.all(bundling)) add(name, js);
+  const bundles = new Map(await Promise.all(bundling));
+  for (const [name, js] of bundles) add(name, js);
+  add('licenses.json', JSON.stringify(noticesFor([...bundles.values()])));
   for (const [name, value] of data) add(name, JSON.stringify(value));
   const page = indexPage(paths);
   files.set('service-worker.js', serviceWorker(hashOf(page).slice(0, 12), Object.values(paths)));
   return files.set('index.html', page);
+}
+
+/** A teacher who publishes the site also passes on our own code, so our license comes first. */
+function noticesFor(bundles: readonly string[]): Notice[] {
+  const own = { library: 'Lockstep', text: readFileSync(join(REPO_ROOT, 'LICENSE'), 'utf8') };
+  return [own, ...sortedNotices(bundles.flatMap(noticesInBundle))];
 }
 
 function hashOf(text: string, encoding: 'hex' | 'base64' = 'hex'): string {

@@ -4,6 +4,7 @@ export const FRONT_STYLE = `
 .front > :not(dialog) { padding-inline: max(1rem, 50% - 37rem); }
 .front > section > h2 { font-size: 1.6rem; letter-spacing: -.02em; line-height: 1.2; margin: 3.5rem 0 .4rem; }
 .front > .hero + section > h2 { margin-top: 1.6rem; }
+.front > footer { margin-top: 3rem; font-size: 13px; } .front > footer a { color: var(--soft); }
 .kicker { margin: 0; font-size: 13px; font-weight: 600; color: var(--soft); }
 .hero { display: grid; gap: 0 3rem; padding-block: 2.2rem; border-bottom: 1px solid var(--line);
   grid-template: "pitch famous" auto "facts famous" auto / minmax(0, 5fr) minmax(0, 6fr);

@@ -30,6 +30,8 @@ a.primary { display: inline-block; padding: .4rem 1rem; margin-top: .4rem; }
 
 .home { overflow: auto; padding: 1.5rem max(1rem, 50% - 31rem) 3rem; }
 .home h1 { font-size: 1.8rem; line-height: 1.2; } .home h2 { font-size: 1.2rem; margin-top: 1.8rem; }
+.licenses details { padding: .4rem 0; border-bottom: 1px solid var(--line); }
+.licenses pre { margin: .6rem 0; white-space: pre-wrap; overflow-wrap: anywhere; font-size: 13px; }
 ${PLAYGROUND_STYLE}${FRONT_STYLE}
 .reading { line-height: 1.55; }
 .reading h1 { font-size: 1.6rem; } .reading h2 { font-size: 1.2rem; margin-top: 1.6rem; }

@@ -48,6 +48,9 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
         </div>
       </section>
       {demos.length > 0 && <Demos />}
+      <footer>
+        <a href="#/licenses">{say('Licenses')}</a>
+      </footer>
       {open && <RunDialog key={failure} shown={open} onClose={() => (location.hash = '#/')} />}
     </main>
   );

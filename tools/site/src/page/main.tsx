@@ -8,6 +8,7 @@ import { hasAsset, loadJson } from './assets.ts';
 import { SiteContext, useLoaded, useSite } from './context.ts';
 import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
+import { Licenses } from './licenses.tsx';
 import { Mounted } from './mounted.tsx';
 import { PlaygroundPage } from './playground/page.tsx';
 import { Questions, QuestionsLink } from './questions.tsx';
@@ -101,6 +102,7 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
   if (page === 'course' || page === 'go' || (page === SHORT_COURSE && stops.length > 0))
     return <DocumentPage key={page} name={page} anchor={name} />;
   if (page === QUESTIONS) return <Questions />;
+  if (page === 'licenses') return <Licenses />;
   if (page === 'playground') return <PlaygroundPage path={path} />;
   if (page === 'run') return <SharedPage key={hash} source={hash} />;
   if (page === 'file' && file !== undefined) return <SharedPage key={file} source={file} />;
