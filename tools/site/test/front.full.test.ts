@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { expect } from 'vitest';
 import { textsOf } from '../../viewer/test/browser.ts';
 import { pasteAll, testStep } from './student.ts';
@@ -5,15 +6,27 @@ import { testIn } from './visit.ts';
 
 const test = testIn('chromium');
 
-test('the front page needs less than 300 kB in each language', async ({ open, site }) => {
-  // The service worker would download the whole site.
-  site.files.delete('service-worker.js');
-  for (const language of ['en', 'zh-CN']) {
-    site.requests.length = 0;
+for (const language of ['en', 'zh-CN'])
+  test(`the front page needs less than 300 kB in ${language}`, async ({ open, site }) => {
+    // The service worker would download the whole site.
+    site.files.delete('service-worker.js');
     await (await open(`?lang=${language}`)).page.waitForSelector('.famous .packet');
     const sizes = site.requests.map((path) => Buffer.byteLength(site.files.get(path) ?? ''));
     expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(300_000);
-  }
+  });
+
+test('a lab loads what its first test needs before the student asks, and no file twice', async ({
+  openLab,
+  site,
+}) => {
+  site.files.delete('service-worker.js');
+  const tab = await openLab('?lang=en#/lab/raft/start');
+  await expect.poll(() => site.requests.join()).toContain('assets/lab-raft-');
+  expect(await testStep(tab)).toContain('0 passed, 1 failed');
+  expect(site.requests).toEqual([...new Set(site.requests)]);
+  const sizes = site.requests.map((path) => gzipSync(site.files.get(path) ?? '').length);
+  // That takes 1.6 seconds at 10 Mbit/s.
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(2_000_000);
 });
 
 test("the front page leads to our license and to those of the site's libraries", async ({ open }) => {

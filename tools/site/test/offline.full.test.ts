@@ -1,3 +1,4 @@
+import type { RequestListener } from 'node:http';
 import { expect } from 'vitest';
 import { downloaded, testStep, typeAtStart } from './student.ts';
 import { sourcesIn, type Hosted } from './tab.ts';
@@ -5,6 +6,11 @@ import { RAFTS, testIn, testWithFirefox } from './visit.ts';
 
 const test = testWithFirefox();
 const testInChromium = testIn('chromium');
+
+/** Counts the files in all caches. */
+const STORED = `caches.keys()
+  .then((names) => Promise.all(names.map(async (name) => (await caches.open(name)).keys())))
+  .then((lists) => lists.flat().length)`;
 
 test('after a visit to the first page, a lab works without the server', async ({ open, site }) => {
   const first = await open();
@@ -14,6 +20,33 @@ test('after a visit to the first page, a lab works without the server', async ({
   await tab.upload(...sourcesIn(`${RAFTS}/any-answer`));
   expect(await tab.run('A')).toContain('0 passed, 11 failed');
   await tab.timeline();
+});
+
+testInChromium('the offline copy waits while a page is loading a file', async ({ open, site }) => {
+  const [serve] = site.server.listeners('request') as RequestListener[];
+  let answer: (() => void) | undefined;
+  site.server.removeAllListeners('request').on('request', (request, response) => {
+    if (answer === undefined && request.url?.includes('en-course-') === true)
+      answer = () => serve?.(request, response);
+    else serve?.(request, response);
+  });
+  const tab = await open('?lang=en#/course');
+  // The service worker has asked for the lock, which the page still holds.
+  await tab.until(
+    `navigator.locks.query().then(({ pending }) => pending.some(({ mode }) => mode === 'exclusive'))`,
+  );
+  expect(await tab.read(STORED)).toBe(0);
+  answer?.();
+  await tab.text('.offline', 'Works offline');
+});
+
+testInChromium('an offline copy that fails leaves nothing in the storage', async ({ open, site }) => {
+  const last = [...site.files.keys()].find((path) => path.startsWith('assets/zh-CN-raft-')) ?? '';
+  site.files.delete(last);
+  const tab = await open('?lang=en#/course');
+  await expect.poll(() => site.requests).toContain(last);
+  await tab.until('navigator.serviceWorker.getRegistration().then((found) => !found?.installing)');
+  expect([await tab.read(STORED), await tab.text('.offline')]).toEqual([0, '']);
 });
 
 test('a lab opens while the server answers 503', async ({ open, openLab, site }) => {

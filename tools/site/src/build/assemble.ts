@@ -10,6 +10,7 @@ import { STYLE } from '@lockstep/viewer/style';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DOWNLOAD_LOCK } from '../download-lock.ts';
 import { FRAME_SCRIPT } from '../frame.ts';
 import { checkLowered } from './lower.ts';
 import { SITE_STYLE } from './style.ts';
@@ -93,6 +94,9 @@ ${GENERATOR}
  * because the server may no longer have the old files. Until then, the old worker also serves the new version's
  * cache. A worker deletes the other caches only if no newer one is on its way. Other pages below the site's path may
  * belong to another course, so the worker leaves them alone.
+ *
+ * The worker downloads a few files at a time, and only while no page is loading any. It stores the page last, so a
+ * cache that has the page is complete. If the browser ends the worker early, the next one continues.
  */
 function serviceWorker(version: string, paths: readonly string[]): string {
   return `const PREFIX = 'lockstep ' + registration.scope + ' ';
@@ -109,8 +113,31 @@ const page = async (request) => {
   const response = await fetch(request).catch(() => undefined);
   return response?.status < 500 ? response : ((await cached('./')) ?? response ?? Response.error());
 };
-oninstall = (event) =>
-  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll([new Request('./', { cache: 'reload' }), ...FILES])));
+const pagesAreIdle = async () => {
+  const isPageLoading = ({ name, mode }) => name === '${DOWNLOAD_LOCK}' && mode === 'shared';
+  while ((await navigator.locks?.query())?.held.some(isPageLoading))
+    await navigator.locks.request('${DOWNLOAD_LOCK}', () => {});
+};
+const fill = async (cache) => {
+  const index = await fetch('./', { cache: 'reload' });
+  if (!index.ok) throw new Error('the server answered ' + index.status);
+  const stored = new Set((await cache.keys()).map(({ url }) => url));
+  const missing = FILES.filter((path) => !stored.has(new URL(path, location).href));
+  while (missing.length > 0) {
+    await pagesAreIdle();
+    await cache.addAll(missing.splice(0, 3));
+  }
+  await cache.put('./', index);
+};
+const install = async () => {
+  const cache = await caches.open(CACHE);
+  await fill(cache).catch(async (error) => {
+    // The storage may be full, and the student's work needs it more.
+    if ((await cache.match('./', { ignoreVary: true })) === undefined) await caches.delete(CACHE);
+    throw error;
+  });
+};
+oninstall = (event) => event.waitUntil(install());
 onactivate = (event) =>
   event.waitUntil(
     caches.keys().then((names) => {

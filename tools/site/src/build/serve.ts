@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { extname } from 'node:path';
+import { constants, gzip } from 'node:zlib';
+import { ASSETS } from './assemble.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -31,12 +33,19 @@ export async function serveSite(
     const [asked = ''] = url.split('?');
     const path = asked.startsWith(base) ? asked.slice(base.length) || 'index.html' : '';
     const content = files.get(path);
-    const type = `${TYPES[extname(path)] ?? 'text/plain'}; charset=utf-8`;
-    response.writeHead(content === undefined ? 404 : 200, {
-      'content-type': type,
-      'cache-control': 'no-cache',
-    });
-    response.end(content);
+    if (content === undefined) return void response.writeHead(404, { 'cache-control': 'no-cache' }).end();
+    response.setHeader('content-type', `${TYPES[extname(path)] ?? 'text/plain'}; charset=utf-8`);
+    // An asset's name has a hash of its content. The page asks for each script twice; see `loadModule`.
+    response.setHeader(
+      'cache-control',
+      path.startsWith(`${ASSETS}/`) ? 'private, max-age=86400' : 'no-cache',
+    );
+    response.setHeader('vary', 'accept-encoding');
+    if (!/\bgzip\b/.test(String(headers['accept-encoding']))) return void response.end(content);
+    // A tunnel may be slow. Without one, a higher level would cost more time than it saves.
+    gzip(content, { level: constants.Z_BEST_SPEED }, (error, zipped) =>
+      error === null ? response.setHeader('content-encoding', 'gzip').end(zipped) : response.end(content),
+    );
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');
   return server;

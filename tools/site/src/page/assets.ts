@@ -1,9 +1,13 @@
 import { say } from '@lockstep/viewer/page/words';
+import { DOWNLOAD_LOCK } from '../download-lock.ts';
 
 /** Maps the name of each file to its path. The paths contain a content hash. */
 const PATHS: Readonly<Record<string, string>> = JSON.parse(
   document.getElementById('assets')?.textContent ?? '{}',
 );
+
+/** One file often leads to the next, so the offline copy waits this much longer. */
+const QUIET_MS = 2_000;
 
 const texts = new Map<string, Promise<string>>();
 
@@ -31,9 +35,17 @@ export function loadText(name: string): Promise<string> {
     texts.delete(name);
     throw new Error(say("Couldn't load {1}. Check your connection and reload the page.", name));
   };
-  const loading = texts.get(name) ?? download();
+  const loading = texts.get(name) ?? withPriority(download());
   texts.set(name, loading);
   return loading;
+}
+
+/** Keeps the offline copy from competing with a download. The download itself never waits for the lock. */
+function withPriority(download: Promise<string>): Promise<string> {
+  const quiet = Promise.allSettled([download]).then(() => new Promise((end) => setTimeout(end, QUIET_MS)));
+  // Without HTTPS or storage there are no locks, but no offline copy either.
+  navigator.locks?.request(DOWNLOAD_LOCK, { mode: 'shared' }, () => quiet).catch(() => undefined);
+  return download;
 }
 
 /** Loads a JSON file that our own build wrote. */

@@ -2,9 +2,10 @@
 import { setWords } from '@lockstep/viewer/page/words';
 import { render, type VNode } from 'preact';
 import { stopId, type LabContent, type LabSummary } from '../../formats.ts';
-import { loadJson } from '../assets.ts';
+import { loadJson, loadText } from '../assets.ts';
 import { SiteContext, useLoaded, useSite, type Site } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
+import { loadCompiler } from '../runner.ts';
 import { questionContent } from './one-step.ts';
 import { stepPages } from './outline.ts';
 import { LAB_STYLE } from './style.ts';
@@ -53,8 +54,20 @@ function Lab({ lab, anchor, isStop, question }: Address): VNode {
       steps.find(({ id }) => id === before)?.after ?? whole.starter,
     );
   };
-  const { value, error } = useLoaded(() => Promise.all([loadOwn(), ...layers.map(load)]), []);
+  const { value, error } = useLoaded(async () => {
+    const contents = await Promise.all([loadOwn(), ...layers.map(load)]);
+    // The part of the page that needs a file tries again, and reports a failure.
+    loadAhead(lab.id, language).catch(() => undefined);
+    return contents;
+  }, []);
   if (value === undefined) return <Waiting error={error} />;
   const [content, ...below] = value;
   return <Workbench lab={lab} anchor={anchor} content={content} below={below} />;
+}
+
+/** Loads what the first test needs, in the order of use, so that the connection never waits for the page. */
+async function loadAhead(lab: string, language: string): Promise<void> {
+  await Promise.all([loadText('editor.js'), loadText(`${language}/types.json`)]);
+  await loadCompiler();
+  await loadText(`lab-${lab}.js`);
 }
