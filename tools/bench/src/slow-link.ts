@@ -4,6 +4,9 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 /** The connections take turns in pieces of this size, so that they share the link as TCP would. */
 const PACKET_BYTES = 1_460;
 
+/** A server may close its connection long before its data has crossed the link. This follows the last packet. */
+const END = Buffer.alloc(0);
+
 /** A link's download speed and its delay. */
 export interface Speed {
   readonly mbitPerSecond: number;
@@ -31,7 +34,8 @@ export async function slowLink(port: number, { mbitPerSecond, roundTripMs }: Spe
       if (busyUntil > performance.now()) return;
       const packet = packets.shift();
       if (packet === undefined) continue;
-      client.write(packet);
+      if (packet === END) client.end();
+      else client.write(packet);
       received += packet.length;
       busyUntil += (packet.length * 8) / (mbitPerSecond * 1_000);
       // This moves the client to the end of the line, where the loop meets it again.
@@ -61,7 +65,8 @@ export async function slowLink(port: number, { mbitPerSecond, roundTripMs }: Spe
       client.destroy();
       upstream.destroy();
     };
-    for (const socket of [client, upstream]) socket.on('close', end).on('error', end);
+    upstream.on('end', () => packets.push(END)).on('error', end);
+    client.on('close', end).on('error', end);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {
