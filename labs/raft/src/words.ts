@@ -395,6 +395,8 @@ const ENGLISH = {
     'The servers sent {value} bytes while a follower caught up. The limit is {limit}.',
   'bound/too many calls/calls to elect the first leader':
     'The servers made {value} calls, including heartbeats, before the test saw a leader. The limit is {limit}.',
+  'bound/too many calls/calls for 12 commands':
+    'The servers made {value} calls to commit twelve commands. The limit is {limit}.',
   'bound/too many calls/calls in an idle second':
     'The idle cluster made {value} calls per second. The limit is {limit}.',
   'bound/too many calls/extra calls per idle second': [
