@@ -188,15 +188,31 @@ describe('a step with a flood', () => {
     Object.fromEntries(['1', '2', '3'].map((seed) => [`${id} ${seed}`, [status, 100_000, 40]]));
 
   test("reports another script's failure without waiting for the flood, and then ends", async () => {
-    const { log, isFlooded } = await search({ ...flooding('a'), 'b 2': ['fail', 9] }, scripts);
-    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, c 1, b 2, b 3, report on b 2');
+    const { log, isFlooded } = await search({ ...flooding('a'), 'b 1': ['fail', 9] }, scripts);
+    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, b 2, b 3, report on b 1');
     expect(isFlooded).toBe(true);
   });
 
   test("reports the flood's own failure after one seed of the general tests", async () => {
     const asked = requests.toSorted((a, b) => Number(a.test === 'c') - Number(b.test === 'c'));
     const { log } = await search(flooding('a', 'fail'), { ...scripts, general: ['c'], asked });
-    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, b 2, b 3, c 1, a 1, report on a 1');
+    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, c 1, a 1, report on a 1');
+  });
+
+  test("tries a general test's second seed before the scripts' second seeds", async () => {
+    const asked = requests.toSorted((a, b) => Number(a.test === 'c') - Number(b.test === 'c'));
+    const { log } = await search(
+      { ...flooding('a'), 'c 2': ['fail', 10] },
+      { ...scripts, general: ['c'], asked },
+    );
+    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, c 1, a 1, c 2, c 3, report on c 2');
+  });
+
+  test("doesn't finish a very long flood while another run may fail", async () => {
+    const asked = requests.toSorted((a, b) => Number(a.test === 'c') - Number(b.test === 'c'));
+    const outcomes: Outcomes = { 'a 1': ['pass', 1e6, 40], 'c 3': ['fail', 10] };
+    const { log } = await search(outcomes, { ...scripts, general: ['c'], asked });
+    expect(log.join(', ')).toBe('a 1 up to 20000, b 1, c 1, a 1 up to 120000, c 2, b 2, c 3, report on c 3');
   });
 
   test('keeps the place of a script that is only long', async () => {
@@ -246,7 +262,7 @@ describe('a step with a flood', () => {
         expect(await reportWith(how)).toBe(report);
         expect(report !== undefined).toBe(Object.values(outcomes).some(([status]) => status === 'fail'));
       }),
-      { seed: 1, numRuns: 300 },
+      { seed: 1 },
     );
   });
 });

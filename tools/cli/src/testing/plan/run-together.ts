@@ -17,6 +17,8 @@ export interface LabOutcome extends Pick<RunsOutcome, 'rows' | 'defects' | 'inte
 export interface RunListeners extends Pick<RunJobOptions, 'onRepeat'> {
   readonly onStart?: (run: RunRequest) => void;
   readonly onRow: (row: Row) => void;
+  /** A step has stopped this run without a result, and may start it again later. */
+  readonly onStop?: (run: RunRequest) => void;
   /** A step's other runs wait for this, which explains the failure to start with. */
   readonly onFirstFailure?: (row: Row) => Promise<void>;
 }

@@ -6,7 +6,8 @@
  * as without one. A run that doesn't is thrown away, and starts again later.
  *
  * Code that floods the network makes some scripts very long, and it often passes them. So a script is stopped at a
- * flood, and postponed: it takes turns with the general tests, which come after all scripts.
+ * flood, and postponed: it takes turns with the general tests, which come after all scripts. If it then exceeds their
+ * cap too, it comes last.
  */
 import { keyOf, type RunRequest } from '@lockstep/runs';
 import type { AskedRun, Row, TestInfo } from '@lockstep/test-harness/runner';
@@ -17,7 +18,7 @@ import { isNotImplemented, lengthOf, shortestFailures } from '../report/pick-fai
 /** A script's runs are all alike. If one has this many events, the search for a shorter one isn't worth the wait. */
 const LONG_SCRIPT_EVENTS = 10_000;
 
-/** The cap of a general test's first attempt. Correct code rarely has more events, so it rarely starts a run twice. */
+/** The cap of a general test's first attempt, and of a postponed script's. Correct code rarely has more events. */
 export const LONG_RUN_EVENTS = 120_000;
 
 /** The search for a shorter failure starts with this cap, and multiplies it in each round. */
@@ -43,8 +44,8 @@ export class FailureSearch {
   readonly #exceeded = new Map<string, number>();
   /** A run's turn is its position among the runs of its test. */
   readonly #turns = new Map<string, number>();
-  /** For each script, the first turn that is known to be a flood. */
-  readonly #firstFloods = new Map<string, number>();
+  readonly #turnEnds: number[] = [];
+  readonly #postponed = new Set<string>();
 
   constructor(requests: readonly RunRequest[], tests: readonly TestInfo[]) {
     this.#requests = requests;
@@ -65,7 +66,7 @@ export class FailureSearch {
   note(run: AskedRun, row: Row | undefined): void {
     if (row === undefined || !exceedsCap(run, row)) return void this.#finished.set(keyOf(run), row);
     this.#exceeded.set(keyOf(run), row.counters.events - 1);
-    if (!this.#isGeneral(run) && !this.#isPostponed(run)) this.#firstFloods.set(run.test, this.#turnOf(run));
+    if (!this.#isGeneral(run)) this.#postponeFrom(run);
   }
 
   choose(): Choice {
@@ -78,28 +79,49 @@ export class FailureSearch {
     return { needs };
   }
 
-  /** Moves each postponed run behind all scripts, and behind the general tests' runs of the same turn. */
   #inOrder(): RunRequest[] {
     const places = this.#requests.map((run, position) => {
       if (!this.#isPostponed(run)) return { run, position };
-      const precedes = (other: RunRequest): boolean =>
-        !this.#isGeneral(other) || this.#turnOf(other) <= this.#turnOf(run);
-      return { run, position: this.#requests.findLastIndex(precedes) + 0.5 };
+      if (this.#isLast(run)) return { run, position: this.#requests.length };
+      return { run, position: this.#endOfTurn(this.#turnOf(run)) + 0.5 };
     });
     return places.sort((a, b) => a.position - b.position).map(({ run }) => run);
   }
 
-  /** A flood postpones its script's later seeds too, because they would probably flood as well. */
+  /** Returns the last position of a script, or of a general test's run up to this turn. */
+  #endOfTurn(turn: number): number {
+    const precedes = (run: RunRequest): boolean => !this.#isGeneral(run) || this.#turnOf(run) <= turn;
+    return (this.#turnEnds[turn] ??= this.#requests.findLastIndex(precedes));
+  }
+
+  /** Postpones a flood, and the later turns of all scripts. Code that floods is slow in most of them. */
+  #postponeFrom(flood: RunRequest): void {
+    this.#postponed.add(keyOf(flood));
+    const later = this.#requests.slice(this.#requests.findIndex((run) => keyOf(run) === keyOf(flood)));
+    for (const run of later)
+      if (!this.#isGeneral(run) && this.#turnOf(run) > this.#turnOf(flood)) this.#postponed.add(keyOf(run));
+  }
+
   #isPostponed(run: RunRequest): boolean {
-    return (this.#firstFloods.get(run.test) ?? Infinity) <= this.#turnOf(run);
+    return this.#postponed.has(keyOf(run));
   }
 
   #turnOf(run: RunRequest): number {
     return this.#turns.get(keyOf(run)) ?? 0;
   }
 
+  /** True if a postponed run is very long, or if an earlier turn of its script is. */
+  #isLast(run: RunRequest): boolean {
+    const earlier = this.#rivalsOf(run).slice(0, this.#turnOf(run));
+    return [...earlier, run].some(
+      (one) => this.#isPostponed(one) && this.#leastEventsOf(one) > LONG_RUN_EVENTS,
+    );
+  }
+
   #withScriptCap(run: RunRequest): AskedRun {
-    return this.#isGeneral(run) || this.#isPostponed(run) ? run : { ...run, stopsFlood: true };
+    if (this.#isGeneral(run)) return run;
+    if (!this.#isPostponed(run)) return { ...run, stopsFlood: true };
+    return this.#isLast(run) ? run : { ...run, maxEvents: LONG_RUN_EVENTS };
   }
 
   /** Returns the choice as if no earlier run led to a failure. */
@@ -164,7 +186,7 @@ export class FailureSearch {
 
   /** Returns how many events a run has at least, as far as we know. */
   #leastEventsOf(run: RunRequest): number {
-    return this.#rowOf(run)?.counters.events ?? (this.#exceeded.get(keyOf(run)) ?? 0) + 1;
+    return Math.max(this.#rowOf(run)?.counters.events ?? 0, (this.#exceeded.get(keyOf(run)) ?? 0) + 1);
   }
 
   #isGeneral({ test }: RunRequest): boolean {

@@ -24,7 +24,7 @@ export interface StepOptions extends RunListeners {
  * Hands out a step's runs one by one, and pauses for `onFirstFailure` as soon as the failure to start with is known.
  */
 export async function runStep(engine: Engine, step: Step, options: StepOptions): Promise<LabOutcome> {
-  const { keepers, signal, settles, stopsAtFlood, onFirstFailure, ...listeners } = options;
+  const { keepers, signal, settles, stopsAtFlood, onFirstFailure, onStop, ...listeners } = options;
   const search = new FailureSearch(step.requests, step.tests);
   const running = new Set<string>();
   const slowTests = new Set<string>();
@@ -37,7 +37,8 @@ export async function runStep(engine: Engine, step: Step, options: StepOptions):
   const attempt = async (run: AskedRun, keeper: ChildKeeper): Promise<Row | undefined> => {
     const job = { ...step.base, earlier: [...rows], tellLoops: slowTests.has(run.test) };
     const onRow = (row: Row): void => {
-      if (!exceedsCap(run, row)) listeners.onRow(row);
+      if (exceedsCap(run, row)) onStop?.(run);
+      else listeners.onRow(row);
     };
     const settings = { keepers: [keeper], signal: ended, ...listeners, onRow };
     const outcome = await runMany(engine, job, [run], settings);

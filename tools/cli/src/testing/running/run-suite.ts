@@ -56,6 +56,7 @@ export async function runSuite(
     running.set(keyOf(run), run);
     progress.doing(oldest());
   };
+  const onStop = (run: RunRequest): void => void running.delete(keyOf(run));
   const onRow = (row: Row): void => {
     running.delete(keyOf(row));
     if (isCostlyFailure(suite, row))
@@ -81,7 +82,8 @@ export async function runSuite(
       : undefined;
   try {
     const graded = replacingVoidRuns(suite, awaitRuns, signal, (more) => progress.planned(more));
-    const outcome = await thenOwnTests(suite, graded, signal)({ onStart, onRow, onRepeat, onFirstFailure });
+    const listeners = { onStart, onStop, onRow, onRepeat, onFirstFailure };
+    const outcome = await thenOwnTests(suite, graded, signal)(listeners);
     keepCosts(loaded.lab.id, outcome.rows);
     return outcome;
   } finally {
