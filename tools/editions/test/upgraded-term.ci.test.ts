@@ -54,7 +54,9 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
 
   cpSync(join(cwd, 'class/ann'), join(home, 'work/raft'), { recursive: true });
   const step = await student('test log --step 4.1 --seeds 1 --jobs 1');
-  expect(step.status, step.output).toBe(0);
+  expect(step.output).toContain('1 of 1 test passed');
+  // In a course that tests Ann's missing vote, step 2 holds her back.
+  expect(step.status, step.output).toBe(points['election'] === 20 ? 0 : 1);
 
   for (const [name, expected] of Object.entries(points)) {
     const { output } = await student(`test ${name} --seed ${graderSeed(0)} --jobs 1 --json home.json`);
