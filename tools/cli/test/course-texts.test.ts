@@ -58,10 +58,12 @@ describe('a course in Go', () => {
 
   test('links only to pages and headings that it has', () => {
     const links = goPages.flatMap((path) =>
-      (inGo.read(path).match(/(?<=\]\()(?!https:)[^)]+/g) ?? []).map((link) => posix.join(path, '..', link)),
+      (inGo.read(path).match(/(?<=\]\()(?!https:)[^)]+/g) ?? []).map((link) =>
+        link.startsWith('#') ? path + link : posix.join(path, '..', link),
+      ),
     );
     const anchorsOf = (page: string): string[] =>
-      (inGo.read(page).match(/(?<=^## ).*/gm) ?? []).map(
+      (inGo.read(page).match(/(?<=^##+ ).*/gm) ?? []).map(
         (heading) => `${page}#${heading.toLowerCase().replaceAll('`', '').replaceAll(' ', '-')}`,
       );
     const targets = [...inGo.texts.keys()].flatMap((page) => [page, ...anchorsOf(page)]);
