@@ -7,13 +7,14 @@ export interface Cost {
   readonly cpu: number;
 }
 
-/** Runs a shell command, and measures it with bash's `time`. */
-export function timed(command: string): Promise<Cost> {
+/** Runs a shell command, and measures it with bash's `time`. `onStart` receives the shell's process id. */
+export function timed(command: string, onStart?: (pid: number) => void): Promise<Cost> {
   return new Promise((resolve, reject) => {
     const child = spawn('bash', ['-c', `TIMEFORMAT='cost %R %U %S'; time { ${command}; }`], {
       env: { ...process.env, LC_ALL: 'C' },
       stdio: ['ignore', 'ignore', 'pipe'],
     });
+    if (child.pid !== undefined) onStart?.(child.pid);
     let said = '';
     child.stderr.on('data', (chunk) => (said += String(chunk)));
     child.on('close', (status) => {

@@ -9,13 +9,15 @@ export interface Usage extends Cost {
 /** Bash's `time` misses the processes in a sandbox, so this looks at the processes that start from now on. */
 export class ProcessSampler {
   mib = 0;
+  /** Only this process's descendants count. */
+  root = process.pid;
   readonly #earlier = descendants(process.pid);
   readonly #cpuMs = new Map<number, number>();
   #timer = this.#sampleAfter(10);
 
   /** Returns their CPU time so far, in seconds. */
   sample(): number {
-    const all = descendants(process.pid).filter((pid) => !this.#earlier.includes(pid));
+    const all = descendants(this.root).filter((pid) => !this.#earlier.includes(pid));
     for (const pid of all) this.#cpuMs.set(pid, countsOf(pid)?.ownMs ?? this.#cpuMs.get(pid) ?? 0);
     this.mib = Math.max(this.mib, sum(all.map(kibOf)) / 1024);
     return sum([...this.#cpuMs.values()]) / 1000;
@@ -34,10 +36,10 @@ export class ProcessSampler {
   }
 }
 
-/** Like {@link timed}, but includes the processes in a sandbox. */
+/** Like {@link timed}, but includes the processes in a sandbox. Several commands may run at once. */
 export async function sampled(command: string): Promise<Usage> {
   const sampler = new ProcessSampler();
-  const { wall, cpu } = await timed(command).finally(() => sampler.stop());
+  const { wall, cpu } = await timed(command, (pid) => (sampler.root = pid)).finally(() => sampler.stop());
   return { wall, cpu: Math.max(cpu, sampler.sample()), mib: sampler.mib };
 }
 
