@@ -73,7 +73,7 @@ function acceptMissingTimes(cwd: string, assignment: string): void {
 
 const GRADE = ['grade', 'class', '--config', 'grading.yaml', '--jobs', '1'];
 
-// Omar passes all 8 runs. Jane fails hers, and has an override.
+// Omar passes all 8 runs. Jane fails hers, so each of her 4 tests stops after one. She has an override.
 describe('a term that 1.9.0 graded', () => {
   const [SAMPLE, OUT] = ['released-term-0692f385e', 'results/lab3a'];
   const regrade = (cwd: string) => lockstep([...GRADE, '--assignment', 'lab3a'], { cwd });
@@ -86,7 +86,7 @@ describe('a term that 1.9.0 graded', () => {
     expect(out).toMatch(/jdoe +held → 1 .*\nokhan +held → 25 /);
     expect(out + err).not.toContain('--update');
     expect(grades(cwd, OUT)).toEqual(grades(join(FIXTURES, SAMPLE), OUT));
-    expect(executed(cwd, OUT)).toEqual(Array(8).fill('fail'));
+    expect(executed(cwd, OUT)).toEqual(Array(4).fill('fail'));
     expect(readFileSync(join(cwd, OUT, 'report.html'), 'utf8')).toContain(`Lockstep ${manifest.version}.`);
 
     appendFileSync(join(cwd, 'overrides.csv'), 'okhan,total,20,Copied a function\n');
@@ -94,7 +94,7 @@ describe('a term that 1.9.0 graded', () => {
     expect(overridden.out).toMatch(/okhan +25 → 20 +by hand: Copied a function[^]*1 result of 2 changed/);
     expect(overridden.out).toContain(`The former results are in ${join(OUT, 'earlier/2')}.`);
     expect(grades(cwd, `${OUT}/earlier/2`)).toEqual(grades(join(FIXTURES, SAMPLE), OUT));
-    expect(executed(cwd, OUT)).toHaveLength(8);
+    expect(executed(cwd, OUT)).toHaveLength(4);
   });
 });
 

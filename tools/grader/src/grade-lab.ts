@@ -2,6 +2,7 @@ import {
   assess,
   costOfViolation,
   dividePoints,
+  failedAspect,
   jobBase,
   keyOf,
   partOfTest,
@@ -9,6 +10,7 @@ import {
   RecordingTime,
   runMany,
   scoreBroken,
+  sum,
   testsOf,
   type Engine,
   type Evidence,
@@ -38,7 +40,7 @@ export interface LabTask {
   readonly signal: AbortSignal | undefined;
   /** Returns an earlier recording of this run, if there is one. */
   readonly known: (row: Row) => Failure | undefined;
-  /** Called with the number of runs that were added to the plan. */
+  /** Called with the number of runs that were added to the plan. It's negative if tests have stopped early. */
   readonly onPlanned: (runs: number) => void;
   readonly onRun: (row: Row) => void;
   /** Wraps the recording of failures, to report progress. */
@@ -116,11 +118,26 @@ export async function recordWithin(
 ): Promise<Pick<LabScores, 'failures' | 'recordingMs'>> {
   const { wallMs = Infinity } = grading.limits;
   const time = new RecordingTime(loaded.lab, wallMs - used.spentMs, used.recordingMs);
+  const options = { signal, known, suitesOf, time };
+  const repeats = repeatsOfUnwrittenCode(failing);
+  const others = failing.filter((row) => !repeats.includes(row));
   const { failures, defect } = await whileRecording(() =>
-    recordFailures(engine, loaded, tests, failing, { signal, known, suitesOf, time }),
+    recordFailures(engine, loaded, tests, others, options),
   );
   refuseFault(signal, withoutSecretSeeds(defect, failing, grading));
-  return { failures, recordingMs: time.spentMs };
+  const plain = await recordFailures(engine, loaded, tests, repeats, { ...options, isRecorded: false });
+  return { failures: [...failures, ...plain.failures], recordingMs: time.spentMs };
+}
+
+/** Finds the runs that ended at the same unwritten code as an earlier one. Their timelines would add nothing. */
+function repeatsOfUnwrittenCode<Run extends Row>(runs: readonly Run[]): Run[] {
+  const places = new Set<string>();
+  return runs.filter(({ verdict }) => {
+    if (verdict.status === 'pass' || verdict.notImplemented !== true) return false;
+    const isKnown = places.has(verdict.message);
+    places.add(verdict.message);
+    return isKnown;
+  });
 }
 
 /** The state of one test. */
@@ -139,6 +156,8 @@ class Scoring {
   readonly #tests: readonly Progress[];
   /** CPU time of all runs so far, in ms. `limits.wallMs` applies to this total, not to each job. */
   #spentMs = 0;
+  /** How many runs `onPlanned` knows of, without those that replace an unfair seed. */
+  #planned = 0;
   /** All rounds share one child process, because a new process is slow until V8 has optimized its code. */
   readonly #keeper = new ChildKeeper();
 
@@ -157,37 +176,80 @@ class Scoring {
   }
 
   async run(): Promise<LabScores> {
-    const { plan, grading, onPlanned } = this.#task;
-    // Run all tests with one seed before moving to the next seed, so that we find out early if the code hangs in
-    // every test.
-    let wanted: RunRequest[] = [];
-    const most = grading.untilDecided
-      ? 1
-      : Math.max(0, ...this.#tests.map(({ test }) => plan.seedsOf(test.id)));
-    for (let i = 0; i < most; i++) {
-      for (const progress of this.#tests)
-        if (progress.score === undefined && i < plan.seedsOf(progress.test.id))
-          wanted.push(this.#draw(progress));
-    }
     try {
-      while (wanted.length > 0) {
-        onPlanned(wanted.length);
-        await this.#replaceUnfair(await this.#make(wanted));
-        wanted = await this.#assessAll();
-      }
+      await this.#decide(this.#drawUpTo(this.#task.grading.untilDecided ? 1 : Infinity));
+      // A seed that a failed test has skipped may exceed the same bound. The points are then lost only there.
+      if (this.#mayLoseCostShare()) await this.#decide(this.#drawUpTo(Infinity));
     } finally {
       await this.#keeper.close();
     }
     return this.#finish();
   }
 
-  async #finish(): Promise<LabScores> {
+  /** Executes these runs, and then more until every test has a score. */
+  async #decide(first: readonly RunRequest[]): Promise<void> {
+    for (let wanted = first; wanted.length > 0; wanted = await this.#assessAll()) {
+      this.#announcePlan();
+      await this.#replaceUnfair(await this.#make(wanted));
+    }
+    this.#announcePlan();
+  }
+
+  /** Plans all seeds of an undecided test, and not only the next round's, so that the time left can be estimated. */
+  #announcePlan(): void {
+    const { plan, onPlanned } = this.#task;
+    const planned = sum(
+      this.#tests.map(({ test, drawn, score }) =>
+        score === undefined ? Math.max(drawn, plan.seedsOf(test.id)) : drawn,
+      ),
+    );
+    if (planned !== this.#planned) onPlanned(planned - this.#planned);
+    this.#planned = planned;
+  }
+
+  /**
+   * Draws each test's requested seeds, up to `most` in all, and discards a score that lacked them. All tests get one
+   * seed before any gets the next, so that we find out early if the code hangs in every test.
+   */
+  #drawUpTo(most: number): RunRequest[] {
+    const countOf = ({ test }: Progress): number =>
+      isMissing(test) ? 0 : Math.min(most, this.#task.plan.seedsOf(test.id));
+    const wanted: RunRequest[] = [];
+    for (;;) {
+      const open = this.#tests.filter((progress) => progress.drawn < countOf(progress));
+      if (open.length === 0) return wanted;
+      for (const progress of open) {
+        progress.score = undefined;
+        wanted.push(this.#draw(progress));
+      }
+    }
+  }
+
+  /** True if a general test loses only its share for cost, or if the search still might. */
+  #mayLoseCostShare(): boolean {
     const { plan, grading } = this.#task;
-    const undivided = this.#tests.flatMap(({ test, runs, defects, score }) =>
+    const { costs = [] } = plan.lab;
+    if (costs.length > 0 && (plan.search?.test.points ?? 0) > 0) return true;
+    const undivided = this.#undivided();
+    const divided = dividePoints(undivided, costs, grading.credit);
+    return undivided.some(
+      ({ test, runs }) =>
+        (divided.get(test.id)?.points ?? test.points) < test.points &&
+        runs.every((run) => (failedAspect(run, costs) ?? 'cost') === 'cost'),
+    );
+  }
+
+  #undivided(): UndividedScore[] {
+    return this.#tests.flatMap(({ test, runs, defects, score }) =>
       score === undefined || score.status !== 'fail' || defects.length > 0
         ? []
-        : [{ test, runs, asked: plan.seedsOf(test.id), points: score.points }],
+        : [{ test, runs, asked: this.#task.plan.seedsOf(test.id), points: score.points }],
     );
+  }
+
+  async #finish(): Promise<LabScores> {
+    const { plan, grading } = this.#task;
+    const undivided = this.#undivided();
     const divided = dividePoints(undivided, plan.lab.costs ?? [], grading.credit);
     const scores = this.#tests.flatMap(({ score }) =>
       score ? [{ ...score, ...divided.get(score.id) }] : [],
@@ -255,6 +317,11 @@ class Scoring {
     const wanted: RunRequest[] = [];
     for (const progress of this.#tests) {
       if (progress.score !== undefined) continue;
+      // A test that has thrown is scored at once, but one of its other seeds may show a violation.
+      const left =
+        progress.defects.length > 0 ? this.#task.plan.seedsOf(progress.test.id) - progress.drawn : 0;
+      for (let i = 0; i < left; i++) wanted.push(this.#draw(progress));
+      if (left > 0) continue;
       progress.score = await this.#scoreBroken(progress);
       if (progress.score !== undefined) continue;
       let assessment = assess(this.#evidence(progress));

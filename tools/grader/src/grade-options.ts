@@ -12,7 +12,7 @@ export type Activity = 'compiling' | 'recording' | 'checking-races';
 export interface GradeProgress {
   /** Called once with the number of submissions to grade. */
   begins?(submissions: number): void;
-  /** Called when more runs are planned for a submission. */
+  /** Called when more runs are planned for a submission, or fewer, with a negative number. */
   planned(runs: number, submission: string): void;
   /** Called after each run of a submission. */
   ran(submission: string): void;

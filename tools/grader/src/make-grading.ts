@@ -33,8 +33,8 @@ export interface GradingInput {
   readonly read: ReadConfig;
   /** The default number of seeds per test. */
   readonly seeds: number;
-  /** Stop running a test as soon as further runs can't change its score. */
-  readonly untilDecided?: boolean;
+  /** Stop running a test as soon as further runs can't change its score. Default: if the settings allow it. */
+  readonly untilDecided?: boolean | undefined;
   /** Run the seeds that failed most often in these results first. Requires {@link untilDecided}. */
   readonly hardestFirst?: Results | undefined;
   /** Absolute paths of private suites to add to those in the configuration, by lab. */
@@ -70,8 +70,8 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { config, folder, locate, assignment } = read;
   const secret = input.secret ?? readSecret(config.secret, folder, env);
   const credit = config.credit ?? 'all-seeds';
-  const needsAllSeeds = input.untilDecided === true ? whyAllSeedsRun(config, labs) : undefined;
-  const untilDecided = input.untilDecided === true && needsAllSeeds === undefined;
+  const needsAllSeeds = whyAllSeedsRun(config, labs);
+  const untilDecided = input.untilDecided !== false && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
   const { roster, overrides, notes, doubts } = readLists(read, labs);
   const language = await otherLanguage();
@@ -117,7 +117,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     notes: [
       ...notes,
       ...notesOnPlans(plans, labs, read),
-      ...(needsAllSeeds === undefined ? [] : [needsAllSeeds]),
+      ...(needsAllSeeds !== undefined && input.untilDecided === true ? [needsAllSeeds] : []),
       ...(earlier !== undefined && !namesSeeds(earlier)
         ? ['The earlier results name no failing seeds, so the seeds run in their usual order.']
         : []),
@@ -179,14 +179,18 @@ function withTermDays({ read, out, submissions = [], isDryRun }: GradingInput, g
 
 /** Returns the reason why a test can't stop at its first failing seed, if there is one. */
 function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string | undefined {
-  const { credit = 'all-seeds', safetyCeiling = 100 } = config;
+  const { credit = 'all-seeds' } = config;
   if (credit !== 'all-seeds') return `With "credit: ${credit}", every seed counts, so all of them are run.`;
-  const hasCeiling = labs.some(
-    ({ id, course }) =>
-      (config.labs?.[id]?.safetyCeiling ?? course?.scoring.safetyCeiling ?? safetyCeiling) < 100,
-  );
-  return hasCeiling
-    ? 'With "safetyCeiling", any seed may reveal a violation, so all of them are run.'
+  const has = (ceiling: 'safetyCeiling' | 'raceCeiling'): boolean =>
+    labs.some(
+      ({ id, course }) =>
+        (config.labs?.[id]?.[ceiling] ?? course?.scoring[ceiling] ?? config[ceiling] ?? 100) < 100,
+    );
+  if (has('safetyCeiling'))
+    return 'With "safetyCeiling", any seed may reveal a violation, so all of them are run.';
+  // The check for races picks its runs from those of the tests.
+  return has('raceCeiling')
+    ? 'With "raceCeiling", any seed may reveal a race, so all of them are run.'
     : undefined;
 }
 

@@ -35,6 +35,7 @@ export type Outcome =
   | 'fail'
   | 'doubtful'
   | 'late'
+  | 'costly'
   | 'out-of-time'
   | 'not-implemented'
   | 'hang'
@@ -78,6 +79,7 @@ export function makeRow(test: string, seed: string, outcome: Exclude<Outcome, 't
   if (outcome === 'doubtful')
     return { ...hashed, verdict: { ...fail, kind: 'safety', doubt: { message: 'It may be our fault.' } } };
   if (outcome === 'late') return { ...hashed, verdict: { ...fail, kind: 'liveness' } };
+  if (outcome === 'costly') return { ...hashed, verdict: { ...fail, kind: 'budget', property: 'bytes' } };
   if (outcome === 'out-of-time')
     return { ...lost, verdict: { ...fail, kind: 'hang', property: 'bounded time' }, notRun: true };
   if (outcome === 'not-implemented') {
@@ -103,6 +105,8 @@ export function makeToyGrading(
     read: { ...NO_CONFIG, config: { ...NO_CONFIG.config, ...config }, folder },
     seeds: config.seeds ?? 3,
     env: { COURSE_SECRET: 'a secret of the course' },
+    // Most tests count a failed test's runs. until-decided.test.ts compares the points with the default's.
+    untilDecided: false,
     withSuites: (lab) => Promise.resolve(lab),
     ...more,
   });

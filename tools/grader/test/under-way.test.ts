@@ -100,6 +100,18 @@ test('when a class grows, only the new submissions are run', async () => {
   expect(rows().map(({ name }) => name)).toEqual(['ann', 'bob', 'cem']);
 });
 
+test.each([
+  ['not-implemented', ['toy/A/one']],
+  ['fail', ['toy/A/one', 'toy/A/two']],
+] as const)('if two tests end as %s, both get a file, and %j get a timeline', async (outcome, recorded) => {
+  const { engine } = await grade({ script: ({ name }) => (name === 'ann' ? outcome : 'pass') });
+  expect(engine.jobs.flatMap(({ record, runs }) => (record ? runs.map((run) => run.test) : []))).toEqual(
+    recorded,
+  );
+  const files = rows()[0]?.labs[0]?.tests.map(({ failure }) => toy.in(`out/${failure?.artefact}`));
+  expect(files?.map((file) => existsSync(file))).toEqual([true, true]);
+});
+
 test('with untilDecided, a test stops once its points are decided', async () => {
   const config = { seeds: 20 };
   await grade({ config });

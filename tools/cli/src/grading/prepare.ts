@@ -55,7 +55,7 @@ export interface GradeOptions {
   readonly below?: 'reference' | 'own';
   readonly json?: true;
   readonly ndjson?: true;
-  readonly untilDecided?: true;
+  readonly untilDecided?: boolean;
   readonly hardestFirst?: string;
   readonly expect?: string;
   readonly student?: readonly string[];
@@ -103,7 +103,7 @@ export async function prepareGrading(
     labs: graded.labs,
     read,
     seeds: options.seeds ?? given.config.seeds ?? before?.seeds ?? read.config.seeds ?? GRADER_SEEDS,
-    untilDecided: options.untilDecided ?? before?.untilDecided ?? false,
+    untilDecided: options.untilDecided ?? (before && before.untilDecided === true),
     hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
     suites,
     below: belowFor(graded.labs, options.below),

@@ -20,8 +20,6 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
   if (before.hasSecretSeeds !== now.hasSecretSeeds)
     return `were graded ${before.hasSecretSeeds ? 'with' : 'without'} a course secret`;
   if (before.hasSecretSeeds && before.secretCheck === undefined) return "don't record their course secret";
-  if (before.untilDecided !== now.untilDecided)
-    return `were graded ${before.untilDecided === true ? 'with' : 'without'} --until-decided`;
   const [old, own] = [before, now].map(({ labs }) => labs.map(({ id }) => id).join(', '));
   if (old !== own) return `are for ${old}, not for ${own}`;
   if (before.labs.some(({ safetyCeiling }, i) => safetyCeiling !== now.labs[i]?.safetyCeiling))

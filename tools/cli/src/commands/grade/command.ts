@@ -116,6 +116,7 @@ function addResultOptions(command: Command): Command {
       ).conflicts(['fresh', 'dryRun']),
     )
     .option('--until-decided', 'stop a failed test once the score is decided, if all seeds must pass')
+    .option('--no-until-decided', 'turn off that default, to see how often a failed test fails')
     .addOption(
       new Option(
         '--hardest-first <results.json>',
