@@ -12,6 +12,8 @@ import {
   type KvOutput,
   type Model,
   type Operation,
+  type QueueInput,
+  type QueueOutput,
 } from '../src/index.ts';
 
 type KvOperation = Operation<KvInput, KvOutput>;
@@ -269,4 +271,28 @@ describe('limits', () => {
     expect(() => check(kv, [put(1, 'a', 2, 1)])).toThrow('Operation 0: `ret` is earlier than `call`');
     expect(() => check(kv, [put(1, 'a', Number.NaN, 1)])).toThrow('`call` must be a finite number');
   });
+});
+
+test('checking a queue that is often empty takes no quadratic time', () => {
+  const rounds = 2_000;
+  let reads = 0;
+  const history = Array.from({ length: rounds }, (_, value): Operation<QueueInput, QueueOutput>[] => {
+    const [now, dequeue] = [6 * value, { op: 'dequeue', key: 'q' } as const];
+    return [
+      { client: 1, call: now, ret: now + 1, input: { op: 'enqueue', key: 'q', value } },
+      { client: 1, call: now + 2, ret: now + 3, input: dequeue, output: { value } },
+      {
+        client: 1,
+        get call() {
+          reads += 1;
+          return now + 4;
+        },
+        ret: now + 5,
+        input: dequeue,
+        output: 'empty',
+      },
+    ];
+  }).flat();
+  expect(check(queue, history).verdict).toBe('linearizable');
+  expect(reads).toBeLessThan(50 * rounds);
 });

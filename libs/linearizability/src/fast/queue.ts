@@ -1,6 +1,7 @@
 import { returnOf, type Decision, type Operation } from '../model.ts';
 import type { Scalar } from '../models/format.ts';
 import { NONE } from './chains.ts';
+import { lastBefore } from './last-before.ts';
 import type { QueueInput, QueueOutput } from '../models/operations.ts';
 
 type QueueOperation = Operation<QueueInput, QueueOutput>;
@@ -125,7 +126,7 @@ function falseEmpty(
   for (const index of empty) {
     const operation = operations[index];
     if (operation === undefined) continue;
-    const stretch = stretches.findLast(({ begin }) => begin < operation.call);
+    const stretch = lastBefore(stretches, operation.call, ({ begin }) => begin);
     if (stretch !== undefined && stretch.end > returnOf(operation)) {
       const inside = stays.filter(
         ({ enqueueReturn, dequeueCall }) =>

@@ -1,5 +1,6 @@
 import type { Decision } from '../model.ts';
 import { NONE, type Chains } from './chains.ts';
+import { lastBefore } from './last-before.ts';
 
 /**
  * The time between the earliest return and the latest call among a chain's operations. Gibbons & Korach define this
@@ -118,22 +119,10 @@ function findConflict(zones: readonly Zone[]): readonly [Zone, Zone] | undefined
   }
   for (const zone of zones) {
     if (isForward(zone)) continue;
-    const around = lastBefore(forward, zone.lastCall);
+    const around = lastBefore(forward, zone.lastCall, ({ firstReturn }) => firstReturn);
     if (around !== undefined && zone.firstReturn < around.lastCall) return [around, zone];
   }
   return undefined;
-}
-
-/** Finds the last zone that starts before `moment`. The zones must be sorted and disjoint. */
-function lastBefore(forward: readonly Zone[], moment: number): Zone | undefined {
-  let low = 0;
-  let high = forward.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((forward[middle]?.firstReturn ?? 0) < moment) low = middle + 1;
-    else high = middle;
-  }
-  return forward[low - 1];
 }
 
 /** Returns the operations of all chains in linearization order. */
