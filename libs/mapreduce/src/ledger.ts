@@ -101,7 +101,8 @@ export class Ledger {
   isWanted({ phase, task: index, attempt }: HeartbeatArgs, worker: NodeId, now: number): boolean {
     const task = this.#phase(phase).tasks[index];
     if (task === undefined || task.isDone || this.isOver) return false;
-    if (!task.attempts.has(attempt)) task.attempts.set(attempt, { id: attempt, worker, startedAt: now });
+    if (!task.attempts.has(attempt))
+      this.#phase(phase).addAttempt(task, { id: attempt, worker, startedAt: now });
     return true;
   }
 
@@ -118,14 +119,8 @@ export class Ledger {
 
   /** Records that a worker isn't running any task. */
   endAttemptsOf(worker: NodeId): void {
-    for (const { tasks } of [this.#maps, this.#reduces]) {
-      for (const { attempts } of tasks) {
-        if (attempts.size === 0) continue;
-        for (const attempt of attempts.values()) {
-          if (attempt.worker === worker) attempts.delete(attempt.id);
-        }
-      }
-    }
+    this.#maps.endAttemptsOf(worker);
+    this.#reduces.endAttemptsOf(worker);
   }
 
   /** Marks the job as failed. */
@@ -206,8 +201,9 @@ export class Ledger {
     { task: index, attempt }: { task: number; attempt: string },
   ): Task | undefined {
     const task = this.#phase(phase).tasks[index];
-    task?.attempts.delete(attempt);
-    return task?.isDone === true ? undefined : task;
+    if (task === undefined || task.isDone) return undefined;
+    this.#phase(phase).endAttempt(task, attempt);
+    return task;
   }
 }
 

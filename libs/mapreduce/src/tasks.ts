@@ -55,7 +55,7 @@ const BACKUP_FACTOR = 2;
 /** The threshold to use until the first task in the phase finishes. */
 const FIRST_BACKUP_MS = 10_000;
 
-/** The tasks of one phase. */
+/** The tasks of one phase. There may be a million, so no step that happens for each task looks at all of them. */
 export class Phase {
   readonly tasks: readonly Task[];
   /** The sum of the tasks' tallies. */
@@ -63,6 +63,10 @@ export class Phase {
   /** The total input of the finished tasks. */
   doneBytes = 0;
   readonly #bytesOf: (task: number) => number;
+  /** The tasks that have an attempt. */
+  readonly #running = new Set<Task>();
+  /** No task before this index is idle. */
+  #searchFrom = 0;
   #done = 0;
   #attempts = 0;
   #backups = 0;
@@ -81,7 +85,8 @@ export class Phase {
 
   /** Returns a task that no worker is running. */
   idle(): Task | undefined {
-    return this.tasks.find((task) => task.isIdle);
+    while (this.tasks[this.#searchFrom]?.isIdle === false) this.#searchFrom++;
+    return this.tasks[this.#searchFrom];
   }
 
   /** Returns the longest-running task, if it is unusually slow and has no backup yet (paper §3.6). */
@@ -89,7 +94,7 @@ export class Phase {
     // An attempt is slow if it started at this time or earlier. Each find moves the time back, so the oldest one wins.
     let oldest = now - this.#backupAfterMs();
     let found: Task | undefined;
-    for (const task of this.tasks) {
+    for (const task of this.#running) {
       const [attempt] = task.attempts.values();
       if (task.isDone || attempt === undefined) continue;
       const hasBackup = task.attempts.size > 1;
@@ -111,7 +116,30 @@ export class Phase {
   begin(task: Task, attempt: Attempt): void {
     this.#attempts++;
     if (task.attempts.size > 0) this.#backups++;
+    this.addAttempt(task, attempt);
+  }
+
+  /** Records that an attempt is running, without counting it as a new one. */
+  addAttempt(task: Task, attempt: Attempt): void {
     task.attempts.set(attempt.id, attempt);
+    this.#running.add(task);
+  }
+
+  /** Ends an attempt that has no result. The task becomes idle unless it has another. */
+  endAttempt(task: Task, attempt: string): void {
+    task.attempts.delete(attempt);
+    if (task.attempts.size > 0) return;
+    this.#running.delete(task);
+    this.#searchFrom = Math.min(this.#searchFrom, task.index);
+  }
+
+  /** Ends every attempt that a worker is running. */
+  endAttemptsOf(worker: NodeId): void {
+    for (const task of this.#running) {
+      for (const attempt of task.attempts.values()) {
+        if (attempt.worker === worker) this.endAttempt(task, attempt.id);
+      }
+    }
   }
 
   /** Records a finished attempt. Only a task's first finished attempt counts, so this returns false for later ones. */
@@ -125,6 +153,7 @@ export class Phase {
     }
     task.isDone = true;
     task.attempts.clear();
+    this.#running.delete(task);
     // A map task whose output was lost finishes twice, but counts only once.
     if (task.tally === undefined) this.#add(tally);
     task.tally ??= tally;
@@ -144,13 +173,14 @@ export class Phase {
     task.output = undefined;
     this.#done--;
     this.doneBytes -= this.#bytesOf(task.index);
+    this.#searchFrom = Math.min(this.#searchFrom, task.index);
   }
 
   progress(): PhaseProgress {
     return {
       total: this.tasks.length,
       done: this.#done,
-      running: this.tasks.reduce((sum, { attempts }) => sum + (attempts.size > 0 ? 1 : 0), 0),
+      running: this.#running.size,
       backups: this.#backups,
       attempts: this.#attempts,
     };

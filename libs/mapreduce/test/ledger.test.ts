@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Ledger } from '../src/ledger.ts';
 import type { MappedReport } from '../src/messages.ts';
 import { Suspicion } from '../src/suspicion.ts';
+import { Phase } from '../src/tasks.ts';
 
 const options = { backupTasks: true, skipBadRecords: false };
 
@@ -132,5 +133,25 @@ describe('suspicion', () => {
     suspicion.complain('n2', 'n1', 30_000);
     suspicion.complain('n3', 'n1', 60_000);
     expect(suspicion.isSuspended('n1', ['n2', 'n3'], 60_001)).toBe(true);
+  });
+});
+
+describe('a phase', () => {
+  it('looks at each task only a few times, however many there are', () => {
+    const phase = new Phase(1_000);
+    let looks = 0;
+    for (const task of phase.tasks) {
+      const { attempts } = task;
+      Object.defineProperty(task, 'attempts', { get: () => (looks++, attempts) });
+    }
+    for (let task = phase.idle(); task !== undefined; task = phase.idle()) {
+      phase.begin(task, { id: 'a', worker: 'n1', startedAt: 0 });
+      expect(phase.straggler(0, 'n2')).toBeUndefined();
+      expect(phase.progress().running).toBe(1);
+      phase.complete(task, 'a', { counters: {}, skipped: 0 }, 0);
+      phase.endAttemptsOf('n1');
+    }
+    expect(phase.isDone).toBe(true);
+    expect(looks).toBeLessThan(20 * phase.tasks.length);
   });
 });
