@@ -49,8 +49,8 @@ const MODELS = {
   queue(): Perform {
     const items: number[] = [];
     return (choice, value) => {
-      if (choice === 0 || (choice === 1 && items.length > 10))
-        return { op: 'dequeue', out: items.shift() ?? null };
+      // The consumers are faster than the producers, so the queue is often empty.
+      if (choice < 2) return { op: 'dequeue', out: items.shift() ?? null };
       items.push(value);
       return { op: 'enqueue', arg: value };
     };

@@ -6,11 +6,11 @@ import type { Scenario, Trial } from '../trial.ts';
 
 /** Each lab's fixture does `size` operations. `field` changes with most of them. */
 const LONG_RUNS = [
-  { lab: 'raft', usual: 200, field: 'commitIndex' },
-  { lab: 'kv', usual: 200 },
-  { lab: 'shardkv', usual: 200 },
-  { lab: 'dynamo', usual: 200 },
-  { lab: 'primary-backup', usual: 100 },
+  { lab: 'raft', field: 'commitIndex' },
+  { lab: 'kv' },
+  { lab: 'shardkv' },
+  { lab: 'dynamo' },
+  { lab: 'primary-backup' },
 ];
 
 function testLongRun(trial: Trial, lab: string, fails: boolean): string[] {
@@ -30,9 +30,9 @@ function testLongRun(trial: Trial, lab: string, fails: boolean): string[] {
 }
 
 /** The scenarios of long runs and their reports. */
-export const FAILURES: readonly Scenario[] = LONG_RUNS.map(({ lab, usual, field }) => ({
+export const FAILURES: readonly Scenario[] = LONG_RUNS.map(({ lab, field }) => ({
   name: `long-run/${lab}`,
-  size: [usual, 'operations'],
+  size: [100, 'operations'],
   async run(trial) {
     await trial.time('a pass', testLongRun(trial, lab, false));
     await trial.time('a failure', testLongRun(trial, lab, true), 1);

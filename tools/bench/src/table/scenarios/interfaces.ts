@@ -3,7 +3,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { host, Tab } from '../../../../site/test/tab.ts';
-import { startBrowser } from '../../../../viewer/test/browser.ts';
+import { startBrowser, type BrowserName } from '../../../../viewer/test/browser.ts';
 import { copyFolder } from '../../copy-folder.ts';
 import { quoted } from '../../measure.ts';
 import { withMeter, type Scenario, type Trial } from '../trial.ts';
@@ -32,10 +32,14 @@ function importing(program: string, size: Scenario['size'] & object): Scenario {
   };
 }
 
-async function testInBrowser(trial: Trial): Promise<void> {
+function buildSite(trial: Trial): string[] {
+  return trial.lockstep('site', '--out', 'site', '--labs', 'raft');
+}
+
+async function testInBrowser(trial: Trial, name: BrowserName): Promise<void> {
   const site = await host(join(trial.folder, 'site'));
   await withMeter(async (meter) => {
-    const browser = await startBrowser();
+    const browser = await startBrowser(name);
     try {
       const tab = await Tab.open(browser, site.url);
       await tab.click('Start with');
@@ -44,7 +48,7 @@ async function testInBrowser(trial: Trial): Promise<void> {
       await tab.run('A');
       // The menu offers only a few numbers of seeds.
       await tab.read(`document.querySelector('.controls label select').add(new Option('${trial.size}'))`);
-      trial.record('part A in Chromium', await meter(() => tab.run('A', trial.size)));
+      trial.record(`part A in ${name}`, await meter(() => tab.run('A', trial.size)));
     } finally {
       await browser.close();
     }
@@ -66,7 +70,7 @@ export const INTERFACES: readonly Scenario[] = [
     },
   },
   {
-    name: 'vitest',
+    name: 'vitest/seeds',
     size: [5, 'seeds'],
     async run(trial) {
       await trial.prepare(trial.lockstep('new', 'raft', 'work'));
@@ -79,14 +83,27 @@ export const INTERFACES: readonly Scenario[] = [
     },
   },
   {
-    name: 'site',
+    name: 'vitest/unfinished',
+    async run(trial) {
+      await trial.prepare(trial.lockstep('new', 'raft', 'work', '--step', 6));
+      const tests = trial.isWarmUp ? ['-t', 'Part C:'] : [];
+      await trial.time('Raft before step 6', `cd work && ${tool(trial, 'vitest', 'run', ...tests)}`, 1);
+      // Remembered failures would run again, so the peer gets a folder of its own.
+      await trial.prepare(trial.lockstep('new', 'raft', 'other', '--step', 6));
+      await trial.timePeer(PEER, trial.lockstep('test', 'raft', '--impl', 'other'), 1);
+    },
+  },
+  { name: 'site/build', run: (trial) => trial.time('`site --out`, one lab', buildSite(trial)) },
+  {
+    name: 'site/seeds',
     size: [5, 'seeds'],
     async run(trial) {
-      await trial.time('`site --out`, one lab', trial.lockstep('site', '--out', 'site', '--labs', 'raft'));
-      if (trial.isWarmUp) return;
-      await testInBrowser(trial);
+      await trial.prepare(buildSite(trial));
       copyFolder(EXAMPLE_RAFT, join(trial.folder, 'work'));
-      await trial.timePeer(PEER, testElections(trial));
+      for (const browser of ['chromium', 'firefox'] as const) {
+        await testInBrowser(trial, browser);
+        await trial.timePeer(PEER, testElections(trial));
+      }
     },
   },
   importing('simulate-seeds', [200, 'seeds']),

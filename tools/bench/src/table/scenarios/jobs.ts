@@ -30,7 +30,7 @@ export const JOBS: readonly Scenario[] = [
   },
   {
     name: 'mr/files',
-    size: [100, 'files'],
+    size: [300, 'files'],
     async run(trial) {
       await trial.prepare(generate(trial, trial.size, trial.size * 2_000));
       await timeJob(trial, 'word-count');
