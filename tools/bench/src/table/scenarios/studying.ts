@@ -105,14 +105,14 @@ export const STUDYING: readonly Scenario[] = [
   },
   {
     name: 'guest',
-    size: [5, 'million instructions'],
+    size: [2, 'million instructions'],
     async run(trial) {
       const program = join(REPO_ROOT, 'libs/guest-machine/guests/build/compute.machine.elf');
-      // The program needs more instructions than it gets, which the command reports as a failure.
+      // The program needs more instructions than it gets, so the outcome is unknown.
       await trial.time(
         '`guest run`',
         trial.lockstep('guest', 'run', program, '--instructions', trial.size * 1e6),
-        1,
+        4,
       );
     },
   },
