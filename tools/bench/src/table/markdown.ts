@@ -1,9 +1,9 @@
 import type { Usage } from '../process-tree.ts';
 import type { Row } from './rows.ts';
 
-const COLUMNS = ['feature', 'usual input', 'CPU s', 'growth', 'wall s', 'MiB', 'peer or floor', 'its CPU s'];
+const COLUMNS = ['feature', 'small input', 'CPU s', 'growth', 'wall s', 'MiB', 'peer or floor', 'its CPU s'];
 const OTHER_COLUMNS = ['other CPU s', 'other MiB'];
-const TEXT_COLUMNS = new Set(['feature', 'usual input', 'peer or floor']);
+const TEXT_COLUMNS = new Set(['feature', 'small input', 'peer or floor']);
 
 /** Returns the table's first two lines. */
 export function header(hasOther: boolean): string {
