@@ -23,6 +23,11 @@ export function isCheckout(root) {
   return existsSync(join(root, 'package-lock.json'));
 }
 
+/** Node reads a `*` as a wildcard, so a child that may read such a path may read its neighbors too. */
+export function hasWildcard(path) {
+  return path.includes('*');
+}
+
 /**
  * Returns `LOCKSTEP_CACHE` if it's set, or else the checkout's cache folder if that is writable. It's a real path,
  * because children start in another folder, and Node's permissions refuse a script behind a link.
@@ -36,7 +41,7 @@ export function ownCache(root) {
     return realpathSync([folder, join(folder, `lockstep-${process.getuid?.()}`)].find(isOurs) ?? folder);
   }
   const own = join(root, '.lockstep', 'cache');
-  return isCheckout(root) && isOurs(own) ? realpathSync(own) : undefined;
+  return isCheckout(root) && !hasWildcard(root) && isOurs(own) ? realpathSync(own) : undefined;
 }
 
 /**

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { isOurs, ownCache } from './own-cache.mjs';
+import { hasWildcard, isOurs, ownCache } from './own-cache.mjs';
 
 export { isCheckout } from './own-cache.mjs';
 
@@ -34,6 +34,6 @@ export function cacheFolder(root) {
     envPaths('lockstep', { suffix: '' }).cache,
     join(tmpdir(), `lockstep-${uid ?? 'cache'}`),
   ];
-  const usable = folders.map((folder) => join(folder, name)).find(isOurs);
+  const usable = folders.map((folder) => join(folder, name)).find((one) => !hasWildcard(one) && isOurs(one));
   return usable === undefined ? join(root, '.lockstep', 'cache') : realpathSync(usable);
 }

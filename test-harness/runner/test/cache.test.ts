@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { chmodSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { keepNote, readCached, readNote, writeCached } from '../src/cache.ts';
 import { CHILD_GROUP } from '../src/own-cache.mjs';
 import { cacheFolder } from '../src/places.mjs';
 import { runChild } from '../src/process/child-process.ts';
 import { WORKING_WALLS } from '../src/process/os-walls.ts';
+import { childOptions } from '../src/run/child-options.ts';
 import { folderOf } from './run/echo.ts';
 
 describe('a cache file', () => {
@@ -50,6 +51,26 @@ describe('the cache folder', () => {
     const shared = folderOf({});
     expect(statSync(cacheIn(shared, 0o1777)).mode & 0o007).toBe(0);
     expect(statSync(shared).mode & 0o7777).toBe(0o1777);
+  });
+});
+
+describe('with a * in the path of Lockstep', () => {
+  it('a clone keeps its cache elsewhere', () => {
+    const cache = cacheFolder(join(folderOf({ 'a*b/package-lock.json': '' }), 'a*b'));
+    if (!process.env['LOCKSTEP_CACHE']) onTestFinished(() => rmSync(cache, { recursive: true }));
+    expect(cache).not.toContain('*');
+  });
+
+  it("a run child can't read the files beside its program", () => {
+    const folder = folderOf({ 'a*b/hidden.ts': '' });
+    const program = join(folder, 'a*b', `${basename(folder)}.cjs`);
+    const hidden = JSON.stringify(join(folder, 'a*b/hidden.ts'));
+    writeFileSync(program, `console.log(process.permission.has('fs.read', ${hidden}));`);
+    const { script, nodeFlags, args = [] } = childOptions(program, { stackEnd: 'thrown' });
+    onTestFinished(() => rmSync(script));
+    expect(execFileSync(process.execPath, [...nodeFlags, script, ...args], { encoding: 'utf8' })).toBe(
+      'false\n',
+    );
   });
 });
 

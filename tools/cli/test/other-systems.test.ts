@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { cacheFolder } from '../../../test-harness/runner/src/places.mjs';
-import { describeSandbox } from '../src/grading/with-queue.ts';
+import { describeSandbox, refuseWildcardCache } from '../src/grading/with-queue.ts';
 import { expandHome } from '../src/terminal/home.ts';
 import { needsPolling } from '../src/testing/watch.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
@@ -46,4 +46,9 @@ test("the grader says why a refused bwrap isn't used", () => {
     'operating system sandbox: limits',
     expect.stringMatching(/uid map: Permission denied.*user namespaces/),
   ]);
+});
+
+test('submissions never run with a * in the path of the cache', () => {
+  expect(() => refuseWildcardCache('/a*b/cache')).toThrow('Set LOCKSTEP_CACHE to another folder');
+  expect(() => refuseWildcardCache('/a b/cache')).not.toThrow();
 });

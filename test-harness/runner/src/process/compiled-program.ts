@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { readCached, writeCached } from '../cache.ts';
+import { hasWildcard } from '../own-cache.mjs';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 import type { ChildOptions } from './child-process.ts';
 
@@ -13,7 +14,7 @@ const STARTER = join(REPO_ROOT, 'test-harness/runner/src/process/start-program.c
 
 /** Returns the script and arguments that start a program with its code cache. */
 export function startCompiled(program: string): Required<Pick<ChildOptions, 'script' | 'args' | 'reads'>> {
-  if (!existsSync(STARTER)) return { script: program, args: [], reads: [] };
+  if (!existsSync(STARTER) || hasWildcard(STARTER)) return { script: program, args: [], reads: [] };
   const compiled = fileFor(program);
   // V8 checks that the cache is from its own version, but not whether it's damaged.
   const files = readCached(compiled) !== undefined || isGone(compiled) ? [program, compiled] : [program];

@@ -1,8 +1,9 @@
 /** Builds and caches Lockstep's own programs, without loading the code that runs suites. */
 export { entryFile } from '../bundle/entry-file.ts';
+export { importsOutside } from '../bundle/outside-imports.ts';
 export { bundleOf, bundlerVersion, cachedBuild } from '../bundle/program-cache.ts';
 export type { Built, Program } from '../bundle/program-cache.ts';
 export { keepNote, readNote } from '../cache.ts';
-export { keepForChildren } from '../own-cache.mjs';
+export { hasWildcard, keepForChildren } from '../own-cache.mjs';
 export { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 export { closedToCompiler, sandboxedCompiler } from '../process/os-walls.ts';

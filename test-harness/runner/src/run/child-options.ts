@@ -1,9 +1,14 @@
+import { writeWhole } from '@lockstep/files';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { hasWildcard } from '../own-cache.mjs';
 import type { ChildOptions } from '../process/child-process.ts';
 import { startCompiled } from '../process/compiled-program.ts';
 import { PERMISSION_FLAG, readFlags, RESERVED_MB, WARM_UP_FLAGS } from '../process/node-version.ts';
 import { STACK_MB } from '../process/os-walls.ts';
 import { stackEndHere, stackFlag } from '../process/stack-end.ts';
 import type { StackEnd } from '../process/stack-end.ts';
+import { cacheFolderHere } from '../repo.ts';
 
 /** A run child's default heap size in MiB. */
 export const DEFAULT_HEAP_MB = 256;
@@ -31,7 +36,8 @@ export interface ChildSettings {
 }
 
 /** Returns the options for starting a run child. */
-export function childOptions(script: string, settings: ChildSettings = {}): ChildOptions {
+export function childOptions(program: string, settings: ChildSettings = {}): ChildOptions {
+  const script = hasWildcard(program) ? copyInCache(program) : program;
   const { heapMb: ownHeapMb = DEFAULT_HEAP_MB, record, recordChoices, isDebugged = false } = settings;
   const heapMb = ownHeapMb + (record === true ? RECORDING_HEAP_MB : 0);
   const stackEnd = stackEndHere(isDebugged ? 'thrown' : (settings.stackEnd ?? 'fatal'));
@@ -46,6 +52,13 @@ export function childOptions(script: string, settings: ChildSettings = {}): Chil
     maxLineBytes: (recordChoices === true ? 256 : record === true ? 128 : 4) * 2 ** 20,
     isDebugged,
   };
+}
+
+/** A program's name includes a hash of its content, so a copy never goes stale. */
+function copyInCache(program: string): string {
+  const copy = join(cacheFolderHere(), basename(program));
+  if (!existsSync(copy)) writeWhole(copy, readFileSync(program), { isScratch: true });
+  return copy;
 }
 
 /** Returns flags that make a run child behave the same everywhere, and let it read only the given files. */

@@ -1,5 +1,6 @@
 import type { FolderOptions } from '@lockstep/grader';
 import { engine, type Engine } from '@lockstep/runs';
+import { cacheFolderHere, hasWildcard } from '@lockstep/test-harness/programs';
 import { bubblewrapRefusal, osWalls, type LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
 import { defaultJobs } from '../terminal/options.ts';
@@ -25,6 +26,7 @@ export async function withRunsWhere<T>(
 ): Promise<T> {
   const { queue, jobs } = where;
   if (queue === undefined) {
+    refuseWildcardCache();
     const here = jobs ?? defaultJobs();
     return grade(engine, { jobs: here, cores: Math.min(here, defaultJobs()), walls: osWalls });
   }
@@ -46,6 +48,14 @@ export async function withRunsWhere<T>(
   } finally {
     await queued.close();
   }
+}
+
+/** Stops a command that would run submissions with access to the whole cache, which holds hidden tests. */
+export function refuseWildcardCache(cache: string = cacheFolderHere()): void {
+  if (hasWildcard(cache))
+    throw new UsageError(
+      `The sandbox can't protect a cache with a * in its path: ${cache}. Set LOCKSTEP_CACHE to another folder.`,
+    );
 }
 
 /** Turns queue errors that the user can fix into usage errors. */

@@ -1,6 +1,6 @@
 import { engine } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/trace';
-import { withQueueErrors, describeSandbox } from '../../grading/with-queue.ts';
+import { withQueueErrors, describeSandbox, refuseWildcardCache } from '../../grading/with-queue.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
@@ -18,6 +18,7 @@ export interface WorkerOptions extends QueueOptions {
 /** Runs grading jobs from a queue. */
 export async function worker(io: Io, options: WorkerOptions): Promise<number> {
   const { queue, jobs = defaultJobs() } = options;
+  refuseWildcardCache();
   const url = withPassword(queue, options);
   const { work } = await import('@lockstep/queue');
   const labs = await usableLabs();
