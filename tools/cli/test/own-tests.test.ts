@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { discoverLabs, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
@@ -78,10 +78,16 @@ describe('tests in a work folder', () => {
     expect(replay.out).toContain('the same as when it was recorded');
   });
 
-  test('run from an archive, and replay', { tags: 'ci' }, async () => {
+  test('run from an archive once the user trusts it, and replay', { tags: 'ci' }, async () => {
     const cwd = await storeWith({ 'tests/mine.lockstep.ts': MINE });
     spawnSync('tar', ['czf', 'kv.tgz', 'kv'], { cwd });
-    const { out } = await lockstep([...TEST, '--impl', 'kv.tgz', '--test', 'T/wrong'], { cwd });
+    const chosen = [...TEST, '--impl', 'kv.tgz', '--test'];
+    expect(await lockstep([...chosen, 'kv/0/put-and-get,kv/0/'], { cwd })).toMatchObject({
+      status: 0,
+      err: expect.stringContaining('--trust'),
+    });
+    expect((await lockstep([...chosen, 'T/wrong'], { cwd })).out).not.toContain('The test expected');
+    const { out } = await lockstep([...chosen, 'T/wrong', '--trust'], { cwd });
     expect(out).toContain('The test expected "3", but got "2".');
     const replay = await lockstep(['replay', '.lockstep/failures/kv-T-wrong-1.json'], { cwd });
     expect(replay.out).toContain('the same as when it was recorded');
@@ -146,6 +152,71 @@ describe('tests in a work folder', () => {
       encoding: 'utf8',
     });
     expect(status, stderr).toBe(0);
+  });
+});
+
+describe("a student's tests on a teacher's machine", { tags: 'ci' }, () => {
+  const PRIVATE = { '../private/seeds.txt': 'only for teachers' };
+  /** A test that shows a value in its report. */
+  const showing = (preamble: string): string =>
+    `import { expect, test } from '@lockstep/lab-kv/test';
+    ${preamble}
+    test('shows', async () => expect(value).toBe(''));`;
+
+  test.each([
+    ['by a path', '../private/seeds.txt'],
+    ['behind a link', './link/seeds.txt'],
+  ])("can't import a file outside their folder %s", async (_, path) => {
+    const cwd = await storeWith({ ...PRIVATE, 'a.lockstep.ts': showing(`import value from '${path}';`) });
+    symlinkSync(join(cwd, 'private'), join(cwd, 'kv/link'), 'junction');
+    const { status, out, err } = await lockstep([...TEST, '--part', 'T'], { cwd });
+    expect(out + err).not.toContain('only for teachers');
+    expect([status, err]).toEqual([2, expect.stringMatching(/private.seeds\.txt.*--suite/)]);
+  });
+
+  test("may import Node's modules, and the helpers of all labs in `work`", async () => {
+    const cwd = makeFolder({
+      'work/helper.ts': "export default 'shared';",
+      'work/kv/kv.ts': '',
+      'work/kv/a.lockstep.ts': showing("import 'node:assert'; import value from '../helper.ts';"),
+    });
+    const [lab] = (await discoverLabs('kv')).filter(({ id }) => id === 'kv') as [LabInfo];
+    const own = await loadOwnTests(lab, join(cwd, 'work/kv'), {});
+    expect(own?.part.tests).toMatchObject([{ id: 'kv/T/shows' }]);
+  });
+
+  test("can't read a file while they run", async () => {
+    const cwd = await storeWith(PRIVATE);
+    const file = JSON.stringify(join(cwd, 'private/seeds.txt'));
+    const read = `import { readFileSync } from 'node:fs'; const value = readFileSync(${file}, 'utf8');`;
+    writeFiles(cwd, { 'kv/a.lockstep.ts': showing(read) });
+    const { out, err } = await lockstep([...TEST, '--part', 'T'], { cwd });
+    expect(out + err).not.toContain('only for teachers');
+    expect(out + err).toContain('restricted');
+  });
+
+  test("can't decide the verdict of one of the lab's tests", async () => {
+    const cwd = await storeWith({
+      'kv.ts': readFileSync(join(ROOT, 'labs/kv/starter/kv.ts'), 'utf8'),
+      'a.lockstep.ts': `${showing("const value = '';")}
+        import lab from '@lockstep/lab-kv';
+        for (const one of lab.parts[0].tests) one.run = async () => undefined;`,
+    });
+    for (const command of ['replay kv/A/unreliab --impl kv', `${TEST.join(' ')} --test kv/A/unreliable,T/`]) {
+      const { status, out, err } = await lockstep(command.split(' '), { cwd });
+      expect(status, out + err).toBe(1);
+    }
+  });
+
+  test("can't take the id of one of the lab's tests", async () => {
+    const cwd = await storeWith({
+      'a.lockstep.ts': `import lab from '@lockstep/lab-kv';
+        const mine = { ...lab.parts[0].tests[0], id: 'kv/T/mine', points: 0 };
+        const tests = Object.assign([mine], { map: () => [{ ...mine, id: 'kv/A/unreliable' }] });
+        export default { id: 'T', title: 'Mine', tests };`,
+    });
+    const { status, err } = await lockstep([...TEST, '--part', 'T'], { cwd });
+    expect([status, err]).toEqual([2, expect.stringContaining('the id kv/A/unreliable')]);
   });
 });
 

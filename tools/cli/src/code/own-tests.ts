@@ -1,16 +1,19 @@
 import { writeWhole } from '@lockstep/files';
+import { workFolder } from '@lockstep/runs';
 import { ARCHIVE_NAME, digestSources, isIgnored, SOURCE_OR_TEST } from '@lockstep/test-harness/load';
+import { importsOutside } from '@lockstep/test-harness/programs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { declaresTests, isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, normalize, resolve, sep } from 'node:path';
 import { testIds, type TestChoice } from '../labs/choose.ts';
 import { readText } from '../system/read-files.ts';
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { readWork } from './build-work.ts';
 import { loadSuites } from './load.ts';
+import { isTrusted } from './trust.ts';
 
 /** The tests in a work folder. */
 export interface OwnTests {
@@ -21,34 +24,58 @@ export interface OwnTests {
 
 /**
  * Loads the tests in a work folder or an archive, unless the user chose only others. Then even a broken one doesn't
- * get in the way.
+ * get in the way. The work may be a student's on a teacher's machine, and nothing shows which.
  *
  * @param lab without the tests of any suite files.
  */
 export async function loadOwnTests(
   lab: LabInfo,
   impl: string,
-  choice: TestChoice,
+  choice: TestChoice & { readonly trust?: true | undefined },
   announce?: (sentence: string) => void,
 ): Promise<OwnTests | undefined> {
   if (!mayChooseOwn(lab, choice)) return undefined;
   const isArchive = ARCHIVE_NAME.test(impl) && !existsSync(join(impl, lab.entry));
   const folder = isArchive ? await unpackIfTested(lab, impl) : impl;
   if (folder === undefined || !existsSync(join(folder, lab.entry))) return undefined;
+  if (isArchive && !isTrusted(folder, choice.trust)) {
+    announce?.(
+      `The archive's own tests don't run, because tests are confined less tightly than a solution. If you wrote ` +
+        `them, or have read the code in ${shortPath(folder)}, add --trust.`,
+    );
+    return undefined;
+  }
   const files = filesIn(resolve(folder)).filter(isOwnTest);
   for (const sentence of idleTestsIn(resolve(folder), files)) announce?.(visibleText(sentence));
   if (files.length === 0) return undefined;
+  await refuseOutsideImports(lab, resolve(folder), files);
   const whole = await loadSuites(lab, files).catch((error: unknown): never => {
     throw error instanceof UsageError ? new BrokenWork(error.message) : error;
   });
   const part = whole.parts.find(({ id }) => id === OWN_PART);
-  const known = new Set([...testIds(lab), ...(part?.tests.map(({ id }) => id) ?? [])]);
+  const own = part?.tests.map(({ id }) => id) ?? [];
+  // The files can change what their process reports, and a test's id decides which process runs it.
+  const taken = own.find((id) => !id.startsWith(`${lab.id}/${OWN_PART}/`));
+  if (taken !== undefined)
+    throw new BrokenWork(`A test of your own can't have the id ${visibleText(taken)}.`);
+  const known = new Set([...testIds(lab), ...own]);
   const graded = testIds(whole).find((id) => !known.has(id));
   if (graded !== undefined)
     throw new BrokenWork(
       `The tests in ${shortPath(resolve(folder))} aren't graded, so remove the points of ${graded}.`,
     );
   return part && { files, part: { ...part, tests: part.tests.map((test) => ({ ...test, points: 0 })) } };
+}
+
+/** An import could fetch hidden tests, or another student's work. The labs in `work` may share helpers. */
+async function refuseOutsideImports(lab: LabInfo, folder: string, tests: readonly string[]): Promise<void> {
+  const root = folder.endsWith(sep + normalize(workFolder(lab))) ? dirname(folder) : folder;
+  const [file] = await importsOutside(root, tests);
+  if (file !== undefined)
+    throw new BrokenWork(
+      `A test in ${shortPath(root)} imports ${visibleText(shortPath(file))}, which is outside that folder. Move ` +
+        'that file into the folder. If you wrote the test, you can also pass it with --suite.',
+    );
 }
 
 /** Tests are bundled from files, and a failure's replay needs them later. Returns their folder, if there are any. */

@@ -8,9 +8,9 @@ import { digestSources, INGEST_LIMITS } from '@lockstep/test-harness/load';
 import { buildSources, hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
 import { RUN_FILE_LIMITS, visibleText } from '@lockstep/test-harness/trace';
-import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
+import { isTrusted } from '../code/trust.ts';
 import { bugFile } from '../labs/catalogue.ts';
 import { chooseTests, findLab, labFor, usableLabs } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
@@ -123,11 +123,8 @@ async function suitesOf(lab: LabInfo, { test, files = {} }: SharedRun, choice: R
   return tests.map((path) => resolve(folder, path));
 }
 
-/** A test runs outside a submission's compartment. The folder is named after its content, so one answer lasts. */
 function demandTrust(folder: string, { trust }: RunChoice): void {
-  const mark = resolve(folder, '.trusted');
-  if (trust === true) writeWhole(mark, '');
-  if (existsSync(mark)) return;
+  if (isTrusted(folder, trust)) return;
   throw new UsageError(
     `This run has a test that its sender wrote, and tests aren't sandboxed. If you wrote it, or have read ` +
       `the code in ${folder}, add --trust.`,
@@ -135,8 +132,8 @@ function demandTrust(folder: string, { trust }: RunChoice): void {
 }
 
 /**
- * A test on this machine may import anything, but these tests come from somebody else. So they get the site's limits,
- * which are those of a submission plus the lab's kit.
+ * A test on this machine may import any package, but these tests come from somebody else. So they get the site's
+ * limits, which are those of a submission plus the lab's kit.
  */
 async function checkImports(lab: LabInfo, files: Files, tests: readonly string[]): Promise<void> {
   // A shared file's name can't begin with a dot, so these can't replace one.

@@ -36,7 +36,7 @@ export interface RunChoice extends Pick<
   readonly recorded?: true;
   /** Shows the new run of a failure, even if it differs from the stored one. */
   readonly rerun?: true;
-  /** Allows a shared run to bring its own test. */
+  /** Allows a shared run or an archive to bring its own test. */
   readonly trust?: true;
   /** Changes to single events, in addition to those that the run already has. */
   readonly whatIf?: Overrides;
@@ -161,10 +161,13 @@ export async function runOfTest(io: Io, pattern: string, options: RunChoice): Pr
   const own =
     impl === undefined || options.suite !== undefined
       ? undefined
-      : await loadOwnTests(lab, impl, { pattern });
+      : await loadOwnTests(lab, impl, { pattern, trust: options.trust }, (text) => io.err(said(io, text)));
+  // In the process of one of the lab's tests, these files could change its verdict.
+  const [wanted] = own ? chooseTests({ ...lab, parts: [...lab.parts, own.part] }, { pattern }) : [];
+  const isOwn = own?.part.tests.some((one) => one.id === wanted?.id) === true;
   const loaded = await loadImplementation(labs, lab, {
     ...chosen,
-    ...(own && { suite: own.files }),
+    ...(isOwn && { suite: own.files }),
     testsIn: (adapted) => chooseTests(adapted, { pattern }).map(({ id }) => id),
     io,
   });

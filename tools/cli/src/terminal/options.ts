@@ -118,9 +118,9 @@ export function whatIfOption(): Option {
   );
 }
 
-/** Returns the option `--trust`, without which a shared run can't bring its own test. */
+/** Returns the option `--trust`, without which a shared run or an archive can't bring its own tests. */
 export function trustOption(): Option {
-  return new Option('--trust', "run the sender's own test of a shared run");
+  return new Option('--trust', 'run the tests that come with an archive or a shared run');
 }
 
 /** Returns the option `--reference`, which asks for our code where the student's would be the default. */

@@ -10,6 +10,7 @@ import {
   parseCount,
   parseMinutesOrNone,
   referenceOption,
+  trustOption,
 } from '../../terminal/options.ts';
 import { DEFAULT_SEEDS, parseCountOrRandom } from '../../terminal/seed-option.ts';
 import { nextCommand } from '../../terminal/shell.ts';
@@ -49,6 +50,7 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
     )
     .optionsGroup('Which tests:')
     .option('--suite <file>', 'also run the tests in this file; may be repeated', collect)
+    .addOption(trustOption())
     .option(
       '--part <letter>',
       "run only these parts, e.g. A, A,B or MIT's 3A; part 0 has the first steps, if the lab has any",

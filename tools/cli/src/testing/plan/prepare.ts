@@ -45,6 +45,8 @@ export interface TestRequest extends ImplementationOptions, SeedOptions {
   /** Whether to check all runs of code in Go for data races, or none. Default: a sample. */
   readonly race?: boolean;
   readonly failOnRace?: true;
+  /** Allows the tests that an archive brings. */
+  readonly trust?: true;
 }
 
 /** One run of a lab's suite, ready to start. */
@@ -110,7 +112,7 @@ export async function prepareSuite(
   const own =
     options.impl === undefined || hasOwnPart || options.run !== undefined
       ? undefined
-      : await loadOwnTests(lab, options.impl, choice, options.announce);
+      : await loadOwnTests(lab, options.impl, { ...choice, trust: options.trust }, options.announce);
   const loaded = {
     ...implementation,
     lab: own === undefined ? adapted : { ...adapted, parts: [...adapted.parts, own.part] },
