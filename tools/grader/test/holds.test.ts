@@ -205,6 +205,19 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     advice: ['Correct the date', () => underPenalty('bo,2026-10-03 10:00')],
     gets: 12,
   },
+  'clock-change': {
+    arises() {
+      toy.handIn('class/bo');
+      underPenalty('bo,2026-10-04T09:30:00Z');
+      set({ late: { due: '2026-10-03T20:00:00+10:00' } });
+    },
+    wouldGet: 13.5,
+    advice: [
+      'Set `zone`',
+      () => set({ late: { due: '2026-10-03T20:00:00+10:00', zone: 'Australia/Sydney' } }),
+    ],
+    gets: 12,
+  },
   'override-scope': {
     arises: () => (inTeam(), overrides('cy,total,3,did little')),
     wouldGet: 3,

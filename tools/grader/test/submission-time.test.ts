@@ -46,6 +46,31 @@ describe('when the clocks change', () => {
     expect(await lateDays(`id,handed in,extension\nann,${time},${extension}\n`, { late })).toBe(days);
   });
 
+  const SUMMER = { due: '2026-10-31T20:00:00-07:00' };
+
+  test.each<[Late, string, string, boolean]>([
+    [SUMMER, '2026-11-02T03:30:00Z', '', true],
+    [SUMMER, '2026-11-03T03:30:00Z', '2', true],
+    [{ due: '2026-03-07T20:00:00-08:00' }, '2026-03-09T03:30:00Z', '', true],
+    [SUMMER, '2026-11-02T02:30:00Z', '', false],
+    [SUMMER, '2026-11-02T04:30:00Z', '', false],
+    [SUMMER, '2026-11-01T03:30:00Z', '', false],
+    [SUMMER, '2026-11-01 20:30', '', false],
+    [SUMMER, '2026-11-01 20:30 -0700', '', false],
+    [{ ...SUMMER, freeDays: 5 }, '2026-11-02T03:30:00Z', '', false],
+    [{ ...SUMMER, zone }, '2026-11-02T03:30:00Z', '', false],
+    [{ due: '2026-07-10T20:00:00-07:00' }, '2026-07-12T03:30:00Z', '', false],
+    [{ due: '2026-10-31T20:00:00+08:00' }, '2026-11-01T12:30:00Z', '', false],
+    [{ due: '2026-03-28T20:00:00Z' }, '2026-03-29T19:30:00Z', '', false],
+  ])('%j, handed in at %s with the extension "%s", is held: %s', async (late, time, extension, isHeld) => {
+    toy.write('roster.csv', `id,handed in,extension\nann,${time},${extension}\n`);
+    const { holds = [] } = rowOf(
+      await toy.grade({ config: { roster: { file: 'roster.csv' }, late } }),
+      'ann',
+    );
+    expect(holds.map(({ reason }) => reason)).toEqual(isHeld ? ['clock-change'] : []);
+  });
+
   test("a lab's own due date uses the zone of the class", async () => {
     const config = { late: { ...LATE, zone }, labs: { toy: { late: { due: '2026-10-31 20:00' } } } };
     expect(await lateDays('id,handed in\nann,2026-11-02T03:30:00Z\n', config)).toBe(1);

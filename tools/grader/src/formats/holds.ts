@@ -110,6 +110,10 @@ export const HOLD_REASONS = {
     title: 'A date is probably mistyped',
     advice: 'Correct the date.',
   },
+  'clock-change': {
+    title: 'The penalty depends on your time zone',
+    advice: 'Set `zone` under `late` in grading.yaml to a name, such as Europe/Berlin.',
+  },
   'term-days': {
     title: "The term's allowance for late work is uncertain",
     advice: "Settle the student's grade in the earlier assignment first.",

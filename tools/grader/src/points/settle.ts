@@ -261,14 +261,15 @@ class Settlement {
     const last = policies.toSorted((a, b) => a.dueMs - b.dueMs).at(-1);
     if (last === undefined) return [];
     // A student without work has no time to ask for, even if an override gives them points.
-    const own = labs
+    const earning = labs
       .filter(({ points, status, hash }) => points > 0 && (status === 'refused' || hash !== undefined))
-      .flatMap((lab) => this.#policyOf(lab) ?? this.#grading.late ?? [])
-      .map((policy) => this.#ownPolicy(policy));
+      .flatMap((lab) => this.#policyOf(lab) ?? this.#grading.late ?? []);
+    const own = earning.map((policy) => this.#ownPolicy(policy));
+    const ownIn = (zone: string): LatePolicy[] => earning.map((one) => this.#ownPolicy({ ...one, zone }));
     const { entries } = this.#identity;
     const lastDueMs = this.#ownPolicy(last).dueMs;
     return doubtsOnTime(
-      { ...this.#handin, timeMs: this.#time, entries, own, policies, lastDueMs },
+      { ...this.#handin, timeMs: this.#time, entries, own, ownIn, policies, lastDueMs },
       Date.now(),
     );
   }

@@ -4,8 +4,8 @@ import type { SubmissionResult } from '../formats/results.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
 import { endsBeforeDue, lateness, type LatePolicy } from '../time/late.ts';
-import { formatUtc } from '../time/moments.ts';
-import { DAY_MS } from '../time/zones.ts';
+import { formatUtc, isInUtc } from '../time/moments.ts';
+import { DAY_MS, zonesWithAnyChange } from '../time/zones.ts';
 import type { LateMark } from './late-marks.ts';
 
 /** What is known about when a student handed in. */
@@ -23,6 +23,8 @@ export interface Timing extends Pick<
   readonly entries: readonly RosterEntry[];
   /** The policies of the labs that earned points, each with the student's own deadline. */
   readonly own: readonly LatePolicy[];
+  /** Returns {@link own} as it would be in a named zone. */
+  readonly ownIn: (zone: string) => readonly LatePolicy[];
   /** The class's policies. */
   readonly policies: readonly LatePolicy[];
   /** The student's deadline for the last lab, which a platform's only due date stands for. */
@@ -31,6 +33,7 @@ export interface Timing extends Pick<
 
 /** No assignment is open for this long, so a time that far from the deadline probably has the wrong year. */
 const TOO_FAR_MS = 200 * DAY_MS;
+const HOUR_MS = DAY_MS / 24;
 const YEAR_MS = 365.25 * DAY_MS;
 /** Gradescope's due dates have no seconds, and ours often end in 59. */
 const TOLERANCE_MS = 60_000;
@@ -72,6 +75,7 @@ export function doubtsOnTime(timing: Timing, nowMs: number): Hold[] {
     ...contradictedMark(timing, timeMs, nowMs),
     ...disputedLateness(timing, timeMs),
     ...oddDates(timing, timeMs, nowMs),
+    ...unknownClockChange(timing, timeMs),
   ];
 }
 
@@ -174,6 +178,24 @@ function disputedLateness(timing: Timing, timeMs: number): Hold[] {
   const isCorrected = handedInAt !== undefined && Math.abs(Date.parse(handedInAt) - timeMs) >= TOLERANCE_MS;
   if (hasExtension || isCorrected) return [];
   return [hold('disputed-lateness', text, "Set `due` in grading.yaml to Gradescope's due date.")];
+}
+
+/**
+ * A late day ends at the deadline's local time. If `due` has only an offset, and the submission's time isn't local,
+ * nothing shows whether the clocks have changed in between.
+ */
+function unknownClockChange(timing: Timing, timeMs: number): Hold[] {
+  const { entries, handedInAt, policies, ownIn } = timing;
+  const listed = entries.flatMap(({ handedIn }) => handedIn ?? []);
+  const isLocal = listed.length > 0 ? !listed.some(isInUtc) : handedInAt === undefined;
+  if (isLocal || costAt(timing, timeMs - HOUR_MS) === costAt(timing, timeMs + HOUR_MS)) return [];
+  const passed = policies.filter(({ dueMs }) => timeMs - dueMs > HOUR_MS);
+  const zones = passed.flatMap(({ zone, dueMs }) => zonesWithAnyChange(zone, dueMs, timeMs));
+  const cost = costAt(timing, timeMs);
+  if (zones.every((zone) => costAt({ ...timing, own: ownIn(zone) }, timeMs) === cost)) return [];
+  return [
+    hold('clock-change', 'If your clocks have changed since the due date, this work has another penalty.'),
+  ];
 }
 
 /** Formats a duration as Gradescope does, such as `73:00:01`. */

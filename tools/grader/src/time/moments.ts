@@ -56,6 +56,11 @@ export function localOffsetIn(text: string): number | undefined {
   return /(Z|UTC|GMT)$/i.test(text.trim()) ? undefined : read(text)?.offsetMs;
 }
 
+/** True if a time names UTC as its zone. */
+export function isInUtc(text: string): boolean {
+  return read(text)?.offsetMs === 0;
+}
+
 /**
  * Parses the end of an extension. If the date has no time, the extension ends at the same time of day as the original
  * deadline.

@@ -66,3 +66,21 @@ export function zoneWithChange(zone: string, fromMs: number, toMs: number, offse
     offsetAt(fromMs, name) === before && offsetAt(toMs, name) === offsetMs;
   return Intl.supportedValuesOf('timeZone').find(fits) ?? zone;
 }
+
+const zonesByOffset = new Map<string, string[]>();
+
+/**
+ * Lists named zones that had the fixed offset `zone` at `fromMs`, and another one at `toMs`. There is one zone for each
+ * such offset. `Z` and `UTC` have none, because they don't stand for a local time.
+ */
+export function zonesWithAnyChange(zone: string, fromMs: number, toMs: number): string[] {
+  if (OFFSET.exec(zone)?.[1] === undefined) return [];
+  const [key, before] = [`${zone} ${fromMs}`, offsetAt(fromMs, zone)];
+  const names =
+    zonesByOffset.get(key) ??
+    Intl.supportedValuesOf('timeZone').filter((name) => offsetAt(fromMs, name) === before);
+  zonesByOffset.set(key, names);
+  const byOffset = new Map(names.map((name) => [offsetAt(toMs, name), name]));
+  byOffset.delete(before);
+  return [...byOffset.values()];
+}
