@@ -65,6 +65,19 @@ describe('after an upgrade', () => {
     expect(pointsOf(await toy.gradeBy(fails))).toEqual([15, 10]);
   });
 
+  test("the passes in a teacher's own lab are repeated if its sources have changed too", async () => {
+    const toy = new UpgradedClass('ann');
+    toy.write('lab/lab.ts', "import './suite.ts';");
+    toy.write('lab/suite.ts', 'export const limit = 2;');
+    const how: How = { labs: [{ ...TOY, folder: toy.in('lab') }] };
+    await toy.gradeBy(passes, how);
+    toy.upgrade();
+    expect(pointsOf(await toy.gradeBy(fails, how))).toEqual([15]);
+    toy.upgrade();
+    toy.write('lab/suite.ts', 'export const limit = 1;');
+    expect(pointsOf(await toy.gradeBy(fails, how))).toEqual([0]);
+  });
+
   test('the next regrade repeats nothing', async () => {
     const toy = await upgraded(bobFailsTwo);
     await toy.gradeBy(bobFailsTwo);

@@ -68,7 +68,7 @@ export interface Origin {
   readonly implementation: string;
   /** The hashes of the student's own lower layers, by lab. */
   readonly ownLayers: Readonly<Record<string, string>>;
-  /** The hash of the hidden suites' sources. */
+  /** The hash of the sources of the hidden suites, and of the lab if the teacher wrote it. */
   readonly suites: string;
   /** For Go, the year of MIT's labs. */
   readonly goEdition: string | undefined;

@@ -1,5 +1,7 @@
 import { digestSuites, lockstepVersion, testsOf, type Engine, type EngineOutcome } from '@lockstep/runs';
 import type { Job, Row } from '@lockstep/test-harness/runner';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { searchOf } from '../config/search-plan.ts';
 import { digest } from '../formats/digest.ts';
 import { runsUpTo190 } from '../migrations/stored-runs.ts';
@@ -30,6 +32,9 @@ export interface StoredRunsOptions {
 
 /** The maximum number of implementations whose runs stay in memory between jobs. */
 const MOST_OPEN = 4;
+
+/** An upgrade changes the sources of these labs, and of no others. */
+const OUR_LABS = ['dynamo', 'kv', 'mapreduce', 'paxos', 'primary-backup', 'raft', 'shardkv', 'zab'];
 
 /** Wraps an engine so that it reuses the runs stored in a folder, and stores new runs there. */
 export function withStoredRuns(engine: Engine, folder: string, options: StoredRunsOptions = {}): Engine {
@@ -164,7 +169,7 @@ class StoredRuns {
       lab: lab.id,
       implementation: implementation.hash,
       ownLayers,
-      suites: await this.#digestOf(suites),
+      suites: await this.#digestOf([...teachersLab(lab), ...suites]),
       goEdition: lab.dialect?.edition,
     };
     const programs = digest(await this.#engine.runIdentity(lab, suites), belowOf(job)).slice(0, 16);
@@ -179,6 +184,11 @@ class StoredRuns {
     this.#suites.set(key, made);
     return made;
   }
+}
+
+/** Returns the entry of a teacher's own lab. An edit may make its tests stricter, like those of a hidden suite. */
+function teachersLab({ id, folder }: Job['lab']): string[] {
+  return OUR_LABS.includes(id) ? [] : [join(folder, 'lab.ts')].filter(existsSync);
 }
 
 /** The hashes of the lower layers and of their fallback references. */
