@@ -45,7 +45,7 @@ export const packed: Edition[] = [];
 function packEdition(_root: string, edition: Edition, target: string): Promise<string> {
   const { texts = new Map(), below } = edition;
   packed.push(edition);
-  const needed = [...texts].filter(([path]) => /(course\.json|README\.md)$/.test(path));
+  const needed = [...texts].filter(([path]) => /(course\.json|catalogue\.json|README\.md)$/.test(path));
   const files = {
     ...Object.fromEntries(needed),
     ...Object.fromEntries(below.map((lab) => [referencePath(lab), '{}'])),

@@ -22,6 +22,7 @@ export function addCourse(program: Command, io: Io, settle: (status: number) => 
       '--update',
       "update Lockstep and the suites in an existing course, without changing anyone's work",
     )
+    .option('--confirm-changes', "give labs without settings this version's tests and points")
     .action(async (folder: string, options: CourseOptions) => {
       const { makeCourse } = await import('./course.ts');
       settle(await makeCourse(io, folder, options));

@@ -56,7 +56,14 @@ import {
   warnOfReferences,
 } from './report.ts';
 import { startersOf } from './starters.ts';
-import { courseFileOf, refuseMissingTests, refusePrivateFiles, stockCatalogues, termsOf } from './terms.ts';
+import {
+  courseFileOf,
+  refuseMissingTests,
+  refuseNewCatalogues,
+  refusePrivateFiles,
+  stockCatalogues,
+  termsOf,
+} from './terms.ts';
 import { courseTexts, manifestText } from './texts.ts';
 import { withUngradedTests } from './whole-lab.ts';
 
@@ -69,6 +76,7 @@ export interface CourseOptions {
   readonly solutions?: string;
   readonly withSharedCode?: true;
   readonly update?: true;
+  readonly confirmChanges?: true;
 }
 
 /** Creates a course repository, or updates an existing one. */
@@ -95,6 +103,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const solutions = { ...Object.fromEntries(released), ...chooseParts(all, labs, options.solutions ?? '') };
   const today = await stockCatalogues(labs);
   const terms = await nextTerms(read, labs, previous, published, today);
+  if (options.confirmChanges !== true) refuseNewCatalogues(previous, terms, today);
   const layers = labs.flatMap((lab) => ownLayersOf(lab, terms.get(lab.id)?.standIns));
   const needed = new Set([...given, ...layers.map((id) => findLab(all, id))]);
   const below = [...needed].filter((lab) => !own.includes(lab));
@@ -139,7 +148,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   for (const [id, part] of Object.entries(solutions))
     io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
-  reportCatalogues(io, terms, previous, today, config !== undefined);
+  reportCatalogues(io, terms, today, config !== undefined);
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
   else reportCourse(io, target, edition, labs, options.config, read?.assignments?.[0]?.name);
   return EXIT.ok;

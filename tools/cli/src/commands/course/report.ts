@@ -5,13 +5,13 @@ import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { visibleLines } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { publicationsIn, type RecordedCourseTerms } from '../../grading/course-terms.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { ownCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import type { Edition } from './edition.ts';
 import { CONFLICT, type Update } from './merge.ts';
-import { stockCatalogue, type Previous } from './previous.ts';
+import type { Previous } from './previous.ts';
+import { isCurrent } from './terms.ts';
 
 /** Warns if students already have code of ours that gives away a new lab. */
 export function warnOfReferences(io: Io, { own }: Edition, previous: Previous): void {
@@ -61,36 +61,25 @@ export function reportTerms(
 }
 
 /**
- * Says which assignments keep another version's tests, and which labs now have other tests.
+ * Says which assignments keep another version's tests.
  *
  * @param today the stock catalogue of each lab.
  */
 export function reportCatalogues(
   io: Io,
   terms: ReadonlyMap<string, RecordedCourseTerms>,
-  previous: Previous,
   today: ReadonlyMap<string, Catalogue>,
   hasSettings: boolean,
 ): void {
   const say = (text: string): void => io.out(said(io, text));
   const published = publicationsIn(terms);
-  const isCurrent = (lab: string, catalogue: Catalogue): boolean =>
-    isDeepStrictEqual({ ...catalogue, version: lockstepVersion() }, today.get(lab));
-  const kept = published.filter(({ lab, catalogue }) => !isCurrent(lab, catalogue));
+  const kept = published.filter(({ lab, catalogue }) => !isCurrent(catalogue, today.get(lab)));
   const names = kept.map(({ lab, assignment = lab }) => assignment).join(', ');
   if (kept.length > 0)
     say(
       `These keep the tests that they were published with, and newer tests are ungraded: ${names}. To grade one ` +
         `on the newer tests, add "testsFrom: ${lockstepVersion()}" to its settings.`,
     );
-  for (const { id } of previous.labs.filter((lab) => !terms.has(lab.id))) {
-    const before = stockCatalogue(previous, id);
-    if (before !== undefined && !isCurrent(id, before))
-      say(
-        `${id} has no settings, so it now has this version's tests and points. To keep the earlier ones, undo ` +
-          'this update with Git, list the lab in grading.yaml, and update with --config.',
-      );
-  }
   for (const id of terms.keys()) {
     const [first, ...others] = published.flatMap(({ lab, catalogue }) => (lab === id ? catalogue : []));
     if (others.some(({ version }) => version !== first?.version))

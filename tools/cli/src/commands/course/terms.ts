@@ -16,12 +16,14 @@ import { otherLanguage, testsOf, toJson } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { planWithoutClass } from '../../grading/assignments.ts';
 import { publicationOf, type Publication, type RecordedCourseTerms } from '../../grading/course-terms.ts';
 import { cataloguesIn, chooseCatalogues, gradedResults } from '../../grading/published.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
+import { stockCatalogue, type Previous } from './previous.ts';
 import { addAssignment, gradedIn } from './whole-lab.ts';
 
 /**
@@ -60,6 +62,34 @@ export async function termsOf(
 export async function stockCatalogues(labs: readonly LabInfo[]): Promise<Map<string, Catalogue>> {
   const { plans } = await planWithoutClass(NO_CONFIG, labs);
   return new Map(plans.map(({ lab, catalogue }) => [lab.id, catalogue]));
+}
+
+/** True if a recorded catalogue has the same tests, points and rules as today's. */
+export function isCurrent(catalogue: Catalogue, today: Catalogue | undefined): boolean {
+  return isDeepStrictEqual({ ...catalogue, version: lockstepVersion() }, today);
+}
+
+/**
+ * Stops an update that would change the tests or points of a lab without terms. We can't just keep them, because only
+ * settings make the grader do the same.
+ */
+export function refuseNewCatalogues(
+  previous: Previous,
+  terms: ReadonlyMap<string, CourseTerms>,
+  today: ReadonlyMap<string, Catalogue>,
+): void {
+  // In a course with assignments, no other lab earns points.
+  if ([...terms.values()].some(({ assignments }) => assignments !== undefined)) return;
+  const changed = previous.labs.filter(({ id }) => {
+    const before = stockCatalogue(previous, id);
+    return !terms.has(id) && before !== undefined && !isCurrent(before, today.get(id));
+  });
+  if (changed.length > 0)
+    throw new UsageError(
+      `This update would change the tests or points of these labs, which have no settings: ` +
+        `${changed.map(({ id }) => id).join(', ')}. To keep what students have, list the labs in grading.yaml, and ` +
+        "update with --config. To give them this version's, add --confirm-changes.",
+    );
 }
 
 /** Stops an update that would keep terms whose tests are gone, because students could never earn those points. */
