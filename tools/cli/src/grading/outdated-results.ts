@@ -67,7 +67,13 @@ export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {
   const all: Findings[] = [];
   for (const path of earlier) all.push(await checkFolder(new ResultsFolder(path), true));
   all.push(await checkFolder(folder, false));
-  refuseDoubts(all.flatMap(({ doubts = [] }) => doubts));
+  const doubts = all.flatMap((one) => one.doubts ?? []);
+  if (doubts.length > 0 && folder.origin !== folder.path)
+    doubts.push(
+      `These results were moved from ${shortPath(folder.origin)}. If the settings there are another term's now, ` +
+        'add --as-graded.',
+    );
+  refuseDoubts(doubts);
   return [...all.flatMap(({ notes = [] }) => notes), ...(results ? checkTermDays(results, folder.path) : [])];
 }
 
@@ -107,9 +113,9 @@ export function listSettingsOf(folder: ResultsFolder): Pick<ExportInput, 'column
   return { columns: roster?.columns ?? {}, ...(encoding !== undefined && { encoding }) };
 }
 
-function settingsOf({ path, times }: ResultsFolder): string | undefined {
+function settingsOf({ path, origin, times }: ResultsFolder): string | undefined {
   if (times?.settings === undefined) return findSettings(path);
-  const file = resolve(path, times.settings.file);
+  const file = resolve(origin, times.settings.file);
   return shortPath(existsSync(file) ? file : (settingsNaming(path, dirname(file)) ?? file));
 }
 
@@ -118,7 +124,7 @@ function narrowed(read: ReadConfig, { folder, results }: Graded): ReadConfig {
   const { assignments } = read;
   if (assignments === undefined) return read;
   const name = results.assignment ?? results.labs.map(({ id }) => id).join(', ');
-  const own = assignments.find((one) => one.results === folder.path) ?? findAssignment(assignments, name);
+  const own = assignments.find((one) => one.results === folder.origin) ?? findAssignment(assignments, name);
   if (own === undefined) throw new BadGrading(`The settings have no assignment "${name}".`);
   return forAssignment(read, own);
 }
@@ -128,7 +134,7 @@ async function planAgain({ folder, results }: Graded, read: ReadConfig): Promise
   const { below, suites = {} } = folder.times?.settings ?? {};
   const all = labsAsGraded(await usableLabs(), read, read.assignment?.name, below);
   const labs = results.labs.map(({ id }) => findLab(all, id));
-  const absolute = (paths: readonly string[]): string[] => paths.map((path) => resolve(folder.path, path));
+  const absolute = (paths: readonly string[]): string[] => paths.map((path) => resolve(folder.origin, path));
   return makeGrading({
     labs,
     read: withoutTerm(read),

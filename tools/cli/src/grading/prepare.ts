@@ -152,6 +152,7 @@ function placesOf(
   );
   return {
     file: portablePath(out, config),
+    gradedIn: out,
     suites: Object.fromEntries(files),
     ...(below && { below }),
     ...(hasCourse && { hasCourse }),

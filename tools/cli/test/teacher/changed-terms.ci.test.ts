@@ -3,7 +3,7 @@ import type { Terms } from '@lockstep/grader/terms';
 import fc from 'fast-check';
 import { appendFileSync, cpSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { cli, term } from './quick-courses.ts';
 
 const { readEdition } = await import('../../src/labs/course-edition.ts');
@@ -190,6 +190,19 @@ describe('an export', () => {
     expect(await exported('lab3a')).toMatch(/results.lab3a is exported as it was graded/);
   });
 
+  test('checks results that were moved away from their settings', async () => {
+    await grade('lab3a');
+    renameSync(join(term.cwd, 'results/lab3a'), join(term.cwd, 'lab3a'));
+    expect(await exported('../lab3a')).toBe('');
+    write('class/cy/raft.ts', '');
+    expect(await notExported('../lab3a')).toMatch(/graded:\n +class.cy\n/);
+    write('appeals.csv', 'student,test,points,reason\nbob,total,9,appeal\n');
+    expect(await notExported('../lab3a')).toMatch(/the overrides of Bob[^]*--as-graded/);
+    expect(await exported('../lab3a --as-graded')).toContain('Exporting lab3a as it was graded');
+    renameSync(join(term.cwd, 'lab3a'), join(term.cwd, 'results/lab3a'));
+    expect(await notExported('lab3a --as-graded')).toContain('the overrides of Bob');
+  });
+
   test('compares as much as the results of an earlier release record', async () => {
     for (const list of ['a', 'b', 'appeals']) rmSync(join(term.cwd, `${list}.csv`));
     cpSync(join(cli.ROOT, 'tools/grader/test/fixtures/released-term-36863eb7'), term.cwd, {
@@ -283,4 +296,27 @@ test("a week that is released later doesn't take last year's tests either", asyn
     status: 2,
     err: expect.stringMatching(/results.lab3c has results with another due date: 2025-10-15/),
   });
+});
+
+test.each([
+  ['--confirm-changes', false],
+  ['--config grading.yaml', true],
+])('an update stops before it changes a lab without settings, until it gets %s', async (option, isKept) => {
+  const [first, ...others] = term.raft.parts;
+  const parts = [{ ...first, tests: first?.tests.slice(1) }, ...others];
+  const earlier = term.labs.map((lab) => (lab === term.raft ? ({ ...lab, parts } as typeof lab) : lab));
+  const { engine } = await import('@lockstep/runs');
+  vi.spyOn(engine, 'discoverLabs').mockResolvedValueOnce(earlier);
+  await warnings('course course --labs raft');
+  const edition = () => readEdition(join(term.cwd, 'course'));
+  const published = await edition();
+  expect(await doubts('course course --update')).toContain('which have no settings: raft.');
+  expect(await edition()).toEqual(published);
+  write('grading.yaml', 'version: lockstep-grading/1\nlabs: { raft: {} }\n');
+  await warnings(`course course --update ${option}`);
+  const { points, tests = points } = JSON.parse(
+    (await edition()).get(`labs/raft/${isKept ? 'course' : 'catalogue'}.json`) ?? '',
+  );
+  expect(Object.keys(tests).includes(first?.tests[0]?.id ?? '')).toBe(!isKept);
+  await warnings('course course --update');
 });

@@ -71,11 +71,11 @@ export function withUploads(
 /** Lists the paths of the submissions that were added or replaced since a folder's grading. */
 export async function ungradedUploads(
   engine: Reader,
-  { path, times }: ResultsFolder,
+  { origin, times }: ResultsFolder,
   labs: readonly LabInfo[],
 ): Promise<string[]> {
   const { folders = [], digests = [] } = times?.uploads ?? {};
-  const paths = folders.map((folder) => resolve(path, folder)).filter(existsSync);
+  const paths = folders.map((folder) => resolve(origin, folder)).filter(existsSync);
   const uploads = await uploadsIn(engine, paths, labs);
   return uploads.filter((one) => !digests.includes(one.digest)).map(({ place }) => place);
 }

@@ -418,6 +418,12 @@ export const timesSchema = z.strictObject({
   settings: z
     .strictObject({
       file: z.string().describe('The value of `--config`.'),
+      gradedIn: z
+        .string()
+        .exactOptional()
+        .describe(
+          'The absolute path of the results folder. If the folder moves alone, the paths start there.',
+        ),
       suites: z.record(z.string(), z.array(z.string())).describe('The files of `--suite`, by lab.'),
       below: z.enum(['reference', 'own']).exactOptional(),
       hasCourse: z.literal(true).exactOptional().describe("The terms were checked against a course's."),

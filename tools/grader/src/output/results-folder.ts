@@ -51,6 +51,14 @@ export class ResultsFolder {
     return this.#times;
   }
 
+  /** The folder where the paths in {@link times} start. If the results have moved alone, that is their former place. */
+  get origin(): string {
+    const { file, gradedIn } = this.#times?.settings ?? {};
+    if (file === undefined || gradedIn === undefined || existsSync(resolve(this.path, file)))
+      return this.path;
+    return existsSync(resolve(gradedIn, file)) ? gradedIn : this.path;
+  }
+
   /** Reads the results again if they have changed on disk. */
   refresh(): void {
     const file = join(this.path, RESULTS);

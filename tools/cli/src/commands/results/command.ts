@@ -36,6 +36,7 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
       'replace this student\'s points even if Lockstep didn\'t write them, or "all"; repeatable',
       collect,
     )
+    .option('--as-graded', "don't compare results that were moved with the settings at their former place")
     .option('--encoding <name>', "the gradebook's encoding, if it isn't UTF-8")
     .action(async (format: string | undefined, options: ExportOptions) => {
       const { exportCommand } = await import('./export.ts');

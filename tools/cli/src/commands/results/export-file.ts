@@ -74,9 +74,9 @@ function noteOn(content: string | Uint8Array): string {
 
 /** The settings of a results folder, and the lists that they name. */
 function listsOf(from: string): string[] {
-  const { path, times } = new ResultsFolder(from);
+  const { origin, times } = new ResultsFolder(from);
   if (times?.settings === undefined) return [];
-  const file = resolve(path, times.settings.file);
+  const file = resolve(origin, times.settings.file);
   try {
     return [file, ...namedLists(readGradingConfig(file)).all];
   } catch (error) {

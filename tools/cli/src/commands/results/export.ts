@@ -35,6 +35,7 @@ export interface ExportOptions {
   readonly lab?: readonly string[];
   readonly overwrite?: readonly string[];
   readonly encoding?: string;
+  readonly asGraded?: true;
 }
 
 const MOST_NAMES = 8;
@@ -130,8 +131,11 @@ async function make(
   const { folder, results, isExcerpt } = readRows(from, student);
   const { roster, column, outOf, lab, overwrite, encoding } = options;
   try {
-    const unchecked = await refuseOutdated(folder);
-    await refuseUngraded(folder);
+    const isArchived = options.asGraded === true && folder.origin !== folder.path;
+    const unchecked = isArchived
+      ? [`Exporting ${shortPath(folder.path)} as it was graded.`]
+      : await refuseOutdated(folder);
+    if (!isArchived) await refuseUngraded(folder);
     const exported = exportResults(format, {
       results,
       times: folder.times,
@@ -142,7 +146,7 @@ async function make(
       ...(speech === undefined ? {} : { speech }),
       ...(roster === undefined
         ? {}
-        : { roster, ...listSettingsOf(folder), history: readExportHistory(folder.path) }),
+        : { roster, ...(!isArchived && listSettingsOf(folder)), history: readExportHistory(folder.path) }),
       ...(overwrite === undefined ? {} : { overwrite }),
       ...(column === undefined ? {} : { column }),
       ...(outOf === undefined ? {} : { outOf }),
