@@ -1,13 +1,18 @@
-import { chmodSync, lstatSync, mkdirSync, renameSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { chmodSync, existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import tmp from 'tmp';
-import { beside, flushFolder, permissionsOf, type WriteOptions } from './temporary.ts';
+import { beside, flushFolder, isTemporaryName, permissionsOf, type WriteOptions } from './temporary.ts';
 
 /** How a folder is written. */
 export interface FolderOptions extends WriteOptions {
   /** Replaces a folder that has contents. Otherwise such a folder stays, and the write throws. */
   readonly replaces?: boolean;
 }
+
+/** The folder that is being filled, inside its temporary folder. */
+const NEW = 'new';
+/** Ends the temporary name of the folder that holds a replaced folder. */
+const OLD = '.old';
 
 /** Writes a folder. `fill` gets an empty folder in another place, and writes the files into it. */
 export function writeFolder(path: string, fill: (folder: string) => void, options: FolderOptions = {}): void {
@@ -38,7 +43,7 @@ export async function writeFolderAsync(
 }
 
 function emptyFolder(stage: string, { isPrivate }: FolderOptions): string {
-  const folder = join(stage, 'new');
+  const folder = join(stage, NEW);
   mkdirSync(folder, { mode: isPrivate ? 0o700 : 0o777 });
   return folder;
 }
@@ -51,15 +56,32 @@ function finish(folder: string, path: string, options: FolderOptions): void {
   if (!options.isScratch) flushFolder(dirname(path));
 }
 
-/** No portable call swaps two folders. A kill between the renames leaves the old folder whole, under another name. */
+/** No portable call swaps two folders. After a kill between the renames, see {@link undoUnfinishedReplacements}. */
 function swap(folder: string, path: string): void {
-  const old = `${dirname(folder)}.old`;
-  renameSync(path, old);
+  const aside = dirname(folder) + OLD;
+  const old = join(aside, basename(path));
+  mkdirSync(aside, { mode: 0o700 });
   try {
+    renameSync(path, old);
     renameSync(folder, path);
   } catch (error) {
-    renameSync(old, path);
+    if (existsSync(old)) renameSync(old, path);
+    rmSync(aside, { recursive: true });
     throw error;
   }
-  rmSync(old, { recursive: true, force: true });
+  rmSync(aside, { recursive: true, force: true });
+}
+
+/**
+ * Puts back each folder in `parent` that a killed process had moved away, and not yet replaced. Call this before you
+ * read folders that can't be made again, and while no other process writes them.
+ */
+export function undoUnfinishedReplacements(parent: string): void {
+  for (const name of existsSync(parent) ? readdirSync(parent).filter(isTemporaryName) : []) {
+    const [stage, aside] = [join(parent, name), join(parent, name + OLD)];
+    // Once the new folder has left its stage, the old one may be half deleted.
+    if (!existsSync(join(stage, NEW)) || !existsSync(aside)) continue;
+    for (const old of readdirSync(aside))
+      if (!existsSync(join(parent, old))) renameSync(join(aside, old), join(parent, old));
+  }
 }

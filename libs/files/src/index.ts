@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 export { appendText, copyWhole, writeStreamWhole, writeWhole } from './file.ts';
-export { writeFolder, writeFolderAsync, type FolderOptions } from './folder.ts';
+export { undoUnfinishedReplacements, writeFolder, writeFolderAsync, type FolderOptions } from './folder.ts';
 export { closeToOthers } from './permissions.ts';
 export { PastLimit, readLimited, readStart, type SizeLimit } from './read.ts';
 export { ignoreInGit, isTemporaryName, type WriteOptions } from './temporary.ts';

@@ -17,6 +17,7 @@ import {
   appendText,
   copyWhole,
   isTemporaryName,
+  undoUnfinishedReplacements,
   writeFolder,
   writeFolderAsync,
   writeStreamWhole,
@@ -148,6 +149,16 @@ describe('a folder', () => {
     };
     expect(() => writeFolder(path, fill, { replaces: true })).toThrow('full');
     expect([readdirSync(folder), readdirSync(path)]).toEqual([['target'], ['old']]);
+  });
+
+  test('comes back if a kill fell between its two renames, but not from a finished replacement', () => {
+    writeWhole(join(folder, '.unfinished-1/new/file'), 'new');
+    writeWhole(join(folder, '.unfinished-1.old/target/file'), 'old');
+    mkdirSync(join(folder, '.unfinished-2'));
+    writeWhole(join(folder, '.unfinished-2.old/deleted/file'), 'half');
+    undoUnfinishedReplacements(folder);
+    expect(readdirSync(folder).filter((name) => !isTemporaryName(name))).toEqual(['target']);
+    expect(read(path, 'file')).toBe('old');
   });
 
   test('is private if asked, even if the old one was not', ({ skip }) => {

@@ -1,3 +1,4 @@
+import { undoUnfinishedReplacements } from '@lockstep/files';
 import { byName, testsOf, type Engine } from '@lockstep/runs';
 import { rmSync } from 'node:fs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -83,8 +84,10 @@ export async function gradeIntoFolder(
   try {
     closeResults(folder.path);
     folder.refresh();
-    if (lock !== undefined)
+    if (lock !== undefined) {
+      undoUnfinishedReplacements(folder.replacements);
       return await update({ engine, labs, submissions, grading, folder, lock }, options);
+    }
     const results = folder.results ?? { ...describeGrading(grading), submissions: [] };
     return { results, updated: new Set(), hasKeptEarlier: true, faults: [] };
   } finally {
