@@ -244,6 +244,16 @@ describe('the lock file', () => {
     expect(await update()).toContain('  maxPenalty: 20 → 50');
   });
 
+  test('counts and names a change whose update was killed before it wrote the file', async () => {
+    await publish();
+    const lock = read('grading.lock.json');
+    write('grading.yaml', TERM.replace('maxPenalty: 50', 'maxPenalty: 20'));
+    await update();
+    cli.writeFiles(term.cwd, { 'grading.lock.json': lock });
+    expect(await update()).toContain('  maxPenalty: 50 → 20');
+    expect(read('grading.lock.json')).toContain('"revision": 1');
+  });
+
   test("is only a warning if it can't be written", async () => {
     await publish();
     rmSync(join(term.cwd, 'grading.lock.json'));

@@ -12,6 +12,7 @@ import {
 import { linesOf } from '../../grading/differences.ts';
 import { lockFileOf, readLock, writeLock, type Lock } from '../../grading/lock-file.ts';
 import { tarballsOf } from '../../labs/course-edition.ts';
+import { isFullDisk } from '../../system/full-disk.ts';
 import { portablePath } from '../../system/portable-path.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
@@ -28,7 +29,9 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
   // Only the lock file has the grace period and the search's runs.
   const locked = isOwn ? (lock?.published ?? []) : [];
   const told = before.map((one) => ({ ...publicationOf(locked, one.lab, one.assignment), ...one }));
-  const changes = notesOnUpdate(told, after);
+  const ofCourse = notesOnUpdate(told, after);
+  // An interrupted update may have changed the course, but not yet the lock file.
+  const changes = ofCourse.length > 0 ? ofCourse : notesOnUpdate(locked, after);
   for (const line of changes) warn(line);
   if (!isOwn) {
     warn(
@@ -47,6 +50,7 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
     writeLock(config, { ...lock, ...revised, course: portablePath(dirname(file), target), published: after });
     io.out(said(io, `${file} records the students' terms for the grader. Keep it beside the settings.`));
   } catch (error) {
+    if (isFullDisk((error as Error).message)) throw error;
     warn(
       `Can't write ${file}, so the grader won't know the students' terms. Make its folder writable, and update ` +
         `the course with --config. The error was: ${(error as Error).message}`,
