@@ -8,14 +8,15 @@ import {
 } from '@lockstep/cluster';
 import { cpSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
-import { faultsOf, runWatched, type WatchedRun } from '../../../libs/files/test/support/write-faults.ts';
+import { beforeAll, expect, test, vi, type TestContext } from 'vitest';
+import { interruptEachWrite, type Checks } from '../../../libs/files/test/support/each-write.ts';
 import { findFreeAddresses } from '../../../libs/host/src/rpc/free-addresses.ts';
 import { Clusters, type Started } from '../../cluster/test/support/clusters.ts';
 
-const LOCKSTEP = join(import.meta.dirname, '../bin/lockstep.mjs');
+const BINARY = join(import.meta.dirname, '../bin/lockstep.mjs');
 const IS_FULL = process.env['LOCKSTEP_FULL'] === '1';
-const UNLESS_STUCK = { timeout: 3_600_000 };
+/** A store that doesn't answer for this long is stuck. */
+const PATIENCE = { timeout: 300_000 };
 const UNFINISHED = "didn't finish there";
 
 const clusters = new Clusters();
@@ -35,7 +36,7 @@ beforeAll(async () => {
   // These cause a snapshot, so the standby has to replace its files.
   for (let n = 0; n < 20; n++) await source.redis.set('padding', 'x'.repeat(100_000));
   await source.redis.set('k', 'new');
-}, UNLESS_STUCK.timeout);
+});
 
 function followOnce(data: string): Promise<void> {
   const stop = new AbortController();
@@ -47,8 +48,9 @@ async function outcomeIn(name: string, servers = 1): Promise<string> {
   const isNew = await isNewFolder(clusters.in(`${name}/data`));
   try {
     const { redis, stop } = await clusters.start(`${name}/data`, { system: 'kv', servers });
-    const value = await redis.get('k');
-    expect(await redis.incr('starts')).toBe(1);
+    // On a busy machine, three servers can lose their leader for a moment.
+    const value = await vi.waitFor(() => redis.get('k'), PATIENCE);
+    await vi.waitFor(() => redis.set('started', 'yes'), PATIENCE);
     await stop();
     return value ?? (isNew ? 'a new folder' : 'an empty store');
   } catch (error) {
@@ -57,63 +59,66 @@ async function outcomeIn(name: string, servers = 1): Promise<string> {
   }
 }
 
-interface Scenario {
-  /** The folder whose copy the command starts in. */
-  readonly from: string;
+interface Scenario extends Pick<Checks, 'leftovers' | 'recovery'> {
   readonly args: readonly string[];
   readonly stopsAt?: RegExp;
-  /** Looks at the folder with this name after a run. */
-  check(name: string, run: WatchedRun): Promise<void>;
+  /** Checks the folder after a run that has reported success. */
+  succeeded(): Promise<void>;
 }
 
-/** Runs a command undisturbed, and then with a kill and a full disk at its writes: two in CI, all in the full tier. */
-async function interrupt(scenario: Scenario): Promise<void> {
-  const { from, args, stopsAt } = scenario;
-  const play = async (fault?: Parameters<typeof runWatched>[1]): Promise<WatchedRun> => {
-    const name = `run-${++folders}`;
-    const folder = clusters.in(name);
-    cpSync(clusters.in(from), folder, { recursive: true });
-    const run = await runWatched({ args: [LOCKSTEP, ...args], folder, ...(stopsAt && { stopsAt }) }, fault);
-    try {
-      expect(run.output).not.toContain('Internal error');
-      if (fault === undefined) expect(run.status).toBe(0);
-      else if (run.status !== 0 && run.status !== null)
-        expect(run.output).toMatch(/disk is full|no space left/i);
-      await scenario.check(name, run);
-    } catch (cause) {
-      const where = fault && `${fault.kind} at ${run.writes[fault.at - 1]} (${fault.at})`;
-      throw new Error(`After ${where ?? 'no fault'}, with this output:\n${run.output}`, { cause });
-    }
-    return run;
+/** Copies one of the prepared folders, and returns the copy's name. */
+function copyOf(from: string): string {
+  const name = `run-${++folders}`;
+  cpSync(clusters.in(from), clusters.in(name), { recursive: true });
+  return name;
+}
+
+/** Interrupts a command in the folder with this name: twice in CI, and at each write in the full tier. */
+async function interrupt(name: string, scenario: Scenario, { annotate }: TestContext): Promise<void> {
+  const { args, stopsAt } = scenario;
+  const command = { args: [BINARY, ...args], folder: clusters.in(name), ...(stopsAt && { stopsAt }) };
+  const ending: Checks['ending'] = async ({ status, output }, isDisturbed) => {
+    expect(output).not.toMatch(/Internal error|Something went wrong inside/);
+    expect(isDisturbed ? status !== null : status === 0, output).toBe(true);
+    if (status === 0) await scenario.succeeded();
+    else expect(output).toMatch(/disk is full|no space left/i);
   };
-  for (const fault of faultsOf(await play(), IS_FULL ? Infinity : 2)) await play(fault);
+  const { problems, counts } = await interruptEachWrite(
+    command,
+    { ...scenario, ending },
+    { isSample: !IS_FULL },
+  );
+  await annotate(JSON.stringify(counts));
+  expect(problems).toEqual([]);
 }
 
-test('an interrupted backup leaves the old file or the new one', UNLESS_STUCK, async () => {
-  const old = await checkBackup(clusters.in('backup/file'));
-  await interrupt({
-    from: 'backup',
+test('an interrupted backup leaves the old file or the new one', async (context) => {
+  const name = copyOf('backup');
+  const takenAt = async (): Promise<unknown> => (await checkBackup(clusters.in(`${name}/file`))).header.taken;
+  const old = await takenAt();
+  const scenario: Scenario = {
     args: ['backup', 'file', '--port', String(source.at.port)],
-    check: async (name, { status }) => {
-      const { header } = await checkBackup(clusters.in(`${name}/file`));
-      if (status === 0) expect(header.taken).not.toBe(old.header.taken);
-    },
-  });
+    succeeded: async () => expect(await takenAt()).not.toBe(old),
+    leftovers: async () => expect(await takenAt()).toBeDefined(),
+  };
+  await interrupt(name, scenario, context);
 });
 
-test('an interrupted restore is whole, or is refused and can be repeated', UNLESS_STUCK, () =>
-  interrupt({
-    from: 'backup',
+test('an interrupted restore is whole, or is refused and can be repeated', async (context) => {
+  const name = copyOf('backup');
+  const scenario: Scenario = {
     args: ['restore', 'file', '--data', 'data'],
-    check: async (name, { status }) => {
+    succeeded: async () => expect(await outcomeIn(name)).toBe('old'),
+    leftovers: async () => {
       const outcome = await outcomeIn(name);
-      expect(status === 0 ? ['old'] : ['old', 'a new folder', UNFINISHED]).toContain(outcome);
+      expect(['old', 'a new folder', UNFINISHED]).toContain(outcome);
       if (outcome !== UNFINISHED) return;
       await restoreBackup(clusters.in('backup/file'), clusters.in(`${name}/data`));
       expect(await outcomeIn(name)).toBe('old');
     },
-  }),
-);
+  };
+  await interrupt(name, scenario, context);
+});
 
 /** The variants that only the full tier runs. */
 const inFull = <T>(...variants: T[]): T[] => (IS_FULL ? variants : []);
@@ -123,22 +128,24 @@ test.for([
   ...inFull({ from: 'empty', before: ['a new folder', UNFINISHED] }),
 ])(
   'an interrupted standby has what it had or the new copy, and can go on (from $from)',
-  UNLESS_STUCK,
-  ({ from, before }) =>
-    interrupt({
-      from,
+  async ({ from, before }, context) => {
+    const name = copyOf(from);
+    const scenario: Scenario = {
       args: ['standby', '--port', String(source.at.port), '--data', 'data'],
       stopsAt: /follows/,
-      check: async (name, { status }) => {
+      succeeded: async () => {
         // The standby must have replaced its files, or this test would miss their removal.
-        if (status === 0)
-          expect(readdirSync(clusters.in(`${name}/data`))).not.toContain('restored-000000002.backup');
-        cpSync(clusters.in(name), clusters.in(`${name}-again`), { recursive: true });
-        expect(status === 0 ? ['new'] : ['new', ...before]).toContain(await outcomeIn(name));
-        await followOnce(clusters.in(`${name}-again/data`));
-        expect(await outcomeIn(`${name}-again`)).toBe('new');
+        expect(readdirSync(clusters.in(`${name}/data`))).not.toContain('restored-000000002.backup');
+        expect(await outcomeIn(name)).toBe('new');
       },
-    }),
+      leftovers: async () => expect(['new', ...before]).toContain(await outcomeIn(name)),
+      recovery: async () => {
+        await followOnce(clusters.in(`${name}/data`));
+        expect(await outcomeIn(name)).toBe('new');
+      },
+    };
+    await interrupt(name, scenario, context);
+  },
 );
 
 test.for([
@@ -146,15 +153,17 @@ test.for([
   ...inFull({ from: 'empty', servers: 3, outcomes: ['a new folder', 'an empty store'] }),
 ])(
   'a cluster starts after an interrupted first start (from $from)',
-  UNLESS_STUCK,
-  async ({ from, servers, outcomes }) => {
+  async ({ from, servers, outcomes }, context) => {
+    const name = copyOf(from);
     const [at] = await findFreeAddresses(1);
     const door = ['--host', `${at?.host}`, '--port', `${at?.port}`];
-    await interrupt({
-      from,
+    const starts = async (): Promise<void> => expect(outcomes).toContain(await outcomeIn(name, servers));
+    const scenario: Scenario = {
       args: ['run', 'kv', '--servers', String(servers), '--data', 'data', '--embedded', ...door],
       stopsAt: /leads the store/,
-      check: async (name) => expect(outcomes).toContain(await outcomeIn(name, servers)),
-    });
+      succeeded: starts,
+      leftovers: starts,
+    };
+    await interrupt(name, scenario, context);
   },
 );

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { makeProgram } from '../src/program.ts';
 import { interrupt } from './interruptions.ts';
 import { quietIo } from './run-cli.ts';
-import { OTHER_COMMANDS, SCENARIOS } from './writing-commands.ts';
+import { OTHER_COMMANDS, PACKING_SCENARIOS, SCENARIOS } from './writing-commands.ts';
 
 /** The quickest scenarios that cover a folder, a file, and a command with child processes. */
 const SAMPLE = ['new', 'submit', 'mr run'];
@@ -15,12 +15,15 @@ function namesBelow(command: Command): string[] {
 }
 
 it('each command has a scenario in which we interrupt it, or a reason why it needs none', () => {
-  const interrupted = new Set(Object.keys(SCENARIOS).map((name) => name.replace(/:.*/, '')));
+  const interrupted = new Set(
+    Object.keys({ ...SCENARIOS, ...PACKING_SCENARIOS }).map((name) => name.replace(/:.*/, '')),
+  );
   const commands = namesBelow(makeProgram(quietIo().io, () => undefined));
   expect([...interrupted, ...Object.keys(OTHER_COMMANDS)].sort()).toEqual(commands.sort());
 });
 
 for (const [name, scenario] of Object.entries(SCENARIOS).filter(([one]) => SAMPLE.includes(one)))
   it(`${name} leaves a whole result after a kill and after a full disk`, { tags: ['ci'] }, async () => {
-    expect(await interrupt(scenario, 2)).toEqual([]);
+    const { problems } = await interrupt(scenario, { isSample: true });
+    expect(problems).toEqual([]);
   });

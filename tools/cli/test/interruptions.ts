@@ -1,10 +1,15 @@
-import { unzipSync } from 'fflate';
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { gunzipSync, unzipSync } from 'fflate';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isTemporaryName } from '../../../libs/files/src/index.ts';
-import { faultsOf, runWatched, type WatchedRun } from '../../../libs/files/test/support/write-faults.ts';
+import {
+  interruptEachWrite,
+  type Checks,
+  type Findings,
+} from '../../../libs/files/test/support/each-write.ts';
+import type { WatchedRun } from '../../../libs/files/test/support/write-faults.ts';
 import { userVariables } from '../../../test-harness/test/user-variables.ts';
-import { lockstep, lockstepProcess, makeFolder, ROOT, writeFiles } from './run-cli.ts';
+import { BINARY, lockstep, lockstepProcess, makeFolder, writeFiles, type Outcome } from './run-cli.ts';
 
 /** A command that writes, and the folder in which it starts. */
 export interface Scenario {
@@ -13,8 +18,12 @@ export interface Scenario {
   readonly before?: readonly (string | Readonly<Record<string, string>>)[];
   /** Matches the paths of the result's files. */
   readonly result: RegExp;
-  /** The result has times or durations, so its numbers aren't compared. */
-  readonly isTimed?: true;
+  /** Matches the parts of the result's texts that differ from run to run, and aren't compared. */
+  readonly varies?: RegExp;
+  /** Matches the files that the command may remove before it has new ones. Nobody takes a missing file for a result. */
+  readonly mayBeMissing?: RegExp;
+  /** For a variant of another scenario: matches the writes that it adds, and at which we fill the disk. */
+  readonly focus?: RegExp;
   /** Each file is of use without the others, so some may be old while others are new. */
   readonly isSeparable?: true;
   /** The command is of use without the result, so it may succeed with a warning. */
@@ -30,124 +39,133 @@ export interface Scenario {
 /** The texts of a result's files, by path. */
 type Result = ReadonlyMap<string, string>;
 
+/** Runs a command in the scenario's folder. */
+type Run = (command: string) => Promise<Outcome>;
+
 const NAMES_THE_DISK = /ENOSPC|disk is full|no space left/i;
+const CRASH = /Internal error|Something went wrong inside|^\s+at .*\d\)?$/m;
 
 /**
- * Kills a command and fills its disk at each of its writes in turn, or at `most` of them. Returns what went wrong.
- * Afterwards the old result or the new one must be whole, or the next command must refuse it. Repeating the command
- * must then give the new result.
+ * Kills a command and fills its disk at its writes. Afterwards the old result or the new one must be whole, or the
+ * next command must refuse it. Repeating the command must then give the new result.
+ *
+ * @param binary the command line of an installed package, instead of the checkout's.
  */
-export async function interrupt(scenario: Scenario, most?: number): Promise<string[]> {
-  const [folder, start] = [makeFolder(), makeFolder()];
+export async function interrupt(
+  scenario: Scenario,
+  { binary, isSample = false }: { readonly binary?: string; readonly isSample?: boolean } = {},
+): Promise<Findings> {
+  const cwd = makeFolder();
+  // An undisturbed command of the checkout runs in this process, which is several times faster.
+  const run: Run = (command) =>
+    binary === undefined
+      ? lockstep(command.split(' '), { cwd })
+      : lockstepProcess(command.split(' '), { cwd, binary });
   try {
     for (const step of scenario.before ?? []) {
-      if (typeof step === 'string') await lockstepProcess(step.split(' '), { cwd: folder });
-      else writeFiles(folder, step);
+      if (typeof step === 'string') await run(step);
+      else writeFiles(cwd, step);
     }
-    cpSync(folder, start, { recursive: true, preserveTimestamps: true });
-    const reset = (): void => {
-      rmSync(folder, { recursive: true, maxRetries: 10 });
-      cpSync(start, folder, { recursive: true, preserveTimestamps: true });
-    };
-    const args = [join(ROOT, 'tools/cli/bin/lockstep.mjs'), ...scenario.command.split(' ')];
-    const command = { args, folder, env: { ...userVariables(), CI: '1' } };
-    const old = resultIn(folder, scenario);
-    const whole = await runWatched(command);
-    const judge = new Judge(scenario, folder, old, resultIn(folder, scenario));
-    if (whole.status !== (scenario.status ?? 0) || judge.isOld()) return [`No new result: ${whole.output}`];
-    const problems: string[] = [];
-    for (const fault of faultsOf(whole, most)) {
-      reset();
-      const run = await runWatched(command, fault);
-      const problem =
-        judge.ending(run, fault.kind) ?? (await judge.leftovers()) ?? (await judge.repetition());
-      if (problem !== undefined) problems.push(`${fault.kind} at ${run.writes[fault.at - 1]}: ${problem}`);
-    }
-    return problems;
+    const args = [binary ?? BINARY, ...scenario.command.split(' ')];
+    const command = { args, folder: cwd, env: { ...userVariables(), CI: '1' } };
+    const judge = new Judge(scenario, cwd, run);
+    return await interruptEachWrite(command, judge, { isSample, focus: scenario.focus });
   } finally {
-    for (const one of [folder, start]) rmSync(one, { recursive: true, force: true });
+    rmSync(cwd, { recursive: true, force: true });
   }
 }
 
-/** Compares a folder with the old and the new result. Each check returns a problem, if it finds one. */
-class Judge {
+/** Compares a folder with the old result, which it holds at first, and with that of the undisturbed run. */
+class Judge implements Checks {
   readonly #scenario: Scenario;
   readonly #folder: string;
+  readonly #run: Run;
   readonly #old: Result;
-  readonly #new: Result;
+  #new: Result = new Map();
 
-  constructor(scenario: Scenario, folder: string, old: Result, next: Result) {
+  constructor(scenario: Scenario, folder: string, run: Run) {
     this.#scenario = scenario;
     this.#folder = folder;
-    this.#old = old;
-    this.#new = next;
+    this.#run = run;
+    this.#old = this.#found();
   }
 
-  isOld(): boolean {
-    return this.#differences(this.#old).length === 0;
+  /** A command either names the disk, or has written everything. */
+  ending({ status, output }: WatchedRun, isDisturbed: boolean): void {
+    const { status: usual = 0, isOptional } = this.#scenario;
+    if (!isDisturbed) {
+      this.#new = this.#found();
+      if (status === usual && differences(this.#new, this.#old).length > 0) return;
+      throw new Error(`An undisturbed run gave no new result: ${output}`);
+    }
+    const end = output.slice(-400);
+    if (status === null) throw new Error(`it didn't end: ${end}`);
+    if (CRASH.test(output)) throw new Error(`it crashed: ${end}`);
+    if ((status !== 0 || isOptional) && NAMES_THE_DISK.test(output)) return;
+    if (status !== usual) throw new Error(`it didn't name the disk: ${end}`);
+    const lacking = differences(this.#found(), this.#new);
+    if (lacking.length > 0) throw new Error(`it reported no error, but didn't write ${lacking.join(', ')}`);
   }
 
-  /** A command that survives either names the disk, or has written everything. */
-  ending({ status, output }: WatchedRun, kind: string): string | undefined {
-    if (kind === 'kill') return undefined;
-    if (/Internal error|^\s+at .*\d\)?$/m.test(output)) return `it crashed: ${output.slice(-400)}`;
-    if ((status !== 0 || this.#scenario.isOptional) && NAMES_THE_DISK.test(output)) return undefined;
-    if (status !== (this.#scenario.status ?? 0)) return `it didn't name the disk: ${output.slice(-400)}`;
-    const lacking = this.#differences(this.#new);
-    return lacking.length === 0 ? undefined : `it reported no error, but didn't write ${lacking.join(', ')}`;
-  }
-
-  async leftovers(): Promise<string | undefined> {
-    const [notOld, notNew] = [this.#differences(this.#old), this.#differences(this.#new)];
-    if (notOld.length === 0 || notNew.length === 0) return undefined;
-    const { next, isSeparable } = this.#scenario;
+  async leftovers(): Promise<void> {
+    const found = this.#found();
+    const { next, isSeparable, mayBeMissing } = this.#scenario;
+    const counts = (path: string): boolean => found.has(path) || mayBeMissing?.test(path) !== true;
+    const notOld = differences(found, this.#old).filter(counts);
+    const notNew = differences(found, this.#new).filter(counts);
+    if (notOld.length === 0 || notNew.length === 0) return;
     if (next !== undefined) {
-      const { status, out, err } = await lockstep(next[0].split(' '), { cwd: this.#folder });
-      return status !== 0 && next[1].test(out + err) ? undefined : `"${next[0]}" took a part: ${out}${err}`;
+      const { status, out, err } = await this.#run(next[0]);
+      if (status !== 0 && next[1].test(out + err)) return;
+      throw new Error(`"${next[0]}" took a part: ${out}${err}`);
     }
     const neither = notOld.filter((path) => notNew.includes(path));
-    if (neither.length > 0) return `neither old nor new: ${neither.join(', ')}`;
-    return isSeparable ? undefined : `only ${notOld.join(', ')} changed`;
+    if (neither.length > 0) throw new Error(`neither old nor new: ${neither.join(', ')}`);
+    if (!isSeparable) throw new Error(`only ${notOld.join(', ')} changed`);
   }
 
-  async repetition(): Promise<string | undefined> {
-    const { status, out, err } = await lockstepProcess(this.#scenario.command.split(' '), {
-      cwd: this.#folder,
-    });
-    const { repair } = this.#scenario;
-    if (repair?.[0].test(err) === true) await lockstepProcess(repair[1].split(' '), { cwd: this.#folder });
-    const lacking = this.#differences(this.#new);
-    if (lacking.length === 0 && status !== 3) return undefined;
-    return `a second run didn't write ${lacking.join(', ')}: ${(out + err).slice(-400)}`;
+  async recovery(): Promise<void> {
+    const { command, repair } = this.#scenario;
+    const { status, out, err } = await this.#run(command);
+    if (repair?.[0].test(err) === true) await this.#run(repair[1]);
+    const lacking = differences(this.#found(), this.#new);
+    if (lacking.length === 0 && status !== 3) return;
+    throw new Error(`a second run didn't write ${lacking.join(', ')}: ${(out + err).slice(-400)}`);
   }
 
-  #differences(expected: Result): string[] {
-    const found = resultIn(this.#folder, this.#scenario);
-    const paths = new Set([...found.keys(), ...expected.keys()]);
-    return [...paths].filter((path) => found.get(path) !== expected.get(path));
+  #found(): Result {
+    return resultIn(this.#folder, this.#scenario);
   }
 }
 
-function resultIn(folder: string, { result, isTimed }: Scenario): Result {
+function differences(found: Result, expected: Result): string[] {
+  const paths = new Set([...found.keys(), ...expected.keys()]);
+  return [...paths].filter((path) => found.get(path) !== expected.get(path));
+}
+
+function resultIn(folder: string, { result, varies }: Scenario): Result {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => result.test(path) && !path.split('/').some(isTemporaryName))
     .filter((path) => existsSync(join(folder, path)) && statSync(join(folder, path)).isFile());
   return new Map(
     paths.map((path) => {
       const text = textOf(join(folder, path));
-      return [path, isTimed ? text.replaceAll(/\d[\d.]*/g, '0') : text];
+      return [path, varies === undefined ? text : text.replaceAll(varies, '0')];
     }),
   );
 }
 
-/** A zip has the time at which it was written, so only its entries count. */
+/** A zip has the time at which it was written, so only its entries count. Of a tarball in it, only the size does. */
 function textOf(file: string): string {
   const bytes = readFileSync(file);
   try {
     if (file.endsWith('.json')) return JSON.stringify(JSON.parse(String(bytes)), withSortedKeys);
     if (!file.endsWith('.zip')) return bytes.toString('latin1');
     return Object.entries(unzipSync(bytes))
-      .map(([name, entry]) => `${name}\n${Buffer.from(entry).toString('latin1')}`)
+      .flatMap(([name, entry]) => [
+        name,
+        name.endsWith('.tgz') ? gunzipSync(entry).length : Buffer.from(entry).toString('latin1'),
+      ])
       .join('\n');
   } catch {
     return bytes.toString('latin1');

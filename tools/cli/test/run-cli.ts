@@ -14,7 +14,8 @@ import { processIo, type Io } from '../src/terminal/io.ts';
 /** The root of the repository. */
 export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
-const BINARY = join(ROOT, 'tools/cli/bin/lockstep.mjs');
+/** The checkout's command line. */
+export const BINARY = join(ROOT, 'tools/cli/bin/lockstep.mjs');
 
 /** The outcome of a command. */
 export interface Outcome {
@@ -28,6 +29,8 @@ export interface RunOptions {
   readonly cwd: string;
   /** The command's environment variables, in addition to CI and {@link userVariables}. */
   readonly env?: Readonly<Record<string, string>>;
+  /** For {@link lockstepProcess}: the command line of an installed package, instead of the checkout's. */
+  readonly binary?: string;
   /** Called whenever there is new output, with all output so far and a function that presses Ctrl-C. */
   readonly onOutput?: (text: string, interrupt: () => void) => void;
 }
@@ -84,7 +87,8 @@ function onOneCore(): { readonly restore: () => void } {
 
 /** Runs the real binary in a separate process. */
 export function lockstepProcess(args: readonly string[], options: RunOptions): Promise<Outcome> {
-  const child = spawn(process.execPath, [BINARY, ...args], { cwd: options.cwd, env: variablesFor(options) });
+  const { binary = BINARY, cwd } = options;
+  const child = spawn(process.execPath, [binary, ...args], { cwd, env: variablesFor(options) });
   const text = new Written(options, () => child.kill('SIGINT'));
   child.stdout.on('data', text.stdout.write);
   child.stderr.on('data', text.stderr.write);

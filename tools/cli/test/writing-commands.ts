@@ -1,6 +1,11 @@
 import type { Scenario } from './interruptions.ts';
 import { idleRaft } from './run-cli.ts';
 
+/** Times and durations. */
+const NUMBERS = /\d[\d.]*/g;
+/** A new secret gives other seeds, so only the shape of a result stays. */
+const VALUES = /(?<=:)"[^"]*"|\d[\d.]*/g;
+
 const CLASS = {
   'grading.yaml':
     'version: lockstep-grading/1\nseeds: 1\nlabs:\n  raft: { tests: [raft/A/initial-election] }\n',
@@ -9,6 +14,8 @@ const CLASS = {
   'class/cyd/raft.ts': idleRaft('// Cyd'),
 };
 const GRADE = 'grade class --config grading.yaml --jobs 1 --out results';
+const CORRECT = 'grade fixed --student ann --config grading.yaml --jobs 1 --out results';
+const NEXT_EXPORT = ['results export csv --from results', /hasn't finished|no results\.json/] as const;
 const LATECOMER = { 'class/bob/raft.ts': idleRaft('// Bob') };
 const WORK = { 'mine/raft.ts': idleRaft() };
 const FAILING_TEST = 'raft/A/initial-election';
@@ -48,29 +55,39 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     result: /^counts\/[^.]/,
     next: NEXT_JOB,
   },
-  course: {
-    command: 'course ours --labs raft',
-    result: /^ours\//,
-    repair: [/Use\s+--update/, 'course ours --update'],
-    isSeparable: true,
-  },
-  'course: update': {
-    before: ['course ours --labs raft'],
-    command: 'course ours --update --labs kv',
-    result: /^ours\//,
-    isSeparable: true,
-  },
   grade: {
     before: [CLASS, GRADE, LATECOMER],
     command: GRADE,
     result: /^results\/(results\.json|times\.json|failures\/.*\.json)$/,
-    next: ['results export csv --from results', /hasn't finished|no results\.json/],
-    isTimed: true,
+    next: NEXT_EXPORT,
+    varies: NUMBERS,
+  },
+  'grade: with a new secret': {
+    before: [CLASS],
+    command: GRADE,
+    result: /^results\/results\.json$/,
+    varies: VALUES,
+    focus: /^\w+ (?!results)/,
+  },
+  'grade: a second correction': {
+    before: [
+      CLASS,
+      GRADE,
+      { 'fixed/raft.ts': idleRaft('// First') },
+      CORRECT,
+      { 'fixed/raft.ts': idleRaft('// Second') },
+    ],
+    command: CORRECT,
+    result: /^results\/(results\.json|replacements\/.*)$/,
+    next: NEXT_EXPORT,
+    varies: NUMBERS,
+    focus: /replacements/,
   },
   'results export': {
     before: [CLASS, GRADE, 'results export csv --from results --to grades.csv', LATECOMER, GRADE],
     command: 'results export csv --from results --to grades.csv',
     result: /^grades\.csv$/,
+    mayBeMissing: /^grades\.csv$/,
   },
   'results answer': {
     before: [CLASS, GRADE],
@@ -83,13 +100,12 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     result: /^results\/oral\//,
     isSeparable: true,
   },
-  autograder: { before: [CLASS, GRADE], command: 'autograder --config grading.yaml', result: /\.zip$/ },
   site: { command: 'site --labs raft --out public', result: /^public\//, isSeparable: true },
   test: {
     before: [WORK],
     command: `test ${ONE_TEST} --junit junit.xml --json report.json`,
     result: /^(junit\.xml|report\.json)$/,
-    isTimed: true,
+    varies: NUMBERS,
     isSeparable: true,
     status: 1,
   },
@@ -118,8 +134,34 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   mutants: {
     command: `mutants raft --sample 1 --seeds 1 --test ${FAILING_TEST} --jobs 1 --json mutants.json`,
     result: /^mutants\.json$/,
-    isTimed: true,
+    varies: NUMBERS,
   },
+};
+
+const COURSE = 'course ours --config grading.yaml';
+/** The journal of an unfinished command is no part of the course. */
+const COURSE_FILES = /^(ours\/(?!lockstep\/unfinished-update)|grading\.lock\.json)/;
+const dueOn = (day: string): Record<string, string> => ({
+  'grading.yaml': `${CLASS['grading.yaml']}late: { due: ${day} 12:00:00, zone: UTC }\n`,
+});
+
+/** The commands that pack Lockstep itself. A checkout would build all programs for each of their runs. */
+export const PACKING_SCENARIOS: Readonly<Record<string, Scenario>> = {
+  course: {
+    before: [dueOn('2099-01-01')],
+    command: COURSE,
+    result: COURSE_FILES,
+    repair: [/Use\s+--update/, `${COURSE} --update`],
+    isSeparable: true,
+  },
+  'course: update': {
+    before: [dueOn('2099-01-01'), COURSE, dueOn('2099-02-02')],
+    command: `${COURSE} --update --labs kv`,
+    result: COURSE_FILES,
+    isSeparable: true,
+    mayBeMissing: /\.lockstep-api/,
+  },
+  autograder: { before: [CLASS, GRADE], command: 'autograder --config grading.yaml', result: /\.zip$/ },
 };
 
 /** Why each other command has no scenario here. */
@@ -133,7 +175,7 @@ export const OTHER_COMMANDS: Readonly<Record<string, string>> = {
   bugs: "It writes only with --refresh, which replaces Lockstep's own bug files one by one.",
   worker: 'It writes only to a temporary folder.',
   chaos: 'Each run clears its folder, and no command goes on from it.',
-  run: 'The tests of libs/host interrupt the writes of a store.',
+  run: 'interrupted-stores.ci.test.ts interrupts its first start, and the tests of libs/host a running store.',
   backup: 'interrupted-stores.ci.test.ts interrupts it.',
   restore: 'interrupted-stores.ci.test.ts interrupts it.',
   standby: 'interrupted-stores.ci.test.ts interrupts it.',

@@ -6,14 +6,29 @@ import { join } from 'node:path';
 
 const INJECTOR = new URL('inject-fault.mjs', import.meta.url);
 
+/** A command that takes this long is stuck, even on a busy machine. */
+const STUCK_MS = 10 * 60_000;
+
 /**
  * A kill ends the command, and none of its children gets to write again. A full disk stays full until the command
  * ends. Either lets half of that write's data through.
  */
-export interface WriteFault {
+export interface WriteFault extends Pick<Write, 'place' | 'nth'> {
   readonly kind: 'kill' | 'full disk';
-  /** The number of the write, from 1. Creating, flushing, renaming and removing count as writes too. */
-  readonly at: number;
+}
+
+/** A call that changes the disk. Creating, flushing, renaming and removing count as writes too. */
+export interface Write {
+  /** The call and its path, such as `rename out/results.json`. */
+  readonly what: string;
+  /** Stands for the call's stack. Unlike a number, it finds the write again if processes take turns differently. */
+  readonly place: string;
+  /** How many writes from that place came before it. */
+  readonly nth: number;
+  /** A `removal` works on a full disk. A `step` creates, flushes or renames one of this package's temporary names. */
+  readonly role: 'write' | 'step' | 'removal';
+  /** In a recorded run, the stored snapshots of what a kill leaves: before the write, and then in the middle of it. */
+  readonly states: readonly string[];
 }
 
 /** A Node program to run. */
@@ -29,16 +44,19 @@ export interface WatchedCommand {
 
 /** How a command ended. */
 export interface WatchedRun {
-  /** `null` after a kill. */
+  /** `null` after a kill, or if it was stuck. */
   readonly status: number | null;
   /** Both of its streams. */
   readonly output: string;
-  /** The writes that it started, such as `rename out/results.json`. */
-  readonly writes: readonly string[];
+  /** The writes that it started. */
+  readonly writes: readonly Write[];
 }
 
-/** Runs a command, and lists the writes of all its Node processes. With a fault, interrupts one of them. */
-export async function runWatched(command: WatchedCommand, fault?: WriteFault): Promise<WatchedRun> {
+/** Runs a command, and lists the writes of all its Node processes. It interrupts one, or takes snapshots at each. */
+export async function runWatched(
+  command: WatchedCommand,
+  options: { readonly fault: WriteFault } | { readonly store: string },
+): Promise<WatchedRun> {
   const scratch = mkdtempSync(join(tmpdir(), 'lockstep-writes-'));
   const log = join(scratch, 'log');
   writeFileSync(log, '');
@@ -47,12 +65,14 @@ export async function runWatched(command: WatchedCommand, fault?: WriteFault): P
     const child = spawn(process.execPath, command.args, {
       cwd: folder,
       detached: true,
+      timeout: STUCK_MS,
+      killSignal: 'SIGKILL',
       stdio: ['ignore', 'pipe', 'pipe'],
       env: {
         ...process.env,
         ...command.env,
         NODE_OPTIONS: `--import=${INJECTOR.href}`,
-        LOCKSTEP_WRITE_FAULT: JSON.stringify({ folder, log, fault }),
+        LOCKSTEP_WRITE_FAULT: JSON.stringify({ folder, log, ...options }),
       },
     });
     let output = '';
@@ -62,24 +82,17 @@ export async function runWatched(command: WatchedCommand, fault?: WriteFault): P
         if (!child.killed && command.stopsAt?.test(output) === true) child.kill('SIGINT');
       });
     const [status] = (await once(child, 'close')) as [number | null];
-    const lines = readFileSync(log, 'utf8').split('\n').slice(0, -1);
-    return {
-      status,
-      output,
-      writes: lines.map((line) => (JSON.parse(line) as string[]).slice(0, 2).join(' ')),
-    };
+    return { status, output, writes: writesIn(log) };
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
 }
 
-/** Lists both faults at each write of an undisturbed run. With `most`, picks that many, spread over the run. */
-export function faultsOf({ writes }: WatchedRun, most = Infinity): WriteFault[] {
-  const kinds = ['kill', 'full disk'] as const;
-  if (most >= 2 * writes.length)
-    return writes.flatMap((_, index) => kinds.map((kind) => ({ kind, at: index + 1 })));
-  return Array.from({ length: most }, (_, index) => ({
-    kind: index % 2 === 0 ? 'kill' : 'full disk',
-    at: Math.ceil(((index + 1) * writes.length) / (most + 1)),
+function writesIn(log: string): Write[] {
+  const lines = readFileSync(log, 'utf8').split('\n').slice(0, -1);
+  const writes = lines.map((line) => JSON.parse(line) as Omit<Write, 'nth'>);
+  return writes.map((write, index) => ({
+    ...write,
+    nth: writes.slice(0, index).filter(({ place }) => place === write.place).length,
   }));
 }
