@@ -19,6 +19,12 @@ const MAX_PADDED_ENTRIES = 8 * 16;
 const RETRY_MS = 20;
 
 /**
+ * How long one refusal also answers later writes, unless a key is deleted. Asking the leader takes a round through the
+ * log, and a pipeline would need one for each of its writes.
+ */
+const REFUSAL_STANDS_MS = 100;
+
+/**
  * How long a deleted key may wait for a sweep. A sweep raises the version of all missing keys, so a read-modify-write
  * of such a key may have to retry. Even the slowest one should fit between two sweeps.
  */
@@ -40,6 +46,14 @@ export interface QuotaParts {
   sweep?(): Promise<unknown>;
 }
 
+/** The finding that a group is full. */
+interface Refusal {
+  readonly reason: string;
+  /** How many deletions had finished when the check began. */
+  readonly deletions: number;
+  readonly untilMs: number;
+}
+
 /** Refuses writes to a full group. It asks the leader for the group's size only when its credit has run out. */
 export class Quota {
   readonly #parts: QuotaParts;
@@ -49,6 +63,9 @@ export class Quota {
   #renewing: Promise<void> | undefined;
   #measureAfterMs = -Infinity;
   #isSweepScheduled = false;
+  /** Counts the finished deletions, to recognize a size that was found before one of them. */
+  #deletions = 0;
+  #refusal: Refusal | undefined;
 
   constructor(parts: QuotaParts) {
     this.#parts = parts;
@@ -63,10 +80,14 @@ export class Quota {
   };
 
   readonly #sendIfRoom: Admit = async (writes, send) => {
-    if (writes.every(({ isDeletion }) => isDeletion))
-      return send().finally(() => (this.#measureAfterMs = -Infinity));
+    if (writes.every(({ isDeletion }) => isDeletion)) return send().finally(() => this.#noteDeletion());
+    const deletions = this.#deletions;
     const giveUpAt = performance.now() + REQUEST_TIMEOUT_MS;
     while (this.#credit <= 0) {
+      // A check that began before an earlier deletion says nothing about this write.
+      const refusal = this.#refusal;
+      if (refusal !== undefined && refusal.deletions >= deletions && performance.now() < refusal.untilMs)
+        throw new OutOfMemory(refusal.reason);
       if (performance.now() > giveUpAt + this.#parts.graceMs())
         throw new Unanswered('the servers are not responding');
       await (this.#renewing ??= this.#renew().finally(() => (this.#renewing = undefined)));
@@ -94,6 +115,11 @@ export class Quota {
     return performance.now() >= this.#measureAfterMs;
   }
 
+  #noteDeletion(): void {
+    this.#deletions++;
+    this.#measureAfterMs = -Infinity;
+  }
+
   async #sweepLater(): Promise<void> {
     if (this.#isSweepScheduled) return;
     this.#isSweepScheduled = true;
@@ -106,6 +132,7 @@ export class Quota {
   async #renew(): Promise<void> {
     const { host, maxBytes, advice } = this.#parts;
     const unseen = this.#inFlight;
+    const deletions = this.#deletions;
     const slack = maxBytes * SLACK;
     const status = await this.#status(
       ({ usage: { measured, logged } }) =>
@@ -114,8 +141,11 @@ export class Quota {
     const measured = status?.usage.measured ?? 0;
     if (measured >= maxBytes) {
       const higher = maxBytes < HIGHEST_MAX_BYTES ? ' You can also restart with a higher --max-size.' : '';
-      throw new OutOfMemory(`${measured} of ${maxBytes} bytes are used. ${advice}${higher}`);
+      const reason = `${measured} of ${maxBytes} bytes are used. ${advice}${higher}`;
+      this.#refusal = { reason, deletions, untilMs: performance.now() + REFUSAL_STANDS_MS };
+      return;
     }
+    this.#refusal = undefined;
     const room = Math.max(slack, maxBytes - usedBy(status)) - unseen;
     // Other front ends write too, so take only a part of the room.
     if (status !== undefined) this.#credit = Math.min(room, minLogBytes(maxBytes));
@@ -129,6 +159,7 @@ export class Quota {
     let status = await askLeader(host, servers);
     if (status === undefined || !needsMeasuring(status)) return status;
     const began = performance.now();
+    const deletions = this.#deletions;
     // Deleted keys must never be the reason for a refusal.
     await this.#parts.sweep?.();
     status = await askLeader(host, servers, { measure: true });
@@ -139,7 +170,9 @@ export class Quota {
       await pad(' '.repeat(entries === 0 ? 0 : minLogBytes(maxBytes) / 16));
       status = await askLeader(host, servers);
     }
-    this.#measureAfterMs = began + REST_FACTOR * (performance.now() - began);
+    // The snapshot may be older than a deletion that finished meanwhile.
+    if (deletions === this.#deletions)
+      this.#measureAfterMs = began + REST_FACTOR * (performance.now() - began);
     return status;
   }
 }
