@@ -159,6 +159,10 @@ test('both sides of a partition accept writes, and converge after it heals', asy
   await expect(left.call('lockstep', 'cut', 'n7')).rejects.toThrow('n7 is not one of the other servers: n2');
 });
 
+test('a request for a backup is refused with the reason', async () => {
+  await expect(left.call('LOCKSTEP', 'BACKUP', '{}')).rejects.toThrow('dynamo has no backups');
+});
+
 test("an increment that is concurrent with a DEL doesn't bring the old number back", async () => {
   await replies(right, ['INCRBY raced 5', 'INCRBY fresh 5']);
   await expectOnBoth(['GET raced', '5'], ['GET fresh', '5']);

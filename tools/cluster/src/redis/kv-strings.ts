@@ -15,7 +15,7 @@ import type { Sent, StringCommand } from './string-commands.ts';
 /** Without batches, this many keys of one command are in flight. Other clients' requests queue behind no more. */
 const KEYS_IN_FLIGHT = 64;
 
-const REASON = 'this store has no atomic multi-key operations; use shardkv';
+const REASON = 'this store has no transactions on several keys; use shardkv';
 
 /**
  * Implements string commands on the key/value store. In the lab's contract, each operation has a single key, and

@@ -128,6 +128,7 @@ export function cutCommand(
   peers: readonly NodeId[],
 ): (args: Request) => Promise<Reply> {
   return async ([word = '', ...servers]) => {
+    if (word.toLowerCase() === 'backup') throw new RedisError('ERR dynamo has no backups or standby');
     const isCut = word.toLowerCase() === 'cut' && servers.length > 0;
     if (!isCut && (word.toLowerCase() !== 'heal' || servers.length > 0))
       throw new RedisError('ERR syntax error: use LOCKSTEP CUT server ... or LOCKSTEP HEAL');

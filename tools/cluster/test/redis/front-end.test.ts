@@ -102,7 +102,7 @@ test('binary data and empty strings come back unchanged', async () => {
 test('commands on several keys at once are refused with the reason', async () => {
   const redis = client((await start()).port);
   for (const command of [() => redis.mget('a', 'b'), () => redis.mset('a', 1, 'b', 2)])
-    await expect(command()).rejects.toThrow('this store has no atomic multi-key operations');
+    await expect(command()).rejects.toThrow('this store has no transactions on several keys');
   await expect(redis.set('a', 1, 'EX', 10)).rejects.toThrow('keys do not expire');
 });
 

@@ -13,7 +13,7 @@ test('an unsupported transaction has no effect, even if all of it was sent', asy
     '+OK',
     '+QUEUED',
     '+QUEUED',
-    '-EXECABORT Transaction discarded: this store has no atomic multi-key operations; use shardkv',
+    '-EXECABORT Transaction discarded: this store has no transactions on several keys; use shardkv',
     '+OK',
   ]);
   expect([...clerk.entries.keys()]).toEqual(['after']);
