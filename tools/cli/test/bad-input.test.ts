@@ -31,6 +31,8 @@ describe('a usage error is one sentence that suggests similar names', () => {
     [['test', 'raft', '--test', 'initial-electoin'], 'Did you mean raft/A/initial-election?'],
     [['test', 'raft', '--part', 'Z'], 'Available: A, B, C'],
     [['test', 'raft', '--seeds', 'many'], 'It must be a whole number, 1 or more.'],
+    [['mr', 'input', 'text', '--words', '10000001'], 'It can be at most 10000000.'],
+    [['mr', 'run', 'sort', 'package.json', '--out', 'sorted', '--reduce', '10000000'], 'at most 100000.'],
     [['test', 'raft', '--seed', '7', '--first-seed', '3'], "cannot be used with option '--first-seed <n>'"],
     [['test', 'raft', '--patch', 'nowhere.json'], 'There is no bug file'],
     [['test', 'raft', '--with', 'kv=x'], 'has no lower layer'],

@@ -8,9 +8,13 @@ export const GRADER_SEEDS = 10;
 /** The maximum number of events that `replay --from` prints. */
 export const WINDOW_ROWS = 500;
 
+/** The highest count that any option takes. An option may have a lower limit of its own. */
+const MAX_COUNT = 10_000_000;
+
 /** Parses a count: an integer of at least 1. */
 export function parseCount(text: string): number {
-  if (!/^[1-9]\d{0,6}$/.test(text)) throw new InvalidArgumentError('It must be a whole number, 1 or more.');
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a whole number, 1 or more.');
+  if (Number(text) > MAX_COUNT) throw new InvalidArgumentError(`It can be at most ${MAX_COUNT}.`);
   return Number(text);
 }
 
