@@ -1,6 +1,6 @@
 /**
- * `nx run bench:all [NAME...]` times every feature, with its usual input and one of ten times that size. It prints the table of
- * docs/speed.md, which explains the options.
+ * `nx run bench:all [NAME...]` times every feature, with its usual input and one of ten times that size. It prints
+ * the table of docs/speed.md, which explains the options.
  */
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { randomInt } from 'node:crypto';
