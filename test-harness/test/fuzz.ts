@@ -28,7 +28,7 @@ export function fuzz<T>(
   properties += 1;
   const sample = (seed: number, checkOne: typeof check): Promise<void> =>
     fc.assert(
-      fc.asyncProperty(inputs, async (input) => void (await checkOne(input))),
+      fc.property(inputs, async (input) => void (await checkOne(input))),
       { seed, numRuns: runs },
     );
   const run = (): Promise<void> =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ruledOutFor } from '../explain/causes.ts';
 import { figure2 } from '../explain/figure-2/index.ts';
@@ -219,7 +219,7 @@ describe('the check against Figure 2', () => {
   });
 });
 
-test("a request means the same in any order of its fields, and with Go's names", () => {
+test("a request means the same in any order of its fields, and with Go's names", async () => {
   const fields = Object.entries({
     Term: 3,
     PrevLogIndex: 5,
@@ -237,10 +237,10 @@ test("a request means the same in any order of its fields, and with Go's names",
   const property = fc.property(fc.shuffledSubarray(fields, { minLength: fields.length }), (order) => {
     expect(readRequest('AppendEntries', Object.fromEntries(order), 0)).toEqual(meant);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
-test('the tree of logs agrees with logs that are plain arrays', () => {
+test('the tree of logs agrees with logs that are plain arrays', async () => {
   const idOf = (log: number[]) => ({ index: log.length, term: log.at(-1) ?? START.term });
   const property = fc.property(fc.array(fc.tuple(fc.nat(), fc.nat(6), fc.nat(3))), (leaders) => {
     const [tree, logs] = [new LogTree(), [[] as number[]]];
@@ -256,5 +256,5 @@ test('the tree of logs agrees with logs that are plain arrays', () => {
       expect(tree.has(idOf(a), idOf(b))).toBe(shared.length === b.length);
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

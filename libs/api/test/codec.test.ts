@@ -1,14 +1,14 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decode, encode, NotPlainData } from '../src/index.ts';
 import { integerSize, utf8Size, varintSize } from '../src/codec.ts';
 import { plain } from './plain.ts';
 
 describe('the canonical encoding', () => {
-  it('decodes to the original value', () => {
-    fc.assert(
+  it('decodes to the original value', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         expect(decode(encode(value))).toEqual(normalised(value));
       }),
@@ -30,16 +30,16 @@ describe('the canonical encoding', () => {
     expect(Object.getPrototypeOf(decode(encode(value)))).toBe(Object.prototype);
   });
 
-  it('uses as many bytes for an integer as integerSize predicts', () => {
-    fc.assert(
+  it('uses as many bytes for an integer as integerSize predicts', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), (n) => {
         expect(encode(n).length).toBe(Object.is(n, -0) ? 9 : 1 + integerSize(n));
       }),
     );
   });
 
-  it('measures strings in UTF-8 bytes', () => {
-    fc.assert(
+  it('measures strings in UTF-8 bytes', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         expect(utf8Size(text)).toBe(new TextEncoder().encode(text).length);
       }),
@@ -51,13 +51,13 @@ describe('the canonical encoding', () => {
     expect(texts.map(utf8Size)).toEqual([10_000, 10_001, 10_001, 10_000]);
   });
 
-  it('encodes a long string the same way as its short pieces', () => {
+  it('encodes a long string the same way as its short pieces', async () => {
     const content = (text: string): string => String(encode(text).slice(1 + varintSize(utf8Size(text))));
     const pieces = fc.array(
       fc.oneof(fc.string({ maxLength: 20 }), fc.constantFrom('\ufeff', 'é', '\u0000', '😀')),
       { minLength: 5, maxLength: 40 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, (short) => {
         const long = short.join('');
         expect(decode(encode(long))).toBe(long);
@@ -93,8 +93,8 @@ describe('the canonical encoding', () => {
     expect(() => encode(cyclic)).toThrow('or cyclic');
   });
 
-  it('rejects invalid bytes instead of guessing', () => {
-    fc.assert(
+  it('rejects invalid bytes instead of guessing', async () => {
+    await fc.assert(
       fc.property(plain, fc.nat(), (value, cut) => {
         const bytes = encode(value);
         const shorter = bytes.slice(0, cut % bytes.length);

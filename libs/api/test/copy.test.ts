@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyOf, decode, encode, MAX_VALUE_DEPTH, sizeOf } from '../src/index.ts';
 import { plain } from './plain.ts';
@@ -22,8 +22,8 @@ const nested = (levels: number, core: unknown): unknown => {
 };
 
 describe('a copy of plain data', () => {
-  it('equals the result of encoding and decoding', () => {
-    fc.assert(
+  it('equals the result of encoding and decoding', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         expect(copyOf(value)).toEqual(decode(encode(value)));
       }),
@@ -41,8 +41,8 @@ describe('a copy of plain data', () => {
 });
 
 describe('the size of plain data', () => {
-  it('equals the length of its encoding', () => {
-    fc.assert(
+  it('equals the length of its encoding', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         expect(sizeOf(value)).toBe(encode(value).length);
       }),

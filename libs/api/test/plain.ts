@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Generates all kinds of plain data, including lone surrogates and awkward keys. */
 export const plain = fc.letrec((tie) => ({

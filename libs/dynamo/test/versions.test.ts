@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Dot } from '../src/clock.ts';
 import { isSame, merge, NOTHING, put, removal } from '../src/versions.ts';
@@ -23,8 +23,8 @@ const histories = fc
   });
 
 describe('versions', () => {
-  test('merge to the same state in any order and any number of times', () => {
-    fc.assert(
+  test('merge to the same state in any order and any number of times', async () => {
+    await fc.assert(
       fc.property(histories, ([a, b, c]) => {
         const merged = merge(merge(a, b), c);
         expect(merge(c, merge(b, a))).toEqual(merged);

@@ -1,18 +1,18 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProcessClock } from '../src/clock.ts';
 import { Life } from '../src/life.ts';
 import { TimerHeap } from '../src/timer-heap.ts';
 
 describe('the timer heap', () => {
-  it("returns the timers that weren't cancelled, by due time and then by creation order", () => {
+  it("returns the timers that weren't cancelled, by due time and then by creation order", async () => {
     const timers = fc.array(fc.record({ dueMs: fc.nat({ max: 20 }), isCancelled: fc.boolean() }), {
       maxLength: 400,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(timers, (made) => {
         const heap = new TimerHeap();
         const all = made.map(({ dueMs }, sequence) => ({ dueMs, sequence, isCancelled: false }));

@@ -1,5 +1,5 @@
 import { Writable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Life } from '../src/life.ts';
 import { LogLines } from '../src/log-lines.ts';
@@ -17,9 +17,9 @@ describe("a node's random numbers", () => {
     expect(draw()).not.toEqual(draw());
   });
 
-  it('stay within their inclusive bounds, however far apart those are', () => {
+  it('stay within their inclusive bounds, however far apart those are', async () => {
     const random = makeRandom('bounds');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), fc.nat(), (lo, width) => {
         const hi = Math.min(lo + width, Number.MAX_SAFE_INTEGER);
         const n = random.integer(lo, hi);

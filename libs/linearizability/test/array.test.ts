@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatNamed, HistoryReader } from '../src/index.ts';
 
@@ -12,7 +12,7 @@ function read(text: string, piece = text.length): unknown {
 
 const put = (arg: string, call = 1): object => ({ client: 1, op: 'put', key: 'k', arg, call, ret: call + 1 });
 
-test('a JSON array gives the same history as its lines, in any layout and in pieces of any size', () => {
+test('a JSON array gives the same history as its lines, in any layout and in pieces of any size', async () => {
   const values = fc.array(fc.string({ unit: fc.constantFrom(...'a"\\[]{},\n '.split('')) }), {
     minLength: 1,
   });
@@ -22,7 +22,7 @@ test('a JSON array gives the same history as its lines, in any layout and in pie
       read(operations.map((one) => JSON.stringify(one)).join('\n')),
     );
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
 const ONE = JSON.stringify(put('a'));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   casRegister,
@@ -62,12 +62,12 @@ interface Tally {
 }
 
 /** Compares every strategy with brute force, and checks each returned order against the model. */
-function compare<State, Input, Output>(
+async function compare<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: fc.Arbitrary<Operation<Input, Output>[]>,
-): Tally {
+): Promise<Tally> {
   const tally: Tally = { legal: 0, illegal: 0, fast: 0, orders: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(history, (operations) => {
       const isLegal = isLinearizable(model, operations);
       const expected = isLegal ? 'linearizable' : 'violated';
@@ -100,94 +100,100 @@ const UNIQUE = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l', 'm',
 const OVERLAPPING = ['a', 'ab', 'abc', 'b', 'bc', 'c', 'cd', 'd', 'xa', 'xab', 'xy', 'z'];
 
 describe('the verdict matches brute force', () => {
-  test('kv, values mostly unique', () => {
-    const tally = compare(kv, histories(kv, kvActions(UNIQUE, false), kvOutputs));
+  test('kv, values mostly unique', async () => {
+    const tally = await compare(kv, histories(kv, kvActions(UNIQUE, false), kvOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.6), orders: atLeast(0.2) });
   });
-  test('kv, values that are prefixes and suffixes of each other', () => {
-    const tally = compare(kv, histories(kv, kvActions(OVERLAPPING, false), kvOutputs));
+  test('kv, values that are prefixes and suffixes of each other', async () => {
+    const tally = await compare(kv, histories(kv, kvActions(OVERLAPPING, false), kvOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.4) });
   });
-  test('kv, values that repeat and can be split in several ways', () => {
-    const tally = compare(kv, histories(kv, kvActions(['a', 'b', 'ab', ''], false), kvOutputs));
+  test('kv, values that repeat and can be split in several ways', async () => {
+    const tally = await compare(kv, histories(kv, kvActions(['a', 'b', 'ab', ''], false), kvOutputs));
     expect(tally).toMatchObject(both(0.1));
   });
-  test('kv with cas, values mostly unique', () => {
-    const tally = compare(kv, histories(kv, kvActions(UNIQUE, true), kvOutputs));
+  test('kv with cas, values mostly unique', async () => {
+    const tally = await compare(kv, histories(kv, kvActions(UNIQUE, true), kvOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.5), orders: atLeast(0.1) });
   });
-  test('kv with cas, values that repeat', () => {
-    const tally = compare(kv, histories(kv, kvActions(['a', 'b', ''], true), kvOutputs));
+  test('kv with cas, values that repeat', async () => {
+    const tally = await compare(kv, histories(kv, kvActions(['a', 'b', ''], true), kvOutputs));
     expect(tally).toMatchObject(both(0.1));
   });
-  test('register, values mostly unique', () => {
+  test('register, values mostly unique', async () => {
     const values = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
-    const tally = compare(register, histories(register, registerActions(values, false), registerOutputs));
+    const tally = await compare(
+      register,
+      histories(register, registerActions(values, false), registerOutputs),
+    );
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.5), orders: atLeast(0.2) });
   });
-  test('register, two values', () => {
-    const tally = compare(register, histories(register, registerActions([1, 2], false), registerOutputs));
+  test('register, two values', async () => {
+    const tally = await compare(
+      register,
+      histories(register, registerActions([1, 2], false), registerOutputs),
+    );
     expect(tally).toMatchObject(both(0.1));
   });
-  test('compare-and-set register, values mostly unique', () => {
+  test('compare-and-set register, values mostly unique', async () => {
     const values = [1, 2, 3, 4, 5, 6, 7, 8];
-    const tally = compare(
+    const tally = await compare(
       casRegister,
       histories(casRegister, registerActions(values, true), registerOutputs),
     );
     expect(tally).toMatchObject({ ...both(0.05), fast: atLeast(0.3) });
   });
-  test('compare-and-set register, values that repeat', () => {
-    const tally = compare(
+  test('compare-and-set register, values that repeat', async () => {
+    const tally = await compare(
       casRegister,
       histories(casRegister, registerActions([1, 2], true), registerOutputs),
     );
     expect(tally).toMatchObject(both(0.1));
   });
-  test('store', () => {
-    const tally = compare(store, histories(store, storeActions(), storeOutputs));
+  test('store', async () => {
+    const tally = await compare(store, histories(store, storeActions(), storeOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.9) });
   });
-  test('transactions', () => {
-    const tally = compare(
+  test('transactions', async () => {
+    const tally = await compare(
       transactions,
       histories(transactions, transactionsActions(), transactionsOutputs, 6),
     );
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.9) });
   });
-  test('versioned kv', () => {
-    const tally = compare(versionedKv, histories(versionedKv, versionedActions(), versionedOutputs));
+  test('versioned kv', async () => {
+    const tally = await compare(versionedKv, histories(versionedKv, versionedActions(), versionedOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.9), orders: atLeast(0.3) });
   });
-  test('mutex', () => {
-    expect(compare(mutex, histories(mutex, mutexActions(), mutexOutputs))).toMatchObject(both(0.1));
+  test('mutex', async () => {
+    expect(await compare(mutex, histories(mutex, mutexActions(), mutexOutputs))).toMatchObject(both(0.1));
   });
-  test('lease', () => {
-    expect(compare(lease, histories(lease, leaseActions(), leaseOutputs))).toMatchObject(both(0.1));
+  test('lease', async () => {
+    expect(await compare(lease, histories(lease, leaseActions(), leaseOutputs))).toMatchObject(both(0.1));
   });
-  test('queue, values mostly unique', () => {
+  test('queue, values mostly unique', async () => {
     const values = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
-    const tally = compare(queue, histories(queue, queueActions(values), queueOutputs));
+    const tally = await compare(queue, histories(queue, queueActions(values), queueOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: atLeast(0.4) });
   });
-  test('queue, values that repeat', () => {
-    const tally = compare(queue, histories(queue, queueActions([1, 2]), queueOutputs));
+  test('queue, values that repeat', async () => {
+    const tally = await compare(queue, histories(queue, queueActions([1, 2]), queueOutputs));
     expect(tally).toMatchObject(both(0.1));
   });
-  test('counter, equal amounts', () => {
-    const tally = compare(counter, histories(counter, counterActions([1]), counterOutputs));
+  test('counter, equal amounts', async () => {
+    const tally = await compare(counter, histories(counter, counterActions([1]), counterOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: RUNS });
   });
-  test('counter, different amounts', () => {
-    const tally = compare(counter, histories(counter, counterActions([1, 2, -1]), counterOutputs));
+  test('counter, different amounts', async () => {
+    const tally = await compare(counter, histories(counter, counterActions([1, 2, -1]), counterOutputs));
     expect(tally).toMatchObject(both(0.1));
   });
-  test('set', () => {
-    const tally = compare(set, histories(set, setActions(['add', 'remove', 'contains']), setOutputs));
+  test('set', async () => {
+    const tally = await compare(set, histories(set, setActions(['add', 'remove', 'contains']), setOutputs));
     expect(tally).toMatchObject(both(0.04));
   });
-  test('set that only grows', () => {
-    const tally = compare(set, histories(set, setActions(['add', 'contains']), setOutputs));
+  test('set that only grows', async () => {
+    const tally = await compare(set, histories(set, setActions(['add', 'contains']), setOutputs));
     expect(tally).toMatchObject({ ...both(0.1), fast: RUNS });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   check,
@@ -31,12 +31,12 @@ import {
 const RUNS = process.env['LOCKSTEP_FULL'] === '1' ? 500 : 50;
 
 /** Verifies the explanations of random histories, and returns how many there were. */
-function explainAll<State, Input, Output>(
+async function explainAll<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: fc.Arbitrary<Operation<Input, Output>[]>,
-): number {
+): Promise<number> {
   let explained = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(history, (operations) => {
       const explanation = explain(model, operations, { isBrief: true });
       expect(explanation === undefined).toBe(isLinearizable(model, operations));
@@ -95,25 +95,27 @@ function explainAll<State, Input, Output>(
 
 describe('an explanation is true', () => {
   const UNIQUE = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'];
-  test('kv, values mostly unique', () => {
-    expect(explainAll(kv, histories(kv, kvActions(UNIQUE, true), kvOutputs, 6))).toBeGreaterThan(RUNS / 10);
-  });
-  test('kv, values that repeat', () => {
-    expect(explainAll(kv, histories(kv, kvActions(['a', 'b'], true), kvOutputs, 6))).toBeGreaterThan(
+  test('kv, values mostly unique', async () => {
+    expect(await explainAll(kv, histories(kv, kvActions(UNIQUE, true), kvOutputs, 6))).toBeGreaterThan(
       RUNS / 10,
     );
   });
-  test('versioned kv', () => {
+  test('kv, values that repeat', async () => {
+    expect(await explainAll(kv, histories(kv, kvActions(['a', 'b'], true), kvOutputs, 6))).toBeGreaterThan(
+      RUNS / 10,
+    );
+  });
+  test('versioned kv', async () => {
     const history = histories(versionedKv, versionedActions(), versionedOutputs, 6);
-    expect(explainAll(versionedKv, history)).toBeGreaterThan(RUNS / 10);
+    expect(await explainAll(versionedKv, history)).toBeGreaterThan(RUNS / 10);
   });
-  test('queue', () => {
+  test('queue', async () => {
     const history = histories(queue, queueActions([1, 2, 3, 4, 5]), queueOutputs, 6);
-    expect(explainAll(queue, history)).toBeGreaterThan(RUNS / 10);
+    expect(await explainAll(queue, history)).toBeGreaterThan(RUNS / 10);
   });
-  test('counter', () => {
+  test('counter', async () => {
     const history = histories(counter, counterActions([1]), counterOutputs, 6);
-    expect(explainAll(counter, history)).toBeGreaterThan(RUNS / 10);
+    expect(await explainAll(counter, history)).toBeGreaterThan(RUNS / 10);
   });
 });
 

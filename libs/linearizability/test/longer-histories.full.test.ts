@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   casRegister,
@@ -35,12 +35,12 @@ const RUNS = 500;
 const STEPS = 200_000;
 
 /** Returns how many histories were compared. Those that hit the step limit don't count. */
-function compare<State, Input, Output>(
+async function compare<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: fc.Arbitrary<Operation<Input, Output>[]>,
-): number {
+): Promise<number> {
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(history, (operations) => {
       const verdicts = [
         check(model, operations, { limit: { steps: STEPS } }),
@@ -59,32 +59,32 @@ function compare<State, Input, Output>(
 describe('longer histories: all strategies give the same verdict', () => {
   const tokens = Array.from({ length: 60 }, (_, n) => `${n.toString(36)};`);
   const numbers = Array.from({ length: 60 }, (_, n) => n);
-  test('kv', () => {
+  test('kv', async () => {
     const history = histories(kv, kvActions(tokens, false), kvOutputs, LENGTH);
-    expect(compare(kv, history)).toBeGreaterThan(RUNS * 0.8);
+    expect(await compare(kv, history)).toBeGreaterThan(RUNS * 0.8);
   });
-  test('kv with cas', () => {
+  test('kv with cas', async () => {
     const history = histories(kv, kvActions(tokens, true), kvOutputs, LENGTH);
-    expect(compare(kv, history)).toBeGreaterThan(RUNS * 0.8);
+    expect(await compare(kv, history)).toBeGreaterThan(RUNS * 0.8);
   });
-  test('register with cas', () => {
+  test('register with cas', async () => {
     const history = histories(casRegister, registerActions(numbers, true), registerOutputs, LENGTH);
-    expect(compare(casRegister, history)).toBeGreaterThan(RUNS * 0.8);
+    expect(await compare(casRegister, history)).toBeGreaterThan(RUNS * 0.8);
   });
-  test('store', () => {
+  test('store', async () => {
     const history = histories(store, storeActions(), storeOutputs, LENGTH);
-    expect(compare(store, history)).toBeGreaterThan(RUNS * 0.8);
+    expect(await compare(store, history)).toBeGreaterThan(RUNS * 0.8);
   });
-  test('versioned kv', () => {
+  test('versioned kv', async () => {
     const history = histories(versionedKv, versionedActions(), versionedOutputs, LENGTH);
-    expect(compare(versionedKv, history)).toBeGreaterThan(RUNS * 0.8);
+    expect(await compare(versionedKv, history)).toBeGreaterThan(RUNS * 0.8);
   });
-  test('queue', () => {
+  test('queue', async () => {
     const history = histories(queue, queueActions(numbers), queueOutputs, LENGTH);
-    expect(compare(queue, history)).toBeGreaterThan(RUNS * 0.8);
+    expect(await compare(queue, history)).toBeGreaterThan(RUNS * 0.8);
   });
-  test('counter', () => {
+  test('counter', async () => {
     const history = histories(counter, counterActions([2]), counterOutputs, LENGTH);
-    expect(compare(counter, history)).toBeGreaterThan(RUNS * 0.8);
+    expect(await compare(counter, history)).toBeGreaterThan(RUNS * 0.8);
   });
 });

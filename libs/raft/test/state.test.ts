@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PersistentState, readStored } from '../src/state.ts';
 import type { Batch } from '../src/state.ts';
@@ -57,7 +57,7 @@ function change(state: PersistentState, [kind, n]: Change): void {
 describe('the persistent state (Raft Figure 2)', () => {
   it('is loaded from disk as it was when the last batch was taken', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(changes, { maxLength: 6 }), async (rounds) => {
+      fc.property(fc.array(changes, { maxLength: 6 }), async (rounds) => {
         const disk = new FakeDisk();
         const state = fresh();
         for (const round of rounds) {
@@ -77,7 +77,7 @@ describe('the persistent state (Raft Figure 2)', () => {
       maxLength: 6,
     });
     await fc.assert(
-      fc.asyncProperty(fates, async (rounds) => {
+      fc.property(fates, async (rounds) => {
         const disk = new FakeDisk();
         const state = fresh();
         for (const [round, fate] of rounds) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ReplicatedStateMachine } from '../src/index.ts';
 import type { RsmOptions, StateMachine, Submitted } from '../src/index.ts';
@@ -92,7 +92,7 @@ describe('submit', () => {
       fc.record({ do: fc.constant('wait' as const) }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 40 }), async (steps) => {
         const { raft, clock, rsm, memory } = await make();
         const outcomes: { readonly name: string; readonly outcome: Promise<Submitted<number>> }[] = [];
         for (const one of steps) {

@@ -1,7 +1,7 @@
 import { SHARDS, shardOf } from '@lockstep/api';
 import type { ShardConfiguration } from '@lockstep/api';
 import { SWEEP, type Sweep, type Write } from '@lockstep/rsm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changed, NO_CONFIGURATION } from '../src/controller/configurations.ts';
 import type { Arrival } from '../src/group/ownership.ts';
@@ -181,8 +181,8 @@ class World {
 describe('a handover', () => {
   const steps = fc.array(step, { minLength: 60, maxLength: 200, size: 'max' });
 
-  it('never lets two groups serve a shard or loses a write, despite late and duplicate messages', () => {
-    fc.assert(
+  it('never lets two groups serve a shard or loses a write, despite late and duplicate messages', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
         for (const next of all) {
@@ -195,8 +195,8 @@ describe('a handover', () => {
     );
   });
 
-  it('ends with every shard complete at its owner and nowhere else', () => {
-    fc.assert(
+  it('ends with every shard complete at its owner and nowhere else', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
         for (const next of all) world.take(next);

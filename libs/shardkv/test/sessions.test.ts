@@ -1,15 +1,15 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SequenceWindow } from '../src/sequence-window.ts';
 import { Sessions } from '../src/sessions.ts';
 
 describe('sessions', () => {
-  it('execute each operation once, in whatever order duplicates arrive', () => {
+  it('execute each operation once, in whatever order duplicates arrive', async () => {
     const copies = fc.shuffledSubarray(
       Array.from({ length: 24 }, (_, i) => ({ clerk: `c${i % 2}`, sequence: (i >> 1) % 6 })),
       { minLength: 24 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(copies, (requests) => {
         const sessions = new Sessions<string>();
         const done: string[] = [];

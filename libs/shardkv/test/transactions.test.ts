@@ -1,6 +1,6 @@
 import { shardOf } from '@lockstep/api';
 import type { ShardConfiguration } from '@lockstep/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changed, NO_CONFIGURATION } from '../src/controller/configurations.ts';
 import { GroupMachine } from '../src/group/machine.ts';
@@ -260,8 +260,8 @@ function inCircles(outcomes: readonly Outcome[]): readonly Outcome[] {
 describe('transactions', () => {
   const steps = fc.array(step, { minLength: 80, maxLength: 250, size: 'max' });
 
-  it('are atomic and run once, despite moves and late or duplicate messages', () => {
-    fc.assert(
+  it('are atomic and run once, despite moves and late or duplicate messages', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
         for (const next of all) world.take(next);
@@ -280,8 +280,8 @@ describe('transactions', () => {
     );
   });
 
-  it('are serializable', () => {
-    fc.assert(
+  it('are serializable', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
         for (const next of all) world.take(next);
@@ -291,8 +291,8 @@ describe('transactions', () => {
     );
   });
 
-  it('leave no locks behind', () => {
-    fc.assert(
+  it('leave no locks behind', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const world = new World();
         for (const next of all) world.take(next);

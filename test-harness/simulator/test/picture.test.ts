@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filmSchema } from '../src/failure/film-schema.ts';
 import { filmAt, filmOf, type FilmedRun } from '../src/picture/film.ts';
@@ -78,7 +78,7 @@ const toggling: Picture = () => {
   };
 };
 
-test('a shortened film has the same pictures at the times that it keeps', () => {
+test('a shortened film has the same pictures at the times that it keeps', async () => {
   const property = fc.property(
     fc.array(fc.constantFrom('a', 'b', 'c')),
     fc.uniqueArray(fc.nat(12)),
@@ -93,5 +93,5 @@ test('a shortened film has the same pictures at the times that it keeps', () => 
         expect(pictureAt(filmAt(whole, timesUs), atUs)).toEqual(pictureAt(whole, atUs));
     },
   );
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -1,5 +1,5 @@
 import { inThisTurn, TURNS } from '@lockstep/test-harness/vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ afterEach(() => vi.unstubAllEnvs());
 
 const JOBS = Object.keys(ROTATING).length + 1;
 
-test('any ten weeks in a row reach every item, and no turn is empty', () => {
+test('any ten weeks in a row reach every item, and no turn is empty', async () => {
   const property = fc.property(
     fc.integer({ min: 1, max: 200 }),
     fc.nat(50),
@@ -29,7 +29,7 @@ test('any ten weeks in a row reach every item, and no turn is empty', () => {
       expect(shares).not.toContainEqual([]);
     },
   );
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test('the gate takes every thirtieth item, and one of a short list', () => {

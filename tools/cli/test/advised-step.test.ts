@@ -1,6 +1,6 @@
 import { isRequired } from '@lockstep/handouts/steps';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { allTests } from '../src/labs/choose.ts';
 import { readSteps } from '../src/labs/handout-order.ts';
@@ -21,7 +21,7 @@ describe.each(await discoverLabs())('in $id', (lab) => {
   const isScripted = (id: string): boolean => allTests(lab).some((one) => one.id === id && !one.general);
 
   test('correct work is never blamed and gets its next step, whichever later tests pass by accident', async () => {
-    const property = fc.asyncProperty(fc.infiniteStream(fc.noBias(fc.nat())), async (numbers) => {
+    const property = fc.property(fc.iterator(fc.noBias(fc.nat())), async (numbers) => {
       const draw = (count: number): number => Number(numbers.next().value) % count;
       const advise = learnerOf(lab, steps);
       for (const step of required) {

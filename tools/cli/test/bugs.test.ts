@@ -1,6 +1,6 @@
 import { applyBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -125,11 +125,11 @@ describe('a bug that no test catches', () => {
 });
 
 describe('changes between two versions of a file', () => {
-  it('turn any old version into any new version', () => {
+  it('turn any old version into any new version', async () => {
     const text = fc
       .array(fc.constantFrom('a', 'b', 'c', ''), { minLength: 1, maxLength: 12 })
       .map((lines) => `${lines.join('\n')}\n`);
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         fc.pre(before !== after);
         const changes = mergedIfOverlapping('x.ts', before, after);

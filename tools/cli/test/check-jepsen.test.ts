@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createColors } from 'picocolors';
 import { afterAll, describe, expect, test } from 'vitest';
 import { checkHistory, type CheckOptions } from '../src/histories/check.ts';
@@ -137,7 +137,7 @@ describe('a Jepsen history', () => {
     );
   });
 
-  test('keeps any string, and is never mistaken for a shorter history when it is cut off', () => {
+  test('keeps any string, and is never mistaken for a shorter history when it is cut off', async () => {
     const strings = fc.array(fc.string({ unit: fc.constantFrom(...'a;[](){}"\\,# \n'.split('')) }), {
       minLength: 1,
     });
@@ -149,7 +149,7 @@ describe('a Jepsen history', () => {
       const short = lines.with(-1, last.slice(0, 1 + (cut % (last.length - 1))));
       expect(() => entriesOf(short.join('\n'), 'edn')).toThrow(/never closed|not valid EDN/);
     });
-    fc.assert(holds, { seed: 1 });
+    await fc.assert(holds, { seed: 1 });
   });
 });
 

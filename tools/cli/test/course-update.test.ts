@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { create } from 'tar';
@@ -91,7 +91,7 @@ describe('an update of a file that the teacher has edited', () => {
     expect([...writes.keys()]).toEqual(['a.md.conflict']);
   });
 
-  test('never loses a line that they wrote', () => {
+  test('never loses a line that they wrote', async () => {
     const lines = (...words: string[]): fc.Arbitrary<string> =>
       fc.array(fc.constantFrom('a', 'b', 'c', '', ...words), { maxLength: 12 }).map((all) => all.join('\n'));
     const theirLines = (text: string): string[] => text.match(/theirs \d/g) ?? [];
@@ -105,7 +105,7 @@ describe('an update of a file that the teacher has edited', () => {
         expect(theirLines(String(written))).toEqual(theirLines(theirs));
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });
 

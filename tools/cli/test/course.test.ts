@@ -114,7 +114,7 @@ describe('the package for the students of a course', () => {
     const packed: string[] = [];
     await list({
       file: join(root, await packEdition(root, edition, root)),
-      onReadEntry: ({ path }) => packed.push(path),
+      onEntry: ({ path }) => void packed.push(path),
     });
     expect(paths.filter((path) => packed.includes(`package/${path}`))).toEqual(paths.slice(0, 2));
   });

@@ -1,7 +1,7 @@
 import { readGradingConfig } from '@lockstep/grader';
 import { engine, graderSeed, homeSeed, inDialect, otherLanguage, testsOf, toJson } from '@lockstep/runs';
 import { discoverLabs, withCourseTerms, type LabInfo, type Row } from '@lockstep/test-harness/runner';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -103,7 +103,7 @@ async function agree(config: { labs: object; seeds: number; [setting: string]: u
 }
 
 describe('grading what submit wrote gives the points that test showed', () => {
-  const property = fc.asyncProperty(settings, fc.nat(), agree);
+  const property = fc.property(settings, fc.nat(), agree);
   const options = { endOnFailure: true };
 
   test('on the own Raft, with partial credit and a ceiling', () => {

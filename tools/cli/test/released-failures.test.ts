@@ -2,7 +2,7 @@ import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
-import { extract, list } from 'tar';
+import { entriesSync, extract } from 'tar';
 import { describe, expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
@@ -25,18 +25,8 @@ function textsIn(path: string): [name: string, text: string][] {
   const name = relative(ROOT, path);
   if (/\.json(\.gz)?$/.test(path)) return [[name, read(path)]];
   if (!path.endsWith('.tgz')) return [];
-  const entries = new Map<string, Buffer[]>();
-  list({
-    file: path,
-    sync: true,
-    filter: (entry) => entry.endsWith('.json'),
-    onReadEntry: (entry) => {
-      const chunks: Buffer[] = [];
-      entries.set(`${name}/${entry.path}`, chunks);
-      entry.on('data', (chunk: Buffer) => chunks.push(chunk));
-    },
-  });
-  return [...entries].map(([entry, chunks]) => [entry, Buffer.concat(chunks).toString()]);
+  const entries = entriesSync(readFileSync(path), { filter: (entry) => entry.endsWith('.json') });
+  return Array.from(entries, (entry) => [`${name}/${entry.path}`, entry.text()]);
 }
 
 /** Every failure file among the samples of stored data, including those in classes, terms and work folders. */

@@ -1,6 +1,6 @@
 import { keyOf, runMany, type Engine } from '@lockstep/runs';
 import { ChildKeeper, type Job, type Row } from '@lockstep/test-harness/runner';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isCostlyFailure, settlesTest } from '../src/testing/explaining/costly-failures.ts';
 import type { SuiteRun } from '../src/testing/plan/prepare.ts';
@@ -55,7 +55,7 @@ describe('a step', () => {
     const failures = fc.dictionary(fc.constantFrom(...requests.map(keyOf)), fc.nat(15_000));
     const timing = fc.record({ children: fc.integer({ min: 2, max: 10 }), ticks: fc.array(fc.nat(60)) });
     await fc.assert(
-      fc.asyncProperty(failures, timing, async (failing, how) => {
+      fc.property(failures, timing, async (failing, how) => {
         expect((await follow(failing, how)).sort()).toEqual((await follow(failing)).sort());
       }),
       { seed: 1 },
@@ -155,7 +155,7 @@ describe('a step with general tests', () => {
     const resultsOf = (rows: readonly Row[]) =>
       Object.fromEntries(rows.map((row) => [keyOf(row), [row.verdict.status, row.counters.events]]));
     await fc.assert(
-      fc.asyncProperty(worlds, timing, fc.subarray(TESTS), async (outcomes, how, general) => {
+      fc.property(worlds, timing, fc.subarray(TESTS), async (outcomes, how, general) => {
         const { rows, heard } = await search(outcomes, { ...how, general });
         for (const [key, [status, events]] of Object.entries(outcomes))
           expect(resultsOf(rows)[key]).toEqual([status, events]);
@@ -169,7 +169,7 @@ describe('a step with general tests', () => {
 
   test("reports one test's shortest failure, and the same one however the children finish", async () => {
     await fc.assert(
-      fc.asyncProperty(worlds, timing, async (outcomes, how) => {
+      fc.property(worlds, timing, async (outcomes, how) => {
         const report = (await search(outcomes)).untilReport.at(-1);
         expect((await search(outcomes, how)).untilReport.at(-1)).toBe(report);
         const failures = Object.entries(outcomes).filter(([, [status]]) => status === 'fail');
@@ -255,7 +255,7 @@ describe('a step with a flood', () => {
   test('reports a failure whenever there is one, and the same one however the children finish', async () => {
     const orders = fc.shuffledSubarray(requests, { minLength: requests.length });
     await fc.assert(
-      fc.asyncProperty(worlds, timing, fc.subarray(TESTS), orders, async (outcomes, how, general, asked) => {
+      fc.property(worlds, timing, fc.subarray(TESTS), orders, async (outcomes, how, general, asked) => {
         const reportWith = async (more: object) =>
           (await search(outcomes, { ...scripts, general, asked, ...more })).untilReport.at(-1);
         const report = await reportWith({});

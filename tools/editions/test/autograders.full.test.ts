@@ -1,6 +1,7 @@
 /* Both autograders, from an installed package to the file that their platform reads. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { create } from 'tar';
 import { beforeAll, expect, test } from 'vitest';
 import { copyExample, emptyFolder, lockstep, noticedIn, packed, projectWith, run } from './installed.ts';
@@ -67,7 +68,7 @@ test("Classroom 50's autograder fits its limit, and gives the same code the same
   writeFileSync(join(folder, 'autograder.py'), edited);
   const copied = await run(folder, 'python3', ['autograder.py', join(teacher, 'course')]);
   expect(copied.status, copied.output).toBe(0);
-  const bundle = await create({ gzip: true, cwd: folder }, ['.']).concat();
+  const bundle = await buffer(create({ gzip: true, cwd: folder }, ['.']));
   expect(bundle.length).toBeLessThanOrEqual(CLASSROOM_50_BYTES);
 
   const env = {

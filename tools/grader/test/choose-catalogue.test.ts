@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Evidence } from '../src/config/choose-catalogue.ts';
 import { chooseCatalogue, lockstepVersion, type Catalogue, type Purpose } from '../src/terms.ts';
@@ -111,7 +111,7 @@ describe("the term's other results", () => {
   });
 });
 
-test('an update never moves students to newer tests, and an ungraded assignment is then graded on theirs', () => {
+test('an update never moves students to newer tests, and an ungraded assignment is then graded on theirs', async () => {
   const ages = [OLD, MIDDLE, NEW];
   const one = fc.constantFrom(...ages);
   const term = fc.array(one, { maxLength: 3 }).map((all) => inTerm('raft', ...all));
@@ -125,5 +125,5 @@ test('an update never moves students to newer tests, and an ungraded assignment 
     const grading = chooseCatalogue('raft', { ...before, published, hasRecord: true }, 'grading');
     expect(grading.catalogue).toBe(before.graded ?? published);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

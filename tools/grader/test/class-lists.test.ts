@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
 import { stringify } from 'csv-stringify/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -78,9 +78,9 @@ describe('a CSV list', () => {
     expect(() => readRoster(file(table(',')), {}, 'cp850')).toThrow('There is no encoding cp850.');
   });
 
-  test('keeps its line numbers and quoted cells when empty rows are skipped', () => {
+  test('keeps its line numbers and quoted cells when empty rows are skipped', async () => {
     const gaps = fc.array(fc.constantFrom(',\n', '"",""\n', ' , \n', '\n'));
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, (gap) => {
         const name = `a\n${gap.join('')}b`;
         const read = readTable(file(`id,name\n${gap.join('')}1,"${name.replaceAll('"', '""')}"\n`));
@@ -90,11 +90,11 @@ describe('a CSV list', () => {
     );
   });
 
-  test('gives back any cells that a spreadsheet can save, on the right lines', () => {
+  test('gives back any cells that a spreadsheet can save, on the right lines', async () => {
     const inner = fc.string({ unit: fc.constantFrom('é', ' ', '"', ',', ';', '\t', '|', '\n') });
     const pairs = fc.array(fc.tuple(inner, inner).map((both) => both.map((text) => `a${text}z`)));
     const [separators, ends] = [fc.constantFrom(',', ';', '\t', '|'), fc.constantFrom('\n', '\r\n', '\r')];
-    fc.assert(
+    await fc.assert(
       fc.property(pairs, separators, ends, (all, delimiter, end) => {
         const text = stringify([['id', 'name'], ...all], { delimiter });
         const read = readTable(file(text.replaceAll('\n', end)), { known: ['id', 'name'] });
@@ -105,9 +105,9 @@ describe('a CSV list', () => {
     );
   });
 
-  test('may mix line endings', () => {
+  test('may mix line endings', async () => {
     const ends = fc.array(fc.constantFrom('\r\n', '\n'), { minLength: 3, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(ends, (all) => {
         const text = all.map((end, i) => `${i === 0 ? 'id,name' : `${i},"a ${end}b"`}${end}`).join('');
         expect(readTable(file(text)).rows).toHaveLength(all.length - 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lateness } from '../src/index.ts';
 import { needOf, spendDays } from '../src/time/term-needs.ts';
@@ -37,7 +37,7 @@ test.each([
   expect(lateness(hours * HOUR, 0, policy).factor).toBe(factor);
 });
 
-test("the term's allowance saves all that it can, and isn't spent for nothing, in any mix of days and hours", () => {
+test("the term's allowance saves all that it can, and is never wasted, in any mix of days and hours", async () => {
   const oneOf = fc.constantFrom;
   const rules = fc.record(
     {
@@ -65,5 +65,5 @@ test("the term's allowance saves all that it can, and isn't spent for nothing, i
       expect(spent > 0).toBe(using(left).factor > using(0).factor);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { personFinder, type KnownPerson } from '../src/config/find-people.ts';
 import { readClassLists } from '../src/config/class-lists.ts';
@@ -91,7 +91,7 @@ describe('an entry with the same name', () => {
     expect(found('id,name\n107,Eva Lin', ...people)).toEqual([undefined, '107']);
   });
 
-  test('is never taken for anybody else if the two lists share a student', () => {
+  test('is never taken for anybody else if the two lists share a student', async () => {
     const student = fc.record({
       name: fc.constantFrom('Eva Lin', 'Bo Berg', 'Ann Ames'),
       isListed: fc.boolean(),
@@ -108,7 +108,7 @@ describe('an entry with the same name', () => {
         graded.map(({ id, isListed }) => (isListed ? id : undefined)),
       );
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });
 

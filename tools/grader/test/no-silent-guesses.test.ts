@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { parseAmount } from '../src/formats/tables.ts';
 import {
@@ -55,11 +55,14 @@ function points({ results }: ToyGrade): Record<string, number | string> {
 }
 
 describe('a number', () => {
-  test.each(['en-US', 'de-DE', 'fr-FR', 'de-CH'])('may have the thousands separators of %s', (locale) => {
-    const format = new Intl.NumberFormat(locale, { minimumFractionDigits: 2 });
-    const isRead = (cents: number): boolean => parseAmount(format.format(cents / 100)) === cents / 100;
-    fc.assert(fc.property(fc.nat(1e9), isRead), { seed: 1 });
-  });
+  test.each(['en-US', 'de-DE', 'fr-FR', 'de-CH'])(
+    'may have the thousands separators of %s',
+    async (locale) => {
+      const format = new Intl.NumberFormat(locale, { minimumFractionDigits: 2 });
+      const isRead = (cents: number): boolean => parseAmount(format.format(cents / 100)) === cents / 100;
+      await fc.assert(fc.property(fc.nat(1e9), isRead), { seed: 1 });
+    },
+  );
 
   test.each([
     ['+5', 'has a sign'],

@@ -1,5 +1,5 @@
 /* What a teacher takes for granted about `drop`, `award` and overrides, whatever was graded before. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exportResults, type Results } from '../src/index.ts';
 import { makeLab, makeTest, ToyClass, type Script } from './helpers.ts';
@@ -60,7 +60,7 @@ const decision = fc.oneof(
 );
 
 test("order doesn't matter, an award costs nobody points, and only a bonus gets a warning", async () => {
-  const property = fc.asyncProperty(fc.array(decision, { minLength: 2, maxLength: 8 }), async (steps) => {
+  const property = fc.property(fc.array(decision, { minLength: 2, maxLength: 8 }), async (steps) => {
     const [toy, decisions] = [new ToyClass(...STUDENTS), new Decisions()];
     let before = [0, 0, 0];
     for (const step of steps) {

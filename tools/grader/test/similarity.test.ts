@@ -1,7 +1,8 @@
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { strFromU8, unzipSync } from 'fflate';
 import { transformSync } from 'esbuild';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -80,7 +81,7 @@ test("the fingerprints haven't changed, or else go-skeleton.json must be made ag
   `);
 });
 
-test('any text can be scanned', () => {
+test('any text can be scanned', async () => {
   const text = fc.string({
     unit: fc.constantFrom('a', '(', '{', '`', '${', '"', '/', '<', '=>', '\n', 'func '),
   });
@@ -89,7 +90,7 @@ test('any text can be scanned', () => {
       tokens.every(({ at }) => at >= 0 && at <= code.length),
     ),
   );
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
   expect(scan(new Map([['a.ts', `a${'+a'.repeat(3000)}`]]))[0]?.tokens).toHaveLength(9001);
 });
 
@@ -107,7 +108,7 @@ describe('code that much of the class shares', () => {
     expect(findMatches(students, [Uint32Array.from(range(0))], () => false).matches).toHaveLength(20);
   });
 
-  test('counts if it is most of their solutions, so a ring of any size is one group', () => {
+  test('counts if it is most of their solutions, so a ring of any size is one group', async () => {
     const sizes = fc.record({
       copies: fc.integer({ min: 2, max: 60 }),
       others: fc.nat(60),
@@ -124,7 +125,7 @@ describe('code that much of the class shares', () => {
       expect(rings.of(0).toSorted((a, b) => a - b)).toEqual([...Array(copies).keys()]);
       expect(matches).toHaveLength(copies - 1);
     });
-    fc.assert(property, { seed: 1, numRuns: 40 });
+    await fc.assert(property, { seed: 1, numRuns: 40 });
   });
 });
 
@@ -203,11 +204,10 @@ describe('a graded class', () => {
     return toy;
   };
   /** Code that resembles no other. */
-  const unlike = (seed: number, length = 400): string =>
-    `f(${fc
-      .sample(fc.constantFrom(...'+-*%&|^,'.split('')), { seed, numRuns: length })
-      .map((sign) => `a ${sign} `)
-      .join('')}1);\n`;
+  const unlike = (seed: number, length = 400): string => {
+    const bytes = createHash('shake256', { outputLength: length }).update(String(seed)).digest();
+    return `f(${Array.from(bytes, (byte) => `a ${'+-*%&|^,'[byte % 8]} `).join('')}1);\n`;
+  };
 
   test.each([
     ["code that doesn't build", 'broken/toy.ts', `${FIRST}oops(`],

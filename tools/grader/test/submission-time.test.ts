@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readRoster } from '../src/config/roster.ts';
 import type { GradingConfig } from '../src/index.ts';
@@ -81,9 +81,9 @@ describe('when the clocks change', () => {
     await expect(lateDays('id\nann\n', { late })).rejects.toThrow('"Europe/Berln" isn\'t a known time zone');
   });
 
-  test('converting to local time and back gives the same clock reading', () => {
+  test('converting to local time and back gives the same clock reading', async () => {
     const times = fc.integer({ min: Date.parse('2026-10-24'), max: Date.parse('2026-11-03') });
-    fc.assert(
+    await fc.assert(
       fc.property(times, fc.constantFrom(zone, 'Europe/Berlin', 'Asia/Kolkata', '+05:45'), (ms, name) => {
         const back = fromLocal(toLocal(ms, name), name);
         expect(toLocal(back, name)).toBe(toLocal(ms, name));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Grading, GradingConfig, GradingInput, LabConfig } from '../src/index.ts';
 import { compareTerms, listDigests, type Terms } from '../src/terms.ts';
@@ -48,7 +48,7 @@ describe('comparing terms', () => {
     ]);
   });
 
-  test('applying the differences to the old terms gives the new ones, and each difference is needed', () => {
+  test('applying the differences to the old terms gives the new ones, and each difference is needed', async () => {
     const byTest = fc.dictionary(fc.constantFrom('one', 'two', 'three'), fc.nat(2));
     const terms = fc.record({
       lastDay: fc.option(fc.nat(2)),
@@ -67,7 +67,7 @@ describe('comparing terms', () => {
       }
       expect(patched).toEqual(after);
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });
 

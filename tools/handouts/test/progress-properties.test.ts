@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { progressOf, runsThatMatter, stepsNeededBy, type StoredRun } from '../src/progress.ts';
 import { PLAN, ran } from './plans.ts';
@@ -47,13 +47,13 @@ const histories = fc
     ),
   );
 
-function forAnyRuns(check: (runs: StoredRun[], code: string) => void): void {
+async function forAnyRuns(check: (runs: StoredRun[], code: string) => void): Promise<void> {
   const property = fc.property(histories, fc.constantFrom(...CODES), (all, code) => check(all.flat(), code));
-  fc.assert(property, OPTIONS);
+  await fc.assert(property, OPTIONS);
 }
 
-test('every tick has one version behind it that has passed all tests of its step or part', () => {
-  forAnyRuns((runs, current) => {
+test('every tick has one version behind it that has passed all tests of its step or part', async () => {
+  await forAnyRuns((runs, current) => {
     const { done } = progressOf(PLAN, runs, { code: current });
     const passes = runs.filter(({ status, seeds }) => status === 'pass' && seeds >= 5);
     const ticked = [
@@ -68,8 +68,8 @@ test('every tick has one version behind it that has passed all tests of its step
   });
 });
 
-test('no step has a tick on code that is known to fail it, or a written step that it builds on', () => {
-  forAnyRuns((runs, code) => {
+test('no step has a tick on code that is known to fail it, or a written step that it builds on', async () => {
+  await forAnyRuns((runs, code) => {
     const { done } = progressOf(PLAN, runs, { code });
     const failuresIn = (tests: readonly string[]): StoredRun[] =>
       runs.filter((run) => run.code === code && run.status === 'fail' && tests.includes(run.test));
@@ -82,8 +82,8 @@ test('no step has a tick on code that is known to fail it, or a written step tha
   });
 });
 
-test('later runs take away nothing that has passed, and points only by a deduction', () => {
-  forAnyRuns((runs, code) => {
+test('later runs take away nothing that has passed, and points only by a deduction', async () => {
+  await forAnyRuns((runs, code) => {
     const before = progressOf(PLAN, runs.slice(0, runs.length / 2), { code });
     const after = progressOf(PLAN, runs, { code });
     for (const kind of ['tests', 'steps', 'parts'] as const)
@@ -92,7 +92,7 @@ test('later runs take away nothing that has passed, and points only by a deducti
   });
 });
 
-test('the runs that matter, kept up run by run, give the progress of all runs on any current code', () => {
+test('the runs that matter, kept up run by run, give the progress of all runs on any current code', async () => {
   const property = fc.property(histories, fc.constantFrom(...CODES), (presses, code) => {
     const all: StoredRun[] = [];
     let kept: StoredRun[] = [];
@@ -104,7 +104,7 @@ test('the runs that matter, kept up run by run, give the progress of all runs on
     }
     expect(progressOf(PLAN, withRunsOf(code), { code })).toEqual(progressOf(PLAN, all, { code }));
   });
-  fc.assert(property, OPTIONS);
+  await fc.assert(property, OPTIONS);
 });
 
 test('of 2,000 versions that pass and fail by turns, only the runs of the last two matter', () => {

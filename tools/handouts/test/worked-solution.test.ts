@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findStep, findSteps, includesStep, stepsOf } from '../src/steps.ts';
 import { diffOf, workedSteps } from '../src/worked-solution.ts';
@@ -7,7 +7,7 @@ const line = fc.constantFrom('a', 'b', '', '}', '-- a/x.ts', '++ b/x.ts', '@@ -1
 const text = fc.array(line).map((lines) => `x\n${lines.join('\n')}`);
 const files = fc.dictionary(fc.constantFrom('a.ts', 'b.ts', 'log/c.ts'), text, { noNullPrototype: true });
 
-test('a chain of diffs gives back every version, with added and deleted files', () => {
+test('a chain of diffs gives back every version, with added and deleted files', async () => {
   const property = fc.property(files, fc.array(files), (starter, versions) => {
     const steps = versions.map((after, i) => ({
       id: String(i),
@@ -15,7 +15,7 @@ test('a chain of diffs gives back every version, with added and deleted files', 
     }));
     expect(workedSteps({ starter, steps }).map(({ after }) => after)).toEqual(versions);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test('a diff that no longer fits the starter is named', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { wilson95 } from '../src/points/credit.ts';
 
@@ -15,9 +15,9 @@ describe("Wilson's interval", () => {
     expect(wilson95(0, 0)).toEqual({ low: 0, high: 1 });
   });
 
-  it('contains the observed proportion, and is symmetric', () => {
+  it('contains the observed proportion, and is symmetric', async () => {
     const trials = fc.integer({ min: 1, max: 5000 });
-    fc.assert(
+    await fc.assert(
       fc.property(trials, fc.double({ min: 0, max: 1, noNaN: true }), (n, part) => {
         const k = Math.round(n * part);
         const { low, high } = wilson95(k, n);

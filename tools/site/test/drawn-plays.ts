@@ -1,7 +1,7 @@
 /* Random plays of the playgrounds, and the code that we call correct. */
 import { parseBug } from '@lockstep/runner/submission';
 import { Reel } from '@lockstep/viewer/page/system';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Move } from '../src/playground/guide.ts';
@@ -36,7 +36,7 @@ const plans = fc.noBias(
 
 /** Plays free play or a challenge, with clicks on whatever the page offers at the time. */
 export async function drawPlay(lab: string, seed: number): Promise<Play> {
-  const [plan] = fc.sample(plans, { seed, numRuns: 1 });
+  const [plan] = await fc.sample(plans, { seed, numRuns: 1 });
   if (plan === undefined) throw new Error('no plan was drawn');
   const player = playerOf(lab, plan.challenge);
   const opening = scriptOf(player.guide, player.challenge, 0);

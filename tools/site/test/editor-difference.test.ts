@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { difference } from '../src/page/editor-difference.ts';
 
-test('the difference turns one text into the other, and deletes nothing for an insertion', () => {
+test('the difference turns one text into the other, and deletes nothing for an insertion', async () => {
   const anyText = fc.string({ unit: fc.constantFrom('a', 'b', '\n'), maxLength: 5 });
   const property = fc.property(anyText, anyText, anyText, anyText, (before, removed, added, after) => {
     const [old, text] = [before + removed + after, before + added + after];
@@ -10,7 +10,7 @@ test('the difference turns one text into the other, and deletes nothing for an i
     expect(old.slice(0, from) + insert + old.slice(to)).toBe(text);
     expect(to - from).toBeLessThanOrEqual(removed.length);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 test('a new line that begins like the next one is inserted whole', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { archiveOf, readWork, withLayers, type Picked } from '@lockstep/handouts/archive';
@@ -61,7 +61,7 @@ describe('a download', () => {
 
   test('opens with every file that the editor has accepted, in the lab and in its lower layer', () =>
     fc.assert(
-      fc.asyncProperty(fc.array(anyPath), fc.array(anyPath), fc.boolean(), async (upper, lower, hasLayer) => {
+      fc.property(fc.array(anyPath), fc.array(anyPath), fc.boolean(), async (upper, lower, hasLayer) => {
         const files = workWith('kv.ts', upper);
         const layers = hasLayer ? { raft: workWith('raft.ts', lower) } : {};
         const archive = picked('kv.zip', downloadOf([['kv', files], ...Object.entries<Files>(layers)]));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Follower } from './follower.ts';
 import { instructionsOf } from './hints.ts';
@@ -12,8 +12,8 @@ const SEED = Number(process.env['LOCKSTEP_FIRST_SEED'] || 1);
 const drawn = fc.array(fc.noBias(fc.integer(PAUSE_MS)), { minLength: 12, maxLength: 12 });
 /** A player's pauses, which repeat if the hint has more clicks. */
 const PACES = IS_FULL
-  ? [[PAUSE_MS.min], [PAUSE_MS.max], ...fc.sample(drawn, { seed: SEED, numRuns: 5 })]
-  : fc.sample(drawn, { seed: SEED, numRuns: 1 });
+  ? [[PAUSE_MS.min], [PAUSE_MS.max], ...(await fc.sample(drawn, { seed: SEED, numRuns: 5 }))]
+  : await fc.sample(drawn, { seed: SEED, numRuns: 1 });
 
 for (const { id: lab } of LABS)
   for (const { id, hint } of new Player(lab).guide.challenges)

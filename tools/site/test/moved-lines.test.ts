@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lineAfterEdits, movedLines } from '../src/page/lab/moved-lines.ts';
 
-test('a line is found after any edits around it, unless it was changed or deleted itself', () => {
+test('a line is found after any edits around it, unless it was changed or deleted itself', async () => {
   const edits = fc.array(fc.constantFrom('$', '  $', 'new\n$', '$\nnew\nnew', '$;', undefined), {
     minLength: 1,
   });
@@ -13,7 +13,7 @@ test('a line is found after any edits around it, unless it was changed or delete
     const expected = old.flatMap((line, i) => (now.includes(line) ? [[i + 1, now.indexOf(line) + 1]] : []));
     expect([...movedLines(old.join('\r\n'), text)]).toEqual(expected);
   });
-  fc.assert(isFound, { seed: 1 });
+  await fc.assert(isFound, { seed: 1 });
 });
 
 test('a link follows its line, and counts from the line above if its own has changed', () => {

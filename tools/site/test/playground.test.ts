@@ -1,7 +1,7 @@
 import { REPO_ROOT } from '@lockstep/runner';
 import type { Piece } from '@lockstep/simulator/picture';
 import { Reel } from '@lockstep/viewer/page/system';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -76,7 +76,7 @@ describe.each(Object.keys(SOLUTIONS))('the playground of %s', (lab) => {
   test('a move never changes the past, and no moves make our code fail', { tags: 'ci' }, async () => {
     const player = new Player(lab, challenges.find(({ ignores }) => ignores === undefined)?.id);
     const choices = fc.array(fc.nat(), { minLength: 1, maxLength: 8, size: 'max' });
-    const property = fc.asyncProperty(choices, fc.constantFrom(3, 50, 220), async (picks, gapMs) => {
+    const property = fc.property(choices, fc.constantFrom(3, 50, 220), async (picks, gapMs) => {
       const clicks: Click[] = [];
       let atMs = scriptOf(player.guide, player.challenge, 0).startMs ?? 50;
       let before = await player.play([], atMs);

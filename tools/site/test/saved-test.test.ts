@@ -1,5 +1,5 @@
 import { isOwnTest, OWN_PART } from '@lockstep/simulator/suite';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compile, compileTests } from '../src/compiler/compile.ts';
 import { isOwnTestFile } from '@lockstep/handouts/files';
@@ -172,7 +172,7 @@ for (const [lab, solutions] of Object.entries(SOLUTIONS))
     );
   }
 
-test('any title stays text', () => {
+test('any title stays text', async () => {
   const script = { servers: 1, latencyMs: 2, messages: [], moves: [], untilMs: 1 };
   const titles = fc.string({
     unit: fc.constantFrom("'", '"', '\\', '\n', '`', '${', '*/', 'a', '数', '\u2028'),
@@ -185,7 +185,7 @@ test('any title stays text', () => {
     });
     expect(declared).toBe(title);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 const WORK = {

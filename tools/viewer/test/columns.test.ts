@@ -1,5 +1,5 @@
 import { TRACE_KINDS, type StateChange, type TraceEvent } from '@lockstep/test-harness/trace';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../src/columns.ts';
 import type { RunView } from '../src/index.ts';
@@ -34,8 +34,8 @@ const change = fc.oneof(
   fc.tuple(fc.nat(), fc.nat(), fc.string(), fc.string(), fc.option(fc.string()), fc.string()),
 ) as fc.Arbitrary<StateChange>;
 
-test('a run is unchanged after being packed and unpacked', () => {
-  fc.assert(
+test('a run is unchanged after being packed and unpacked', async () => {
+  await fc.assert(
     fc.property(fc.array(event), fc.array(change), (trace, states) => {
       const run = { ...EMPTY, trace, states };
       expect(unpack(JSON.parse(JSON.stringify(pack(run))))).toEqual(run);

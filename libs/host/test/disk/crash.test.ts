@@ -1,5 +1,5 @@
 import { encode } from '@lockstep/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Batch } from '../../src/disk/contents.ts';
 import { Storage } from '../../src/disk/storage.ts';
@@ -87,7 +87,7 @@ async function writeUntil(
 describe('a disk whose machine loses power', () => {
   it('keeps every confirmed batch and a prefix of the others, each one whole, after a crash at any step', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.record({ plan: writes, crashAt: fc.integer({ min: 1, max: 60 }), seed: fc.nat() }), {
           minLength: 1,
           maxLength: 5,

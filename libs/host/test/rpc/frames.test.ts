@@ -1,14 +1,14 @@
 import { encode } from '@lockstep/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FrameError, FrameReader, toFrame } from '../../src/rpc/frames.ts';
 import { decodeMessage, encodeMessage } from '../../src/rpc/messages.ts';
 import type { Message } from '../../src/rpc/messages.ts';
 
 describe('a stream of frames', () => {
-  it('is reassembled correctly, however it is split into chunks', () => {
+  it('is reassembled correctly, however it is split into chunks', async () => {
     const contents = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(contents, fc.array(fc.nat({ max: 20 })), (sent, cuts) => {
         const stream = Buffer.concat(sent.map(toFrame));
         const reader = new FrameReader(40);
@@ -74,16 +74,16 @@ const message: fc.Arbitrary<Message> = fc.oneof(
 );
 
 describe('a message', () => {
-  it('decodes to what was encoded', () => {
-    fc.assert(
+  it('decodes to what was encoded', async () => {
+    await fc.assert(
       fc.property(message, (sent) => {
         expect(decodeMessage(encodeMessage(sent))).toEqual(sent);
       }),
     );
   });
 
-  it('is rejected if it is truncated, corrupt, or not a message at all', () => {
-    fc.assert(
+  it('is rejected if it is truncated, corrupt, or not a message at all', async () => {
+    await fc.assert(
       fc.property(message, fc.nat(), (sent, at) => {
         const bytes = encodeMessage(sent);
         expect(() => decodeMessage(bytes.subarray(0, at % bytes.length))).toThrow(FrameError);
@@ -101,8 +101,8 @@ describe('a message', () => {
       expect(() => decodeMessage(encode(value))).toThrow(FrameError);
   });
 
-  it('of random bytes is rejected without side effects', () => {
-    fc.assert(
+  it('of random bytes is rejected without side effects', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           decodeMessage(bytes);

@@ -44,7 +44,7 @@ export async function bundleRequest(request: BuildRequest): Promise<BuildReply> 
 
 /** esbuild requires absolute folders even though it never touches them. On Windows, `/` isn't absolute. */
 export function bundlerFolders(
-  paths: nodePath.PlatformPath = nodePath,
+  paths: typeof nodePath.posix = nodePath,
   absolute: string = process.execPath,
 ): { absWorkingDir: string; outdir: string } {
   const { root } = paths.parse(absolute);

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { Parser } from 'tar';
-import type { ReadEntry } from 'tar';
+import type { EntryData } from 'tar';
 import { admitEntry } from './archive-entry.ts';
 import type { EntryKind } from './archive-entry.ts';
 import { describeBytes, INGEST_LIMITS, Refusal, show } from './sources.ts';
@@ -42,62 +42,49 @@ function* slices(bytes: Buffer): Generator<Buffer> {
   for (let at = 0; at < bytes.length; at += CHUNK) yield bytes.subarray(at, at + CHUNK);
 }
 
+/** The library's own readers would decompress a second layer, past our limit, so this drives its parser. */
 class TarReader {
   /** Usually a forgotten debug log. */
   largest = { path: '', size: 0 };
   readonly #collector: SourceCollector;
-  readonly #parser: Parser;
-  #failure: Error | undefined;
+  /** Strict, so that the library's warnings count as a damaged archive. */
+  readonly #parser = new Parser({ strict: true });
   #hasEntries = false;
+  /** The current entry, unless it is skipped. */
+  #file: { readonly path: string; readonly chunks: Uint8Array[] } | undefined;
 
   constructor(collector: SourceCollector) {
     this.#collector = collector;
-    // Treat the library's warnings as a damaged archive.
-    this.#parser = new Parser({
-      strict: true,
-      onReadEntry: (entry) => {
-        this.#hasEntries = true;
-        try {
-          this.#read(entry);
-        } catch (error) {
-          this.#fail(error);
-        }
-      },
-    });
-    this.#parser.on('error', (error) => this.#fail(error));
   }
 
   write(chunk: Buffer): void {
-    this.#parser.write(chunk);
-    if (this.#failure !== undefined) throw this.#failure;
+    this.#parser.push(chunk);
+    this.#drain();
   }
 
   end(): void {
     this.#parser.end();
-    if (this.#failure !== undefined) throw this.#failure;
+    this.#drain();
     if (!this.#hasEntries) throw new Error('it is empty');
   }
 
-  #fail(error: unknown): void {
-    this.#failure ??= error instanceof Error ? error : new Error(String(error));
+  #drain(): void {
+    for (let event = this.#parser.next(); event !== undefined; event = this.#parser.next()) {
+      if (event.type === 'entry') this.#open(event.entry);
+      else if (event.type === 'body') this.#file?.chunks.push(event.data);
+      else if (event.type === 'entryEnd' && this.#file !== undefined)
+        this.#collector.take(this.#file.path, Buffer.concat(this.#file.chunks));
+    }
   }
 
-  #read(entry: ReadEntry): void {
+  #open(entry: EntryData): void {
+    this.#hasEntries = true;
+    this.#file = undefined;
+    if (entry.ignore) return;
     if (entry.size > this.largest.size) this.largest = { path: entry.path, size: entry.size };
     const path = admitEntry(entry.path, kindOf(entry.type), entry.size, this.#collector);
-    if (path === undefined || (this.#collector.wants(path) && !this.#collector.open(path, entry.size))) {
-      entry.resume();
-      return;
-    }
-    const chunks: Buffer[] = [];
-    entry.on('data', (chunk) => chunks.push(chunk));
-    entry.on('end', () => {
-      try {
-        this.#collector.take(path, Buffer.concat(chunks));
-      } catch (error) {
-        this.#fail(error);
-      }
-    });
+    if (path !== undefined && (!this.#collector.wants(path) || this.#collector.open(path, entry.size)))
+      this.#file = { path, chunks: [] };
   }
 }
 

@@ -1,5 +1,5 @@
 import { CallStack, type Statement } from '@lockstep/simulator/trace';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileFunction } from 'node:vm';
 import { expect, test } from 'vitest';
 import { LineRecorder } from '../../../simulator/src/trace/line-recorder.ts';
@@ -101,7 +101,7 @@ test('an omitted step keeps a rare change, but no branch', async () => {
 });
 
 test('watching changes no state and no error message, and runs no getter', async () => {
-  const property = fc.asyncProperty(fc.shuffledSubarray(CASES, { maxLength: 6 }), async (cases) => {
+  const property = fc.property(fc.shuffledSubarray(CASES, { maxLength: 6 }), async (cases) => {
     const body = cases.map(([code]) => code).join('\n');
     expect((await run(body)).result).toEqual(await compileFunction(programOf(body))());
   });

@@ -1,5 +1,5 @@
 import { CallStack, FieldName, type HistoryQuery, type Statement } from '@lockstep/simulator/trace';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileFunction } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { HistoryRecorder } from '../../../simulator/src/trace/history.ts';
@@ -214,11 +214,11 @@ describe('a range', () => {
   });
 });
 
-test('a name covers itself and its parts, whatever its keys contain, and no other key', () => {
+test('a name covers itself and its parts, whatever its keys contain, and no other key', async () => {
   const field = fc
     .stringMatching(/^[a-z][A-Za-z]{2,6}$/)
     .filter((name) => !['size', 'length'].includes(name));
-  fc.assert(
+  await fc.assert(
     fc.property(field, fc.string(), (own, key) => {
       const name = `${own}[${JSON.stringify(key)}]`;
       expect(FieldName.parse(name).covers(`state.${name}.version`)).toBe(true);

@@ -1,5 +1,5 @@
 import { CallStack, type Statement } from '@lockstep/simulator/trace';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileFunction } from 'node:vm';
 import { expect, test } from 'vitest';
 import { instrumentLines } from '../../src/bundle/line-calls.ts';
@@ -32,7 +32,7 @@ async function run(js: string, name: string, stack?: CallStack): Promise<unknown
 }
 
 test('instrumented code does the same in the same order, and its call stack has the current line', async () => {
-  const property = fc.asyncProperty(fc.array(fc.constantFrom(...FORMS), { maxLength: 4 }), async (forms) => {
+  const property = fc.property(fc.array(fc.constantFrom(...FORMS), { maxLength: 4 }), async (forms) => {
     const body = forms.reduce((inner, form) => form.replace('$', inner), '{ await @;\n@; }');
     const lines = `(async () => {\n${body}\n})()`.split('\n');
     const js = lines.map((text, i) => text.replaceAll('@', `note(${i + 1})`)).join('\n');

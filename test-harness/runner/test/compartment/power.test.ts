@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { power } from '../../src/compartment/power.ts';
 
 const positive = fc.double({ min: 1e-12, max: 1e12, noNaN: true });
 
 describe('our power function', () => {
-  it("equals the engine's result, or is adjacent to it", () => {
-    fc.assert(
+  it("equals the engine's result, or is adjacent to it", async () => {
+    await fc.assert(
       fc.property(positive, fc.double({ min: -25, max: 25, noNaN: true }), (x, y) => {
         expect(Math.abs(power(x, y) / x ** y - 1)).toBeLessThan(2 ** -51);
       }),
@@ -14,8 +14,8 @@ describe('our power function', () => {
     );
   });
 
-  it('rounds integer powers correctly', () => {
-    fc.assert(
+  it('rounds integer powers correctly', async () => {
+    await fc.assert(
       fc.property(fc.bigInt(1n, 2n ** 20n), fc.bigInt(0n, 50n), (x, y) => {
         expect(power(Number(x), Number(y))).toBe(Number(x ** y));
       }),

@@ -1,6 +1,6 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeStream, decodeText, encodingNamed, UnreadableText } from '../../src/submission/decode-text.ts';
 
@@ -51,14 +51,14 @@ async function read(
 
 describe('the encoding of a file', () => {
   it('is that of its byte order mark, whatever is named', async () => {
-    const holds = fc.asyncProperty(lines, unicode, named, cuts, async (all, saved, name, lengths) => {
+    const holds = fc.property(lines, unicode, named, cuts, async (all, saved, name, lengths) => {
       expect(await read(SAVE[saved](`\ufeff${all.join('')}`), name, lengths)).toBe(all.join(''));
     });
     await fc.assert(holds, RUNS);
   });
 
   it('is otherwise the one that is named', async () => {
-    const holds = fc.asyncProperty(lines, unicode, cuts, async (all, saved, lengths) => {
+    const holds = fc.property(lines, unicode, cuts, async (all, saved, lengths) => {
       expect(await read(SAVE[saved](all.join('')), saved, lengths)).toBe(all.join(''));
     });
     await fc.assert(holds, RUNS);
@@ -66,7 +66,7 @@ describe('the encoding of a file', () => {
 
   it('is otherwise UTF-8, so any other bytes are refused', async () => {
     const byte = fc.constantFrom(0, 0x0a, 0x61, 0x61, 0x80, 0xa9, 0xbd, 0xbf, 0xc3, 0xed, 0xef, 0xf0);
-    const holds = fc.asyncProperty(fc.array(byte, { maxLength: 6 }), cuts, async (all, lengths) => {
+    const holds = fc.property(fc.array(byte, { maxLength: 6 }), cuts, async (all, lengths) => {
       const bytes = Buffer.from(all);
       const isText = isUtf8(bytes) && !bytes.includes(0);
       expect(await read(bytes, undefined, lengths)).toEqual(isText ? bytes.toString() : expect.any(Object));
@@ -101,7 +101,7 @@ describe('the encoding of a file', () => {
 
 describe('a refusal', () => {
   it('names the line of the first invalid character, and not that of a real U+FFFD', async () => {
-    const holds = fc.asyncProperty(lines, lines, unicode, cuts, async (before, after, saved, lengths) => {
+    const holds = fc.property(lines, lines, unicode, cuts, async (before, after, saved, lengths) => {
       const invalid = saved === 'utf-8' ? latin('\xff') : SAVE[saved]('\udc00');
       const parts = [SAVE[saved](`\ufeff${before.join('')}`), invalid, SAVE[saved](after.join('')), invalid];
       const refusal = { problem: 'damaged', line: before.length + 1 };
@@ -122,7 +122,7 @@ describe('a refusal', () => {
 
   it('catches UTF-8 that a named encoding would garble', async () => {
     const names = fc.constantFrom('windows-1252', 'gbk', 'shift_jis', 'utf-16le');
-    const holds = fc.asyncProperty(lines, names, cuts, async (all, name, lengths) => {
+    const holds = fc.property(lines, names, cuts, async (all, name, lengths) => {
       const outcome = await read(Buffer.from(all.join('')), name, lengths);
       if (typeof outcome === 'string') expect(outcome).toBe(all.join(''));
     });

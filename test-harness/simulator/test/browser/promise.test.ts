@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { divertRejections, drain, SimPromise } from '../../src/browser/promise.ts';
 
@@ -68,7 +68,7 @@ function start(P: PromiseConstructor, programs: readonly Program[]): unknown[] {
 
 test('handlers run in the same order, with the same values, as with the native Promise', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(program, { maxLength: 3 }), async (programs) => {
+    fc.property(fc.array(program, { maxLength: 3 }), async (programs) => {
       const ours = start(SimPromise as never, programs);
       drain();
       const native = start(Promise, programs);

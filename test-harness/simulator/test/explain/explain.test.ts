@@ -1,5 +1,5 @@
 import type { Host } from '@lockstep/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ViolationError } from '../../src/suite/verdict.ts';
 import { quote, shapeOf, type Finding } from '../../src/explain/index.ts';
@@ -271,12 +271,12 @@ it("quotes every outer field of a long message, and counts the entries that don'
   expect(quote({ term: 2, entries, commit: 3 }, 60)).toBe('{term: 2, entries: [7 items], commit: 3}');
 });
 
-it('gives a message the same shape whatever its numbers and the order of its fields', () => {
+it('gives a message the same shape whatever its numbers and the order of its fields', async () => {
   const fields = fc.uniqueArray(
     fc.tuple(fc.stringMatching(/^[a-z]{1,5}$/), fc.oneof(fc.boolean(), fc.nat())),
     { selector: ([name]) => name },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fields, (all) => {
       const other = all
         .toReversed()
@@ -296,8 +296,8 @@ it.each([
   expect(verdict).toMatchObject({ message: expect.stringContaining(`${shown}. The`) as unknown });
 });
 
-it('a quote fits on one line, however large the value is', () => {
-  fc.assert(
+it('a quote fits on one line, however large the value is', async () => {
+  await fc.assert(
     fc.property(
       fc.jsonValue({ depthSize: 'large' }),
       (value) => quote([value, value]).length <= 100 && quote(value).length <= 100,

@@ -1,5 +1,5 @@
 import type { Host } from '@lockstep/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { describeFailure, failureVerdictSchema, type FailureReport } from '../../src/failure/index.ts';
 import { compose, labrpc, uniformDelay } from '../../src/faults/index.ts';
@@ -65,19 +65,16 @@ describe('the profile of too many calls', () => {
   });
 
   it('adds up to what the test measured, in a series that never falls', async () => {
-    const property = fc.asyncProperty(
-      fc.array(fc.nat(300), { minLength: 1, maxLength: 9 }),
-      async (sizes) => {
-        const { summary, profile } = await costOf('bytes', async (host) => {
-          for (const size of sizes)
-            await host.peer<Peer>('n2')[size % 2 ? 'ping' : 'tell']('x'.repeat(size + 9));
-        });
-        const series = profile?.rows.map((row) => row.series) ?? [];
-        expect(summary).toContain(`measured ${series.reduce((sum, one) => sum + (one.at(-1) ?? 0), 0)};`);
-        expect(series.map((one) => one.toSorted((a, b) => a - b))).toEqual(series);
-        expect(profile?.limit).toBe(5);
-      },
-    );
+    const property = fc.property(fc.array(fc.nat(300), { minLength: 1, maxLength: 9 }), async (sizes) => {
+      const { summary, profile } = await costOf('bytes', async (host) => {
+        for (const size of sizes)
+          await host.peer<Peer>('n2')[size % 2 ? 'ping' : 'tell']('x'.repeat(size + 9));
+      });
+      const series = profile?.rows.map((row) => row.series) ?? [];
+      expect(summary).toContain(`measured ${series.reduce((sum, one) => sum + (one.at(-1) ?? 0), 0)};`);
+      expect(series.map((one) => one.toSorted((a, b) => a - b))).toEqual(series);
+      expect(profile?.limit).toBe(5);
+    });
     await fc.assert(property, { seed: 1, numRuns: 15 });
   });
 

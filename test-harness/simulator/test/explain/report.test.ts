@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { differenceOf, type FailedRun, type Finding } from '../../src/explain/index.ts';
 import {
@@ -187,13 +187,13 @@ describe('a short name', () => {
     expect(withShortNames(text, '7')).toBe(short);
   });
 
-  test('never makes two values of a sentence look equal', () => {
+  test('never makes two values of a sentence look equal', async () => {
     const middle = fc.stringMatching(/^[0-9a-f]{8}$/);
     const property = fc.property(middle, middle, (one, other) => {
       const [a, b] = withShortNames(`abcd${one}ef01 abcd${other}ef01`, '7').split(' ');
       expect(a === b).toBe(one === other);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   test("is the same in all of a page's data", () => {
@@ -216,12 +216,12 @@ describe('the difference of two values', () => {
     expect(String(differenceOf(actual, expected))).toBe(text);
   });
 
-  test('is short, however long the values are', () => {
+  test('is short, however long the values are', async () => {
     const text = fc.string({ maxLength: 500, size: 'max' });
     const property = fc.property(text, text, (actual, expected) => {
       expect(String(differenceOf(actual, expected)).length).toBeLessThan(200);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });
 
@@ -241,7 +241,7 @@ describe('two values that a picture shows side by side', () => {
     expect(shown(value(0, 1, 1, 2, 3, 4, 5), value(0, 1, 2, 3, 4, 5))).toEqual(['…#2#2#3…', '…#2#3#4…']);
   });
 
-  test('are short, and never look equal unless they are', () => {
+  test('are short, and never look equal unless they are', async () => {
     const piece = fc.constantFrom(token(0), token(1), token(1, 50), token(1, 90), '<a>', '<abcde>', 'x', ' ');
     const text = fc.array(piece, { maxLength: 30, size: 'max' }).map((pieces) => pieces.join(''));
     const property = fc.property(
@@ -255,6 +255,6 @@ describe('two values that a picture shows side by side', () => {
         expect(a.length).toBeLessThan(20);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 1000 });
+    await fc.assert(property, { seed: 1, numRuns: 1000 });
   });
 });

@@ -1,5 +1,5 @@
 import type { Host } from '@lockstep/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { factsOf, slowRequest } from '../../src/explain/index.ts';
 import { describeFailure } from '../../src/failure/index.ts';
@@ -123,7 +123,7 @@ describe('a slow request', () => {
 
   it('lists the waits on its path, names the longest, and lists none beside the path', async () => {
     const ms = fc.integer({ min: 100, max: 900 });
-    const property = fc.asyncProperty(ms, ms, async (timeoutMs, napMs) => {
+    const property = fc.property(ms, ms, async (timeoutMs, napMs) => {
       const { summary, rows, profile } = await reportOn({
         act: async (host) => {
           void host.peer<Peer>('n3').nap(90);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { sentences, type Phrase } from '@lockstep/sentences';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   describeFailure,
@@ -151,12 +151,12 @@ describe('a phrase that we write', () => {
   const reread = (phrase: Phrase): Phrase =>
     phraseSchema.parse(JSON.parse(JSON.stringify(cutPhrase(phrase))));
 
-  test('can be read again, whatever its values are', () => {
+  test('can be read again, whatever its values are', async () => {
     const values = fc.dictionary(
       fc.string(),
       fc.anything({ withBigInt: true, withMap: true, maxDepth: 16, maxKeys: 3 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ maxLength: 400, size: 'max' }), values, (id, anything) => {
         expect(() => reread({ id, values: anything as Phrase['values'] })).not.toThrow();
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { disk } from '../../src/faults/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
@@ -108,9 +108,9 @@ test('the number of trials is limited', async () => {
   expect((await perform([loss, crash('receiver')], { trials: 3 })).hits).toBe(3);
 });
 
-test('numbers, ids and the lengths of lists never change the shape of a message', () => {
+test('numbers, ids and the lengths of lists never change the shape of a message', async () => {
   const entries = fc.array(fc.record({ term: fc.nat(), kind: fc.constant('put') }), { minLength: 1 });
   const message = fc.record({ term: fc.nat(), from: fc.nat().map((n) => `n${n}`), entries });
-  const shapes = fc.sample(message, { seed: 1 }).map((one) => shapeOf(structuredClone(one), 4));
+  const shapes = (await fc.sample(message, { seed: 1 })).map((one) => shapeOf(structuredClone(one), 4));
   expect(new Set(shapes)).toEqual(new Set(['{term:,from:,entries:[{term:,kind:put}…]}']));
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { circumstancesOf } from '../../src/failure/circumstances.ts';
 import { promptDisk } from '../../src/faults/index.ts';
@@ -101,7 +101,7 @@ test('a duplicate arrives in a later round, once its link is up', async () => {
 
 test('any cluster gets only the allowed faults, and is whole again afterward', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 5 }),
       fc.subarray([...ROUND_FAULTS]),
       fc.nat(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labrpc } from '../../src/faults/index.ts';
 import type { FindFirst } from '../../src/shrink/reduce-list.ts';
@@ -20,9 +20,9 @@ const first =
 describe('reducing a list', () => {
   it('finds exactly the items that are needed, when each is needed by itself', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(fc.nat(200), { minLength: 1 }),
-        fc.infiniteStream(fc.boolean()),
+        fc.iterator(fc.boolean()),
         async (items, coins) => {
           const needed = new Set(items.filter(() => coins.next().value === true));
           const kept = await reduceList(

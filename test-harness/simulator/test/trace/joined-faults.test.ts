@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { joinedFaults as join } from '../../src/trace/joined-faults.ts';
 import { Phrases } from '../../src/trace/phrases.ts';
@@ -56,10 +56,10 @@ describe('a set of simultaneous faults', () => {
     );
   });
 
-  it('names each connection once, whatever is cut', () => {
+  it('names each connection once, whatever is cut', async () => {
     const node = fc.integer({ min: 1, max: 5 }).map((number) => `n${number}`);
     const link = fc.tuple(node, node).filter(([from, to]) => from !== to);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(link, { selector: String }), (links) => {
         const text = joinedFaults(links.map(([from, to]) => `cut ${from} → ${to}`));
         const told = text === '' ? [] : text.split(', ').flatMap(linksOf);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { inspector } from '../../src/boot/inspected.ts';
 import { quote } from '../../src/explain/values.ts';
@@ -89,7 +89,7 @@ describe('however deep, wide, cyclic or shared a value is,', () => {
     ["the text of a line's change", 1, (value) => textOf(value, 3)],
     ['a field of inspect()', 1, (value) => inspector({ inspect: () => ({ value }) }, () => undefined)()],
     ['a quote in an explanation', 6, (value) => quote(value)],
-  ])('%s reads a bounded number of its parts', (_, walks, show) => {
+  ])('%s reads a bounded number of its parts', async (_, walks, show) => {
     // A walk may read a part twice, and may finish the container that spends its budget.
     const most = 2 * walks * (MAX_SHOWN_PARTS + WIDEST);
     const property = fc.property(shapes, (shape) => {
@@ -97,10 +97,10 @@ describe('however deep, wide, cyclic or shared a value is,', () => {
       show(meter.make(shape));
       expect(meter.reads).toBeLessThanOrEqual(most);
     });
-    fc.assert(property, { seed: 1, numRuns: 20, examples: [[WIDE]], endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 20, examples: [[WIDE]], endOnFailure: true });
   });
 
-  it.each(['state', 'other'])('a history reads a bounded number of parts when %s changes', (name) => {
+  it.each(['state', 'other'])('a history reads a bounded number of parts when %s changes', async (name) => {
     // It searches both values for the field, compares them, and notes their objects.
     const most = 6 * (MAX_COMPARED_PARTS + WIDEST);
     const property = fc.property(shapes, (shape) => {
@@ -108,7 +108,7 @@ describe('however deep, wide, cyclic or shared a value is,', () => {
       historyOf(name, meter.make(shape, 'old'), meter.make(shape, 'new'));
       expect(meter.reads).toBeLessThanOrEqual(most);
     });
-    fc.assert(property, { seed: 1, numRuns: 3, examples: [[WIDE]], endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 3, examples: [[WIDE]], endOnFailure: true });
   });
 });
 

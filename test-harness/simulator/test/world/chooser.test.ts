@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { OverridingChooser, RecordingChooser, SeedChooser, SITE, siteName } from '../../src/world/chooser.ts';
 
 const sites = fc.array(fc.tuple(fc.nat(1000), fc.nat(1000), fc.nat(8)), { minLength: 2, maxLength: 30 });
 
 describe("a seed's choices", () => {
-  it('depend only on the site, not on earlier choices', () => {
-    fc.assert(
+  it('depend only on the site, not on earlier choices', async () => {
+    await fc.assert(
       fc.property(fc.string(), sites, (seed, asked) => {
         const forward = new SeedChooser(seed);
         const backward = new SeedChooser(seed);
@@ -17,9 +17,9 @@ describe("a seed's choices", () => {
     );
   });
 
-  it('stay within their domain', () => {
+  it('stay within their domain', async () => {
     const chooser = new SeedChooser('x');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), fc.integer({ min: 1, max: 2 ** 32 }), (a, b, domain) => {
         const value = chooser.choose(SITE.script, a, b, 0, domain);
         expect(Number.isInteger(value) && value >= 0 && value < domain).toBe(true);

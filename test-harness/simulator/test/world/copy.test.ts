@@ -1,5 +1,5 @@
 import { encode, MAX_VALUE_DEPTH } from '@lockstep/api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyValue } from '../../src/world/copy.ts';
 import { hostWork } from '../../src/world/host-work.ts';
@@ -39,8 +39,8 @@ const plain = fc.letrec((tie) => ({
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
 describe('a copied value', () => {
-  it('has the same encoding as the original, and knows its size', () => {
-    fc.assert(
+  it('has the same encoding as the original, and knows its size', async () => {
+    await fc.assert(
       fc.property(plain, (value) => {
         const copied = copyValue(value, 'value');
         expect(hex(encode(copied.value))).toBe(hex(encode(value)));

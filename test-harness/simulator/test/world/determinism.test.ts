@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compose, disk, duplication, labrpc, reordering } from '../../src/faults/index.ts';
 import type { RunResult } from '../../src/suite/run.ts';
@@ -79,7 +79,7 @@ const plans = fc.array(
 describe('a run is a pure function of code, test and choices', () => {
   it('so two runs are identical for any seed and faults', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string(), plans, async (seed, plan) => {
+      fc.property(fc.string(), plans, async (seed, plan) => {
         expect(await run(seed, plan)).toEqual(await run(seed, plan));
       }),
       { numRuns: 60 },

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventHeap, MAX_TIE } from '../../src/world/event-heap.ts';
 
 describe('the event queue', () => {
-  it('orders events by time, then by tie-breaker, then by insertion', () => {
+  it('orders events by time, then by tie-breaker, then by insertion', async () => {
     const keys = fc.record({ at: fc.integer({ min: 0, max: 20 }), tie: fc.constantFrom(0, 1, MAX_TIE) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(keys, { maxLength: 200 }), (events) => {
         const heap = new EventHeap<number>();
         events.forEach(({ at, tie }, index) => heap.push(at, tie, index));
@@ -19,8 +19,8 @@ describe('the event queue', () => {
     );
   });
 
-  it('keeps the order while pushes and pops mix', () => {
-    fc.assert(
+  it('keeps the order while pushes and pops mix', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(fc.integer({ min: 0, max: 100 })), { maxLength: 300 }), (steps) => {
         const heap = new EventHeap<number>();
         const model: number[] = [];

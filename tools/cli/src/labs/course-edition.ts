@@ -30,12 +30,8 @@ async function unpack(file: string): Promise<Map<string, string>> {
       file,
       strict: true,
       filter: (path) => !path.endsWith('/'),
-      onReadEntry(entry) {
-        const chunks: Buffer[] = [];
-        entry.on('data', (chunk) => chunks.push(chunk));
-        entry.on('end', () =>
-          files.set(entry.path.replace(/^package\//, ''), Buffer.concat(chunks).toString()),
-        );
+      async onEntry(entry) {
+        files.set(entry.path.replace(/^package\//, ''), Buffer.from(await entry.bytes()).toString());
       },
     });
   } catch (error) {

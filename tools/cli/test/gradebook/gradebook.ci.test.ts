@@ -2,7 +2,7 @@
  * Draws whole terms on each platform. Every exported cell must be right, and following each hold's advice must settle
  * it. `LOCKSTEP_SEEDS` sets the number of terms for each platform, and `LOCKSTEP_SEED` draws others.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { makeRow } from '../../../grader/test/helpers.ts';
 import { term as world } from '../teacher/quick-courses.ts';
@@ -178,7 +178,7 @@ const NAMES = Object.keys(PLATFORMS) as PlatformName[];
 test.for(NAMES)(
   'on %s, each exported cell is right, and the advice settles each held grade',
   async (platform) => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(teamWith(25), { minLength: 3, maxLength: 5 }),
       fc.constantFrom(20, 100),
       fc.constantFrom(-1, 0, 1, 4),
@@ -207,7 +207,7 @@ test.for(NAMES)(
 test.for(NAMES)(
   'on %s, a class of 150 with ordinary troubles is settled in two steps at most',
   async (platform, { annotate }) => {
-    const drawn = fc.sample(teamWith(5), { seed: SEED, numRuns: 150, unbiased: true });
+    const drawn = await fc.sample(fc.noBias(teamWith(5)), { seed: SEED, numRuns: 150 });
     const teacher = new Teacher(new Term(teamsOf(drawn, platform), LAST_DAY_OF_TERM), platform, 100);
     await teacher.publish();
     const held = await finish(teacher, 'lab1');

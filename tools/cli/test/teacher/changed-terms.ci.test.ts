@@ -1,6 +1,6 @@
 /* A teacher changes something after publishing and grading. `LOCKSTEP_SEEDS` sets the number of settings per field. */
 import type { Terms } from '@lockstep/grader/terms';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { appendFileSync, cpSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
@@ -106,7 +106,7 @@ test.each(FIELDS)(
     // Code that doesn't build needs no runs.
     for (const list of ['roster', 'a', 'b', 'appeals']) rmSync(join(term.cwd, `${list}.csv`));
     for (const student of ['ann', 'bob']) write(`jobs/${student}/mapreduce.ts`, 'unfinished {');
-    const property = fc.asyncProperty(changesOf(field), async ([before, after]) => {
+    const property = fc.property(changesOf(field), async ([before, after]) => {
       for (const path of ['course', 'results', 'grading.lock.json'])
         rmSync(join(term.cwd, path), { recursive: true, force: true });
       write('grading.yaml', before);

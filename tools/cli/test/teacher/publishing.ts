@@ -1,7 +1,7 @@
 /* The teacher's actions around the students' repository, each with what must hold after it. */
 import { COURSE_TERMS } from '@lockstep/test-harness/runner';
 import { existsSync, rmSync } from 'node:fs';
-import { list } from 'tar';
+import { listSync } from 'tar';
 import { expect } from 'vitest';
 import { makeCourse } from '../../src/commands/course/course.ts';
 import { unmarked } from '../../src/commands/course/values.ts';
@@ -173,13 +173,10 @@ export class Publishing {
   #edition(): Map<string, string> {
     const files = new Map<string, string>();
     const [tarball = ''] = /lockstep\/[^"]*\.tgz/.exec(this.#read('package.json') ?? '') ?? [];
-    list({
+    listSync({
       file: this.#desk.in('course', tarball),
-      sync: true,
-      onReadEntry(entry) {
-        const path = entry.path.replace('package/', '');
-        entry.on('data', (chunk) => files.set(path, (files.get(path) ?? '') + String(chunk)));
-      },
+      onEntry: (entry) =>
+        void (entry.size > 0 && files.set(entry.path.replace('package/', ''), entry.text())),
     });
     return files;
   }

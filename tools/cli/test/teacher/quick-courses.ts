@@ -1,7 +1,7 @@
 /* Lets a test publish hundreds of courses. Their editions have only texts, and the grader compares no code. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { create } from 'tar';
+import { createSync } from 'tar';
 import { afterAll, vi } from 'vitest';
 import manifest from '../../../../package.json';
 import type { Edition } from '../../src/commands/course/edition.ts';
@@ -53,6 +53,6 @@ function packEdition(_root: string, edition: Edition, target: string): Promise<s
   };
   const name = 'lockstep-students-quick.tgz';
   mkdirSync(target, { recursive: true });
-  create({ cwd: cli.makeFolder(files), file: join(target, name), sync: true }, Object.keys(files));
+  createSync({ cwd: cli.makeFolder(files), file: join(target, name) }, Object.keys(files));
   return Promise.resolve(name);
 }

@@ -1,5 +1,5 @@
 /* Plays a teacher, who does the things of a term in any order. `LOCKSTEP_SEEDS` sets the number of sequences. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, test, vi } from 'vitest';
 import { Desk } from './desk.ts';
 import { Grading } from './grading.ts';
@@ -161,7 +161,7 @@ const sequences = fc.oneof(
 const numRuns = Number(process.env['LOCKSTEP_SEEDS'] ?? 80);
 
 test('a term in any order gives the same grades and handouts, and loses nothing', async () => {
-  const property = fc.asyncProperty(sequences, async (actions) => {
+  const property = fc.property(sequences, async (actions) => {
     const desk = new Desk();
     const teacher = { desk, grading: new Grading(desk), course: new Publishing(desk) };
     try {

@@ -1,5 +1,5 @@
 /* The actions of two-tabs.ts on the real site: with its editor, its buttons and its tests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { questionId } from '../../src/formats.ts';
@@ -32,7 +32,7 @@ export async function playInBrowser(visit: Visit, seed: number, length: number):
   ];
   await play(await deskIn(visit), [
     ...opening,
-    ...fc.sample(ACTION, { seed, numRuns: length, unbiased: true }),
+    ...(await fc.sample(fc.noBias(ACTION), { seed, numRuns: length })),
   ]);
 }
 

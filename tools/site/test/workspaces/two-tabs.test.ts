@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, test } from 'vitest';
 import { fingerprint, type Files } from '@lockstep/handouts/files';
 import { progressOf, type Plan, type StoredRun } from '@lockstep/handouts/progress';
@@ -83,7 +83,7 @@ async function deskOnNode(hasJournalRoom: boolean): Promise<Desk> {
   };
 }
 
-const PROPERTY = fc.asyncProperty(
+const PROPERTY = fc.property(
   fc.array(ACTION, { maxLength: 40, size: 'max' }),
   fc.boolean(),
   async (actions, hasJournalRoom) => play(await deskOnNode(hasJournalRoom), actions),

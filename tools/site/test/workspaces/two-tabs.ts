@@ -2,7 +2,7 @@
  * Draws what a student does in two tabs, and checks the site against a model that knows only texts. The same actions
  * run on Node and in real browsers: each of them implements {@link Desk}.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 
 /** A version as History lists it. */

@@ -5,6 +5,7 @@ import { zipSync, type Zippable } from 'fflate/browser';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { create } from 'tar';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { tarballManifest } from '../../system/manifest.ts';
@@ -63,7 +64,7 @@ async function packInstallation(): Promise<Buffer> {
     for (const path of packageFiles(REPO_ROOT, manifest.files))
       copyWhole(join(REPO_ROOT, path), join(stage, 'package', path), { isScratch: true });
     writeWhole(join(stage, 'package/package.json'), toJson(tarballManifest(manifest)), { isScratch: true });
-    return await create({ gzip: true, cwd: stage, portable: true }, ['package']).concat();
+    return await buffer(create({ gzip: true, cwd: stage, portable: true }, ['package']));
   } finally {
     rmSync(stage, { recursive: true, force: true });
   }
