@@ -45,7 +45,6 @@ const LONGEST = [
   'tools/checks/test/solutions',
   ...(full ? ['tools/checks/test/reports.ci'] : []),
   'tools/editions/test/packages',
-  'tools/editions/test/node-versions',
   'tools/nx-plugin/test/lab',
   'labs/raft/test/suite',
   'tools/site/test/site',

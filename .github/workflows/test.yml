@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - id: go
         run: echo "version=$(cat .ci/go-version)" >> "$GITHUB_OUTPUT"
@@ -34,19 +34,15 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server redis-tools
       - run: bash .ci/run
 
-  # The README's two commands, on each Node that docs/installation.md names.
+  # The README's two commands, without the programs that `.ci/run` adds.
   readme:
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm start
       - run: npm cit
@@ -68,7 +64,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - id: go
         run: echo "version=$(cat .ci/go-version)" >> "$GITHUB_OUTPUT"
@@ -76,7 +72,7 @@ jobs:
         with:
           go-version: ${{ steps.go.outputs.version }}
           cache: false
-      - name: Install micromamba, for other versions of Node
+      - name: Install micromamba, for Node for Windows
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -103,7 +99,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm audit --package-lock-only --audit-level=moderate
 
   # The commands that a student needs, on the systems that students have.
@@ -118,7 +114,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm start
       - run: npx lockstep new raft

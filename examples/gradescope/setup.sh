@@ -13,7 +13,7 @@ apt-get update
 apt-get install -y --no-install-recommends ca-certificates curl npm
 mkdir -p "$root/node"
 npm install --prefix "$root/node" --ignore-scripts --no-audit --no-fund \
-  "node-linux-${architecture/amd64/x64}@24.23.0" npm@11.19.1
+  "node-linux-${architecture/amd64/x64}@26.15.1" npm@11.21.3
 export PATH=$root/node/node_modules/.bin:$root/go/bin:$PATH
 
 if [ -n "$go_release" ]; then

@@ -53,7 +53,7 @@ export { runIdentity } from './run/run-identity.ts';
 export { runJob } from './run/run-job.ts';
 export { searchCode, searchedSeed, searchJob } from './run/search-job.ts';
 export type { RunJobOptions } from './run/attempt.ts';
-export { COMPARED_MAJORS, PERMISSION_FLAG, readFlags } from './process/node-version.ts';
+export { permissionFlags } from './process/node-flags.ts';
 export { cacheFolderHere, dependencyFolder, IS_CHECKOUT, REPO_ROOT } from './repo.ts';
 export type { BoundResult, Implementation, RunOptions, RunResult } from '@lockstep/simulator/suite';
 export {

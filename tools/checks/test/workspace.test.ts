@@ -74,6 +74,6 @@ describe('installing', () => {
   test('refuses an old version of Node', () => {
     const settings = readFileSync(join(root, '.npmrc'), 'utf8').split('\n');
     expect(settings).toContain('engine-strict=true');
-    expect(readJson<{ engines: object }>('package.json').engines).toEqual({ node: '>=20.20' });
+    expect(readJson<{ engines: object }>('package.json').engines).toEqual({ node: '>=26' });
   });
 });

@@ -44,7 +44,7 @@ export async function bundleCommandLine(options = {}) {
     absWorkingDir: root,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     charset: 'ascii',
     logLevel: 'silent',
     external: ['esbuild', 'typescript'],

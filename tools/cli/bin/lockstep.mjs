@@ -7,7 +7,7 @@ import { homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const OLDEST_NODE = [20, 20];
+const OLDEST_NODE = 26;
 /** The exit status for an internal error. */
 const INTERNAL_ERROR = 3;
 /** The exit status if the output can't be written, as for any other file. */
@@ -42,10 +42,8 @@ async function main() {
         process.stderr.write(`lockstep: Can't write the output: ${error.message}\n`);
       process.exit(UNWRITABLE);
     });
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  if (major < OLDEST_NODE[0] || (major === OLDEST_NODE[0] && minor < OLDEST_NODE[1])) {
-    throw new Error(`Lockstep needs Node ${OLDEST_NODE.join('.')} or later, but this is ${process.version}.`);
-  }
+  if (parseInt(process.versions.node) < OLDEST_NODE)
+    throw new Error(`Lockstep needs Node ${OLDEST_NODE} or later, but this is ${process.version}.`);
   // Service and container accounts may have no home folder, and some libraries ask for it when they load.
   try {
     homedir();
@@ -54,7 +52,7 @@ async function main() {
   }
   const first = existsSync(LOCKFILE) ? await madeFromSources() : prebuilt();
   // If the folder isn't writable, Node just skips the cache.
-  if (module.enableCompileCache !== undefined) module.enableCompileCache(await folderForCompiled(first));
+  module.enableCompileCache(await folderForCompiled(first));
   return import(first);
 }
 

@@ -47,7 +47,7 @@ export async function compileLibraries(root: string, target: string): Promise<vo
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     external: ['esbuild', 'typescript'],
     tsconfigRaw: { compilerOptions: { useDefineForClassFields: false } },
   };

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { COMPARED_MAJORS, REPO_ROOT } from '@lockstep/test-harness/runner';
+import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { tarballManifest } from '../../cli/src/system/manifest.ts';
@@ -66,8 +66,4 @@ test('the package needs exact versions', () => {
 
 test('other package managers, which would install only part of a checkout, are told to use npm', () => {
   expect(manifest.packageManager).toMatch(/^npm@/);
-});
-
-test('this version of Node is known to give the same traces', () => {
-  expect(COMPARED_MAJORS).toContain(Number(process.versions.node.split('.')[0]));
 });

@@ -167,7 +167,7 @@ describe('the package, installed in an empty folder', () => {
     ['the git URL', () => Promise.resolve(`git+file://${REPO_ROOT}`)],
     ['the tarball of npm pack', packedByNpm],
   ])('works the same when installed from %s, including in scripts', async (_, source) => {
-    const project = await projectWith(await source(), 'vitest@4.1.12');
+    const project = await projectWith(await source(), 'vitest@5.1.2');
     copyExample('raft/async-loops', join(project, 'mine'));
     const test = 'lockstep test raft --impl mine --part A --seeds 1 --json results.json';
     writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', scripts: { test } }));

@@ -47,7 +47,7 @@ describe.runIf(hasWine)(
       if (!existsSync(library))
         await must(scratch, 'ld', '-mi386pep', '--shared', '-e0', '-o', library, 'random.def');
       // Later versions don't start under Wine 8.
-      cpSync(await otherNode(22, 'win-64'), join(drive, 'node.exe'));
+      cpSync(await otherNode(26, 'win-64'), join(drive, 'node.exe'));
       await must(scratch, 'git', 'clone', REPO_ROOT, clone);
       await must(clone, 'npm', 'ci', '--ignore-scripts', '--os=win32', '--cpu=x64', '--prefer-offline');
     });

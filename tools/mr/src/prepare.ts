@@ -64,7 +64,7 @@ async function bundleApp(file: string): Promise<Built> {
     metafile: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
     sourcemap: 'inline',
     sourcesContent: false,

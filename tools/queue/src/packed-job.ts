@@ -184,7 +184,7 @@ async function bundle(path: string): Promise<string> {
     absWorkingDir: dirname(path),
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     charset: 'ascii',
     logLevel: 'silent',
     // Must match the setting used for the programs that run the suite.

@@ -73,7 +73,7 @@ function hasEnded({ kind, resource, origin }: Work): boolean {
   if (kind === 'Timeout' || kind === 'Immediate') return resource._destroyed === true;
   // A port keeps the process alive once it listens. Sending is noted separately.
   if (kind === 'MESSAGEPORT') return resource.hasRef?.() !== true;
-  // In Node 24, a job of WebCrypto has no callback.
+  // A job of WebCrypto has no callback.
   return (
     CRYPTO_JOB.test(kind) &&
     resource.ondone === undefined &&

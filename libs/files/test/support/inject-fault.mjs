@@ -1,7 +1,7 @@
 // @ts-check
 // Node loads this into a command and its children, before their own code. It logs their writes below one folder. It
-// injects a fault at one of them, or takes snapshots at each. See write-faults.ts. It's plain JavaScript, because
-// Node 20 can't load types.
+// injects a fault at one of them, or takes snapshots at each. See write-faults.ts. It's plain JavaScript, so that
+// no process has to load a compiler for it.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';

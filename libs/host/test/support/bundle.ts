@@ -21,7 +21,7 @@ export async function bundleProgram(name: string): Promise<Bundle> {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     sourcemap: 'inline',
     logLevel: 'silent',
   });

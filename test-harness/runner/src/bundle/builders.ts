@@ -1,7 +1,7 @@
 /* The child processes that bundle submissions. This module has few imports, so that one can start early. */
 import { ChildKeeper } from '../process/child-keeper.ts';
 import type { ChildOptions } from '../process/child-process.ts';
-import { RESERVED_MB } from '../process/node-version.ts';
+import { RESERVED_MB } from '../process/node-flags.ts';
 import { WaitingChildren } from '../process/waiting-children.ts';
 import { dependencyFolder } from '../repo.ts';
 import { bundlerNeeds } from './bundler-needs.ts';

@@ -129,7 +129,7 @@ function repoPath(path: string): string {
 }
 
 /** Reports whether `path` is `folder` or lies inside it. */
-export function isBelow(folder: string, path: string, paths: nodePath.PlatformPath = nodePath): boolean {
+export function isBelow(folder: string, path: string, paths: typeof nodePath.posix = nodePath): boolean {
   const way = paths.relative(folder, path);
   return way.split(paths.sep)[0] !== '..' && !paths.isAbsolute(way);
 }
@@ -144,7 +144,7 @@ export function optionsFor(program: Program): BuildOptions & { write: false; met
     absWorkingDir: REPO_ROOT,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     charset: 'ascii',
     logLevel: 'silent',
     external: [...(program.external ?? [])],

@@ -1,14 +1,14 @@
 import { power } from './power.ts';
 
 /*
- * Provides the same language on every Node version and browser, so that runs don't depend on the machine. The
+ * Provides the same language in Node and in every browser, so that runs don't depend on the machine. The
  * language is ES2023, which is also what the editor assumes in a work folder. Newer features are removed, and
  * functions whose results vary are replaced.
  *
  * Import this module before SES, which hardens the built-ins that it finds.
  */
 
-/** The names that Node 22, 24 and 26 have and Node 20 lacks, grouped by the object they belong to. */
+/** The names that came after ES2023, grouped by the object they belong to. */
 const LATER: Readonly<Record<string, readonly string[]>> = {
   '': ['AsyncDisposableStack', 'DisposableStack', 'Float16Array', 'Iterator', 'SuppressedError', 'Temporal'],
   Array: ['fromAsync'],
@@ -38,7 +38,7 @@ const LATER: Readonly<Record<string, readonly string[]>> = {
   'WeakMap.prototype': ['getOrInsert', 'getOrInsertComputed'],
 };
 
-/** The members of the iterator prototype in Node 20. */
+/** The members of the iterator prototype in ES2023. */
 const ITERATOR_MEMBERS: ReadonlySet<PropertyKey> = new Set([Symbol.iterator]);
 
 for (const [path, names] of Object.entries(LATER)) {

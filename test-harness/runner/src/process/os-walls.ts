@@ -14,7 +14,7 @@ import { keepNote, readNote } from '../cache.ts';
 import { CHILD_GROUP } from '../own-cache.mjs';
 import { cacheFolderHere, REPO_ROOT } from '../repo.ts';
 import { nodeLibraries } from './node-libraries.ts';
-import { RESERVED_MB } from './node-version.ts';
+import { RESERVED_MB } from './node-flags.ts';
 
 /*
  * The operating system's sandbox layers, or "walls". They back up the compartment and Node's permission model, in

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { hasWildcard } from '../own-cache.mjs';
 import type { ChildOptions } from '../process/child-process.ts';
 import { startCompiled } from '../process/compiled-program.ts';
-import { PERMISSION_FLAG, readFlags, RESERVED_MB, WARM_UP_FLAGS } from '../process/node-version.ts';
+import { permissionFlags, RESERVED_MB, WARM_UP_FLAG } from '../process/node-flags.ts';
 import { STACK_MB } from '../process/os-walls.ts';
 import { stackEndHere, stackFlag } from '../process/stack-end.ts';
 import type { StackEnd } from '../process/stack-end.ts';
@@ -75,7 +75,7 @@ export function nodeFlags(
     // Delay the first full collection. Most objects stay alive until their run ends, so an early collection would
     // free little.
     `--initial-old-space-size=${initialMb}`,
-    ...WARM_UP_FLAGS,
+    WARM_UP_FLAG,
     '--disable-proto=delete',
     // Always compile regular expressions. V8's regex interpreter has a different backtracking limit. If V8 switched
     // between the two, one node's use of a pattern could change its result on another node.
@@ -83,6 +83,6 @@ export function nodeFlags(
     '--no-addons',
     '--no-warnings',
     // The permission model disables the inspector.
-    ...(isDebugged === true ? [] : [PERMISSION_FLAG, ...readFlags(reads)]),
+    ...(isDebugged === true ? [] : permissionFlags(reads)),
   ];
 }

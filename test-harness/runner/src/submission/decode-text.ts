@@ -7,8 +7,8 @@ import {
 
 /*
  * Bytes become text by the web's rule: the byte order mark decides, else the encoding that the user named, else UTF-8.
- * Nothing is detected, because a short text is plausible in many code pages. Node 20's own decoder won't do: it reads
- * windows-1252 as Latin-1. A browser's will, so this entry of the library keeps 200 kB of tables out of the site.
+ * Nothing is detected, because a short text is plausible in many code pages. In a browser, this entry of the library
+ * uses the built-in decoder, which keeps 200 kB of tables out of the site.
  */
 
 /** Why a file isn't text in its encoding. */

@@ -7,7 +7,6 @@ import { readReference } from '../../src/bundle/build.ts';
 import { bundlerFolders } from '../../src/bundle/bundle-request.ts';
 import { entryFile } from '../../src/bundle/entry-file.ts';
 import { isBelow, optionsFor } from '../../src/bundle/program-cache.ts';
-import { readFlags } from '../../src/process/node-version.ts';
 import { folderOf } from '../run/echo.ts';
 
 test.each(['a*b/app.ts', 'ab/a*.ts', '**/app.ts', '[a]{b,c}?!/app.ts'])(
@@ -51,11 +50,6 @@ test("a reference has only its own folder's files, even below a folder named src
   const top = folderOf({ 'src/other/main.ts': '', 'src/ours/index.ts': '', 'src/ours/log/log.ts': '' });
   const { files } = readReference({ reference: join(top, 'src/ours/index.ts'), libraries: {} });
   expect([...files.keys()].sort()).toEqual(['index.ts', 'log/log.ts']);
-});
-
-test('paths that share a * become one permission, since Node 20 crashes on two', () => {
-  const flags = readFlags(['/a*b/one.cjs', '/a*b/two.cjs', '/c/three.cjs']);
-  expect(flags).toEqual(['--allow-fs-read=/a*', '--allow-fs-read=/c/three.cjs']);
 });
 
 test('the folders that the bundler gets are absolute, with a drive on Windows', () => {

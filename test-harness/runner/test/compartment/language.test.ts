@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { logsOfBody } from '../run/echo.ts';
 
 describe('the language of a submission', () => {
-  it('is ES2023 on every version of Node', async () => {
+  it('is ES2023', async () => {
     const later = [
       `Object.groupBy`,
       `Promise.withResolvers`,

@@ -37,9 +37,7 @@ it('a debugger stops on the first line of what an event calls, and at breakpoint
   const port = await freePort();
   const job = await jobFor(CODE, { debug: { node: 'n1', fromMs: 2, port } });
   const client = join(import.meta.dirname, 'debugger-client.mjs');
-  // Later versions of Node enable this by default.
-  const flags = typeof WebSocket === 'undefined' ? ['--experimental-websocket'] : [];
-  const editor = promisify(execFile)(process.execPath, [...flags, client, String(port), '5']);
+  const editor = promisify(execFile)(process.execPath, [client, String(port), '5']);
   const [{ stdout }, { rows }] = await Promise.all([editor, runJob(job, () => undefined)]);
   expect(stdout).toBe('echo.ts:4\necho.ts:5\n');
   expect(rows[0]?.verdict).toEqual({ status: 'pass' });

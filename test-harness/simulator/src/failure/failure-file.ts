@@ -126,9 +126,7 @@ export const failureSchema = z.strictObject({
     .describe('The version of Lockstep that recorded the run. Null in an upgraded file of 1.9.0 or before.'),
   lab: z.string(),
   contract: z.string().describe("The version of the lab's contract that the run used."),
-  nodeMajor: z
-    .int()
-    .describe('The major version of Node. Versions 20, 22, 24 and 26 produce the same run; others may not.'),
+  nodeMajor: z.int().describe('The major version of Node. Another one may not produce the same run.'),
   runIdentity: z
     .string()
     .describe(

@@ -16,7 +16,7 @@ export const ROTATING: Readonly<Record<string, readonly string[]>> = {
     'tools/grader/test/examples',
   ],
   'unfinished code': ['tools/checks/test/solutions.ci', 'tools/go/test/unfinished.full'],
-  'other engines and browsers': ['test/node-versions.full', 'tools/site/test/'],
+  'other browsers': ['tools/site/test/'],
   'property tests': ['libs/linearizability', 'test/fuzz.test', 'test/home-and-grader'],
   'real processes': ['test/chaos.full', 'test/losses.full'],
 };

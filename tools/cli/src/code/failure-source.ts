@@ -1,5 +1,5 @@
 import { PastLimit, readLimited } from '@lockstep/files';
-import { COMPARED_MAJORS, type Bundle } from '@lockstep/test-harness/runner';
+import type { Bundle } from '@lockstep/test-harness/runner';
 import {
   NotAFailureFile,
   parseFailure,
@@ -187,10 +187,9 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
       );
     else if (hash !== layer.hash) changed.push(`The ${id} layer has changed since the failure was recorded.`);
   }
-  const uncompared = [failure.nodeMajor, now.nodeMajor].filter((major) => !COMPARED_MAJORS.includes(major));
   if (failure.lockstepVersion !== now.lockstepVersion) {
     changed.push(otherVersion(failure, now));
-  } else if (failure.nodeMajor !== now.nodeMajor && uncompared.length > 0) {
+  } else if (failure.nodeMajor !== now.nodeMajor) {
     changed.push(
       `The failure was recorded on Node ${failure.nodeMajor} and this is Node ${now.nodeMajor}, so runs ` +
         'may differ.',

@@ -89,12 +89,10 @@ export function placeAmong(labs: readonly LabNames[]): Place | undefined {
 /** Lists the current folder and those above it, up to the root of its project. */
 function foldersAround(): string[] {
   if (OURS.test(relative(REPO_ROOT, '.').replaceAll(sep, '/'))) return [];
-  return (
-    projectFolders('.')
-      // A stray file in the user's home doesn't make a solution of everything below it.
-      .filter((folder, i) => folder !== REPO_ROOT && (i === 0 || folder !== homedir()))
-      .map((folder) => relative('.', folder) || '.')
-  );
+  return projectFolders('.')
+    // A stray file in the user's home doesn't make a solution of everything below it.
+    .filter((folder, i) => folder !== REPO_ROOT && (i === 0 || folder !== homedir()))
+    .map((folder) => relative('.', folder) || '.');
 }
 
 /** Ignores the letter case, as the grader does. A teacher's suite may have an entry's name too. */

@@ -35,7 +35,7 @@ export interface CheckOptions extends ReadOptions {
 
 type History = readonly Operation<unknown, unknown>[];
 
-/** Limits the search to about a gigabyte of memory per key. Every version of Node allows that much. */
+/** Limits the search to about a gigabyte of memory per key. Node allows that much by default. */
 const MAX_CONFIGURATIONS = 10_000_000;
 /** An unknown outcome is never a pass. */
 const STATUS = { linearizable: EXIT.ok, violated: EXIT.failed, unknown: EXIT.unknown } as const;

@@ -64,7 +64,7 @@ function readmeText(labs: readonly LabInfo[], terms: ReadonlyMap<string, CourseT
   });
   return `# Distributed systems: the labs
 
-Use Node 24; 20.20 is the oldest version that works. First, run this in this folder:
+You need Node 26 or later. First, run this in this folder:
 
 \`\`\`sh
 npm install
@@ -113,7 +113,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
 ${isInGo ? SETUP_GO : ''}      - run: npm install
       - run: npx lockstep test \${{ matrix.lab }}
 `;
@@ -162,7 +162,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm install
       - run: npx lockstep site --out public
       - uses: actions/upload-pages-artifact@v5

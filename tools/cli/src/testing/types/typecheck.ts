@@ -4,8 +4,7 @@ import { bundleOf, keepNote, readNote, type Program } from '@lockstep/test-harne
 import {
   ChildKeeper,
   dependencyFolder,
-  PERMISSION_FLAG,
-  readFlags,
+  permissionFlags,
   REPO_ROOT,
   WaitingChildren,
   type LabInfo,
@@ -85,14 +84,14 @@ async function check(
   signal: AbortSignal | undefined,
 ): Promise<TypeCheckError[] | undefined> {
   const script = await bundleOf(TYPES_PROGRAM);
-  const readable = readFlags([script, join(compiler, '*')]);
+  const permissions = permissionFlags([script, join(compiler, '*')]);
   // A check finishes before optimization pays off, so --no-opt saves a third of the time.
   const speed = ['--no-opt', `--max-old-space-size=${HEAP_MB}`];
   const keeper = new ChildKeeper(undefined, waiting);
   let errors: TypeCheckError[] | undefined;
   const options = {
     script,
-    nodeFlags: [...speed, '--no-warnings', PERMISSION_FLAG, ...readable],
+    nodeFlags: [...speed, '--no-warnings', ...permissions],
     reads: [compiler],
     dataMb: DATA_MB,
     maxLineBytes: MAX_OUTPUT,

@@ -4,8 +4,7 @@ import { workspaceRoot, type Tree } from '@nx/devkit';
 import { format, type FormatConfig } from 'oxfmt';
 import { namesOf, render, type Names } from './names.ts';
 
-// Nx loads this file as CommonJS on Node 20 and as an ES module on Node 24. No way of getting the file's own path
-// works in both formats.
+// Nx may load this file as CommonJS or as an ES module. No way of getting the file's own path works in both formats.
 const TEMPLATES = join(workspaceRoot, 'tools/nx-plugin/src/generators/lab/files');
 const CONTRACTS = 'libs/api/src/index.ts';
 
