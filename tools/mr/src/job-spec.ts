@@ -43,6 +43,13 @@ function outputName({ inputs }: JobSpec): string {
   return name;
 }
 
+/**
+ * A worker that times out loses all its map output, so a job never ends if one record or one sort takes longer than
+ * this. The reference can wait that long, because it notices a crash as soon as the process has restarted. A student's
+ * code may depend on the timeout for that, so it keeps the contract's default.
+ */
+const REFERENCE_TIMEOUT_MS = 20_000;
+
 /** Converts a spec to the contract's `Job`. */
 export function toJob(spec: JobSpec): Job {
   return {
@@ -51,6 +58,7 @@ export function toJob(spec: JobSpec): Job {
     output: outputName(spec),
     reduceTasks: spec.reduceTasks,
     splitBytes: spec.splitBytes ?? DEFAULT_SPLIT_BYTES,
+    ...(spec.code === undefined ? { workerTimeoutMs: REFERENCE_TIMEOUT_MS } : {}),
   };
 }
 

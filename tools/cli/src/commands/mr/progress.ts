@@ -64,9 +64,7 @@ export class MrProgress {
     if (this.#hasSaidAlone || this.#aloneSince === undefined || now - this.#aloneSince < ALONE_AFTER_MS)
       return;
     this.#hasSaidAlone = true;
-    this.line(
-      said(this.#io, 'no worker has responded for 10 s: does the application have an infinite loop?'),
-    );
+    this.line(said(this.#io, 'no worker responds: does the application have an infinite loop?'));
   }
 
   /** Prints a line that the bar won't overwrite. */
