@@ -84,7 +84,7 @@ export class Workspace {
       // had a typo.
       const isNew = stored === undefined || (related !== 'same' && (await outputsOf(out)).size === 0);
       const relation = isNew ? 'same' : related;
-      if (relation === 'different') throw anotherJob(out);
+      if (relation === 'different') throw anotherJob(out, await namesIn(out));
       if (relation === 'same' && stored !== job.fingerprint) writeManifest(control, job.fingerprint);
       const isComplete = countOutputs(await namesIn(out), job.reduceTasks) === job.reduceTasks;
       const found = isNew ? 'new' : isComplete ? 'finished' : 'unfinished';
@@ -194,10 +194,14 @@ export class Workspace {
   }
 }
 
-function anotherJob(out: string): JobRefused {
+/** An unfinished job hides its outputs, so its folder looks empty. */
+function anotherJob(out: string, names: readonly string[]): JobRefused {
   return new JobRefused(
-    `${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ): ` +
-      'remove it, or choose another --out.',
+    names.some((name) => COMMITTED.test(name))
+      ? `${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ): ` +
+          'remove it, or choose another --out.'
+      : `${out} holds an unfinished job with another application, options, inputs, --reduce or --split: ` +
+          'remove it to start over, or choose another --out.',
   );
 }
 

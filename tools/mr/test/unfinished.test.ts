@@ -36,6 +36,7 @@ describe('a job whose last reduce task fails', () => {
     expect(await run()).toMatchObject({ end: 'failed', committed: 2 });
     expect(folder.outputs()).toEqual([]);
     await expect(findInputs([folder.in('out'), folder.in('text')])).rejects.toThrow(/out is unfinished/);
+    await expect(folder.run('word-count', [folder.in('text')])).rejects.toThrow(/holds an unfinished job/);
 
     folder.write('fixed', '');
     expect(await run()).toMatchObject({ end: 'succeeded', committed: 3 });

@@ -8,6 +8,7 @@ import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
+import { count } from '../../terminal/table.ts';
 import { formatBytes } from './bytes.ts';
 import { MrProgress } from './progress.ts';
 
@@ -119,12 +120,12 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
   const some = `${outcome.committed} of ${reduce} outputs`;
   switch (outcome.end) {
     case 'finished-before':
-      say(green, 'finished before', `all ${reduce} outputs are already in ${out}; nothing to do`);
+      say(green, 'finished before', `all outputs are already in ${out}; nothing to do`);
       break;
     case 'succeeded': {
       const bytes = outcome.progress?.inputBytes.total ?? 0;
       const speed = `${formatBytes(bytes)} in ${(ms / 1000).toFixed(2)} s, ${formatBytes((bytes / ms) * 1000)}/s`;
-      say(green, 'done', `${reduce} outputs in ${out}; ${speed}`);
+      say(green, 'done', `${count(reduce, 'output')} in ${out}; ${speed}`);
       break;
     }
     case 'failed':
