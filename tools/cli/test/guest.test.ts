@@ -31,6 +31,10 @@ describe('lockstep guest run', () => {
     expect(err).toMatch(/^halted with code 0 after 32,5\d\d,\d\d\d instructions$/);
   });
 
+  test('0: the limit on instructions can be above its default', async () => {
+    expect((await guestRun(built('tohost-pass.elf'), '--instructions', '5000000000')).status).toBe(0);
+  });
+
   test('0: a test that ends by storing 1 to tohost', async () => {
     expect((await guestRun(built('tohost-pass.elf'))).status).toBe(0);
   });

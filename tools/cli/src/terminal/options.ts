@@ -13,8 +13,17 @@ const MAX_COUNT = 10_000_000;
 
 /** Parses a count: an integer of at least 1. */
 export function parseCount(text: string): number {
+  return countUpTo(MAX_COUNT, text);
+}
+
+/** Parses a count that takes no memory for each unit, so it can be as large as a number is exact. */
+export function parseLargeCount(text: string): number {
+  return countUpTo(Number.MAX_SAFE_INTEGER, text);
+}
+
+function countUpTo(most: number, text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a whole number, 1 or more.');
-  if (Number(text) > MAX_COUNT) throw new InvalidArgumentError(`It can be at most ${MAX_COUNT}.`);
+  if (Number(text) > most) throw new InvalidArgumentError(`It can be at most ${most}.`);
   return Number(text);
 }
 

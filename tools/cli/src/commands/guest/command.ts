@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
-import { parseCount } from '../../terminal/options.ts';
+import { parseCount, parseLargeCount } from '../../terminal/options.ts';
 import type { GuestRunOptions } from './guest.ts';
 
 /** Adds `lockstep guest run`. */
@@ -16,7 +16,7 @@ export function addGuest(program: Command, io: Io, settle: (status: number) => v
     )
     .argument('<file.elf>', 'a 32-bit RISC-V executable (RV32IM), see libs/guest-machine')
     .option('--memory <kib>', 'memory in KiB, a multiple of 4', parseCount, 1024)
-    .option('--instructions <n>', 'stop after n instructions', parseCount, 1_000_000_000)
+    .option('--instructions <n>', 'stop after n instructions', parseLargeCount, 1_000_000_000)
     .action(async (file: string, options: GuestRunOptions) => {
       const { runGuest } = await import('./guest.ts');
       settle(await runGuest(io, file, options));
