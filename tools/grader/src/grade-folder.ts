@@ -248,7 +248,7 @@ async function compare(code: ClassCode): Promise<{ results: Results; similarity:
  * The maximum number of test results in `results.json`. Each takes about 700 bytes, and Node limits strings to 512
  * MiB.
  */
-const MOST_ROWS = 750_000;
+export const MOST_ROWS = 750_000;
 
 /** Refuses a class whose results would be too large, so that the teacher finds out before a night of grading. */
 function refuseTooMany(submissions: number, { plans }: Grading): void {

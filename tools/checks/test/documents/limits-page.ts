@@ -29,6 +29,7 @@ import { IMAGE_LIMIT } from '../../../cli/src/commands/guest/guest.ts';
 import { EXPLAINED_LIMIT } from '../../../cli/src/commands/mutants/mutants.ts';
 import { LOCK_LIMIT } from '../../../cli/src/grading/lock-file.ts';
 import { CLASS_ZIP_LIMITS } from '../../../grader/src/class/class-archive.ts';
+import { MOST_ROWS } from '../../../grader/src/grade-folder.ts';
 import { MAX_YAML_DEPTH } from '../../../grader/src/formats/yaml-depth.ts';
 import { MAX_JSON_DEPTH, RESULTS_LIMIT } from '../../../runs/src/read-json.ts';
 
@@ -70,6 +71,7 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ],
     ["files and folders in a class's zip (the same)", count(CLASS_ZIP_LIMITS.entries)],
     ['`results.json`, expected scores, or the results of `mutants`', count(RESULTS_LIMIT.mib, 'MiB')],
+    ['results in one output folder: one for each submission and test', count(MOST_ROWS)],
     ['a lock file', count(LOCK_LIMIT.mib, 'MiB')],
     ['nested arrays and objects in results or a lock file', count(MAX_JSON_DEPTH, 'levels')],
     ['a bug file', count(BUG_FILE_LIMIT.mib, 'MiB')],
