@@ -20,10 +20,10 @@ labs:
 `;
 
 /** Writes the trial's students into `class`, with their roster and the settings. No two have the same code. */
-function writeClass(trial: Trial): void {
+function writeClass(trial: Trial, designs = DESIGNS): void {
   const roster = ['Student,ID,SIS User ID,SIS Login ID,Section,Lab (1)', '    Points Possible,,,,,100'];
   for (let n = 0; n < trial.size; n++) {
-    const design = DESIGNS[n === 0 ? 0 : trial.random.integer(0, DESIGNS.length - 1)];
+    const design = designs[n === 0 ? 0 : trial.random.integer(0, designs.length - 1)];
     const folder = `class/student${n}`;
     copyFolder(join(REPO_ROOT, `examples/submissions/raft/${design}`), join(trial.folder, folder));
     const code = readFileSync(join(trial.folder, folder, 'raft.ts'), 'utf8');
@@ -87,7 +87,8 @@ export const TEACHING: readonly Scenario[] = [
     name: 'oral',
     size: [1, 'student'],
     async run(trial) {
-      writeClass(trial);
+      // Failing code gets no questions, and other designs would hide the growth.
+      writeClass(trial, ['async-loops']);
       await trial.prepare(grade(trial));
       await trial.time(
         '`results oral`',
