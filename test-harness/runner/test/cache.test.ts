@@ -65,7 +65,7 @@ describe('with a * in the path of Lockstep', () => {
     const folder = folderOf({ 'a*b/hidden.ts': '' });
     const program = join(folder, 'a*b', `${basename(folder)}.cjs`);
     const hidden = JSON.stringify(join(folder, 'a*b/hidden.ts'));
-    writeFileSync(program, `console.log(process.permission.has('fs.read', ${hidden}));`);
+    writeFileSync(program, `console.log(String(process.permission.has('fs.read', ${hidden})));`);
     const { script, nodeFlags, args = [] } = childOptions(program, { stackEnd: 'thrown' });
     onTestFinished(() => rmSync(script));
     expect(execFileSync(process.execPath, [...nodeFlags, script, ...args], { encoding: 'utf8' })).toBe(

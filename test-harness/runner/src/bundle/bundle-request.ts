@@ -216,7 +216,7 @@ function withoutPrefix(text: string, prefix: string): string {
 
 /**
  * SES rejects three character sequences anywhere in a source, even inside a string: the two HTML comment markers and
- * a call of `import`. So a harmless log line like `'n1 --> n2'` would fail the whole submission. This escapes one
+ * a use of `import`. So a harmless log line like `'n1 --> n2'` would fail the whole submission. This escapes one
  * character in each. The escape doesn't change the meaning of a string, template, regular expression or method name.
  * Anywhere else, it's a syntax error. esbuild never emits these sequences as code.
  */
@@ -224,5 +224,5 @@ function escapeForSes(js: string): string {
   return js
     .replace(/<!--/g, '\\x3c!--')
     .replace(/-->/g, '--\\x3e')
-    .replace(/(^|[^.]|\.\.\.)\bimport(?=\s*(?:\(|\/[/*]))/g, '$1\\u0069mport');
+    .replace(/(^|[^.]|\.\.\.)\bimport(?=\s*(?:[(.]|\/[/*]))/g, '$1\\u0069mport');
 }

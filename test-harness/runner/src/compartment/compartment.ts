@@ -58,6 +58,8 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
     __options__: true,
     globals: { ...hardenGlobals(globals.shared), [API_GLOBAL]: api },
   });
+  // SES offers these, but Node's getters lead to objects that it doesn't freeze, so servers could share memory.
+  for (const name of ['URL', 'URLSearchParams']) Reflect.deleteProperty(compartment.globalThis, name);
   // Frozen globals are bound once as constants. Other globals are looked up through a proxy, which is much slower.
   Object.freeze(compartment.globalThis);
   const makeGlobalThis = globalThisMaker(compartment.globalThis);

@@ -207,7 +207,8 @@ describe("a submission's globals", () => {
         'setInterval setTimeout structuredClone',
     );
     const [absent] = await logsOfBody(`
-      const names = ['process', 'require', 'module', 'fetch', 'Buffer', 'URL', 'Intl', 'WeakRef', 'SharedArrayBuffer',
+      const names = ['process', 'require', 'module', 'fetch', 'Buffer', 'URL', 'URLSearchParams', 'Intl',
+        'WeakRef', 'SharedArrayBuffer', 'Temporal',
         'Atomics', 'WebAssembly', 'FinalizationRegistry', 'Compartment', 'harden', 'lockdown', 'setImmediate'];
       console.log(names.filter((name) => (globalThis as any)[name] !== undefined));`);
     expect(absent).toBe('[]');
@@ -302,7 +303,7 @@ describe("a submission's globals", () => {
       const bag = new Bag([['a', 1]]);
       console.log(new Moment(5).label(), new Moment() instanceof Date, bag.size, String(new Lost('x')));
       const named = { import(x: string) { return x; } };
-      console.log('n1 --> n2', '<!-- x -->', "import('y')", named.import('z'));
+      console.log('n1 --> n2', '<!-- x -->', "import('y')", named.import('z'), 'an import.');
       const caught = (() => { try { return (null as any).x; } catch { return 'caught'; } })();
       console.log([3, 1, 2].toSorted(), 2n ** 64n, [..."añ"].length, caught);
       async function* numbers() { yield 1; yield 2; }
@@ -310,7 +311,7 @@ describe("a submission's globals", () => {
     expect(logs).toEqual([
       'own Mine y 5',
       'm5 true 1 Lost: lost in x',
-      `n1 --> n2 <!-- x --> import('y') z`,
+      `n1 --> n2 <!-- x --> import('y') z an import.`,
       '[1, 2, 3] 18446744073709551616n 2 caught',
       '1',
       '2',
