@@ -167,12 +167,24 @@ describe('vitest in a work folder', () => {
     expect([status, output]).toEqual([1, expect.stringContaining('No test suite found')]);
   });
 
+  test('finds an own test that was added after the last run', async () => {
+    const cwd = await workAt('raft', '2');
+    const countTests = async (): Promise<number> => {
+      const { child, output } = startVitest(cwd, ['run', '-t', 'step 1:']);
+      await once(child, 'close');
+      return Number(/Tests .*\((\d+)\)/.exec(output())?.[1]);
+    };
+    const before = await countTests();
+    await lockstep(['new', 'raft', cwd, '--test'], { cwd });
+    expect(await countTests()).toBeGreaterThan(before);
+  });
+
   // The Vitest extension for VS Code lists tests with this call.
   test('lets an editor list the tests without running the file', async () => {
     const root = await workAt('raft', '2');
     const vitest = await createVitest('test', { root, watch: false });
     onTestFinished(() => vitest.close());
-    const [file] = await vitest.experimental_parseSpecifications(await vitest.globTestSpecifications());
+    const [file] = await vitest.parseSpecifications(await vitest.globTestSpecifications());
     const names = [...(file?.children.allTests() ?? [])].map(({ fullName }) => fullName);
     expect(names).toContain('Part A: Leader election > step 2: Step down > raft/A/re-election');
   });
@@ -311,8 +323,8 @@ test("in a library's folder, --outputFile and related take paths relative to tha
   expect(JSON.parse(readFileSync(join(cwd, file), 'utf8')).testResults).not.toEqual([]);
 });
 
-test("in a folder without tests, vitest says where to run it, and doesn't start all of Lockstep's", async () => {
-  const { child, output } = startVitest(join(ROOT, 'docs'), ['list', '--filesOnly']);
+test('given a work folder at the top of a clone, vitest says where to run it', async () => {
+  const { child, output } = startVitest(ROOT, ['list', '--filesOnly', await workAt('raft', '2')]);
   expect(await once(child, 'close')).toEqual([1, null]);
   expect(output()).toContain('cd work/raft');
 });

@@ -16,6 +16,8 @@ import { brokenOwnTestsCode, failingCode, testFileCode } from './test-file.ts';
 const SETTINGS = {
   // With `-t`, a hundred skipped tests would push the chosen ones off the screen.
   hideSkippedTests: true,
+  // vitest would cache the list of tests that we generate, and miss a new test or a change to the course.
+  fsModuleCache: false,
   // Node can load our program as it is. Without this setting, Vite would transform all of it in a clone.
   server: { deps: { external: [/[\\/]vitest-tests\.mjs$/] } },
 };
@@ -29,7 +31,7 @@ interface PluginContext {
 interface Vitest extends Watching {
   readonly config: {
     readonly watch: boolean;
-    readonly forceRerunTriggers: string[];
+    forceRerunTriggers: readonly string[];
     related?: string[] | undefined;
     readonly testNamePattern?: RegExp;
     readonly reporters: unknown[];
@@ -71,7 +73,11 @@ export function labTestsPlugin(program: string, lab: string, layers: readonly st
       const { config } = vitest;
       config.reporters.push(noTestRan(() => config.testNamePattern));
       // `--changed` and `related` follow only imports and these globs.
-      config.forceRerunTriggers.push(...sourceGlobs(roots), literalGlob(join(folder, SETTINGS_FILE)));
+      config.forceRerunTriggers = [
+        ...config.forceRerunTriggers,
+        ...sourceGlobs(roots),
+        literalGlob(join(folder, SETTINGS_FILE)),
+      ];
       // The globs have real paths, but the shell's $PWD may lead through a link.
       config.related &&= config.related.map((path) =>
         existsSync(path) ? slashed(realpathSync(path)) : path,
