@@ -96,20 +96,14 @@ function packageFolders(): string[] {
 }
 
 /**
- * Returns the packages to test from the current folder: all from the root, and otherwise those around it or below it.
- * Without this, vitest would find this file from any folder, and run every test for minutes.
+ * Returns the packages to test: that of the current folder, or else all. vitest doesn't search upward for its settings,
+ * so each lab and library has a file that points here.
  */
 function packagesHere(): string[] {
-  const advice = 'To test your own solution, run vitest in its folder: cd work/raft && npx vitest';
-  const namesWork = process.argv.slice(2).some((word) => existsSync(join(word, 'lab.test.mjs')));
-  if (namesWork) throw new Error(advice);
+  if (process.argv.slice(2).some((word) => existsSync(join(word, 'lab.test.mjs'))))
+    throw new Error('To test your own solution, run vitest in its folder: cd work/raft && npx vitest');
   const here = relative(root, process.cwd()).replaceAll('\\', '/');
-  if (here === '' || here.startsWith('..')) return packageFolders();
-  const isBelow = (inner: string, outer: string): boolean => `${inner}/`.startsWith(`${outer}/`);
-  const around = packageFolders().findLast((folder) => isBelow(here, folder));
-  const found = around === undefined ? packageFolders().filter((folder) => isBelow(folder, here)) : [around];
-  if (found.length === 0) throw new Error(`${here} has no tests. ${advice}`);
-  return found;
+  return packageFolders().includes(here) ? [here] : packageFolders();
 }
 
 /** One project for all packages, followed by the tests that must run alone. */
@@ -169,8 +163,10 @@ function labSuites(): Plugin {
   let isWatching = false;
   return {
     name: 'lab-suites',
-    configureVitest({ vitest, project }) {
+    configureVitest({ vitest, project, defineCacheKeyGenerator }) {
       isWatching = vitest.config.watch;
+      // A cached module would skip the hook below.
+      defineCacheKeyGenerator(() => (isWatching ? false : undefined));
       project.config.env['LOCKSTEP_BY_NAME'] = vitest.config.testNamePattern === undefined ? '' : '1';
     },
     transform(_code, file) {
