@@ -232,6 +232,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
     '空闲的集群每秒写了 {value} 次磁盘。上限是 {limit}。',
   'bound/too many disk writes/disk writes for 5 commands':
     '五条命令用了 {value} 次磁盘写入。上限是 {limit}。',
+  'bound/too many calls/calls for 12 commands': '服务器用了 {value} 次调用才提交十二条命令。上限是 {limit}。',
   'bound/too many calls/calls for reads': '这些读操作用了 {value} 次调用。上限是 {limit}。',
   'bound/too many disk writes/disk writes for reads': '这些读操作用了 {value} 次磁盘写入。上限是 {limit}。',
   'bound/too many calls/calls per command': '平均每条命令用了 {value} 次调用。上限是 {limit}。',
