@@ -28,6 +28,7 @@ test("a course from 5d3e282a keeps its points, its dates and the teacher's edits
   const after = await readPrevious(course, labs);
   expect(after.terms.get('raft')).toMatchObject(terms);
   expect(after.tarballs).not.toEqual(before.tarballs);
+  expect(JSON.parse(read('package.json')).engines).toEqual({ node: '>=26' });
   expect(read('package.json')).toContain(
     `file:lockstep/${readdirSync(join(course, 'lockstep')).find((name) => name.endsWith('.tgz'))}`,
   );

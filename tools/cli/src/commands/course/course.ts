@@ -11,6 +11,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import ownManifest from '../../../../../package.json' with { type: 'json' };
 import { checkAssignments } from '../../grading/assignments.ts';
 import { STOCK_CATALOGUE, type Publication, type RecordedCourseTerms } from '../../grading/course-terms.ts';
 import { readLock } from '../../grading/lock-file.ts';
@@ -180,6 +181,7 @@ function readConfig(target: string, { config }: CourseOptions): ReadConfig | und
 
 /** The fields of the course's package.json that an update reads. */
 interface CourseManifest {
+  readonly engines?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly lockstep?: { readonly references?: readonly string[]; readonly solutions?: ReleasedParts };
 }
@@ -235,7 +237,7 @@ function newManifest(
   given: readonly LabInfo[],
   solutions: ReleasedParts,
 ): string {
-  const manifest = readManifest(target, manifestText(tarball, '>=20.20'));
+  const manifest = readManifest(target, manifestText(tarball));
   const dependencies = { ...manifest.dependencies, lockstep: `file:lockstep/${tarball}` };
   const references = given.map(({ id }) => id);
   const { references: _, solutions: __, ...others } = manifest.lockstep ?? {};
@@ -246,6 +248,7 @@ function newManifest(
   };
   return toJson({
     ...manifest,
+    engines: { ...manifest.engines, ...ownManifest.engines },
     dependencies,
     lockstep: Object.keys(lockstep).length > 0 ? lockstep : undefined,
   });

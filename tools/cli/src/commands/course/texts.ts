@@ -40,12 +40,11 @@ export function projectTexts(
 }
 
 /** Returns the course's package.json. */
-export function manifestText(tarball: string, engines: string): string {
+export function manifestText(tarball: string): string {
   return toJson({
     name: 'distributed-systems-labs',
     private: true,
     type: 'module',
-    engines: { node: engines },
     scripts: { test: 'lockstep test' },
     dependencies: { lockstep: `file:lockstep/${tarball}` },
   });
