@@ -63,8 +63,15 @@ export class ChildKeeper {
     kept.questions++;
     this.#questions++;
     this.#isAsking = true;
-    const end = await kept.child.ask({ ...question, input: question.input() });
-    this.#isAsking = false;
+    let end: ChildEnd | undefined;
+    try {
+      end = await kept.child.ask({ ...question, input: question.input() });
+    } catch (error) {
+      await this.close();
+      throw error;
+    } finally {
+      this.#isAsking = false;
+    }
     if (end !== undefined) this.#kept = undefined;
     else if (this.#questions >= this.#maxQuestions) await this.close();
     return end ?? DONE;

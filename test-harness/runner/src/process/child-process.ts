@@ -101,7 +101,10 @@ export class Child {
     return new Child(await start(options, walls), options, walls);
   }
 
-  /** Resolves when the answer is complete or the child has ended. The result is `undefined` if it's still running. */
+  /**
+   * Resolves when the answer is complete or the child has ended. The result is `undefined` if it's still running. If
+   * `onLine` throws, this kills the child and rejects.
+   */
   async ask({ input, onLine, wallMs, silenceMs, signal }: Question): Promise<ChildEnd | undefined> {
     const abort = (): void => this.#kill('aborted');
     signal?.addEventListener('abort', abort, { once: true });
@@ -111,10 +114,16 @@ export class Child {
       ms === undefined ? undefined : new TimeLimit(ms, usage, () => this.#kill(reason));
     const wall = limit(wallMs, 'wall-time');
     const silence = limit(silenceMs, 'silence');
-    const answered = new Promise<undefined>((resolve) => {
+    const answered = new Promise<undefined>((resolve, reject) => {
       this.#onLine = (line) => {
         silence?.restart();
-        if (this.#killed === undefined && onLine(line)) resolve(undefined);
+        try {
+          if (this.#killed === undefined && onLine(line)) resolve(undefined);
+        } catch (error) {
+          // A stream's event has no caller, so the error would end our own process.
+          abort();
+          reject(error as Error);
+        }
       };
     });
     this.#hold(true);

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { describe, expect, it } from 'vitest';
-import { runJob } from '../../src/index.ts';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { ChildKeeper, runJob } from '../../src/index.ts';
 import type { JobOutcome, Row } from '../../src/index.ts';
 import { withSuites } from '../../src/run/labs.ts';
 import { echoLab, FIXTURES, folderOf, jobFor, logsOf, runOne } from './echo.ts';
@@ -66,6 +66,17 @@ describe('a job', () => {
     expect(await hashes(...runs(A, '7'))).toEqual(whole.slice(1));
     const { rows } = await runJob({ ...job, record: false }, () => undefined);
     expect(rows.map(({ traceHash }) => traceHash)).toEqual(whole.map((line) => line.slice(-16)));
+  });
+
+  it("ends with an internal error if a row can't be stored, and its keeper runs the next job", async () => {
+    const job = await jobFor('export default () => ({});', { runs: runs(A, '1', '2') });
+    const keeper = new ChildKeeper();
+    onTestFinished(() => keeper.close());
+    const fail = (): never => {
+      throw new Error('no space left on device');
+    };
+    expect((await runJob(job, fail, { keeper })).internalError).toContain('no space left on device');
+    expect(table(await runJob(job, () => undefined, { keeper }))).toEqual([`${A} 1 pass`, `${A} 2 pass`]);
   });
 
   it('can be aborted', async () => {
