@@ -72,8 +72,12 @@ function create(folder: string, name: string): void {
     // oxlint-disable-next-line house/whole-writes -- only the name and the time of a lock file count
     writeFileSync(join(folder, name), '\n', { mode: 0o600 });
   } catch (error) {
-    throw new BadGrading(`The results cannot be written to ${folder}: ${(error as Error).message}`);
+    throw unwritable(folder, error);
   }
+}
+
+function unwritable(folder: string, error: unknown): BadGrading {
+  return new BadGrading(`The results cannot be written to ${folder}: ${(error as Error).message}`);
 }
 
 /** Describes another live process that holds or wants the lock. Deletes the files of dead processes. */
@@ -105,20 +109,22 @@ function mayHold(pid: number, file: string): boolean {
 function hold(folder: string, name: string, isNewFolder: boolean): FolderLock {
   const file = join(realpathSync(folder), name);
   held.add(file);
-  const renew = (): boolean => {
+  const renew = (): NodeJS.ErrnoException | undefined => {
     try {
       // `r+` doesn't recreate a file that another grading has deleted.
       // oxlint-disable-next-line house/whole-writes -- only the name and the time of a lock file count
       writeFileSync(file, '\n', { flag: 'r+' });
-      return true;
-    } catch {
-      return false;
+      return undefined;
+    } catch (error) {
+      return error as NodeJS.ErrnoException;
     }
   };
   const heartbeat = setInterval(renew, HEARTBEAT_MS).unref();
   return {
     assertHeld() {
-      if (renew()) return;
+      const error = renew();
+      if (error === undefined) return;
+      if (error.code !== 'ENOENT') throw unwritable(folder, error);
       throw new BadGrading(
         `Another grading took over ${folder} while this one was paused, so these results weren't saved. ` +
           'Run the command again; it reuses the finished runs.',
