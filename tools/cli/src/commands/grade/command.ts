@@ -115,8 +115,11 @@ function addResultOptions(command: Command): Command {
         "for an autograder whose time is up: run nothing, and fail the runs that aren't stored",
       ).conflicts(['fresh', 'dryRun']),
     )
-    .option('--until-decided', 'stop a failed test once the score is decided, if all seeds must pass')
-    .option('--no-until-decided', 'turn off that default, to see how often a failed test fails')
+    .option(
+      '--until-decided',
+      'stop a failed test once the score is decided; the default if all seeds must pass',
+    )
+    .option('--no-until-decided', 'run every seed, to see how often a failed test fails')
     .addOption(
       new Option(
         '--hardest-first <results.json>',
