@@ -72,14 +72,10 @@ jobs:
         with:
           go-version: ${{ steps.go.outputs.version }}
           cache: false
-      - name: Install micromamba, for Node for Windows
-        uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
       # The runner's image has Chrome and Firefox. From Ubuntu 26.04, webkit2gtk-driver is named webkitgtk-webdriver.
       - run: >-
           sudo apt-get update && sudo apt-get install --yes --no-install-recommends
-          redis-server redis-tools wine wine64 binutils webkit2gtk-driver xvfb qemu-user
+          redis-server redis-tools webkit2gtk-driver xvfb qemu-user
       - run: npm ci
       - run: npm run ${{ matrix.script }} -- ${{ matrix.part }}
       - if: failure()
