@@ -1,6 +1,6 @@
 /*
- * After `Object.freeze` on a prototype, V8 uses a slow path for stores into all objects that inherit from it. A
- * store into a typed array then takes 35 ns instead of 2. Freezing the properties one by one has the same effect
+ * After `Object.freeze` on a prototype, V8 uses a slow path for stores into all objects that inherit from it.
+ * Filling an array's holes is then 30 times slower. Freezing the properties one by one has the same effect
  * without that cost. We don't do this for arrays, because changing `Array.prototype.constructor` would slow down
  * `map` and `filter` even more.
  *
