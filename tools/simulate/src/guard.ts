@@ -11,6 +11,7 @@ import tls from 'node:tls';
 import workers from 'node:worker_threads';
 import { TOOLING } from './errors.ts';
 import { CLOCKS, dateMs, FUNCTIONS, uptimeMs, type Machine } from './globals/functions.ts';
+import { NOW_AT, TEMPORAL_NOW } from './globals/temporal.ts';
 import { timerOf } from './globals/timers.ts';
 import { noteRealWork } from './real-work.ts';
 
@@ -38,6 +39,7 @@ const TRAPPED: readonly (readonly [prefix: string, owner: object, names: string[
   ['crypto.', crypto.webcrypto, ['getRandomValues', 'randomUUID'], RANDOM],
   ['Date.', Date, ['now'], TIME],
   ['', globalThis, ['Date'], TIME],
+  ['Temporal.Now.', TEMPORAL_NOW, Object.keys(NOW_AT), TIME],
   ['performance.', performance, ['now'], TIME],
   ['process.hrtime.', process.hrtime, ['bigint'], TIME],
   ['process.', process, ['hrtime', 'uptime'], TIME],

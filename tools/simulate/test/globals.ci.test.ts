@@ -188,6 +188,32 @@ test("conditions and reports read each node's own date", async () => {
   await expect(running).rejects.toThrow(/"same hour" doesn't hold[^]*n1: 0\nn2: 2\n/);
 });
 
+test("Temporal.Now reads a node's own date, and the script can't use it", async () => {
+  const now = runInThisContext('Temporal.Now');
+  const read = () => ({
+    isSame: now.instant().epochMilliseconds === Date.now(),
+    inTokyo: now.zonedDateTimeISO('Asia/Tokyo').hour - new Date().getUTCHours(),
+    years: [now.plainDateISO('UTC'), now.plainDateTimeISO('UTC')].map(
+      ({ year }) => year - new Date().getUTCFullYear(),
+    ),
+    hours: now.plainTimeISO('UTC').hour - new Date().getUTCHours(),
+  });
+  const toy = { ...QUICK, server: () => ({ read }) };
+  await simulate({
+    ...toy,
+    script: async (cluster) =>
+      expect(await cluster.server('n1').read()).toEqual({
+        isSame: true,
+        inTokyo: 9,
+        years: [0, 0],
+        hours: 0,
+      }),
+  });
+  await expect(simulate({ ...toy, script: () => now.instant() })).rejects.toThrow(
+    /Temporal\.Now\.instant\(\) isn't simulated/,
+  );
+});
+
 test('the script and conditions have no clock, and a condition draws nothing', async () => {
   const toy = { ...QUICK, server: () => ({ draw: () => Math.random() }) };
   await expect(

@@ -18,10 +18,10 @@ const AFTER_INSTANCEOF = new RegExp(`(?<=\\binstanceof\\s+)${NAME}`, 'g');
 /** The globals of Node and browsers that code is likely to try. The list is fixed, so verdicts don't depend on Node. */
 const PLATFORM_NAMES = new Set(
   `AbortController AbortSignal Atomics Blob BroadcastChannel Buffer Bun CustomEvent Deno DOMException Event EventTarget
-  FinalizationRegistry Intl MessageChannel ReadableStream Request Response SharedArrayBuffer TextDecoder TextEncoder
-  URL URLSearchParams WeakRef WebAssembly WebSocket Worker WritableStream XMLHttpRequest __dirname __filename alert atob
-  btoa clearImmediate crypto document exports fetch global indexedDB localStorage module navigator performance process
-  require requestAnimationFrame self sessionStorage setImmediate window`.split(/\s+/),
+  FinalizationRegistry Intl MessageChannel ReadableStream Request Response SharedArrayBuffer Temporal
+  TextDecoder TextEncoder URL URLSearchParams WeakRef WebAssembly WebSocket Worker WritableStream XMLHttpRequest
+  __dirname __filename alert atob btoa clearImmediate crypto document exports fetch global indexedDB localStorage module
+  navigator performance process require requestAnimationFrame self sessionStorage setImmediate window`.split(/\s+/),
 );
 
 /** Says why a name is missing. Unless Node or a browser has that global, it's a typo or a forgotten import. */

@@ -3,6 +3,7 @@ import type { Host, NodeId } from '@lockstep/api';
 import { EPOCH_MS, makeUuid } from '@lockstep/runner/compartment/globals';
 import { wallClockMs } from '@lockstep/simulator/suite';
 import { crc32 } from 'node:zlib';
+import { NOW_AT } from './temporal.ts';
 import { firstTick, NodeTimer, ticks } from './timers.ts';
 
 /** One boot of a node. */
@@ -42,6 +43,12 @@ export const uptimeMs = ({ clock, bootMs }: Machine): number => clock.now() - bo
 export const CLOCKS: Readonly<Record<string, Simulated>> = {
   Date: (machine) => new Date(dateMs(machine)).toString(),
   'Date.now': (machine) => Math.floor(dateMs(machine)),
+  ...Object.fromEntries(
+    Object.entries(NOW_AT).map(([name, at]): [string, Simulated] => [
+      `Temporal.Now.${name}`,
+      (machine, zone) => at(dateMs(machine), zone),
+    ]),
+  ),
   'performance.now': uptimeMs,
   'process.uptime': (machine) => uptimeMs(machine) / 1000,
   'process.hrtime.bigint': (machine) => BigInt(Math.round(uptimeMs(machine) * 1e6)),
