@@ -32,7 +32,7 @@ export interface Program {
 }
 
 /** Raise this number when {@link build} makes something else from the same sources, or caches would hide that. */
-const BUILD_VERSION = 2;
+const BUILD_VERSION = 3;
 
 /**
  * Returns the path of the program's bundle, and builds it unless the cache is up to date. Safe to call from several
