@@ -21,7 +21,9 @@ const PLATFORM_NAMES = new Set(
   FinalizationRegistry Intl MessageChannel ReadableStream Request Response SharedArrayBuffer Temporal
   TextDecoder TextEncoder URL URLSearchParams WeakRef WebAssembly WebSocket Worker WritableStream XMLHttpRequest
   __dirname __filename alert atob btoa clearImmediate crypto document exports fetch global indexedDB localStorage module
-  navigator performance process require requestAnimationFrame self sessionStorage setImmediate window`.split(/\s+/),
+  navigator performance process require requestAnimationFrame self sessionStorage setImmediate window`.split(
+    /\s+/,
+  ),
 );
 
 /** Says why a name is missing. Unless Node or a browser has that global, it's a typo or a forgotten import. */
