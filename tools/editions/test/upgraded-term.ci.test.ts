@@ -5,7 +5,7 @@
  */
 import { readResults } from '@lockstep/grader';
 import { graderSeed } from '@lockstep/runs';
-import { chmodSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { extract } from 'tar';
 import { expect, test } from 'vitest';
@@ -58,6 +58,8 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
   // In a course that tests Ann's missing vote, step 2 holds her back.
   expect(step.status, step.output).toBe(points['election'] === 20 ? 0 : 1);
 
+  // Some seeds show Ann's mistake as a safety violation, so a drawn secret would make her points a matter of luck.
+  appendFileSync(join(cwd, 'grading.yaml'), 'secret: none\n');
   for (const [name, expected] of Object.entries(points)) {
     const { output } = await student(`test ${name} --seed ${graderSeed(0)} --jobs 1 --json home.json`);
     const report = JSON.parse(readFileSync(join(home, 'home.json'), 'utf8')) as {
