@@ -44,9 +44,17 @@ export interface Ended {
 }
 
 /** Runs a program until it exits. Environment variables that point to the checkout are removed. */
-export function run(cwd: string, command: string, args: readonly string[], env = {}): Promise<Ended> {
+export function run(
+  cwd: string,
+  command: string,
+  args: readonly string[],
+  env = {},
+  timeoutMs?: number,
+): Promise<Ended> {
   const child = spawn(command, args, {
     cwd,
+    timeout: timeoutMs,
+    killSignal: 'SIGKILL',
     // npm's warnings and notices depend on its version and the user's settings.
     env: { ...userVariables(), npm_config_loglevel: 'error', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -79,8 +87,13 @@ async function newProject(packages: readonly string[]): Promise<string> {
   return folder;
 }
 
+/** On a busy machine, npm 11 can stall for good while it reads a local tarball. After this long, it starts again. */
+const NPM_STALL_MS = 6 * 60_000;
+
 export async function install(folder: string, ...packages: readonly string[]): Promise<void> {
-  const { status, output } = await run(folder, 'npm', ['install', '--no-audit', '--no-fund', ...packages]);
+  const args = ['install', '--no-audit', '--no-fund', ...packages];
+  const first = await run(folder, 'npm', args, {}, NPM_STALL_MS);
+  const { status, output } = first.status === null ? await run(folder, 'npm', args) : first;
   if (status !== 0) throw new Error(`npm install ${packages.join(' ')} failed:\n${output}`);
 }
 
