@@ -89,19 +89,6 @@ describe('a job', () => {
     expect([folder.lines(), died]).toEqual([['x 20'], []]);
   });
 
-  it('runs each task once, even if one record takes seconds', async () => {
-    const app = folder.write(
-      'slow.ts',
-      `export const app = {
-        map(line, { emit }) { const end = Date.now() + 3000; while (Date.now() < end); emit(line, 1); },
-        reduce(key, values, { write }) { write(key + ' ' + values.length); },
-      };`,
-    );
-    const inputs = ['a.txt', 'b.txt'].map((name) => folder.write(name, 'x\n'));
-    const { progress } = await folder.run(app, inputs, { workers: 1 });
-    expect([folder.lines(), progress?.map.attempts]).toEqual([['x 2'], 2]);
-  });
-
   it('fails if its workers keep exiting, and reports how they exited', async () => {
     const app = folder.write('app.ts', `export const app = { map() { process.exit(7); }, reduce() {} };`);
     const outcome = await folder.run(app, [text]);

@@ -237,7 +237,7 @@ function newManifest(
   given: readonly LabInfo[],
   solutions: ReleasedParts,
 ): string {
-  const manifest = readManifest(target, manifestText(tarball));
+  const manifest = readManifest(target, manifestText());
   const dependencies = { ...manifest.dependencies, lockstep: `file:lockstep/${tarball}` };
   const references = given.map(({ id }) => id);
   const { references: _, solutions: __, ...others } = manifest.lockstep ?? {};

@@ -39,14 +39,13 @@ export function projectTexts(
   ]);
 }
 
-/** Returns the course's package.json. */
-export function manifestText(tarball: string): string {
+/** Returns the start of a new course's package.json. Each update sets its dependencies and its Node. */
+export function manifestText(): string {
   return toJson({
     name: 'distributed-systems-labs',
     private: true,
     type: 'module',
     scripts: { test: 'lockstep test' },
-    dependencies: { lockstep: `file:lockstep/${tarball}` },
   });
 }
 
