@@ -87,7 +87,7 @@ function brokenAs<State, Input, Output>(
 ): Broken<Input, Output> {
   // Checking a prefix rarely takes more steps than checking the whole history.
   const most = Math.max(steps, judgement.steps * 2);
-  const point = breakingPoint(model, partition.operations, most, judgement.failing);
+  const point = breakingPoint(model, partition.operations, most, judgement);
   return { partition, suspects: suspectsOf(judgement), ...point };
 }
 

@@ -61,7 +61,7 @@ export function explain<State, Input, Output>(
   const plain = conflict?.phrase ?? unwritten;
   const failing = options.isBrief === true ? partition.operations[broken.failing] : undefined;
   const stale =
-    plain === undefined && failing !== undefined ? explainStale(model, broken, options) : undefined;
+    plain === undefined && failing !== undefined ? explainStale(model, broken, culprits, options) : undefined;
   const phrase = plain ?? stale?.phrase ?? sentenceFor(model, operations, options.msAt, failing);
   const inHistory = (index: number): number => partition.indexes[index] ?? 0;
   return {
@@ -131,9 +131,11 @@ function explainConflict<State, Input, Output>(
 function explainStale<State, Input, Output>(
   model: Model<State, Input, Output>,
   broken: Broken<Input, Output>,
+  culprits: readonly number[],
   { stepsPerQuestion = STEPS_PER_QUESTION, verdict, msAt }: ExplainOptions,
 ): { readonly missed: number; readonly phrase: Sentence } | undefined {
-  const missed = firstMissed(model, broken, Math.max(stepsPerQuestion, 2 * (verdict?.steps ?? 0))) ?? -1;
+  const steps = Math.max(stepsPerQuestion, 2 * (verdict?.steps ?? 0));
+  const missed = firstMissed(model, broken, culprits, steps) ?? -1;
   const { [broken.failing]: stale, [missed]: other } = broken.partition.operations;
   if (stale === undefined || other === undefined) return undefined;
   const names = new Names(model, msAt);

@@ -1,5 +1,6 @@
 import { returnOf, type Model, type Operation } from '../model.ts';
-import { judge } from '../judge.ts';
+import { judge, type Judgement } from '../judge.ts';
+import { bisect } from './bisect.ts';
 
 /** The point at which a partition stops being linearizable. */
 export interface BreakingPoint {
@@ -63,15 +64,15 @@ function endOf(operations: readonly Operation<unknown, unknown>[], index: number
 
 /**
  * Finds the first return after which a partition isn't linearizable. Every prefix of a linearizable history is
- * linearizable, so binary search works. `stuck` is where the search of the whole partition failed. The answer may be
- * later than `stuck`, because that search also used the results of operations that hadn't returned yet. It is never
+ * linearizable, so binary search works. `failing` is where the search of the whole partition got stuck. The answer may
+ * be later than that, because that search also used the results of operations that hadn't returned yet. It is never
  * earlier.
  */
 export function breakingPoint<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
   steps: number,
-  stuck?: number,
+  { failing: stuck, suspects }: Judgement & { readonly verdict: 'violated' },
 ): BreakingPoint {
   const returns = returnsOf(operations);
   let isEarliest = true;
@@ -81,17 +82,16 @@ export function breakingPoint<State, Input, Output>(
     if (verdict === 'unknown') isEarliest = false;
     return verdict === 'violated';
   };
-  let legal = stuck === undefined ? 0 : (returns.places[stuck] ?? 0);
-  let illegal = returns.order.length;
-  // The breaking point is usually close to where the search got stuck.
-  for (let reach = 1; stuck !== undefined && legal + reach < illegal; reach *= 2) {
-    if (breaks(legal + reach)) illegal = legal + reach;
-    else legal += reach;
-  }
-  while (illegal - legal > 1) {
-    const middle = (legal + illegal) >>> 1;
-    if (breaks(middle)) illegal = middle;
-    else legal = middle;
-  }
+  const placeOf = (index: number): number => returns.places[index] ?? 0;
+  const legal = stuck === undefined ? 0 : placeOf(stuck);
+  // The breaking point is usually close to where the search got stuck, or to the last return among the suspects.
+  const clues = stuck === undefined ? suspects : [stuck];
+  const lastClue = clues.map(placeOf).sort((a, b) => b - a)[0];
+  const illegal = bisect(
+    legal,
+    returns.order.length,
+    breaks,
+    lastClue === undefined ? undefined : lastClue + 1,
+  );
   return { failing: returns.order[illegal - 1] ?? 0, isEarliest };
 }

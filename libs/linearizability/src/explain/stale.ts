@@ -1,5 +1,6 @@
 import { judge } from '../judge.ts';
 import { returnOf, type Model } from '../model.ts';
+import { bisect } from './bisect.ts';
 import type { Broken } from './broken.ts';
 import { prefixOf, returnsOf } from './prefix.ts';
 
@@ -8,10 +9,13 @@ import { prefixOf, returnsOf } from './prefix.ts';
  * returns the first operation that it missed, as an index in the partition.
  *
  * We search for the fewest predecessors that it can't follow. The last of them is the one it missed.
+ *
+ * @param culprits a contradiction. Its first return is usually the last one that the stale operation saw.
  */
 export function firstMissed<State, Input, Output>(
   model: Model<State, Input, Output>,
   { partition: { operations }, failing, isEarliest }: Broken<Input, Output>,
+  culprits: readonly number[],
   steps: number,
 ): number | undefined {
   const stale = operations[failing];
@@ -25,14 +29,18 @@ export function firstMissed<State, Input, Output>(
   const verdictFrom = (count: number): string =>
     judge(model, prefix.operations.with(place, { ...stale, call: ends[count] ?? stale.call }), steps).verdict;
   if (ends.length === 0 || verdictFrom(0) !== 'linearizable') return undefined;
-  let [fits, fails] = [0, ends.length];
-  while (fails - fits > 1) {
-    const middle = (fits + fails) >> 1;
-    const verdict = verdictFrom(middle);
-    if (verdict === 'unknown') return undefined;
-    if (verdict === 'linearizable') fits = middle;
-    else fails = middle;
-  }
+  let isUnknown = false;
+  const fails = (count: number): boolean => {
+    const verdict = isUnknown ? 'unknown' : verdictFrom(count);
+    isUnknown = verdict === 'unknown';
+    return verdict !== 'linearizable';
+  };
+  const firstReturn = culprits.reduce(
+    (first, index) => Math.min(first, returns.places[index] ?? first),
+    Infinity,
+  );
+  const fits = bisect(0, ends.length, fails, firstReturn + 1) - 1;
+  if (isUnknown) return undefined;
   // If several operations returned at that moment, the times can't say which one was missed.
   return ends[fits - 1] === ends[fits] ? undefined : returns.order[fits];
 }
