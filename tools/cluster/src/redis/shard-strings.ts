@@ -1,3 +1,4 @@
+import { shardOf } from '@lockstep/api';
 import type { KvEntry, ShardClerk } from '@lockstep/api';
 import { BATCH_KEYS, inBatches } from './batches.ts';
 import type { Clerks } from './clerks.ts';
@@ -63,8 +64,7 @@ export class ShardStrings implements Store<StringCommand> {
   /** Refuses keys whose values are too large for one transaction, before a server has to collect them all. */
   async #measure(names: readonly string[]): Promise<void> {
     let bytes = 0;
-    for (let from = 0; from < names.length; from += UNMEASURED_KEYS) {
-      const some = names.slice(from, from + UNMEASURED_KEYS);
+    for (const some of inParts(names)) {
       const { entries } = await this.#clerks.ask((clerk) => clerk.transact(some, []));
       for (const { value } of entries) bytes += fromStored(value)?.length ?? 0;
       if (bytes > MAX_REPLY_BYTES)
@@ -73,6 +73,15 @@ export class ShardStrings implements Store<StringCommand> {
         );
     }
   }
+}
+
+/** Splits keys into parts to measure. A part lies in one shard, so it needs one log entry and no two-phase commit. */
+function* inParts(names: readonly string[]): Generator<string[]> {
+  const shards: string[][] = [];
+  for (const name of names) (shards[shardOf(name)] ??= []).push(name);
+  for (const keys of Object.values(shards))
+    for (let from = 0; from < keys.length; from += UNMEASURED_KEYS)
+      yield keys.slice(from, from + UNMEASURED_KEYS);
 }
 
 /** Plain reads take no locks, and keep the values out of the log. But thousands of them would flood the servers. */

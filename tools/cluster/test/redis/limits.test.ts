@@ -1,3 +1,4 @@
+import { shardOf } from '@lockstep/api';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Range, ReadLines } from '../../src/log.ts';
 import { FrontEnd } from '../../src/redis/front-end.ts';
@@ -79,7 +80,21 @@ test('shardkv refuses an MGET of too many long values before a server has to col
   };
   const [reply] = await send({ store: new ShardStrings(through(clerk)) }, [['mget', ...keys]]);
   expect(reply).toBe('-ERR these keys hold more than 67108864 bytes: name fewer keys at a time');
-  expect(read).toBe(128);
+  expect(read).toBeLessThanOrEqual(128);
+});
+
+test('shardkv measures the keys of a long command without two-phase commits', async () => {
+  const clerk = new MemoryShardClerk();
+  const keys = times(3_000, (n) => `k${n}`);
+  await clerk.put('k7', '=value');
+  const transact = clerk.transact.bind(clerk);
+  const shardCounts: number[] = [];
+  clerk.transact = (reads, writes) => {
+    shardCounts.push(new Set(reads.map(shardOf)).size);
+    return transact(reads, writes);
+  };
+  expect(await send({ store: new ShardStrings(through(clerk)) }, [['exists', ...keys]])).toEqual([':1']);
+  expect(shardCounts.filter((count) => count > 1)).toHaveLength(1);
 });
 
 test('a range of several pages comes back whole', async () => {
