@@ -132,6 +132,15 @@ describe("a submission's globals", () => {
     ]);
   });
 
+  it('copy fields that have the names of inherited ones, and the extra fields of an array', async () => {
+    const logs = await logsOfBody(`
+      const copy = structuredClone(JSON.parse('{"__proto__": {"a": 1}, "constructor": 2, "hasOwnProperty": 3}'));
+      console.log(Object.keys(copy).join(), Object.getPrototypeOf(copy) === Object.prototype);
+      const list = structuredClone(Object.defineProperty([1], 'map', { value: 2, enumerable: true }));
+      console.log(list.length, list.map);`);
+    expect(logs).toEqual(['__proto__,constructor,hasOwnProperty true', '1 2']);
+  });
+
   it('copy plain data and text', async () => {
     const logs = await logsOfBody(`
       const from = { list: [1, { deep: new Uint8Array([1, 2]) }], none: undefined };

@@ -12,6 +12,9 @@ const placeOf = [typedArray, DataView.prototype].map((prototype) => ({
 
 const ERRORS = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError];
 
+const ORDINARY_FIELD = { writable: true, enumerable: true, configurable: true };
+
+type Fields = Record<string, unknown>;
 type ViewConstructor = new (buffer: unknown, offset: unknown, length: unknown) => object;
 
 /** A `structuredClone` that supports collections, dates, errors and cycles. */
@@ -31,6 +34,7 @@ class Cloner {
     if (known !== undefined) return known;
     if (types.isProxy(value)) throw cloneError('a Proxy');
     hostWork.steps += WORK_STEPS.clonedObject;
+    if (Array.isArray(value)) return this.#fields(value, new Array<unknown>(value.length));
     return this.#atom(value) ?? this.#container(value);
   }
 
@@ -74,11 +78,16 @@ class Cloner {
       for (const item of Array.from(Set.prototype.values.call(value))) copy.add(this.clone(item));
       return copy;
     }
-    const copy: object = Array.isArray(value) ? new Array<unknown>(value.length) : {};
-    this.#keep(value, copy);
+    return this.#fields(value, {});
+  }
+
+  #fields(value: object, empty: object): object {
+    const [source, copy] = [value, this.#keep(value, empty)] as [Fields, Fields];
     for (const key of Object.keys(value)) {
-      const item = this.clone(Reflect.get(value, key));
-      Object.defineProperty(copy, key, { value: item, writable: true, enumerable: true, configurable: true });
+      const item = this.clone(source[key]);
+      // Assigning is several times faster, but it would call an inherited setter, or throw for a frozen name.
+      if (key in copy) Object.defineProperty(copy, key, { ...ORDINARY_FIELD, value: item });
+      else copy[key] = item;
     }
     return copy;
   }
