@@ -1,16 +1,24 @@
 import { writeWhole } from '@lockstep/files';
-import { noticesOf } from '@lockstep/test-harness/runner';
-import { ownModule } from '../../../test-harness/runner/src/repo.ts';
+import { noticesOf, type Notice } from '@lockstep/test-harness/runner';
+import { digest } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
+import { ownModule, REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
+import { cachedPart, type Made } from './cached-part.ts';
 import { writeNotices } from './notices.ts';
 
 /** Each file in this folder is one import path of the package, such as `lockstep/raft`. */
 const EXPORTS = 'tools/editions/src/exports';
+
+/** The folders whose types the libraries may refer to. */
+const TYPED = [EXPORTS, 'libs/*/src', 'test-harness/simulator/src'];
+
+/** A file's path in the libraries' folder, and its text. */
+type LibraryFile = readonly [path: string, text: string];
 
 /** There must be only one copy of the API, or `instanceof RpcError` would fail. */
 const sharedApi: Plugin = {
@@ -36,12 +44,25 @@ const requiredBuiltins: Plugin = {
 };
 
 /** Writes the libraries that a project can import into a folder, as JavaScript with types. */
-export async function compileLibraries(root: string, target: string): Promise<void> {
+export async function compileLibraries(target: string): Promise<void> {
+  const typed = TYPED.flatMap((folder) => globSync(`${folder}/**/*.ts`, { cwd: REPO_ROOT })).sort();
+  const name = `libraries-${digest(typed.join('\n')).slice(0, 16)}`;
+  const { files, notices } = await cachedPart(name, () => compile(REPO_ROOT, typed));
+  for (const [path, text] of files) writeWhole(join(target, path), text, { isScratch: true });
+  writeNotices(target, notices);
+}
+
+async function compile(
+  root: string,
+  typed: readonly string[],
+): Promise<Made<{ files: LibraryFile[]; notices: Notice[] }>> {
   const entriesIn = (folder: string): string[] =>
     readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.ts') ? [`./${folder}/${name}`] : []));
   const [common, systems] = [entriesIn(EXPORTS), entriesIn(`${EXPORTS}/systems`)];
-  const options: BuildOptions & { metafile: true } = {
+  const target = join(root, 'dist/lib');
+  const options: BuildOptions & { metafile: true; write: false } = {
     absWorkingDir: root,
+    write: false,
     bundle: true,
     metafile: true,
     splitting: true,
@@ -56,21 +77,23 @@ export async function compileLibraries(root: string, target: string): Promise<vo
     // The systems are solutions. They share no chunk with the rest, so that a course can leave their folder out.
     build({ ...options, entryPoints: systems, outdir: join(target, 'systems'), plugins: [sharedApi] }),
   ]);
-  writeNotices(
-    target,
-    builds.flatMap(({ metafile }) => noticesOf(metafile, root)),
-  );
+  const code = builds
+    .flatMap(({ outputFiles }) => outputFiles)
+    .map(({ path, text }): LibraryFile => [relative(target, path), text]);
+  const notices = builds.flatMap(({ metafile }) => noticesOf(metafile, root));
+  const bundled = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs));
+  const inputs = [...typed, ...bundled.filter((input) => !input.startsWith('builtin:'))];
   const emitted = mkdtempSync(join(tmpdir(), 'lockstep-types-'));
   try {
     emitTypes(root, emitted);
-    copyTypes(root, emitted, [...common, ...systems], target);
+    const types = neededTypes(root, emitted, [...common, ...systems]);
+    return { value: { files: [...code, ...types], notices }, inputs };
   } finally {
     rmSync(emitted, { recursive: true, force: true });
   }
 }
 
 function emitTypes(root: string, outDir: string): void {
-  const folders = [EXPORTS, 'libs/*/src', 'test-harness/simulator/src'];
   const settings = {
     extends: join(root, 'tsconfig.base.json'),
     compilerOptions: {
@@ -82,7 +105,7 @@ function emitTypes(root: string, outDir: string): void {
       rootDir: root,
       outDir,
     },
-    include: folders.map((folder) => join(root, folder, '**/*')),
+    include: TYPED.map((folder) => join(root, folder, '**/*')),
     exclude: [join(root, 'libs/api/src/globals.d.ts')],
   };
   writeWhole(join(outDir, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
@@ -90,8 +113,9 @@ function emitTypes(root: string, outDir: string): void {
   execFileSync(process.execPath, [compiler, '--checkers', '1', '-p', outDir], { stdio: ['ignore', 2, 2] });
 }
 
-/** Copies the declarations that the entries need. Workspace names become paths, since a user has no such packages. */
-function copyTypes(root: string, emitted: string, entries: readonly string[], target: string): void {
+/** Returns the declarations that the entries need. Workspace names become paths, since a user has no such packages. */
+function neededTypes(root: string, emitted: string, entries: readonly string[]): LibraryFile[] {
+  const files: LibraryFile[] = [];
   const sourceOf = (path: string): string => relative(root, resolve(root, path)).split(sep).join('/');
   const placeOf = (source: string): string =>
     source.startsWith(EXPORTS) ? posix.relative(EXPORTS, source) : `types/${source}`;
@@ -107,6 +131,7 @@ function copyTypes(root: string, emitted: string, entries: readonly string[], ta
       },
     );
     const header = /from ['"]node:/.test(text) ? '/// <reference types="node" />\n' : '';
-    writeWhole(join(target, place.replace(/ts$/, 'd.ts')), header + text, { isScratch: true });
+    files.push([place.replace(/ts$/, 'd.ts'), header + text]);
   }
+  return files;
 }

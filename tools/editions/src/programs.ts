@@ -21,6 +21,7 @@ import { PAGE_PROGRAM } from '@lockstep/viewer';
 import { readIndex } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
 import { BUILD_PROGRAM, labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
 import { bundleCommandLine } from '../../cli/bin/checkout.mjs';
+import { cachedPart, type Made } from './cached-part.ts';
 import { compileLibraries } from './libraries.ts';
 import { writeNotices } from './notices.ts';
 
@@ -40,20 +41,30 @@ export async function makePrograms(root: string, ids?: readonly string[]): Promi
   const made = mkdtempSync(join(tmpdir(), 'lockstep-programs-'));
   try {
     const inPrograms = await collect(made, ids);
-    const { files, metafile } = await bundleCommandLine({ minifyWhitespace: true, legalComments: 'none' });
+    const { files, notices } = await cachedPart('cli', makeCommandLine);
     for (const [name, text] of files) writeWhole(join(made, 'cli', name), text, { isScratch: true });
-    writeNotices(made, [...inPrograms, ...noticesOf(metafile, REPO_ROOT)]);
+    writeNotices(made, [...inPrograms, ...notices]);
     putInPlace(made, join(root, PROGRAMS));
   } finally {
     rmSync(made, { recursive: true, force: true });
   }
 }
 
+async function makeCommandLine(): Promise<
+  Made<{ files: [name: string, text: string][]; notices: Notice[] }>
+> {
+  const { files, inputs, metafile } = await bundleCommandLine({
+    minifyWhitespace: true,
+    legalComments: 'none',
+  });
+  return { value: { files, notices: noticesOf(metafile, REPO_ROOT) }, inputs };
+}
+
 /** Builds the libraries that the package exports. */
 export async function makeLibraries(root: string): Promise<void> {
   const made = mkdtempSync(join(tmpdir(), 'lockstep-libraries-'));
   try {
-    await compileLibraries(root, made);
+    await compileLibraries(made);
     putInPlace(made, join(root, 'dist/lib'));
   } finally {
     rmSync(made, { recursive: true, force: true });
@@ -63,7 +74,11 @@ export async function makeLibraries(root: string): Promise<void> {
 /** Replaces the files one by one, because another process may be packing the folder. */
 function putInPlace(made: string, folder: string): void {
   const names = new Set(filesBelow(made));
-  for (const name of names) copyWhole(join(made, name), join(folder, name), { isScratch: true });
+  for (const name of names) {
+    const [from, to] = [join(made, name), join(folder, name)];
+    const isSame = existsSync(to) && readFileSync(to).equals(readFileSync(from));
+    if (!isSame) copyWhole(from, to, { isScratch: true });
+  }
   for (const name of filesBelow(folder)) if (!names.has(name)) rmSync(join(folder, name), { force: true });
 }
 

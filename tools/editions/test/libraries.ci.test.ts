@@ -28,7 +28,7 @@ function runTest(text: string, env = {}) {
 beforeAll(async () => {
   cpSync(join(REPO_ROOT, 'examples/replicated-queue'), project, { recursive: true });
   cpSync(join(REPO_ROOT, 'package.json'), join(installed, 'package.json'));
-  await compileLibraries(REPO_ROOT, join(installed, 'dist/lib'));
+  await compileLibraries(join(installed, 'dist/lib'));
   const page = await bundleOf(PAGE_PROGRAM);
   for (const file of [page, page.replace(/-\w+\.cjs$/, '.json')])
     cpSync(file, join(installed, 'dist/programs', basename(file)));
