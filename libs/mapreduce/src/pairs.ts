@@ -89,6 +89,8 @@ class CombinedValues implements Groups {
   #values: Json[] = [];
   /** How many slots each key uses, in the order of `#places`. A key left over from an earlier task uses none. */
   #counts: number[] = [];
+  /** The keys that use a slot. A small task must not pay for all the keys that earlier tasks have left. */
+  #used: string[] = [];
 
   constructor(app: Application, memoryBytes: number) {
     this.#app = app;
@@ -100,7 +102,7 @@ class CombinedValues implements Groups {
     if (place === undefined) return this.#addKey(key, value);
     const group = place / SLOTS_PER_KEY;
     let count = this.#counts[group] ?? 0;
-    if (count === 0) this.bytes += sizeOfKey(key);
+    if (count === 0) this.#use(key);
     if (count === SLOTS_PER_KEY) {
       this.#combine(key, place, count);
       count = 1;
@@ -112,30 +114,30 @@ class CombinedValues implements Groups {
 
   take(): Map<string, Json[]> {
     const groups = new Map<string, Json[]>();
-    for (const [key, place] of this.#places) {
+    for (const key of this.#used) {
+      const place = this.#places.get(key) ?? 0;
       const count = this.#counts[place / SLOTS_PER_KEY] ?? 0;
-      if (count === 0) continue;
       if (count > 1) this.#combine(key, place, count);
       groups.set(key, [this.#values[place] ?? null]);
+      for (let slot = 0; slot < SLOTS_PER_KEY; slot++) this.#values[place + slot] = 0;
+      this.#counts[place / SLOTS_PER_KEY] = 0;
     }
-    this.#empty();
+    this.#used = [];
     this.bytes = 0;
+    // The keys stay unless there are too many, because adding a key is ten times slower than looking one up.
+    if (this.#places.size > this.#maxKeptKeys) this.#forgetKeys();
     return groups;
   }
 
-  /**
-   * Empties the buffer. It keeps the keys unless there are too many, because adding a key is ten times slower than
-   * looking one up.
-   */
-  #empty(): void {
-    if (this.#places.size <= this.#maxKeptKeys) {
-      this.#values.fill(0);
-      this.#counts.fill(0);
-      return;
-    }
+  #forgetKeys(): void {
     this.#places = new Map();
     this.#values = [];
     this.#counts = [];
+  }
+
+  #use(key: string): void {
+    this.#used.push(ownCopy(key));
+    this.bytes += sizeOfKey(key);
   }
 
   #addKey(key: string, value: Json): void {
@@ -144,7 +146,8 @@ class CombinedValues implements Groups {
     this.#values.push(keep(value));
     for (let i = 1; i < SLOTS_PER_KEY; i++) this.#values.push(0);
     this.#counts.push(1);
-    this.bytes += sizeOfKey(key) + sizeOf(value);
+    this.#use(key);
+    this.bytes += sizeOf(value);
   }
 
   /** Merges a key's values into one. */

@@ -1,9 +1,10 @@
-import { createReadStream, type ReadStream } from 'node:fs';
-import { open, stat } from 'node:fs/promises';
+import { closeSync, openSync, readSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { setImmediate } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
-import { writeStreamWhole } from '@lockstep/files';
+import { readStart, writeStreamWhole } from '@lockstep/files';
 import { decodeStream, encodingOf, UnreadableText } from '@lockstep/test-harness/decode';
 import { JobRefused, reasonOf, type InputFile, type InputOptions } from './job-spec.ts';
 
@@ -51,10 +52,11 @@ function undecodable(name: string, error: UnreadableText): JobRefused {
 
 /** Returns the file's own path if it isn't compressed. Otherwise unpacks it to `place`. */
 async function unpacked({ name, path }: InputFile, place: string): Promise<string> {
-  const isGzip = (await formatOf(path)) === 'gz';
+  const outer = await formatOf(path);
+  const isGzip = outer === 'gz';
   if (isGzip)
     await pipeline(piecesOf(path), createGunzip(), (bytes) => writeStreamWhole(place, bytes, SCRATCH));
-  const format = await formatOf(isGzip ? place : path);
+  const format = isGzip ? await formatOf(place) : outer;
   if (PACKED.has(format))
     throw new JobRefused(`${name} is a .${format} file, but jobs read only text and gzip: unpack it first.`);
   return isGzip ? place : path;
@@ -64,7 +66,7 @@ async function unpacked({ name, path }: InputFile, place: string): Promise<strin
 async function formatOf(path: string): Promise<string> {
   // Other commands import this package too, and shouldn't wait for the library to load.
   const { fileTypeFromBuffer } = await import('file-type');
-  return (await fileTypeFromBuffer(await startOf(path)))?.ext ?? '';
+  return (await fileTypeFromBuffer(readStart(path, START_BYTES)))?.ext ?? '';
 }
 
 /** Returns the file's own path if the workers can read it as it is. Otherwise converts it to `place`. */
@@ -77,7 +79,7 @@ async function inUtf8(
     decodeStream(piecesOf(path), { encoding, isLossy: replacesInvalid });
   // This also checks the whole file.
   const isMac = await hasOnlyReturns(text());
-  if (!isMac && encodingOf(await startOf(path), encoding) === 'utf-8') return path;
+  if (!isMac && encodingOf(readStart(path, START_BYTES), encoding) === 'utf-8') return path;
   await writeStreamWhole(place, isMac ? withLineFeeds(text()) : text(), SCRATCH);
   return place;
 }
@@ -96,16 +98,19 @@ async function* withLineFeeds(text: AsyncIterable<string>): AsyncGenerator<strin
   for await (const piece of text) yield piece.replaceAll('\r', '\n');
 }
 
-function piecesOf(path: string): ReadStream {
-  return createReadStream(path, { highWaterMark: PIECE_BYTES });
-}
-
-async function startOf(path: string): Promise<Buffer> {
-  const file = await open(path);
+/** Reads synchronously, because a stream for each of thousands of small files takes seconds. */
+async function* piecesOf(path: string): AsyncGenerator<Buffer, void> {
+  const file = openSync(path, 'r');
   try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(START_BYTES), 0, START_BYTES, 0);
-    return buffer.subarray(0, bytesRead);
+    for (;;) {
+      const piece = Buffer.allocUnsafe(PIECE_BYTES);
+      const length = readSync(file, piece);
+      if (length === 0) return;
+      yield piece.subarray(0, length);
+      // Ctrl-C must get a turn while a large file is read.
+      if (length === PIECE_BYTES) await setImmediate();
+    }
   } finally {
-    await file.close();
+    closeSync(file);
   }
 }

@@ -1,3 +1,4 @@
+import { fstatSync } from 'node:fs';
 import { link, mkdir, rm, stat } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -153,7 +154,9 @@ class DirectoryStore {
   }
 }
 
-async function readPart(handle: FileHandle, offset: number, length: number): Promise<Uint8Array> {
+async function readPart(handle: FileHandle, offset: number, most: number): Promise<Uint8Array> {
+  // A whole block for each small file would keep the garbage collector busy.
+  const length = Math.min(most, Math.max(0, fstatSync(handle.fd).size - offset));
   const bytes = new Uint8Array(length);
   let done = 0;
   while (done < length) {
