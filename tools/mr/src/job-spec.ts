@@ -44,7 +44,7 @@ function outputName({ inputs }: JobSpec): string {
 }
 
 /**
- * A worker that times out loses all its map output, so a job never ends if one record or one sort takes longer than
+ * A worker that times out loses all its map output, so a job can fail if one record or one sort takes longer than
  * this. The reference can wait that long, because it notices a crash as soon as the process has restarted. A student's
  * code may depend on the timeout for that, so it keeps the contract's default.
  */

@@ -15,6 +15,7 @@ import {
 import { checkLimit } from './limits.ts';
 import { toPlainText } from './plain-text.ts';
 import { buildApp, digestOf, findInputs, sampleLines } from './prepare.ts';
+import { Setbacks } from './setbacks.ts';
 import { Workspace, type Found } from './workspace.ts';
 
 /** The options of `runJob`. */
@@ -159,6 +160,9 @@ const DEATHS_PER_MACHINE = 4;
 /** It also fails after this many file errors for each process. */
 const FILE_ERRORS_PER_MACHINE = 3;
 
+/** It also fails after this many {@link Setbacks} for each process, unless crashes explain them. */
+const SETBACKS_PER_MACHINE = 2;
+
 /** A process that crashes at startup must not starve the others. */
 const RESTART_AFTER_MS = 100;
 
@@ -172,6 +176,8 @@ class JobRun {
   #deaths = 0;
   /** The number of file errors since then. */
   #fileErrors = 0;
+  readonly #setbacks = new Setbacks();
+  readonly #machineCount: number;
   #progress: JobProgress | undefined;
   #settle: (end: End) => void = () => undefined;
   #fail: (error: Error) => void = () => undefined;
@@ -181,6 +187,7 @@ class JobRun {
     this.#options = options;
     this.#workspace = workspace;
     const count = options.workers === 'sequential' ? 1 : options.workers + 1;
+    this.#machineCount = count;
     this.#machines = new Supervisor({
       program,
       restartAfterMs: RESTART_AFTER_MS,
@@ -195,6 +202,7 @@ class JobRun {
         }
       },
       ended: (id, ending) => {
+        this.#setbacks.count = 0;
         const hasTooManyCrashes = ++this.#deaths > DEATHS_PER_MACHINE * count;
         if (hasTooManyCrashes) this.#end('failed', `${id} keeps crashing: ${describeEnding(ending)}`);
         else options.events?.died?.(id, ending);
@@ -255,7 +263,13 @@ class JobRun {
     if (isFurther) this.#deaths = this.#fileErrors = 0;
     this.#options.events?.progress?.(progress);
     this.#tellProcesses();
+    this.#setbacks.note(progress);
     if (progress.state !== 'running') this.#end(progress.state, progress.failure);
+    else if (this.#setbacks.count > SETBACKS_PER_MACHINE * this.#machineCount)
+      this.#end(
+        'failed',
+        'the workers keep timing out and losing their output. If single records are that slow, use --sequential',
+      );
   }
 
   #tellProcesses(): void {

@@ -1,5 +1,8 @@
+import { buildReference, REPO_ROOT, toNodeModule } from '@lockstep/test-harness/runner';
 import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { labIn } from '../../../test-harness/runner/src/run/labs.ts';
 import { HeldCount } from './support/held-count.ts';
 import { JobFolder } from './support/job-folder.ts';
 
@@ -87,6 +90,23 @@ describe('a job', () => {
     const lines = folder.write('lines.txt', 'x\n'.repeat(20));
     await folder.run(app, [lines], { workers: 1, events: { died: (id) => died.push(id) } });
     expect([folder.lines(), died]).toEqual([['x 20'], []]);
+  });
+
+  it('fails if its workers keep timing out, instead of repeating their tasks for ever', async () => {
+    const app = folder.write(
+      'slow.ts',
+      `export const app = {
+        map() { Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 4000); },
+        reduce() {},
+      };`,
+    );
+    const inputs = ['a.txt', 'b.txt'].map((name) => folder.write(name, 'x\n'));
+    // Code from `--impl` gets the contract's timeout, which is shorter than these records.
+    const built = await buildReference(await labIn(join(REPO_ROOT, 'labs/mapreduce')));
+    if (!built.ok) throw new Error(built.message);
+    const code = toNodeModule(built.bundle);
+    const { end, failure } = await folder.run(app, inputs, { workers: 1, code });
+    expect([end, failure]).toEqual(['failed', expect.stringContaining('keep timing out')]);
   });
 
   it('fails if its workers keep exiting, and reports how they exited', async () => {
