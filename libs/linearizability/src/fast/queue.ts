@@ -23,13 +23,11 @@ interface Passage {
  * - A value is dequeued twice, before its enqueue, or without one.
  * - Two values are dequeued in the wrong order.
  * - A dequeue returns "empty", although the queue wasn't empty at any point during the dequeue.
- *
- * A pending dequeue could have taken any value. It is ignored, and the search must then confirm any violation.
  */
 export function decideQueue(operations: readonly QueueOperation[]): Decision | undefined {
   const passages = new Map<Scalar, Passage>();
   const dequeues: number[] = [];
-  let isUncertain = false;
+  const pending: number[] = [];
   for (let index = 0; index < operations.length; index += 1) {
     const operation = operations[index];
     if (operation === undefined) continue;
@@ -38,16 +36,15 @@ export function decideQueue(operations: readonly QueueOperation[]): Decision | u
       if (passages.has(input.value)) return undefined;
       passages.set(input.value, passageOf(index, operation));
     } else if (ret === undefined) {
-      isUncertain = true;
+      pending.push(index);
     } else if (output === undefined) {
       return undefined;
     } else {
       dequeues.push(index);
     }
   }
-  const suspects = violation(passages, dequeues, operations);
-  if (suspects === undefined) return { linearizable: true };
-  return isUncertain ? undefined : { linearizable: false, suspects };
+  const suspects = violation(passages, dequeues, pending, operations);
+  return suspects === undefined ? { linearizable: true } : { linearizable: false, suspects };
 }
 
 function passageOf(index: number, operation: QueueOperation): Passage {
@@ -64,6 +61,7 @@ function passageOf(index: number, operation: QueueOperation): Passage {
 function violation(
   passages: ReadonlyMap<Scalar, Passage>,
   dequeues: readonly number[],
+  pending: readonly number[],
   operations: readonly QueueOperation[],
 ): number[] | undefined {
   const empty: number[] = [];
@@ -86,7 +84,30 @@ function violation(
   const present = [...passages.values()].filter(
     ({ dequeue, enqueueReturn }) => dequeue !== NONE || enqueueReturn < Number.POSITIVE_INFINITY,
   );
+  assignPending(present, pending, operations);
   return overtaking(present) ?? falseEmpty(present, empty, operations);
+}
+
+/**
+ * Lets the pending dequeues take the values that no other dequeue returned. Taking a value never causes a violation,
+ * and a value that was enqueued earlier must be gone earlier. So the earliest dequeue takes the oldest value.
+ */
+function assignPending(
+  present: readonly Passage[],
+  pending: readonly number[],
+  operations: readonly QueueOperation[],
+): void {
+  const callOf = (index: number): number => operations[index]?.call ?? 0;
+  const byCall = pending.toSorted((a, b) => callOf(a) - callOf(b));
+  const left = present
+    .filter(({ dequeue }) => dequeue === NONE)
+    .sort((a, b) => a.enqueueReturn - b.enqueueReturn);
+  for (const [place, dequeue] of byCall.entries()) {
+    const passage = left[place];
+    if (passage === undefined) return;
+    passage.dequeue = dequeue;
+    passage.dequeueCall = callOf(dequeue);
+  }
 }
 
 /** Finds a value that was enqueued after another but dequeued before it. */
