@@ -1,5 +1,6 @@
 import { decideCounter } from '../fast/counter.ts';
 import type { TextModel } from '../model.ts';
+import { keyArgument } from '../shown-key.ts';
 import { unknownOperation, type Decoded, type Format, type RecordedOperation } from './format.ts';
 import type { CounterInput } from './operations.ts';
 
@@ -15,7 +16,7 @@ export const counter: TextModel<number, CounterInput, number> = {
   observes: (input) => input.op === 'read',
   decide: decideCounter,
   describe(input, output) {
-    const name = input.key === '' ? '' : `${input.key}, `;
+    const name = keyArgument(input.key);
     if (input.op === 'add') return `add(${name}${input.by})`;
     return `read(${input.key})${output === undefined ? '' : ` = ${output}`}`;
   },

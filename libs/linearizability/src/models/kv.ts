@@ -1,5 +1,6 @@
 import { decideKv } from '../fast/kv.ts';
 import type { TextModel, Operation } from '../model.ts';
+import { keyArgument } from '../shown-key.ts';
 import {
   hasShape,
   show,
@@ -60,11 +61,11 @@ function describe(input: KvInput, output: KvOutput | undefined): string {
     case 'get':
       return `get(${input.key})${output === undefined ? '' : ` = ${show(output)}`}`;
     case 'cas':
-      return `cas(${input.key}, ${show(input.from)}, ${show(input.to)})${
+      return `cas(${keyArgument(input.key)}${show(input.from)}, ${show(input.to)})${
         output === undefined ? '' : ` = ${output}`
       }`;
     default:
-      return `${input.op}(${input.key}, ${show(input.value)})`;
+      return `${input.op}(${keyArgument(input.key)}${show(input.value)})`;
   }
 }
 

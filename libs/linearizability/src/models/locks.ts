@@ -1,4 +1,5 @@
 import type { TextModel } from '../model.ts';
+import { keyArgument } from '../shown-key.ts';
 import { leaseConflict, mutexConflict } from './conflicts.ts';
 import { show, unknownOperation, type Decoded, type Format, type RecordedOperation } from './format.ts';
 import type { LeaseInput, LeaseOutput, MutexInput } from './operations.ts';
@@ -75,7 +76,7 @@ export const lease: TextModel<Lease, LeaseInput, LeaseOutput> = {
     (input.op === 'renew' && output !== false),
   describe: (input, output) => {
     if (input.op !== 'acquire')
-      return `${input.op}(${input.key}, ${input.token})${output === undefined ? '' : ` = ${show(output)}`}`;
+      return `${input.op}(${keyArgument(input.key)}${input.token})${output === undefined ? '' : ` = ${show(output)}`}`;
     return `acquire(${input.key})${typeof output === 'object' ? ` = ${show(output.token)}` : ''}`;
   },
 };

@@ -1,5 +1,6 @@
 import { decideQueue } from '../fast/queue.ts';
 import type { TextModel } from '../model.ts';
+import { keyArgument } from '../shown-key.ts';
 import { queueConflict } from './conflicts.ts';
 import {
   isScalar,
@@ -35,7 +36,7 @@ export const queue: TextModel<readonly Scalar[], QueueInput, QueueOutput> = {
   unwritten: unwrittenInQueue,
   conflict: queueConflict,
   describe(input, output) {
-    const name = input.key === '' ? '' : `${input.key}, `;
+    const name = keyArgument(input.key);
     if (input.op === 'enqueue') return `enqueue(${name}${show(input.value)})`;
     const result = typeof output === 'object' ? show(output.value) : output;
     return `dequeue(${input.key})${result === undefined ? '' : ` = ${result}`}`;

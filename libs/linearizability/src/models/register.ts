@@ -1,5 +1,6 @@
 import { decideRegister } from '../fast/register.ts';
 import type { TextModel } from '../model.ts';
+import { keyArgument } from '../shown-key.ts';
 import {
   hasShape,
   isScalar,
@@ -28,7 +29,7 @@ function step(state: Scalar, input: RegisterInput, output: RegisterOutput | unde
 }
 
 function describe(input: RegisterInput, output: RegisterOutput | undefined): string {
-  const name = input.key === '' ? '' : `${input.key}, `;
+  const name = keyArgument(input.key);
   switch (input.op) {
     case 'read':
       return `read(${input.key})${typeof output === 'object' ? ` = ${show(output.value)}` : ''}`;

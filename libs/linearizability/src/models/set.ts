@@ -1,5 +1,6 @@
 import { decideSet } from '../fast/set.ts';
 import type { TextModel } from '../model.ts';
+import { keyArgument } from '../shown-key.ts';
 import {
   isScalar,
   show,
@@ -26,7 +27,7 @@ export const set: TextModel<boolean, SetInput, boolean> = {
   decide: decideSet,
   unwritten: unwrittenInSet,
   describe: ({ op, key, element }, output) =>
-    `${op}(${key === '' ? '' : `${key}, `}${show(element)})${
+    `${op}(${keyArgument(key)}${show(element)})${
       op === 'contains' && output !== undefined ? ` = ${output}` : ''
     }`,
 };

@@ -1,5 +1,6 @@
 import { decideVersioned } from '../fast/versions.ts';
 import type { Model } from '../model.ts';
+import { keyArgument } from '../shown-key.ts';
 import {
   hasShape,
   show,
@@ -32,7 +33,7 @@ function step(
 function describe(input: VersionedInput, output: VersionedOutput | undefined): string | Sentence {
   if (input.op === 'put') {
     const result = output === undefined ? '' : ` = ${show(output)}`;
-    return `put(${input.key}, ${show(input.value)}, version ${input.version})${result}`;
+    return `put(${keyArgument(input.key)}${show(input.value)}, version ${input.version})${result}`;
   }
   return describeGet(input.key, typeof output === 'object' ? output : undefined);
 }
