@@ -24,6 +24,21 @@ export function judge<State, Input, Output>(
   return judgeByDecision(model, operations, steps) ?? judgeBySearch(model, operations, new Budget({ steps }));
 }
 
+/**
+ * Like {@link judge}, but each of the two searches gets `steps` steps. Use it for a variant of a history that `check`
+ * has decided, because either search may have done that.
+ */
+export function judgeAgain<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
+  steps: number,
+): Judgement {
+  const budget = new Budget({ steps: 2 * steps });
+  return (
+    judgeByDecision(model, operations, steps) ?? judgeBySearch(model, operations, budget, { turn: steps })
+  );
+}
+
 /** Runs the model's decision procedure. Returns `undefined` if it doesn't apply or runs out of steps. */
 export function judgeByDecision<State, Input, Output>(
   model: Model<State, Input, Output>,

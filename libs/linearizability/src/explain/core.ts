@@ -10,6 +10,8 @@ const STEPS_FOR_FREE = 10;
 /** The total budget, as a multiple of the steps per check. */
 const TOTAL_STEPS_FACTOR = 200;
 const MAX_CONFIGURATIONS = 30_000;
+/** Each check reads the whole history, even if it needs no steps. Together they may read this many operations. */
+const MAX_READ = 5_000_000;
 
 /** A minimal contradiction. */
 export interface Core {
@@ -50,6 +52,7 @@ class Minimizer<State, Input, Output> {
   readonly #steps: number;
   #isMinimal = true;
   #spent = 0;
+  #read = 0;
 
   constructor(
     model: Model<State, Input, Output>,
@@ -66,12 +69,10 @@ class Minimizer<State, Input, Output> {
    * in which the other operations may take effect any number of times. With `isThorough`, the exact check follows.
    */
   contradicts(indexes: readonly number[], isThorough: boolean): boolean {
+    if (this.#isExhausted) return false;
     const kept = new Set(indexes);
     const relaxed = relax(this.#model, this.#operations, kept);
-    if (this.#spent > this.#steps * TOTAL_STEPS_FACTOR) {
-      if (isThorough) this.#isMinimal = false;
-      return false;
-    }
+    this.#read += this.#operations.length;
     const decision = this.#model.decide?.(relaxed, this.#steps);
     if (decision !== undefined) return !decision.linearizable;
     this.#spent += this.#steps;
@@ -85,6 +86,10 @@ class Minimizer<State, Input, Output> {
     this.#spent += this.#steps;
     if (verdict === 'unknown') this.#isMinimal = false;
     return verdict === 'violated';
+  }
+
+  get #isExhausted(): boolean {
+    return this.#spent > this.#steps * TOTAL_STEPS_FACTOR || this.#read > MAX_READ;
   }
 
   /** The distinct inputs of all other operations. */
@@ -108,8 +113,12 @@ class Minimizer<State, Input, Output> {
       ...order.filter((index) => this.#isObserver(index)),
       ...order.filter((index) => !this.#isObserver(index)),
     ];
-    const indexes = minimize(all, (rest, size) => rest.length > 0 && this.contradicts(rest, size <= 1));
-    return { indexes, isMinimal: this.#isMinimal };
+    const indexes = minimize(
+      all,
+      (rest, size) => rest.length > 0 && this.contradicts(rest, size <= 1),
+      () => this.#isExhausted,
+    );
+    return { indexes, isMinimal: this.#isMinimal && !this.#isExhausted };
   }
 
   #callOf(index: number): number {

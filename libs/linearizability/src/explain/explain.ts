@@ -52,17 +52,19 @@ export function explain<State, Input, Output>(
   if (broken === undefined) return undefined;
   const { partition } = broken;
   const conflict = explainConflict(model, broken, options.msAt);
-  // Compute the core lazily. It can take seconds, and most callers don't need it if we found a conflict.
+  // Compute the core lazily. It can take seconds, and most callers don't need it after a conflict or a stale read.
   let found: Core | undefined;
   const core = (): Core => (found ??= coreOf(model, broken, options.stepsPerQuestion ?? STEPS_PER_QUESTION));
   const unwritten = conflict === undefined ? explainUnwritten(model, broken, options.msAt) : undefined;
-  const culprits = conflict?.pair ?? (unwritten === undefined ? core().indexes : [broken.failing]);
-  const operations = culprits.flatMap((index) => partition.operations[index] ?? []);
+  const culprits = (): readonly number[] =>
+    conflict?.pair ?? (unwritten === undefined ? core().indexes : [broken.failing]);
+  const operations = (): Operation<Input, Output>[] =>
+    culprits().flatMap((index) => partition.operations[index] ?? []);
   const plain = conflict?.phrase ?? unwritten;
   const failing = options.isBrief === true ? partition.operations[broken.failing] : undefined;
   const stale =
-    plain === undefined && failing !== undefined ? explainStale(model, broken, culprits, options) : undefined;
-  const phrase = plain ?? stale?.phrase ?? sentenceFor(model, operations, options.msAt, failing);
+    plain === undefined && failing !== undefined ? explainStale(model, broken, options) : undefined;
+  const phrase = plain ?? stale?.phrase ?? sentenceFor(model, operations(), options.msAt, failing);
   const inHistory = (index: number): number => partition.indexes[index] ?? 0;
   return {
     ...longestPrefix(broken, history),
@@ -73,7 +75,9 @@ export function explain<State, Input, Output>(
       return core().isMinimal;
     },
     hasConflict: conflict !== undefined,
-    culprits: culprits.map(inHistory),
+    get culprits() {
+      return culprits().map(inHistory);
+    },
     ...(stale === undefined ? {} : { missed: inHistory(stale.missed) }),
     sentence: String(phrase),
     phrase,
@@ -131,11 +135,10 @@ function explainConflict<State, Input, Output>(
 function explainStale<State, Input, Output>(
   model: Model<State, Input, Output>,
   broken: Broken<Input, Output>,
-  culprits: readonly number[],
   { stepsPerQuestion = STEPS_PER_QUESTION, verdict, msAt }: ExplainOptions,
 ): { readonly missed: number; readonly phrase: Sentence } | undefined {
   const steps = Math.max(stepsPerQuestion, 2 * (verdict?.steps ?? 0));
-  const missed = firstMissed(model, broken, culprits, steps) ?? -1;
+  const missed = firstMissed(model, broken, steps) ?? -1;
   const { [broken.failing]: stale, [missed]: other } = broken.partition.operations;
   if (stale === undefined || other === undefined) return undefined;
   const names = new Names(model, msAt);

@@ -53,7 +53,9 @@ class Growth<State, Input, Output> {
     for (const [index, operation] of operations.entries()) {
       if (isObserver(this.#model, operation)) continue;
       const kind = plainText(operation.input) ?? Symbol('equal to nothing else');
-      this.#kinds.set(kind, [...(this.#kinds.get(kind) ?? []), index]);
+      const indexes = this.#kinds.get(kind) ?? [];
+      indexes.push(index);
+      this.#kinds.set(kind, indexes);
     }
     const call = operations[seed]?.call ?? 0;
     this.#before = returnOrder(operations).filter((index) => {
@@ -81,11 +83,11 @@ class Growth<State, Input, Output> {
 
   /** Finds a minimal set of free inputs with which the kept operations are linearizable. */
   #needed(free: readonly unknown[]): readonly unknown[] {
-    return minimize(free, (rest) => {
-      if (this.#isSpent) return false;
+    const isEnough = (rest: readonly unknown[]): boolean => {
       const others = new Set(rest);
       return this.#contradicts(free.filter((kind) => !others.has(kind)));
-    });
+    };
+    return minimize(free, isEnough, () => this.#isSpent);
   }
 
   get #isSpent(): boolean {

@@ -1,5 +1,5 @@
 import { returnOf, type Model, type Operation } from '../model.ts';
-import { judge, type Judgement } from '../judge.ts';
+import { judgeAgain, type Judgement } from '../judge.ts';
 import { bisect } from './bisect.ts';
 
 /** The point at which a partition stops being linearizable. */
@@ -77,7 +77,7 @@ export function breakingPoint<State, Input, Output>(
   const returns = returnsOf(operations);
   let isEarliest = true;
   const breaks = (count: number): boolean => {
-    const { verdict } = judge(model, prefixOf(operations, returns, count).operations, steps);
+    const { verdict } = judgeAgain(model, prefixOf(operations, returns, count).operations, steps);
     // If the check is inconclusive, we report a later return, which is always safe.
     if (verdict === 'unknown') isEarliest = false;
     return verdict === 'violated';

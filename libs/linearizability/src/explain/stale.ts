@@ -1,4 +1,4 @@
-import { judge } from '../judge.ts';
+import { judgeAgain } from '../judge.ts';
 import { returnOf, type Model } from '../model.ts';
 import { bisect } from './bisect.ts';
 import type { Broken } from './broken.ts';
@@ -9,13 +9,10 @@ import { prefixOf, returnsOf } from './prefix.ts';
  * returns the first operation that it missed, as an index in the partition.
  *
  * We search for the fewest predecessors that it can't follow. The last of them is the one it missed.
- *
- * @param culprits a contradiction. Its first return is usually the last one that the stale operation saw.
  */
 export function firstMissed<State, Input, Output>(
   model: Model<State, Input, Output>,
-  { partition: { operations }, failing, isEarliest }: Broken<Input, Output>,
-  culprits: readonly number[],
+  { partition: { operations }, failing, isEarliest, suspects }: Broken<Input, Output>,
   steps: number,
 ): number | undefined {
   const stale = operations[failing];
@@ -27,7 +24,8 @@ export function firstMissed<State, Input, Output>(
     .map((index) => returnOf(operations[index] ?? stale))
     .filter((end) => end < stale.call);
   const verdictFrom = (count: number): string =>
-    judge(model, prefix.operations.with(place, { ...stale, call: ends[count] ?? stale.call }), steps).verdict;
+    judgeAgain(model, prefix.operations.with(place, { ...stale, call: ends[count] ?? stale.call }), steps)
+      .verdict;
   if (ends.length === 0 || verdictFrom(0) !== 'linearizable') return undefined;
   let isUnknown = false;
   const fails = (count: number): boolean => {
@@ -35,11 +33,12 @@ export function firstMissed<State, Input, Output>(
     isUnknown = verdict === 'unknown';
     return verdict !== 'linearizable';
   };
-  const firstReturn = culprits.reduce(
+  // The first suspect to return is usually the last operation that the stale one saw. Otherwise start at the end.
+  const lastSeen = suspects.reduce(
     (first, index) => Math.min(first, returns.places[index] ?? first),
-    Infinity,
+    ends.length,
   );
-  const fits = bisect(0, ends.length, fails, firstReturn + 1) - 1;
+  const fits = bisect(0, ends.length, fails, lastSeen + 1) - 1;
   if (isUnknown) return undefined;
   // If several operations returned at that moment, the times can't say which one was missed.
   return ends[fits - 1] === ends[fits] ? undefined : returns.order[fits];

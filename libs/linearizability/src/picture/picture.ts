@@ -79,7 +79,7 @@ function noteFor(total: number, drawn: number, explanation: Explanation | undefi
   if (explanation !== undefined) {
     const which = explanation.isEarliest
       ? 'The longest linearizable prefix has'
-      : 'A linearizable prefix has';
+      : 'The longest linearizable prefix has at most';
     parts.push(`${which} ${explanation.prefixLength} of ${total} operations.`);
     if (!explanation.hasConflict && !explanation.isMinimal)
       parts.push('The search hit a limit, so some of these operations may be unnecessary.');

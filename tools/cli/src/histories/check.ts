@@ -37,6 +37,8 @@ type History = readonly Operation<unknown, unknown>[];
 
 /** Limits the search to about a gigabyte of memory per key. Node allows that much by default. */
 const MAX_CONFIGURATIONS = 10_000_000;
+/** The terminal lists this many operations of a contradiction. */
+const MAX_LISTED = 30;
 /** An unknown outcome is never a pass. */
 const STATUS = { linearizable: EXIT.ok, violated: EXIT.failed, unknown: EXIT.unknown } as const;
 
@@ -191,8 +193,15 @@ function show(io: Io, found: Found, options: CheckOptions): void {
     );
   if (explanation !== undefined) {
     io.out(visibleText(said(io, explanation.phrase)));
-    const { failing, missed, culprits } = explanation;
-    for (const index of missed === undefined ? culprits : [failing, missed]) {
+    const { failing, missed } = explanation;
+    const cited = missed === undefined ? explanation.culprits : [failing, missed];
+    if (cited.length > MAX_LISTED)
+      io.out(
+        dim(
+          `  ${said(io, `Showing the last ${MAX_LISTED} of ${cited.length} operations. --json lists all.`)}`,
+        ),
+      );
+    for (const index of cited.slice(-MAX_LISTED)) {
       const operation = history[index];
       if (operation === undefined) continue;
       const { client, call, ret } = operation;
@@ -203,11 +212,16 @@ function show(io: Io, found: Found, options: CheckOptions): void {
     if (missed === undefined && !isMinimal(explanation))
       io.out(dim(said(io, 'The search hit a limit, so some of these operations may be unnecessary.')));
     for (const hint of hintsFor(found, explanation, options)) io.out(dim(said(io, hint)));
-    const { prefixLength } = explanation;
-    io.out(said(io, `The longest linearizable prefix has ${prefixLength} of ${history.length} operations.`));
+    io.out(said(io, describePrefix(explanation, history.length)));
   }
   const picture = pictureFor(options, verdict);
   if (picture !== undefined) io.out(said(io, `Picture: ${picture}`));
+}
+
+function describePrefix({ prefixLength, isEarliest }: Explanation, operations: number): string {
+  return isEarliest
+    ? `The longest linearizable prefix has ${prefixLength} of ${operations} operations.`
+    : `The longest linearizable prefix has at most ${prefixLength} of ${operations} operations.`;
 }
 
 /** Two conventions can make a correct register look broken. */
