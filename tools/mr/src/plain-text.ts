@@ -78,20 +78,22 @@ async function inUtf8(
   const text = (): AsyncIterable<string> =>
     decodeStream(piecesOf(path), { encoding, isLossy: replacesInvalid });
   // This also checks the whole file.
-  const isMac = await hasOnlyReturns(text());
-  if (!isMac && encodingOf(readStart(path, START_BYTES), encoding) === 'utf-8') return path;
+  const { isMac, isEmpty } = await survey(text());
+  // The workers would take a byte order mark without a text for a record.
+  if (!isMac && !isEmpty && encodingOf(readStart(path, START_BYTES), encoding) === 'utf-8') return path;
   await writeStreamWhole(place, isMac ? withLineFeeds(text()) : text(), SCRATCH);
   return place;
 }
 
 /** A spreadsheet on a Mac may end its lines with carriage returns alone. The workers would see a single line. */
-async function hasOnlyReturns(text: AsyncIterable<string>): Promise<boolean> {
-  let [hasReturn, hasLineFeed] = [false, false];
+async function survey(text: AsyncIterable<string>): Promise<{ isMac: boolean; isEmpty: boolean }> {
+  let [hasReturn, hasLineFeed, isEmpty] = [false, false, true];
   for await (const piece of text) {
+    isEmpty &&= piece === '';
     hasReturn ||= piece.includes('\r');
     hasLineFeed ||= piece.includes('\n');
   }
-  return hasReturn && !hasLineFeed;
+  return { isMac: hasReturn && !hasLineFeed, isEmpty };
 }
 
 async function* withLineFeeds(text: AsyncIterable<string>): AsyncGenerator<string> {

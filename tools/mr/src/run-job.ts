@@ -163,6 +163,11 @@ const FILE_ERRORS_PER_MACHINE = 3;
 /** It also fails after this many {@link Setbacks} for each process, unless crashes explain them. */
 const SETBACKS_PER_MACHINE = 2;
 
+/** And it fails once no worker has responded for this long. They are then stuck in a record that may never end. */
+const MAX_SILENCE_MS = 5 * 60_000;
+
+const USE_SEQUENTIAL = 'If single records are that slow, use --sequential in place of --workers';
+
 /** A process that crashes at startup must not starve the others. */
 const RESTART_AFTER_MS = 100;
 
@@ -178,6 +183,7 @@ class JobRun {
   #fileErrors = 0;
   readonly #setbacks = new Setbacks();
   readonly #machineCount: number;
+  #silence: NodeJS.Timeout | undefined;
   #progress: JobProgress | undefined;
   #settle: (end: End) => void = () => undefined;
   #fail: (error: Error) => void = () => undefined;
@@ -228,6 +234,7 @@ class JobRun {
     } finally {
       signal?.removeEventListener('abort', interrupt);
       await this.#machines.end();
+      clearTimeout(this.#silence);
     }
   }
 
@@ -263,13 +270,21 @@ class JobRun {
     if (isFurther) this.#deaths = this.#fileErrors = 0;
     this.#options.events?.progress?.(progress);
     this.#tellProcesses();
+    if (progress.state === 'running') this.#failIfStuck(progress);
+    else this.#end(progress.state, progress.failure);
+  }
+
+  #failIfStuck(progress: JobProgress): void {
     this.#setbacks.note(progress);
-    if (progress.state !== 'running') this.#end(progress.state, progress.failure);
-    else if (this.#setbacks.count > SETBACKS_PER_MACHINE * this.#machineCount)
-      this.#end(
-        'failed',
-        'the workers keep timing out and losing their output. If single records are that slow, use --sequential',
-      );
+    if (this.#setbacks.count > SETBACKS_PER_MACHINE * this.#machineCount)
+      this.#end('failed', `the workers keep timing out and losing their output. ${USE_SEQUENTIAL}`);
+    if (progress.workers === 0) {
+      const failure = `no worker has responded for five minutes. ${USE_SEQUENTIAL}`;
+      this.#silence ??= setTimeout(() => this.#end('failed', failure), MAX_SILENCE_MS);
+    } else {
+      clearTimeout(this.#silence);
+      this.#silence = undefined;
+    }
   }
 
   #tellProcesses(): void {

@@ -1,7 +1,8 @@
+import type { JobProgress } from '@lockstep/api';
 import { buildReference, REPO_ROOT, toNodeModule } from '@lockstep/test-harness/runner';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { labIn } from '../../../test-harness/runner/src/run/labs.ts';
 import { HeldCount } from './support/held-count.ts';
 import { JobFolder } from './support/job-folder.ts';
@@ -107,6 +108,20 @@ describe('a job', () => {
     const code = toNodeModule(built.bundle);
     const { end, failure } = await folder.run(app, inputs, { workers: 1, code });
     expect([end, failure]).toEqual(['failed', expect.stringContaining('keep timing out')]);
+  });
+
+  it('fails if no worker responds for minutes', async () => {
+    const app = folder.write(
+      'stuck.ts',
+      'export const app = { map() { Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0); }, reduce() {} };',
+    );
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+    onTestFinished(() => void vi.useRealTimers());
+    const progress = ({ workers, map }: JobProgress) => {
+      if (workers === 0 && map.attempts > 0) vi.advanceTimersByTime(5 * 60_000);
+    };
+    const { end, failure } = await folder.run(app, [text], { workers: 1, events: { progress } });
+    expect([end, failure]).toEqual(['failed', expect.stringContaining('no worker has responded')]);
   });
 
   it('fails if its workers keep exiting, and reports how they exited', async () => {

@@ -44,6 +44,11 @@ describe('the input of a job', () => {
     await expect(count('one\nPeña\n', WESTERN)).rejects.toThrow('line 2, could be UTF-8 or windows-1252');
   });
 
+  it('has no record if it is only a byte order mark', async () => {
+    const inputs = [folder.write('mark.txt', '\uFEFF'), folder.write('text.txt', 'x\n')];
+    expect(await folder.runHere('sort', inputs)).toEqual(['x']);
+  });
+
   it('is refused if it is UTF-16 without a mark, or a part of it is', async () => {
     const appended = Buffer.from('two\r\n', 'utf16le');
     await expect(count(appended)).rejects.toThrow(/line 1, has a NUL.*"--encoding utf-16le"/);
