@@ -1,5 +1,5 @@
 /* An error may come from another realm, as in Jest, so nothing here uses `instanceof`. */
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
 export const TOOLING =
@@ -8,7 +8,11 @@ const INSTALLED_HARNESS = /[\\/]node_modules[\\/](lockstep|chai|expect)[\\/]/;
 /** The harness in a clone, as URLs and as paths. They're whole, because a user's project may have a `libs/api` too. */
 const HARNESS_SOURCES: readonly string[] = ['test-harness/simulator', 'libs/api', 'tools/simulate']
   .map((folder) => new URL(`../../../${folder}/src/`, import.meta.url))
-  .flatMap((url) => [url.href, fileURLToPath(url), fileURLToPath(url).replaceAll('\\', '/')]);
+  .flatMap((url) => {
+    const path = fileURLToPath(url);
+    // Node escapes more characters of a path than a URL does, such as brackets.
+    return [url.href, pathToFileURL(path).href, path, path.replaceAll('\\', '/')];
+  });
 
 const ALWAYS_A_MISTAKE = /^(TypeError|ReferenceError|NotPlainData|AssertionError)\b/;
 /** People throw these on purpose too. */
