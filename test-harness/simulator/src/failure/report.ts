@@ -235,7 +235,9 @@ function sentencesIn(text: string): string[] {
 function asSentence(text: string): string {
   const begun = text.replace(/^(?:the|an?|at|after|all|each|no|none|only|it|its|one|two) /, capitalized);
   if (/[.?!…:。：]$|\. \([^()]*\)$|。（[^（）]*）$/.test(begun)) return begun;
-  return begun + (/\p{Script=Han}/u.test(begun) ? '。' : '.');
+  // An English sentence may quote Chinese data.
+  const ownWords = begun.replace(/"(?:[^"\\]|\\.)*"/g, '');
+  return begun + (/\p{Script=Han}/u.test(ownWords) ? '。' : '.');
 }
 
 function capitalized(word: string): string {
