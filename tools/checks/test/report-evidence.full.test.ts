@@ -50,7 +50,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     [
       'split-starts-mid-line',
       'A/word-count',
-      /only a part of line 26 of in\/0[^]*cut at byte 600\.\nA whole line/,
+      /only a part of line 26 of in\/0[^]*cut at byte 600\.\n.*at the input stage.*\nA whole line/,
     ],
     ['first-line-dropped', 'A/splits', /^No worker called map for line 9 of in\/1[^]*where its split starts/],
     ['no-heartbeats', 'A/job-count', /^n4 sent the coordinator nothing for a worker timeout/],

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { SECRETS, termSecretFile } from '../src/grading/class-secret.ts';
 import { readLock, writeLock } from '../src/grading/lock-file.ts';
-import { idleRaft, makeFolder, ROOT, writeFiles } from './run-cli.ts';
+import { idleRaft, lockstep, makeFolder, ROOT, writeFiles } from './run-cli.ts';
 import { cwd, run, useTerm } from './small-term.ts';
 
 useTerm();
@@ -115,8 +115,10 @@ test('one submission, our examples and a dry run generate nothing', async () => 
   const examples = ['async-loops', 'throws-on-start'].map((one) =>
     join(ROOT, 'examples/submissions/raft', one),
   );
+  // The clone's path may have spaces.
+  const args = ['grade', ...examples, '--config', 'grading.yaml', '--jobs', '1', '--assignment', 'two'];
   expect(await seedsOf(() => grade('one', 'work/raft'))).toEqual([graderSeed(0)]);
-  expect(await seedsOf(() => grade('two', examples.join(' ')))).toEqual([graderSeed(0)]);
+  expect(await seedsOf(() => lockstep(args, { cwd }))).toEqual([graderSeed(0)]);
   expect((await grade('one', 'class --dry-run')).status).toBe(0);
   expect(existsSync(join(cwd, SECRETS))).toBe(false);
 });

@@ -1,6 +1,6 @@
 import { LineIndex, parseFailure } from '@lockstep/test-harness/trace';
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { exampleFiles, PANICS } from '../../go/test/example-files.ts';
@@ -64,8 +64,10 @@ describe('a student who writes Go', () => {
     const cwd = makeFolder(repository({ 'isUpToDate &&': '(isUpToDate || r.me >= 0) &&' }));
     const lines = readFileSync(join(cwd, 'mit/src/raft1/raft.go'), 'utf8').split('\n');
     const call = lines.findIndex((line) => line.includes('.Call(')) + 1;
-    await lockstep(['test', 'raft', '--test', 'raft/B/rejoin', '--impl', 'mit', '--seed', '2'], { cwd });
-    const file = readFileSync(join(cwd, '.lockstep/failures/raft-B-rejoin-2.json'), 'utf8');
+    await lockstep(['test', 'raft', '--test', 'raft/B/rejoin', '--impl', 'mit', '--seeds', '30'], { cwd });
+    // The bug shows with about a fifth of the seeds. The reported run is the one with a page.
+    const [page = ''] = globSync('.lockstep/failures/*.html', { cwd });
+    const file = readFileSync(join(cwd, page.replace(/html$/, 'json')), 'utf8');
     const failure = parseFailure(file);
     const events = failure.trace?.events ?? [];
     const index = new LineIndex(failure.lines);

@@ -67,8 +67,11 @@ const settings = fc.constantFrom('raft', 'kv').chain((id) => {
   const ids = testsOf(findLab(labs, id))
     .filter(({ situations }) => Object.values(situations).every((rule) => rule === 'always'))
     .map((one) => one.id);
+  const paid = testsOf(findLab(labs, id)).flatMap((one) => (one.points > 0 ? one.id : []));
+  // Settings are refused if none of their tests has points.
+  const tests = fc.subarray(ids, { minLength: 1, maxLength: 8 });
   const lab = fc.record({
-    tests: fc.subarray(ids, { minLength: 1, maxLength: 8 }),
+    tests: tests.filter((some) => some.some((one) => paid.includes(one))),
     award: maybe(fc.subarray(ids)),
     weight: maybe(amount),
     parts: maybe(fc.record({ B: amount })),

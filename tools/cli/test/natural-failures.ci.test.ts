@@ -34,7 +34,9 @@ test.each<[name: string, clue: RegExp, marked: number[]]>([
       cwd,
     });
     const run = JSON.parse(readFileSync(join(cwd, 'run.json'), 'utf8'));
-    const args = ['test', run.lab, '--impl', 'impl', '--test', run.test, '--seed', String(run.seed)];
+    // The sample names a test that is now in part D.
+    const id = run.test.replace('paxos/C/lost-writes', 'paxos/D/lost-writes');
+    const args = ['test', run.lab, '--impl', 'impl', '--test', id, '--seed', String(run.seed)];
     const { out } = await lockstep(args, { cwd });
     expect(out.replace(/\s+/g, ' ')).toMatch(clue);
     expect([...out.matchAll(/^ +> +(\d+) /gm)].map(([, line]) => Number(line))).toEqual(marked);
