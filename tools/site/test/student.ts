@@ -111,13 +111,20 @@ export async function chord({ page }: Tab, held: 'Control' | 'Meta' | 'Alt', key
   await page.keyboard.up(held);
 }
 
+/** Inserts a text in one piece. In Firefox, Puppeteer can only do that for one character, with this same call. */
+async function insert({ page }: Tab, text: string): Promise<void> {
+  if (/firefox/i.test(await page.browser().version()))
+    await page.evaluate(`document.execCommand('insertText', false, ${JSON.stringify(text)})`);
+  else await page.keyboard.sendCharacter(text);
+}
+
 /** Selects a text with the editor's search. */
 export async function find(tab: Tab, path: string, text: string): Promise<void> {
   await tab.click(path, '//*[contains(@class, "file-tabs")]');
   await tab.page.waitForSelector(`.cm-content[aria-label="${path}"]:focus`);
   await chord(tab, 'Control', 'f');
   await tab.page.waitForSelector('.cm-search input:focus');
-  await tab.page.keyboard.sendCharacter(text);
+  await insert(tab, text);
   // The search field reads its text when a key goes up.
   for (const key of ['End', 'Enter', 'Escape'] as const) await tab.page.keyboard.press(key);
 }
@@ -126,7 +133,7 @@ export async function find(tab: Tab, path: string, text: string): Promise<void> 
 export async function write(tab: Tab, edits: readonly Edit[]): Promise<void> {
   for (const [path, old, text] of edits) {
     await find(tab, path, old);
-    await tab.page.keyboard.sendCharacter(text);
+    await insert(tab, text);
   }
 }
 
@@ -150,12 +157,12 @@ export async function passWithOurCode(tab: Tab): Promise<void> {
   await testStep(tab);
 }
 
-/** Types at the start of the open file, in one piece. Only Chromium can do that. */
+/** Types at the start of the open file, in one piece. */
 export async function typeAtStart(tab: Tab, text: string): Promise<void> {
   await tab.page.bringToFront();
   await tab.page.locator('.cm-content[aria-label]').click();
   await chord(tab, 'Control', 'Home');
-  await tab.page.keyboard.sendCharacter(text);
+  await insert(tab, text);
 }
 
 /** Answers the questions of "New file" with these names, and returns the questions. */
