@@ -123,7 +123,8 @@ test('counts', async (cluster) => {
 `;
 
 async function write(tab: Tab, text: string): Promise<void> {
-  await tab.page.click('.cm-content');
+  // A new file's editor appears after its tab, and a locator waits for it.
+  await tab.page.locator('.cm-content').click();
   await tab.control('a');
   await tab.page.keyboard.sendCharacter(text);
 }
