@@ -99,7 +99,9 @@ test('the sharding stop of release 1.7.0 keeps its link and its tick, and its co
   await earlier.read(`for (const [key, value] of Object.entries(${JSON.stringify(saved)}))
     localStorage['lockstep/2/%2Fcourse%2F2027%2F/' + key] = JSON.stringify(value);`);
   const tab = await openLab('#/short-course/shardkv/step-2');
-  await tab.text('.cm-content[aria-label="group.ts"]', 'execute(command');
+  // A finished step doesn't jump to the place of its work.
+  await tab.click('group.ts', '//*[contains(@class, "file-tabs")]');
+  await tab.text('.cm-content[aria-label="group.ts"]', 'NO_GROUP');
   await tab.page.reload();
   await tab.click('Short course');
   await tab.text('.stops a[href*=shardkv]', '✓');
