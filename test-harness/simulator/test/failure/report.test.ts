@@ -3,7 +3,7 @@ import { describeFailure } from '../../src/failure/report.ts';
 
 const summaryOf = (message: string) =>
   describeFailure({
-    verdict: { status: 'fail', kind: 'safety', property: 'right input', message, atMs: 1 },
+    verdict: { kind: 'safety', property: 'right input', message, atMs: 1 },
     seed: '1',
   }).summary;
 
