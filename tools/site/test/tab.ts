@@ -10,6 +10,16 @@ import { serveSite } from '../src/index.ts';
 /** A page that takes this long is stuck, even on a busy machine. Set LOCKSTEP_PATIENCE to see a failure sooner. */
 export const PATIENCE_MS = Number(process.env['LOCKSTEP_PATIENCE'] ?? 600_000);
 
+/** A script that sets the page's `isOpened` once uploaded files are in the workspace. */
+export const WATCH_FOR_UPLOAD = `{
+  const { saveAll } = Object.getPrototypeOf(lockstepWorkspaces);
+  lockstepWorkspaces.saveAll = (all, cause) => {
+    saveAll.call(lockstepWorkspaces, all, cause);
+    window.isOpened ||= cause === 'opened';
+  };
+  window.isOpened = false;
+}`;
+
 /** Runs the command line in a folder. */
 export function lockstep(cwd: string, ...args: string[]): Promise<{ status: unknown; out: string }> {
   const binary = join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs');
@@ -98,14 +108,7 @@ export class Tab {
   /** Opens files from the disk in a lab's page. */
   async upload(...paths: string[]): Promise<void> {
     await this.text('.cm-content');
-    await this.page.evaluate(`{
-      const { saveAll } = Object.getPrototypeOf(lockstepWorkspaces);
-      window.isOpened = false;
-      lockstepWorkspaces.saveAll = (all, cause) => {
-        saveAll.call(lockstepWorkspaces, all, cause);
-        window.isOpened ||= cause === 'opened';
-      };
-    }`);
+    await this.page.evaluate(WATCH_FOR_UPLOAD);
     await (await this.page.waitForSelector('input[accept*=zip]'))?.uploadFile(...paths);
     await this.until('isOpened');
     await this.page.evaluate('lockstepWorkspaces.sync()');

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { vi } from 'vitest';
 import { findBrowser } from '../../viewer/test/browser.ts';
-import { PATIENCE_MS } from './tab.ts';
+import { PATIENCE_MS, WATCH_FOR_UPLOAD } from './tab.ts';
 
 const POLLING = { timeout: PATIENCE_MS, interval: 200 };
 
@@ -72,11 +72,13 @@ export class WebKit {
 
   /** Opens files from the disk in a lab's page. */
   async upload(paths: readonly string[]): Promise<void> {
-    const before = await this.text('.cm-content');
+    await this.text('.cm-content');
+    await this.evaluate(WATCH_FOR_UPLOAD);
     await this.send(`element/${await this.#find('//input[contains(@accept, "zip")]')}/value`, {
       text: paths.join('\n'),
     });
-    await vi.waitUntil(async () => (await this.text('.cm-content')) !== before, POLLING);
+    await vi.waitUntil(() => this.evaluate('isOpened'), POLLING);
+    await this.evaluate('lockstepWorkspaces.sync()');
   }
 
   async #find(value: string): Promise<string> {
