@@ -2,23 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { logsOfBody } from '../run/echo.ts';
 
 describe('the language of a submission', () => {
-  it('is ES2023', async () => {
-    const later = [
-      `Object.groupBy`,
-      `Promise.withResolvers`,
-      `Array.fromAsync`,
-      `new Set().union`,
-      `[].values().map`,
-      `new Map().getOrInsert`,
-      `(globalThis as any).Iterator`,
-      `(globalThis as any).Temporal`,
-    ];
-    const kept = [`[].toSorted`, `[].findLast`, `'a'.at`, `Object.hasOwn`, `[].values()[Symbol.iterator]`];
-    const kinds = [...later, ...kept].map(
-      (value) => `typeof (${value.replace(/^(\w+|.*\))\./, '($1 as any).')})`,
-    );
-    const [line] = await logsOfBody(`console.log([${kinds.join(', ')}].join(' '));`);
-    expect(line).toBe([...later.map(() => 'undefined'), ...kept.map(() => 'function')].join(' '));
+  it("has Node 26's built-ins", async () => {
+    const [line] = await logsOfBody(`
+      const odd = new Set([1, 2, 3].values().filter((n) => n % 2 === 1));
+      console.log(odd.union(new Set([5])).size);`);
+    expect(line).toBe('3');
   });
 
   it('computes a power with our own function, written as an operator or as a call', async () => {
