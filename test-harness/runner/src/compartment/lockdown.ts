@@ -69,7 +69,7 @@ function enableOverrides(): void {
     ({ prototype }) => prototype,
   );
   for (const prototype of [...unwatched, typedArray as object]) enable(prototype, ['constructor']);
-  const watched = [Array, Promise, RegExp, Uint8Array].map(({ prototype }): object => prototype);
+  const watched = [Array, Iterator, Promise, RegExp, Uint8Array].map(({ prototype }): object => prototype);
   for (const prototype of [...unwatched, ...watched, typedArray, ...generators])
     enableMethods(prototype as object);
 }
