@@ -6,7 +6,7 @@
  * unrelated bugs too. So we go by the record: the pause split some work, the server's state changed in between, and
  * the failure points at that work.
  */
-import { groupBy, LineIndex, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
+import { LineIndex, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
 import type { Explainer, Fact, FailedRun, Finding, Sent } from '@lockstep/test-harness/explain';
 import type { Lab, Observation, Occurrence } from '@lockstep/test-harness/suite';
 import { say } from '../run/words.ts';
@@ -105,7 +105,7 @@ function pauseBehind(
   findings: readonly Finding[],
 ): Pause | undefined {
   const cited = new Set(citedMoments(run, findings).map(keyOf));
-  const factsByMoment = new Map(groupBy(run.facts, keyOf).map((facts) => [keyOf(facts[0]), facts]));
+  const factsByMoment = Map.groupBy(run.facts, keyOf);
   return pauses.findLast((pause) => {
     // A call that never returns leaves nothing for a finding to cite.
     const neverReturned = pause.isPending === true && run.endMs - pause.atMs >= PENDING_MS;

@@ -5,14 +5,7 @@
  * - For a wrong key, we go back through Reduce, the intermediate files and Map: `explain/keys.ts`.
  * - For a job that never ends, we look for the task that was never finished: `explain/tasks.ts`.
  */
-import {
-  contains,
-  factsOf,
-  groupBy,
-  leadOf,
-  observationsOf,
-  outcomesOf,
-} from '@lockstep/test-harness/explain';
+import { contains, factsOf, leadOf, observationsOf, outcomesOf } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Sent } from '@lockstep/test-harness/explain';
 import { CLOSED } from './calls.ts';
 import {
@@ -120,8 +113,8 @@ function lastFileOperations(run: Run): Finding {
 /** Shows the first two calls for the input or key that was processed most often, each with its assignment. */
 function mostRepeatedWork(run: Run): Finding {
   const calls = deedsOf(run).filter(isMapOrReduce);
-  const bySubject = groupBy(calls, ({ seen }) => seen.subject);
-  const [mostRepeated = []] = bySubject.sort((a, b) => b.length - a.length);
+  const bySubject = Map.groupBy(calls, ({ seen }) => seen.subject);
+  const [mostRepeated = []] = [...bySubject.values()].sort((a, b) => b.length - a.length);
   const firstTwo = mostRepeated.slice(0, 2);
   return { evidence: firstTwo.flatMap((call) => [callBefore(run, call), deedRow(call)]) };
 }

@@ -5,7 +5,6 @@
 import {
   explainAnomaly,
   findAnomaly,
-  groupBy,
   hasString,
   leadOf,
   namedOperations,
@@ -83,7 +82,7 @@ export function findUnbegun(run: ShardRun, nodes: readonly string[]): ReturnType
       if (kind === 'returned') configsAtFirstAnswer ??= run.configs.size;
     },
     find(ended) {
-      const groups = groupBy(nodes.filter(isInShardGroup), groupOf);
+      const groups = [...Map.groupBy(nodes.filter(isInShardGroup), groupOf).values()];
       // From 2025 on, the controller moves the shards, and groups never call each other.
       const needsHandover = !run.year.hasVersions && hasShardMoved(run, configsAtFirstAnswer);
       if (needsHandover && !ended.crosses(groups))

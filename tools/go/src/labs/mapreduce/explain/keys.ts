@@ -2,7 +2,7 @@
  * Goes back from a wrong key of the output. Say that "the" has the count 7 instead of 9. If Reduce got nine values, the
  * output file is at fault. If it got seven, we look at the intermediate files into which Map's values were written.
  */
-import { groupBy, observationsOf } from '@lockstep/test-harness/explain';
+import { observationsOf } from '@lockstep/test-harness/explain';
 import type { Finding } from '@lockstep/test-harness/explain';
 import { quoted, type WrongKey } from '../steps.ts';
 import { say } from '../words.ts';
@@ -97,10 +97,11 @@ function filesWithKey(run: Run, key: string): KeyFile[] {
   const word = new RegExp(`(?<![A-Za-z])${key}(?![A-Za-z])`);
   const files: KeyFile[] = [];
   // A buffer may end in the middle of the key, so we join what one task wrote to one file.
-  for (const writes of groupBy(observationsOf(run, 'written'), ({ seen }) => `${seen.file} ${seen.task}`)) {
+  const byWriter = Map.groupBy(observationsOf(run, 'written'), ({ seen }) => `${seen.file} ${seen.task}`);
+  for (const writes of byWriter.values()) {
     const contents = writes.map(({ seen }) => seen.data).join('');
-    if (!word.test(contents)) continue;
     const [first] = writes;
+    if (first === undefined || !word.test(contents)) continue;
     const { file, task } = first.seen;
     const rename = deeds.find(({ seen, atMs }) => atMs >= first.atMs && seen.path === file && seen.to);
     files.push({ task: deeds[task]?.seen, path: rename?.seen.to ?? file });
@@ -159,7 +160,7 @@ function hasReducePhaseBegun(run: Run, intermediatePath: string | undefined): bo
 function duplicateInput(run: Run, { lead, reduce, mapFiles }: KeyTrail): Finding | undefined {
   const { count, expected } = countsOf(lead, reduce);
   if (reduce === undefined || count <= expected) return undefined;
-  for (const sameInput of groupBy(mapFiles, ({ task }) => task?.subject)) {
+  for (const sameInput of Map.groupBy(mapFiles, ({ task }) => task?.subject).values()) {
     const finding = readTwice(run, pathsOf(sameInput), reduce);
     if (finding !== undefined) return finding;
   }

@@ -2,7 +2,7 @@
  * Finds a task that was never finished. The usual case: the test kills a worker in the middle of a map, and the
  * coordinator never gives that task to another worker (MapReduce §3.3).
  */
-import { factsOf, groupBy, quote, quoteBriefly } from '@lockstep/test-harness/explain';
+import { factsOf, quote, quoteBriefly } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Sent } from '@lockstep/test-harness/explain';
 import { quoted } from '../steps.ts';
 import { say } from '../words.ts';
@@ -73,9 +73,9 @@ export function stuckTask(run: Run): Finding[] {
 /** Returns the answered requests for tasks, oldest first. */
 function assignmentsOf(run: Run): Assignment[] {
   const deeds = deedsOf(run);
-  const byMachine = groupBy(taskRequests(run), ({ node }) => node);
-  const assignments = byMachine.flatMap((requests) => {
-    const machineDeeds = deeds.filter(({ node }) => node === requests[0].node);
+  const byMachine = Map.groupBy(taskRequests(run), ({ node }) => node);
+  const assignments = [...byMachine].flatMap(([machine, requests]) => {
+    const machineDeeds = deeds.filter(({ node }) => node === machine);
     return splitByRequest(machineDeeds, requests);
   });
   const answered = assignments.filter(({ call }) => call.reply !== undefined);
@@ -85,8 +85,8 @@ function assignmentsOf(run: Run): Assignment[] {
 /** Methods can have any name. Unlike a ping or a report, a request for a task gets many different replies. */
 function taskRequests(run: Run): Sent[] {
   const countReplies = (calls: readonly Sent[]): number => new Set(calls.map(replyOf)).size;
-  const byMethod = groupBy(factsOf(run, 'sent'), ({ method }) => method);
-  const [requests = []] = byMethod.sort((a, b) => countReplies(b) - countReplies(a));
+  const byMethod = Map.groupBy(factsOf(run, 'sent'), ({ method }) => method);
+  const [requests = []] = [...byMethod.values()].sort((a, b) => countReplies(b) - countReplies(a));
   return requests;
 }
 
@@ -109,9 +109,10 @@ function splitByRequest(machineDeeds: readonly Deed[], requests: readonly Sent[]
 /** Returns the last assignment for each reply that names a task, newest first. */
 function lastOfEachTask(assignments: readonly Assignment[]): Assignment[] {
   const lasts: Assignment[] = [];
-  for (const sameReply of groupBy(assignments, ({ reply }) => reply)) {
+  for (const sameReply of Map.groupBy(assignments, ({ reply }) => reply).values()) {
     // A worker with several goroutines may also work after a reply that tells it to wait, but rarely after the first.
-    const isTask = sameReply[0].deeds.length > 0 && sameReply.some(({ work }) => work !== undefined);
+    const actedOnFirst = sameReply[0]?.deeds.length !== 0;
+    const isTask = actedOnFirst && sameReply.some(({ work }) => work !== undefined);
     if (isTask) lasts.push(...sameReply.slice(-1));
   }
   return lasts.sort((a, b) => b.call.atMs - a.call.atMs);
