@@ -123,6 +123,22 @@ export class SimPromise {
     return promise;
   }
 
+  static withResolvers(): Capability {
+    if (!isObject(this)) throw new TypeError('Promise.withResolvers called on non-object');
+    return capabilityOf(this);
+  }
+
+  static try(callback: (...args: unknown[]) => unknown, ...args: unknown[]): SimPromise {
+    if (!isObject(this)) throw new TypeError('Promise.try called on non-object');
+    const { promise, resolve, reject } = capabilityOf(this);
+    try {
+      resolve(callback(...args));
+    } catch (error) {
+      reject(error);
+    }
+    return promise;
+  }
+
   static all(items: Iterable<unknown>): SimPromise {
     return combine(this, 'all', items, ({ resolve, reject }) => ({
       watch: (promise, keep) => promise.then(keep, reject),

@@ -27,6 +27,19 @@ const { program } = fc.letrec<{ program: Program }>((tie) => {
           (P, log) =>
             P.resolve(inner(P, log)),
       ),
+      one.map((inner): Program => (P, log) => {
+        const { promise, resolve } = P.withResolvers();
+        resolve(inner(P, log));
+        return promise;
+      }),
+      fc.tuple(one, value).map(
+        ([inner, n]): Program =>
+          (P, log) =>
+            P.try((given) => {
+              if (given % 3 === 0) throw new Error(`${given}`);
+              return inner(P, log);
+            }, n),
+      ),
       value.map(
         (n): Program =>
           (P, log) =>
@@ -78,7 +91,7 @@ test('handlers run in the same order, with the same values, as with the native P
     { seed: 1, numRuns: 300 },
   ));
 
-test.each(['resolve', 'reject', 'all', 'allSettled', 'any', 'race'] as const)(
+test.each(['resolve', 'reject', 'all', 'allSettled', 'any', 'race', 'try', 'withResolvers'] as const)(
   'Promise.%s throws the same error as the native one if it is passed as a callback',
   (name) => {
     const errorOf = (P: PromiseConstructor): unknown => {
