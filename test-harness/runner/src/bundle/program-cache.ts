@@ -32,7 +32,7 @@ export interface Program {
 }
 
 /** Raise this number when {@link build} makes something else from the same sources, or caches would hide that. */
-const BUILD_VERSION = 3;
+const BUILD_VERSION = 4;
 
 /**
  * Returns the path of the program's bundle, and builds it unless the cache is up to date. Safe to call from several
@@ -164,7 +164,7 @@ export function optionsFor(program: Program): BuildOptions & { write: false; met
 const FOR_BROWSERS = {
   platform: 'browser',
   format: 'iife',
-  target: 'es2022',
+  target: ['chrome130', 'firefox140', 'safari18'],
   minify: true,
   legalComments: 'none',
   define: { 'process.env.NODE_ENV': '"production"' },

@@ -1,4 +1,5 @@
 /* The compiler's worker. It parses code and never runs it, so it needs no sandbox. */
+import '../polyfills.ts';
 import { serve } from '../channel.ts';
 import type { Types } from '../formats.ts';
 import { compile, compileTests } from './compile.ts';

@@ -1,3 +1,4 @@
+import '../polyfills.ts';
 import { render, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';

@@ -2,6 +2,7 @@
  * This program runs in the frame that shows a run. The run comes from the code under test, so this frame is sandboxed
  * too.
  */
+import '@lockstep/viewer/page/polyfills';
 import { pack } from '@lockstep/viewer/columns';
 import { mount, type Editor, type SourcePlace, type Viewer } from '@lockstep/viewer/mount';
 import type { RunView } from '@lockstep/viewer/run-view';

@@ -2,6 +2,7 @@
  * Sets up a worker so that nodes can run in it. They get the same globals as in the grader and our own Promise, but
  * no browser APIs. Import this module first, so that all other modules see these changes.
  */
+import './built-ins.ts';
 import '@lockstep/runner/language';
 import { localeCompare } from '@lockstep/runner/browser';
 import { SimPromise } from '@lockstep/simulator/browser';

@@ -1,3 +1,4 @@
+import './polyfills.ts';
 import type { PackedRun } from '../columns.ts';
 import type { Overrides, Rerunner } from '../what-if.ts';
 import { mount } from './mount.tsx';
