@@ -72,10 +72,10 @@ async function unpack(name: string): Promise<string> {
   return cwd;
 }
 
-test('the samples cover the first release and 1.9.0', () => {
+test('the samples cover the first release, 1.9.0 and 2.0.0', () => {
   const names = SAMPLES.map(([name]) => name).join();
-  for (const name of ['cd46579-raft', '1.9.0-raft.tgz', '1.9.0-go-raft', 'released-class', 'released-work'])
-    expect(names).toContain(name);
+  const releases = ['cd46579-raft', '1.9.0-raft.tgz', '1.9.0-go-raft', '2.0.0-raft.tgz'];
+  for (const name of [...releases, 'released-class', 'released-work']) expect(names).toContain(name);
 });
 
 describe.each(SAMPLES)('the stored failure %s', (_, text) => {
@@ -118,6 +118,7 @@ test.each([
   ['56dda278-go-shardkv-2025', 'read the value of a rejected write'],
   ['1.9.0-raft-bound', 'seed 1: too many calls'],
   ['1.9.0-go-raft', 'voted for both'],
+  ['2.0.0-raft', 'n2 voted for both n1 and n3 in term 1'],
 ])('the record of %s says "%s"', async (name, words) => {
   const { terminal, page } = await open(sample(name));
   expect(terminal).toContain(words);
@@ -128,6 +129,7 @@ test.each([
   ['5d3e282a-raft-film', 'its pictures', '"frames":[{'],
   ['dc8a5375-raft-lines', 'its code', 'if (term === this.currentTerm) return;'],
   ['758fe48d4-kv-lines', 'its code', 'entries.set(key, { value: newValue, version });'],
+  ['2.0.0-raft', 'its code', 'return { term: this.currentTerm, voteGranted };'],
 ])('the page of %s has %s', async (name, _, data) => {
   expect((await open(sample(name))).page).toContain(data);
 });
@@ -195,6 +197,25 @@ describe('a failure of 1.9.0 whose code is still there', () => {
     appendFileSync(join(cwd, 'mine/raft.ts'), 'const = ;\n');
     const { status, out } = await lockstep(['replay', file], { cwd });
     expect([status, out]).toEqual([4, expect.stringContaining(STORED)]);
+  });
+});
+
+// `lockstep test raft --impl mine --test A/two-candidates --seed 1` wrote it. That Raft doesn't record its votes.
+describe('a failure of 2.0.0', () => {
+  const file = '.lockstep/failures/raft-A-two-candidates-1.json';
+
+  test('fails again on its code, which counts as unchanged', async () => {
+    const { status, out, err } = await lockstep(['replay', file], { cwd: await unpack('2.0.0-raft.tgz') });
+    expect([status, out]).toEqual([1, expect.stringContaining('n2 voted for both n1 and n3 in term 1')]);
+    expect(err).not.toContain('The code has changed');
+  });
+
+  test('fails on the program that 2.0.0 compiled, after the student has fixed the code', async () => {
+    const cwd = await unpack('2.0.0-raft.tgz');
+    cpSync(join(ROOT, 'tools/grader/test/fixtures/handed-in/okhan'), join(cwd, 'mine'), { recursive: true });
+    const { status, out } = await lockstep(['replay', file, '--recorded', '--rerun'], { cwd });
+    expect([status, out]).toEqual([1, expect.stringContaining('seed 1: conflicting leaders')]);
+    expect(out).not.toContain(STORED);
   });
 });
 
