@@ -45,7 +45,7 @@ class UnfinishedFile {
   }
 
   /** Removes the file, unless it was finished. */
-  discard(): void {
+  [Symbol.dispose](): void {
     this.#close();
     this.#file.removeCallback();
   }
@@ -57,27 +57,22 @@ class UnfinishedFile {
   }
 }
 
-function finishWith(file: UnfinishedFile, contents: string | Uint8Array): void {
-  try {
-    file.add(contents);
-    file.finish();
-  } finally {
-    file.discard();
-  }
-}
-
 /**
  * Writes a file, and creates its folders. A link at that path is replaced and not followed, because a submission
  * could have put it there.
  */
 export function writeWhole(path: string, contents: string | Uint8Array, options: WriteOptions = {}): void {
-  finishWith(new UnfinishedFile(path, options), contents);
+  using file = new UnfinishedFile(path, options);
+  file.add(contents);
+  file.finish();
 }
 
 /** Copies a file that fits into memory. A new copy gets the original's permissions, so a program stays executable. */
 export function copyWhole(from: string, to: string, options: WriteOptions = {}): void {
   const contents = readFileSync(from);
-  finishWith(new UnfinishedFile(to, options, statSync(from).mode & 0o777), contents);
+  using file = new UnfinishedFile(to, options, statSync(from).mode & 0o777);
+  file.add(contents);
+  file.finish();
 }
 
 /** Like {@link writeWhole}, for contents that arrive in pieces. If their source throws, the target stays as it was. */
@@ -86,13 +81,9 @@ export async function writeStreamWhole(
   pieces: AsyncIterable<string | Uint8Array> | Iterable<string | Uint8Array>,
   options: WriteOptions = {},
 ): Promise<void> {
-  const file = new UnfinishedFile(path, options);
-  try {
-    for await (const piece of pieces) file.add(piece);
-    file.finish();
-  } finally {
-    file.discard();
-  }
+  using file = new UnfinishedFile(path, options);
+  for await (const piece of pieces) file.add(piece);
+  file.finish();
 }
 
 /** Adds text to a journal. This can't be atomic, so the journal's reader must ignore a torn last entry. */

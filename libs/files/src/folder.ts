@@ -16,14 +16,10 @@ const OLD = '.old';
 
 /** Writes a folder. `fill` gets an empty folder in another place, and writes the files into it. */
 export function writeFolder(path: string, fill: (folder: string) => void, options: FolderOptions = {}): void {
-  const stage = tmp.dirSync({ ...beside(path, options), unsafeCleanup: true });
-  try {
-    const folder = emptyFolder(stage.name, options);
-    fill(folder);
-    finish(folder, path, options);
-  } finally {
-    stage.removeCallback();
-  }
+  using stage = stageBeside(path, options);
+  const folder = emptyFolder(stage.name, options);
+  fill(folder);
+  finish(folder, path, options);
 }
 
 /** Like {@link writeFolder}, for a `fill` that has to wait. */
@@ -32,14 +28,15 @@ export async function writeFolderAsync(
   fill: (folder: string) => Promise<void>,
   options: FolderOptions = {},
 ): Promise<void> {
-  const stage = tmp.dirSync({ ...beside(path, options), unsafeCleanup: true });
-  try {
-    const folder = emptyFolder(stage.name, options);
-    await fill(folder);
-    finish(folder, path, options);
-  } finally {
-    stage.removeCallback();
-  }
+  using stage = stageBeside(path, options);
+  const folder = emptyFolder(stage.name, options);
+  await fill(folder);
+  finish(folder, path, options);
+}
+
+function stageBeside(path: string, options: FolderOptions): { readonly name: string } & Disposable {
+  const { name, removeCallback } = tmp.dirSync({ ...beside(path, options), unsafeCleanup: true });
+  return { name, [Symbol.dispose]: removeCallback };
 }
 
 function emptyFolder(stage: string, { isPrivate }: FolderOptions): string {

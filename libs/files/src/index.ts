@@ -4,8 +4,10 @@
  *
  * @packageDocumentation
  */
+export { firstError, messageOf } from './errors.ts';
 export { appendText, copyWhole, writeStreamWhole, writeWhole } from './file.ts';
 export { undoUnfinishedReplacements, writeFolder, writeFolderAsync, type FolderOptions } from './folder.ts';
+export { openForReading } from './open.ts';
 export { closeToOthers } from './permissions.ts';
 export { PastLimit, readLimited, readStart, type SizeLimit } from './read.ts';
 export { ignoreInGit, isTemporaryName, type WriteOptions } from './temporary.ts';

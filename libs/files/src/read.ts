@@ -1,4 +1,5 @@
-import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
+import { fstatSync, readFileSync, readSync } from 'node:fs';
+import { openForReading } from './open.ts';
 
 /** The largest file of some kind that we read. */
 export interface SizeLimit {
@@ -18,33 +19,25 @@ const PIECE_BYTES = 65_536;
 export function readLimited(path: string, limit: SizeLimit): Buffer {
   const maxBytes = limit.mib * 2 ** 20;
   const refusal = `${path} is larger than ${limit.mib} MiB, the limit for ${limit.of}.`;
-  const file = openSync(path, 'r');
-  try {
-    const stats = fstatSync(file);
-    if (stats.size > maxBytes) throw new PastLimit(refusal);
-    if (stats.isFile() && stats.size > 0) return readFileSync(file);
-    // A pipe or a device has no size, and may never end.
-    const buffer = Buffer.allocUnsafe(PIECE_BYTES);
-    const pieces: Buffer[] = [];
-    let total = 0;
-    for (let length = readSync(file, buffer); length > 0; length = readSync(file, buffer)) {
-      total += length;
-      if (total > maxBytes) throw new PastLimit(refusal);
-      pieces.push(Buffer.from(buffer.subarray(0, length)));
-    }
-    return Buffer.concat(pieces);
-  } finally {
-    closeSync(file);
+  using file = openForReading(path);
+  const stats = fstatSync(file.fd);
+  if (stats.size > maxBytes) throw new PastLimit(refusal);
+  if (stats.isFile() && stats.size > 0) return readFileSync(file.fd);
+  // A pipe or a device has no size, and may never end.
+  const buffer = Buffer.allocUnsafe(PIECE_BYTES);
+  const pieces: Buffer[] = [];
+  let total = 0;
+  for (let length = readSync(file.fd, buffer); length > 0; length = readSync(file.fd, buffer)) {
+    total += length;
+    if (total > maxBytes) throw new PastLimit(refusal);
+    pieces.push(Buffer.from(buffer.subarray(0, length)));
   }
+  return Buffer.concat(pieces);
 }
 
 /** Reads at most the first bytes of a regular file. */
 export function readStart(path: string, bytes: number): Buffer {
-  const file = openSync(path, 'r');
-  try {
-    const buffer = Buffer.alloc(bytes);
-    return buffer.subarray(0, readSync(file, buffer));
-  } finally {
-    closeSync(file);
-  }
+  using file = openForReading(path);
+  const buffer = Buffer.alloc(bytes);
+  return buffer.subarray(0, readSync(file.fd, buffer));
 }

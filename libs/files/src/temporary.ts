@@ -1,6 +1,7 @@
-import { closeSync, existsSync, fsyncSync, lstatSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import { existsSync, fsyncSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import tmp from 'tmp';
+import { openForReading } from './open.ts';
 
 /** How a file or a folder is written. */
 export interface WriteOptions {
@@ -38,14 +39,12 @@ export function permissionsOf(path: string): number | undefined {
 export function flushFolder(folder: string): void {
   // Windows can't open a folder.
   if (process.platform === 'win32') return;
-  const descriptor = openSync(folder, 'r');
+  using opened = openForReading(folder);
   try {
-    fsyncSync(descriptor);
+    fsyncSync(opened.fd);
   } catch (error) {
     // Some network and virtual machines' file systems don't flush folders.
     if ((error as NodeJS.ErrnoException).code !== 'EINVAL') throw error;
-  } finally {
-    closeSync(descriptor);
   }
 }
 
