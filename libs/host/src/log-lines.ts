@@ -86,7 +86,7 @@ function printable(_key: string, value: unknown): unknown {
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
   if (typeof value === 'function') return '(a function)';
   if (typeof value === 'symbol') return '(a symbol)';
-  if (value instanceof Uint8Array) return `0x${Buffer.from(value).toString('hex')}`;
+  if (value instanceof Uint8Array) return `0x${value.toHex()}`;
   if (value instanceof Error) return value.stack ?? `${value.name}: ${value.message}`;
   return value;
 }

@@ -30,14 +30,8 @@ export function makeScope(node: NodeParts, scope: string): Host {
     serve: (service) => {
       if (life.isAlive) services.register(scope, service);
     },
-    peer: <S extends object>(id: NodeId) => {
-      let client = clients.get(id);
-      if (client === undefined) {
-        client = makeClient(node, id, scope);
-        clients.set(id, client);
-      }
-      return client as Client<S>;
-    },
+    peer: <S extends object>(id: NodeId) =>
+      clients.getOrInsertComputed(id, () => makeClient(node, id, scope)) as Client<S>,
     scope: (name) => {
       const given: unknown = name;
       if (typeof given !== 'string' || !SCOPE_NAME.test(given)) {

@@ -48,8 +48,7 @@ export class Contents {
   }
 
   apply({ scope, changes }: Batch<Stored>): void {
-    const contents = this.#scopes.get(scope) ?? { entries: new Map<string, Entry>(), bytes: 0 };
-    this.#scopes.set(scope, contents);
+    const contents = this.#scopes.getOrInsertComputed(scope, () => ({ entries: new Map(), bytes: 0 }));
     for (const [name, value] of changes) {
       this.#delete(contents, name);
       if (value !== undefined) this.#set(contents, name, value);

@@ -78,19 +78,15 @@ async function unlessMissing<T>(operation: Promise<T>): Promise<T | undefined> {
 }
 
 async function readPart(path: string, position: number, length: number): Promise<Uint8Array> {
-  const handle = await open(path, 'r');
-  try {
-    const bytes = new Uint8Array(length);
-    let done = 0;
-    while (done < length) {
-      const { bytesRead } = await handle.read(bytes, done, length - done, position + done);
-      if (bytesRead === 0) break;
-      done += bytesRead;
-    }
-    return bytes.subarray(0, done);
-  } finally {
-    await handle.close();
+  await using handle = await open(path, 'r');
+  const bytes = new Uint8Array(length);
+  let done = 0;
+  while (done < length) {
+    const { bytesRead } = await handle.read(bytes, done, length - done, position + done);
+    if (bytesRead === 0) break;
+    done += bytesRead;
   }
+  return bytes.subarray(0, done);
 }
 
 class RealFile implements OpenFile {

@@ -130,9 +130,7 @@ export class LargeValues {
   }
 
   #file(number: number): ValuesFile {
-    const file = this.#known.get(number) ?? { names: 0, users: 0 };
-    this.#known.set(number, file);
-    return file;
+    return this.#known.getOrInsert(number, { names: 0, users: 0 });
   }
 
   #release(number: number, what: keyof ValuesFile): void {

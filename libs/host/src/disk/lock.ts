@@ -29,7 +29,7 @@ interface Owner extends ProcessIdentity {
 const held = new Set<string>();
 
 /** A lock on a directory. If the process is killed, the lock is freed without `release`. */
-export interface DirectoryLock {
+export interface DirectoryLock extends AsyncDisposable {
   release(): Promise<void>;
 }
 
@@ -70,7 +70,7 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
         );
       }
       await removeOthers(path, mine);
-      return { release: free };
+      return { release: free, [Symbol.asyncDispose]: free };
     }
   } catch (error) {
     held.delete(owner.token);

@@ -15,12 +15,8 @@ export async function makeDurableFolder(folder: string): Promise<void> {
 
 /** Makes renames, removals and new files in a folder durable. */
 export async function syncFolder(path: string): Promise<void> {
-  const handle = await open(path, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(path, 'r');
+  await handle.sync();
 }
 
 /** Returns false if this user can't read the folder. The folders above it already existed, so we can stop there. */

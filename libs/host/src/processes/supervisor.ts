@@ -25,7 +25,7 @@ export class Supervisor<Settings extends object, Message> {
 
   /** The pids of the running processes, by id. */
   get pids(): ReadonlyMap<string, number> {
-    return new Map([...this.#running].map(([id, { pid }]) => [id, pid]));
+    return new Map(this.#running.entries().map(([id, { pid }]) => [id, pid]));
   }
 
   /** @param settings called before each start; returning `undefined` cancels that start. */

@@ -160,14 +160,11 @@ export function makeClient(parts: CallParts, peer: NodeId, scope: string): objec
     get: (_target, method) => {
       // An awaited client must not look like a promise.
       if (typeof method !== 'string' || method === 'then') return undefined;
-      let call = methods.get(method);
-      if (call === undefined) {
-        call = Object.freeze((args: unknown, options?: CallOptions) =>
+      return methods.getOrInsertComputed(method, () =>
+        Object.freeze((args: unknown, options?: CallOptions) =>
           startCall(parts, { peer, scope, method }, args, options),
-        );
-        methods.set(method, call);
-      }
-      return call;
+        ),
+      );
     },
   });
 }
