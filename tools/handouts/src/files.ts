@@ -42,13 +42,11 @@ const fingerprints = new WeakMap<Files, string>();
  * if there are own tests, also a `+` and the hash of all files.
  */
 export function fingerprint(files: Files): string {
-  const known = fingerprints.get(files);
-  if (known !== undefined) return known;
-  const all = Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1));
-  const solution = all.filter(([path]) => !belongsToOwnTests(path));
-  const code = solution.length === all.length ? hashOf(all) : `${hashOf(solution)}+${hashOf(all)}`;
-  fingerprints.set(files, code);
-  return code;
+  return fingerprints.getOrInsertComputed(files, () => {
+    const all = Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1));
+    const solution = all.filter(([path]) => !belongsToOwnTests(path));
+    return solution.length === all.length ? hashOf(all) : `${hashOf(solution)}+${hashOf(all)}`;
+  });
 }
 
 /** Returns the part of a {@link fingerprint} that own tests don't change. A graded test's result rests only on that. */

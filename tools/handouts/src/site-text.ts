@@ -58,7 +58,7 @@ export function siteText(document: string): string {
  */
 export function withRunnableCommands(text: string, canRun: (command: string) => boolean): string {
   const isKept = (sentence: string): boolean =>
-    [...sentence.matchAll(/`npx (?:lockstep )?([^`]*)`/g)].every(([, command = '']) => canRun(command));
+    sentence.matchAll(/`npx (?:lockstep )?([^`]*)`/g).every(([, command = '']) => canRun(command));
   return text
     .replace(SAMPLE, (_, command: string, sample: string) =>
       canRun(command) ? `\`npx lockstep ${command}\`` : sample,

@@ -84,8 +84,7 @@ export function runOfTicks(ticks: Ticks, at: number): StoredRun {
 export function evidenceOf<Run extends StoredRun>(runs: readonly Run[]): Map<string, Evidence<Run>> {
   const all = new Map<string, Evidence<Run>>();
   for (const run of runs.filter(hasVerdict)) {
-    const evidence = all.get(keyOf(run)) ?? { findings: new Map<string, Finding<Run>>(), facts: new Set() };
-    all.set(keyOf(run), evidence);
+    const evidence = all.getOrInsertComputed(keyOf(run), () => ({ findings: new Map(), facts: new Set() }));
     const before = evidence.findings.get(run.test)?.verdict;
     const verdict = before === undefined || overrules(run, before) ? run : before;
     evidence.findings.set(run.test, { latest: run, verdict });
@@ -130,7 +129,9 @@ export function runsThatMatter<Run extends StoredRun>(runs: readonly Run[]): Run
   const richestFirst = [...evidence].reverse().sort(([, a], [, b]) => b.facts.size - a.facts.size);
   for (const [key, { facts }] of richestFirst) {
     const own = [...facts];
-    const isOutdone = [...kept].some((other) => own.every((fact) => evidence.get(other)?.facts.has(fact)));
+    const isOutdone = kept
+      .values()
+      .some((other) => own.every((fact) => evidence.get(other)?.facts.has(fact)));
     if (!isOutdone) kept.add(key);
   }
   return runs.filter((run) => run.ticks !== undefined || (hasVerdict(run) && kept.has(keyOf(run))));

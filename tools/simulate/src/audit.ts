@@ -110,8 +110,8 @@ export class Audit {
   /** A node may serve a method only at times, such as after its recovery or while it leads. */
   noteLookup(node: NodeId, method: string, hasHandler: boolean): void {
     const key = `${node} ${method}`;
-    if (!this.#hadHandler.has(key)) this.#hadHandler.set(key, hasHandler);
-    else if (this.#hadHandler.get(key) !== hasHandler) this.cleared.add(`unknown-method in ${method}`);
+    const hadAtFirst = this.#hadHandler.getOrInsert(key, hasHandler);
+    if (hadAtFirst !== hasHandler) this.cleared.add(`unknown-method in ${method}`);
   }
 
   /** Suspects a call that found no handler. Once that is confirmed, the run ends at the call. */

@@ -45,8 +45,7 @@ export function auditedHost(host: Host, watch: HostWatch, prefix = ''): Host {
           : service,
       ),
     peer<Service extends object>(id: NodeId) {
-      if (!peers.has(id)) peers.set(id, auditedPeer(host, id, watch, prefix));
-      return peers.get(id) as Client<Service>;
+      return peers.getOrInsertComputed(id, () => auditedPeer(host, id, watch, prefix)) as Client<Service>;
     },
     scope: (name) => auditedHost(host.scope(name), watch, `${prefix}${name}.`),
   };

@@ -64,7 +64,7 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n');
-  const [mistake] = [...shown.audit.mistakes].find(([, problem]) => problem === property) ?? [];
+  const [mistake] = shown.audit.mistakes.entries().find(([, problem]) => problem === property) ?? [];
   // With the assertion as the cause, a test runner can show its diff.
   const cause = phrase?.id === 'world/check/threw' ? shown.thrown : mistake;
   return new SimulationFailure(
@@ -78,7 +78,7 @@ export async function report(name: string, first: Run, shown: Run): Promise<Simu
 function withoutIntended({ verdict, audit }: Run): Run['verdict'] {
   if (verdict.status === 'pass' || verdict.explanation?.property !== 'exception in a handler') return verdict;
   const { explanation: _, ...unexplained } = verdict;
-  return [...audit.mistakes.values()].every((name) => audit.isIntended(name)) ? unexplained : verdict;
+  return audit.mistakes.values().every((name) => audit.isIntended(name)) ? unexplained : verdict;
 }
 
 async function writePage(shown: Run, failure: Failure): Promise<string> {

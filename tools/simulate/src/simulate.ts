@@ -64,7 +64,7 @@ async function runSeeds(subject: Subject): Promise<Summary> {
     summary.events += result.counters.events;
     summary.operations += countReturns(result.history);
     operationsDuringFaults += result.operationsDuringFaults;
-    for (const name of result.audit.suspicions.keys()) if (!firstSeeds.has(name)) firstSeeds.set(name, seed);
+    for (const name of result.audit.suspicions.keys()) firstSeeds.getOrInsert(name, seed);
     for (const name of result.audit.cleared) cleared.add(name);
   }
   for (const [confirmed, seed] of firstSeeds) {

@@ -51,8 +51,9 @@ function linesOf({ bundle, layers }: Loaded): Set<string> {
 /** A new timeout or capacity avoids one run's failure, and may only move it. Changing 0 to 1 is seldom of that kind. */
 function changesConstant(old: ReadonlySet<string>, now: ReadonlySet<string>): boolean {
   const shapeOf = (line: string): string => line.replace(/\b(?:\d[\d.e_]+|[2-9])\b/g, '');
-  const removed = new Set([...old].filter((line) => !now.has(line)).map(shapeOf));
-  return [...now].some((line) => !old.has(line) && removed.has(shapeOf(line)));
+  const [removed, added] = [old.difference(now), now.difference(old)];
+  const removedShapes = new Set(removed.values().map(shapeOf));
+  return added.values().some((line) => removedShapes.has(shapeOf(line)));
 }
 
 async function compareRuns(old: Run, now: Run, isTuned: boolean): Promise<VersionComparison> {

@@ -53,8 +53,7 @@ function leastLoss(tests: readonly TestPoints[]): number {
 export function findDeductions(tests: readonly TestPoints[]): Deduction[] {
   // Students may see that there is a deduction before they may see how the hidden tests went.
   const visible = tests.map((test) => (test.isHidden === true ? { ...test, points: undefined } : test));
-  return [...new Set(tests.map(({ id }) => partOfTest(id)))].flatMap((part) => {
-    const own = tests.filter(({ id }) => partOfTest(id) === part);
+  return [...Map.groupBy(tests, ({ id }) => partOfTest(id))].flatMap(([part, own]) => {
     const unsafe = own.filter(({ violation }) => violation !== undefined);
     const cited = unsafe.find(({ isHidden }) => isHidden !== true) ?? unsafe[0];
     if (!cited?.violation || costOfViolation(part, cited.isHidden === true ? own : visible) === 0) return [];

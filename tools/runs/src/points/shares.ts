@@ -75,7 +75,7 @@ export function dividePoints(
     const result = test.general === true ? divide(score, costs, credit, chargedBy) : undefined;
     if (result !== undefined && result.points > points) divided.set(test.id, result);
     for (const cost of runs.flatMap((run) => exceededCost(run, costs) ?? []))
-      if (!chargedBy.has(cost)) chargedBy.set(cost, test.id);
+      chargedBy.getOrInsert(cost, test.id);
   }
   return divided;
 }

@@ -108,16 +108,12 @@ export class ReferenceShelf {
   }
 
   #build(labId: string): Promise<BuildOutcome> {
-    const building = this.#built.get(labId) ?? this.#engine.buildReference(this.lab(labId));
-    this.#built.set(labId, building);
-    return building;
+    return this.#built.getOrInsertComputed(labId, () => this.#engine.buildReference(this.lab(labId)));
   }
 
   /** Runs the reference once per key, so that the whole class shares the outcome. */
   once(key: string, run: () => Promise<RunsOutcome>): Promise<RunsOutcome> {
-    const outcome = this.#outcomes.get(key) ?? run();
-    this.#outcomes.set(key, outcome);
-    return outcome;
+    return this.#outcomes.getOrInsertComputed(key, run);
   }
 
   lab(id: string): LabInfo {

@@ -20,7 +20,7 @@ import { testsOf } from './implementation.ts';
 
 /** Reports whether a submission is in a language other than TypeScript. */
 export function isInOtherLanguage({ files }: Sources): boolean {
-  return [...files.keys()].some(isOtherSource);
+  return files.keys().some(isOtherSource);
 }
 
 /** Reports whether a folder is one student's work in Go: a repository, its `src`, or the package of a lab. */
@@ -181,8 +181,8 @@ export function describeAdvice(
 
 /** Returns a sentence for each reason why tests were skipped. */
 export function describeSkipped(skipped: NonNullable<LabInfo['skipped']>): string[] {
-  return [...new Set(skipped.map(({ reason }) => reason))].map((reason) => {
-    const ids = skipped.flatMap((test) => (test.reason === reason ? [test.id] : []));
+  return [...Map.groupBy(skipped, ({ reason }) => reason)].map(([reason, tests]) => {
+    const ids = tests.map(({ id }) => id);
     return `Skipped ${ids.join(', ')}. ${reason}`;
   });
 }

@@ -3,6 +3,7 @@
  * it can't change a verdict. A race on a map usually crashes the first build by itself; see
  * tools/go/guest/bridge/maps.go. If only this check finds one, `test` fails and the grader holds the grade.
  */
+import { messageOf } from '@lockstep/files';
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import { worded, type Sentence } from '@lockstep/test-harness/trace';
 import type { z } from 'zod';
@@ -89,9 +90,7 @@ export async function checkRaces(
   options: RunManyOptions,
 ): Promise<RaceCheck> {
   if (runs.length === 0) return raceCheckOf([]);
-  const bundle = await build().catch((error: unknown) =>
-    error instanceof Error ? error.message : String(error),
-  );
+  const bundle = await build().catch(messageOf);
   if (typeof bundle === 'string') return raceCheckOf([], bundle);
   const requests = runs.map(({ test, seed }) => ({ test, seed }));
   const { rows, internalError } = await runMany(engine, jobBase({ ...loaded, bundle }), requests, options);

@@ -31,7 +31,7 @@ export function locateEntry(lab: LabInfo, sources: Sources): Located {
     const plain = posix.join(posix.dirname(path), lab.entry);
     // Windows and macOS treat `Raft.ts` and `raft.ts` as the same file.
     const isSame = plain.toLowerCase() === path.toLowerCase() && !sources.files.has(plain);
-    if (isSame && path !== plain && !spelled.has(plain)) spelled.set(plain, path);
+    if (isSame && path !== plain) spelled.getOrInsert(plain, path);
   }
   const found = locate(lab, spelled.size === 0 ? sources : renamed(sources, spelled));
   const own = spelled.get(posix.join(found.folder ?? '', lab.entry));
@@ -40,9 +40,9 @@ export function locateEntry(lab: LabInfo, sources: Sources): Located {
 
 /** @param names maps each new name to the file's current name. */
 function renamed(sources: Sources, names: ReadonlyMap<string, string>): Sources {
-  const given = new Map([...names].map(([name, own]) => [own, name]));
+  const given = new Map(names.entries().map(([name, own]) => [own, name]));
   const rename = (files: ReadonlyMap<string, string>): Map<string, string> =>
-    new Map([...files].map(([path, text]) => [given.get(path) ?? path, text]));
+    new Map(files.entries().map(([path, text]) => [given.get(path) ?? path, text]));
   return { ...sources, files: rename(sources.files), unread: rename(sources.unread) };
 }
 
