@@ -7,7 +7,7 @@
 import { serveSite } from '@lockstep/site';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readdirSync, readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -50,7 +50,7 @@ interface Cost {
 /** Serves the files as GitHub Pages does: with gzip but never Brotli, and for ten minutes from the cache. */
 async function serveAsPages(site: Site): Promise<Server> {
   const types: Record<string, string> = { '.html': 'text/html', '.js': 'application/javascript' };
-  const zipped = new Map([...site].map(([path, text]) => [path, gzipSync(text, { level: 5 })]));
+  const zipped = new Map(site.entries().map(([path, text]) => [path, gzipSync(text, { level: 5 })]));
   const server = createServer(({ url = '' }, response) => {
     const path = url.slice(1) || 'index.html';
     response.writeHead(zipped.has(path) ? 200 : 404, {
@@ -111,14 +111,10 @@ function readSite(folder: string): Site {
 
 /** Builds the whole site, because its size decides how much the offline copy competes for the link. */
 async function buildSite(): Promise<Site> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-first-visit-'));
-  try {
-    const lockstep = quoted(process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'));
-    await timed(`cd ${quoted(folder)} && ${lockstep} site --out site --with-solutions`);
-    return readSite(join(folder, 'site'));
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-first-visit-'));
+  const lockstep = quoted(process.execPath, join(REPO_ROOT, 'tools/cli/bin/lockstep.mjs'));
+  await timed(`cd ${quoted(folder.path)} && ${lockstep} site --out site --with-solutions`);
+  return readSite(join(folder.path, 'site'));
 }
 
 const { values } = parseArgs({

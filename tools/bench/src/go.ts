@@ -9,7 +9,7 @@
 import { writeWhole } from '@lockstep/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -101,24 +101,19 @@ const { values, positionals } = parseArgs({
 });
 const typed = (path: string): string => resolve(process.env['INIT_CWD'] ?? '.', path);
 const [given, lab = 'raft'] = positionals;
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-try {
-  if (values.agreement === true) {
-    const [jobs, count, seeds] = [Number(values.jobs), Number(values.count), Number(values.seeds)];
-    if (given === undefined || !(jobs >= 1 && count >= 1 && seeds >= 1))
-      throw new Error('Name at least one folder. --jobs, --count and --seeds must be at least 1.');
-    const folders = positionals
-      .map((one) => one.split(/=(.*)/))
-      .map(([path = '', run]) => [typed(path), run ?? values.run ?? '.'] as const);
-    await compareWithMit(folders, folder, { jobs, count, seeds, race: values.race });
-  } else if (given === undefined) {
-    copyFolder(join(REPO_ROOT, 'tools/go/example'), join(folder, 'own'));
-    await unfinished(folder);
-    const ours = await finished(folder, REPO_ROOT, 'this version');
-    const other = values.beside && (await finished(folder, typed(values.beside), 'the other version'));
-    if (typeof other === 'number')
-      print(`This version takes ${(ours / other).toFixed(2)} times the CPU time.`);
-  } else await againstMit(typed(given), lab, folder, values.run);
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
+if (values.agreement === true) {
+  const [jobs, count, seeds] = [Number(values.jobs), Number(values.count), Number(values.seeds)];
+  if (given === undefined || !(jobs >= 1 && count >= 1 && seeds >= 1))
+    throw new Error('Name at least one folder. --jobs, --count and --seeds must be at least 1.');
+  const folders = positionals
+    .map((one) => one.split(/=(.*)/))
+    .map(([path = '', run]) => [typed(path), run ?? values.run ?? '.'] as const);
+  await compareWithMit(folders, folder.path, { jobs, count, seeds, race: values.race });
+} else if (given === undefined) {
+  copyFolder(join(REPO_ROOT, 'tools/go/example'), join(folder.path, 'own'));
+  await unfinished(folder.path);
+  const ours = await finished(folder.path, REPO_ROOT, 'this version');
+  const other = values.beside && (await finished(folder.path, typed(values.beside), 'the other version'));
+  if (typeof other === 'number') print(`This version takes ${(ours / other).toFixed(2)} times the CPU time.`);
+} else await againstMit(typed(given), lab, folder.path, values.run);

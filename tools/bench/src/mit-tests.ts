@@ -1,6 +1,6 @@
 /* Builds and runs MIT's own tests, in a copy of a solution. They run without a sandbox, as `go test` does. */
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { copyFolder } from './copy-folder.ts';
 import { quoted, timed } from './measure.ts';
@@ -52,13 +52,9 @@ export async function runInCopy(
   command: string,
   seconds: number,
 ): ReturnType<typeof runToEnd> {
-  const copy = mkdtempSync(`${folder}-`);
-  try {
-    await timed(quoted('cp', '-Rp', `${folder}/.`, copy));
-    return await runToEnd(inside(copy, command), seconds);
-  } finally {
-    rmSync(copy, { recursive: true, force: true });
-  }
+  using copy = mkdtempDisposableSync(`${folder}-`);
+  await timed(quoted('cp', '-Rp', `${folder}/.`, copy.path));
+  return await runToEnd(inside(copy.path, command), seconds);
 }
 
 /** Runs a command, and ends the processes that it leaves behind. Returns the end of its output. */

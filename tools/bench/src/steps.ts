@@ -6,7 +6,7 @@
 import { stepsOf } from '@lockstep/handouts/steps';
 import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { median, print, quoted, timed } from './measure.ts';
@@ -25,21 +25,17 @@ const roots = [resolve(other), REPO_ROOT];
 
 /** Returns the CPU seconds of a step's test in one checkout. It's an error if the test ends in another way. */
 async function costOf(root: string, { lab, step }: Case, isSolved: boolean): Promise<number> {
-  const work = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  using work = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
   const lockstep = (...args: string[]): string =>
-    `cd ${quoted(work)} && ${quoted(join(root, 'node_modules/.bin/lockstep'), ...args)}`;
-  try {
-    await timed(lockstep('new', lab, '.', '--step', step));
-    if (isSolved)
-      await timed(`${lockstep('solution', lab, '--step', step, '--yes')} | git apply --allow-empty`);
-    // A lab's first command builds its programs.
-    await timed(lockstep('test', lab, '--reference', '--part', '0', '--seeds', '1'));
-    const test = lockstep('test', lab, '--impl', '.', '--step', step, '--jobs', '1');
-    const ending = isSolved ? `[ $? = 0 ] && ! grep -q "isn't done yet" log` : '[ $? = 1 ]';
-    return (await sampled(`${test} --lang en >log 2>&1; ${ending}`)).cpu;
-  } finally {
-    rmSync(work, { recursive: true });
-  }
+    `cd ${quoted(work.path)} && ${quoted(join(root, 'node_modules/.bin/lockstep'), ...args)}`;
+  await timed(lockstep('new', lab, '.', '--step', step));
+  if (isSolved)
+    await timed(`${lockstep('solution', lab, '--step', step, '--yes')} | git apply --allow-empty`);
+  // A lab's first command builds its programs.
+  await timed(lockstep('test', lab, '--reference', '--part', '0', '--seeds', '1'));
+  const test = lockstep('test', lab, '--impl', '.', '--step', step, '--jobs', '1');
+  const ending = isSolved ? `[ $? = 0 ] && ! grep -q "isn't done yet" log` : '[ $? = 1 ]';
+  return (await sampled(`${test} --lang en >log 2>&1; ${ending}`)).cpu;
 }
 
 async function compare(one: Case, kind: string): Promise<number[]> {

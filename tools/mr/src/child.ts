@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Application, FileStore, MapReduce, JobProgress, PhaseProgress } from '@lockstep/api';
+import { messageOf } from '@lockstep/files';
 import {
   openFileStore,
   runAsChild,
@@ -15,7 +16,6 @@ import {
   toJob,
   toSharedFiles,
   COORDINATOR,
-  reasonOf,
   type JobSpec,
   type News,
   type NodeSettings,
@@ -45,7 +45,7 @@ function tryToLoad(spec: JobSpec, parent: ParentProcess<News>): MapReduce | unde
   try {
     return loadImplementation(spec);
   } catch (error) {
-    parent.send({ kind: 'bad-code', reason: reasonOf(error) });
+    parent.send({ kind: 'bad-code', reason: messageOf(error) });
     return undefined;
   }
 }
@@ -54,7 +54,7 @@ async function loadApp(spec: JobSpec, parent: ParentProcess<News>): Promise<Appl
   try {
     return makeApplication(await import(pathToFileURL(spec.app.path).href), spec);
   } catch (error) {
-    parent.send({ kind: 'bad-app', reason: reasonOf(error) });
+    parent.send({ kind: 'bad-app', reason: messageOf(error) });
     return undefined;
   }
 }
@@ -92,7 +92,7 @@ async function coordinate(
     try {
       parent.send({ kind: 'progress', progress: checkedProgress(progress) });
     } catch (error) {
-      parent.send({ kind: 'bad-code', reason: reasonOf(error) });
+      parent.send({ kind: 'bad-code', reason: messageOf(error) });
     }
   }, LOOK_EVERY_MS);
 }

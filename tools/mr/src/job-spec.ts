@@ -94,11 +94,6 @@ export class JobRefused extends Error {
   override readonly name = 'JobRefused';
 }
 
-/** The message of an error. */
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
-
 /** The id of the node that runs the coordinator. */
 export const COORDINATOR = 'coordinator';
 

@@ -1,12 +1,12 @@
-import { closeSync, openSync, readSync } from 'node:fs';
+import { readSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
-import { readStart, writeStreamWhole } from '@lockstep/files';
+import { messageOf, openForReading, readStart, writeStreamWhole } from '@lockstep/files';
 import { decodeStream, encodingOf, UnreadableText } from '@lockstep/test-harness/decode';
-import { JobRefused, reasonOf, type InputFile, type InputOptions } from './job-spec.ts';
+import { JobRefused, type InputFile, type InputOptions } from './job-spec.ts';
 
 /**
  * The formats that hold text, but must be unpacked or exported first. We ignore the library's other findings, because
@@ -38,7 +38,7 @@ export async function toPlainText(
     } catch (error) {
       if (error instanceof JobRefused) throw error;
       if (error instanceof UnreadableText) throw undecodable(input.name, error);
-      throw new JobRefused(`The input ${input.name} can't be read: ${reasonOf(error)}.`);
+      throw new JobRefused(`The input ${input.name} can't be read: ${messageOf(error)}.`);
     }
   }
   return plain;
@@ -102,17 +102,13 @@ async function* withLineFeeds(text: AsyncIterable<string>): AsyncGenerator<strin
 
 /** Reads synchronously, because a stream for each of thousands of small files takes seconds. */
 async function* piecesOf(path: string): AsyncGenerator<Buffer, void> {
-  const file = openSync(path, 'r');
-  try {
-    for (;;) {
-      const piece = Buffer.allocUnsafe(PIECE_BYTES);
-      const length = readSync(file, piece);
-      if (length === 0) return;
-      yield piece.subarray(0, length);
-      // Ctrl-C must get a turn while a large file is read.
-      if (length === PIECE_BYTES) await setImmediate();
-    }
-  } finally {
-    closeSync(file);
+  using file = openForReading(path);
+  for (;;) {
+    const piece = Buffer.allocUnsafe(PIECE_BYTES);
+    const length = readSync(file.fd, piece);
+    if (length === 0) return;
+    yield piece.subarray(0, length);
+    // Ctrl-C must get a turn while a large file is read.
+    if (length === PIECE_BYTES) await setImmediate();
   }
 }

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { readSync, statSync } from 'node:fs';
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { messageOf, openForReading } from '@lockstep/files';
 import {
   bundlerVersion,
   cachedBuild,
@@ -9,7 +10,7 @@ import {
   REPO_ROOT,
   type Built,
 } from '@lockstep/test-harness/programs';
-import { JobRefused, reasonOf, type InputFile } from './job-spec.ts';
+import { JobRefused, type InputFile } from './job-spec.ts';
 import { plainLine } from './app-setup.ts';
 import { isPartName, refuseUnfinished } from './whole-inputs.ts';
 import { CONTROL } from './workspace.ts';
@@ -45,9 +46,9 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
     const name = isFile ? 'file' : nameOrFile;
     return { code, digest: `${name}:${hash}` };
   } catch (error) {
-    const [first = ''] = reasonOf(error).split('\n').slice(1);
+    const [first = ''] = messageOf(error).split('\n').slice(1);
     throw new JobRefused(
-      `${nameOrFile} can't be bundled: ${first.replace(/(^|: )error: /i, '$1') || reasonOf(error)}`,
+      `${nameOrFile} can't be bundled: ${first.replace(/(^|: )error: /i, '$1') || messageOf(error)}`,
     );
   }
 }
@@ -117,7 +118,7 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
     if (error instanceof JobRefused) throw error;
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
       throw new JobRefused(`There is no input ${name}.`);
-    throw new JobRefused(`The input ${name} can't be read: ${reasonOf(error)}.`);
+    throw new JobRefused(`The input ${name} can't be read: ${messageOf(error)}.`);
   }
 }
 
@@ -157,16 +158,12 @@ export function sampleLines(inputs: readonly InputFile[]): string[] {
     const count = Math.ceil(((before + bytes) * SAMPLES) / total) - Math.ceil((before * SAMPLES) / total);
     before += bytes;
     if (count === 0 || bytes === 0) continue;
-    const file = openSync(path, 'r');
-    try {
-      for (let n = 0; n < count; n++) {
-        const length = readSync(file, buffer, 0, SAMPLE_BYTES, Math.floor((bytes * n) / count));
-        // The first and last lines of the buffer may be incomplete.
-        const [, whole] = buffer.toString('utf8', 0, length).split('\n', 3);
-        if (whole !== undefined && whole !== '') lines.push(plainLine(whole));
-      }
-    } finally {
-      closeSync(file);
+    using file = openForReading(path);
+    for (let n = 0; n < count; n++) {
+      const length = readSync(file.fd, buffer, 0, SAMPLE_BYTES, Math.floor((bytes * n) / count));
+      // The first and last lines of the buffer may be incomplete.
+      const [, whole] = buffer.toString('utf8', 0, length).split('\n', 3);
+      if (whole !== undefined && whole !== '') lines.push(plainLine(whole));
     }
   }
   return lines;

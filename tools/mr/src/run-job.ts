@@ -88,33 +88,29 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     out,
   };
   checkSize(spec, options);
-  const workspace = await Workspace.open(out, { fingerprint: fingerprint(spec), reduceTasks });
-  try {
-    const committed = await workspace.committed();
-    options.events?.started?.(workspace.found, committed);
-    const { found, relation } = workspace;
-    if (found === 'finished' && relation === 'same') return { end: 'finished-before', committed };
-    if (relation !== 'same') options.events?.verifying?.();
-    const texts = await toPlainText(inputs, workspace.makeFolder('inputs'), spec);
-    const placed: JobSpec = {
-      ...spec,
-      out: relation === 'same' ? await workspace.stage() : workspace.scratch(),
-      inputs: texts,
-      sample: sampleLines(texts),
-      app: { ...spec.app, path: workspace.place('app.mjs', app.code) },
-    };
-    const code =
-      spec.code === undefined || options.code === undefined
-        ? {}
-        : { code: { ...spec.code, path: workspace.place('mapreduce.cjs', options.code) } };
-    const outcome = await new JobRun({ ...placed, ...code }, options, workspace, program).run();
-    if (outcome.end !== 'succeeded') return { ...outcome, committed: await workspace.committed() };
-    if (relation !== 'same') await workspace.adopt();
-    if (found === 'finished') return { end: 'finished-before', committed };
-    return await publish(outcome, workspace, reduceTasks);
-  } finally {
-    await workspace.close();
-  }
+  await using workspace = await Workspace.open(out, { fingerprint: fingerprint(spec), reduceTasks });
+  const committed = await workspace.committed();
+  options.events?.started?.(workspace.found, committed);
+  const { found, relation } = workspace;
+  if (found === 'finished' && relation === 'same') return { end: 'finished-before', committed };
+  if (relation !== 'same') options.events?.verifying?.();
+  const texts = await toPlainText(inputs, workspace.makeFolder('inputs'), spec);
+  const placed: JobSpec = {
+    ...spec,
+    out: relation === 'same' ? await workspace.stage() : workspace.scratch(),
+    inputs: texts,
+    sample: sampleLines(texts),
+    app: { ...spec.app, path: workspace.place('app.mjs', app.code) },
+  };
+  const code =
+    spec.code === undefined || options.code === undefined
+      ? {}
+      : { code: { ...spec.code, path: workspace.place('mapreduce.cjs', options.code) } };
+  const outcome = await new JobRun({ ...placed, ...code }, options, workspace, program).run();
+  if (outcome.end !== 'succeeded') return { ...outcome, committed: await workspace.committed() };
+  if (relation !== 'same') await workspace.adopt();
+  if (found === 'finished') return { end: 'finished-before', committed };
+  return await publish(outcome, workspace, reduceTasks);
 }
 
 function checkSize(
@@ -185,8 +181,7 @@ class JobRun {
   readonly #machineCount: number;
   #silence: NodeJS.Timeout | undefined;
   #progress: JobProgress | undefined;
-  #settle: (end: End) => void = () => undefined;
-  #fail: (error: Error) => void = () => undefined;
+  readonly #outcome = Promise.withResolvers<End>();
 
   constructor(spec: JobSpec, options: RunJobOptions, workspace: Workspace, program: string) {
     this.#spec = spec;
@@ -204,7 +199,7 @@ class JobRun {
             this.#end('failed', `the job keeps failing to read or write its files: ${news.reason}`);
         } else {
           const what = news.kind === 'bad-app' ? options.app : 'The implementation';
-          this.#fail(new JobRefused(`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`));
+          this.#outcome.reject(new JobRefused(`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`));
         }
       },
       ended: (id, ending) => {
@@ -220,17 +215,13 @@ class JobRun {
 
   async run(): Promise<End> {
     const { signal } = this.#options;
-    const ended = new Promise<End>((settle, fail) => {
-      this.#settle = settle;
-      this.#fail = fail;
-    });
     const interrupt = (): void => this.#end('interrupted');
     signal?.addEventListener('abort', interrupt);
     try {
       if (signal?.aborted === true) interrupt();
       else this.#start();
       this.#tellProcesses();
-      return await ended;
+      return await this.#outcome.promise;
     } finally {
       signal?.removeEventListener('abort', interrupt);
       await this.#machines.end();
@@ -247,7 +238,7 @@ class JobRun {
           return settings(this.#workspace.makeFolder(id));
         } catch (error) {
           // A restart comes from a timer, where nothing else would catch this.
-          this.#fail(error as Error);
+          this.#outcome.reject(error);
           return undefined;
         }
       });
@@ -292,7 +283,7 @@ class JobRun {
   }
 
   #end(end: End['end'], failure?: string): void {
-    this.#settle({
+    this.#outcome.resolve({
       end,
       ...(failure === undefined ? {} : { failure }),
       ...(this.#progress === undefined ? {} : { progress: this.#progress }),

@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DEFAULT_SPLIT_BYTES, type Application, type JobProgress } from '@lockstep/api';
+import { messageOf } from '@lockstep/files';
 import { openFileStore } from '@lockstep/host';
 import { makeSplits, runSequentially } from '@lockstep/mapreduce';
 import { toJob, toSharedFiles, type SequentialSettings } from './job-spec.ts';
@@ -34,7 +35,7 @@ export async function runSequentialJob(
   } catch (error) {
     onProgress({
       ...tally.progress('failed'),
-      failure: error instanceof Error ? error.message : String(error),
+      failure: messageOf(error),
     });
   } finally {
     shared.close();

@@ -3,7 +3,7 @@ import { createReadStream, mkdirSync, rmSync } from 'node:fs';
 import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DiskError, outputPath } from '@lockstep/api';
-import { isTemporaryName, writeWhole } from '@lockstep/files';
+import { isTemporaryName, messageOf, writeWhole } from '@lockstep/files';
 import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
 import { JobRefused } from './job-spec.ts';
 import { readManifest, writeManifest } from './manifest.ts';
@@ -185,12 +185,9 @@ export class Workspace {
   }
 
   /** Cleans up and unlocks the folder. */
-  async close(): Promise<void> {
-    try {
-      await this.clean();
-    } finally {
-      await this.#lock.release();
-    }
+  async [Symbol.asyncDispose](): Promise<void> {
+    await using _lock = this.#lock;
+    await this.clean();
   }
 }
 
@@ -217,9 +214,7 @@ async function lockFor(control: string, out: string): Promise<DirectoryLock> {
   } catch (error) {
     if (error instanceof DiskError)
       throw new JobRefused(`Another command is using ${out}: ${error.message}.`);
-    throw new JobRefused(
-      `${out} can't be created: ${error instanceof Error ? error.message : String(error)}.`,
-    );
+    throw new JobRefused(`${out} can't be created: ${messageOf(error)}.`);
   }
 }
 

@@ -20,6 +20,6 @@ it("an output folder opens even if a killed command's worker is still writing to
     Workspace.open(folder.in('out'), { fingerprint: 'job', reduceTasks: 1 }),
     writeDuringCleanup(),
   ]);
-  await workspace.close();
+  await workspace[Symbol.asyncDispose]();
   expect(existsSync(folder.in('out/.mr/nodes'))).toBe(false);
 });

@@ -79,12 +79,8 @@ const BATCH = 16;
 export async function hunt(mutants: readonly Mutant[], options: HuntOptions): Promise<Outcome[]> {
   const built = await options.sources.bundleWith('unchanged', new Map());
   if (!built.ok) throw new UnfitSuite(`the unchanged code can't be bundled: ${built.message}`);
-  const hunting = new Hunt(options, built.bundle);
-  try {
-    return await hunting.run(mutants);
-  } finally {
-    await hunting.end();
-  }
+  await using hunting = new Hunt(options, built.bundle);
+  return await hunting.run(mutants);
 }
 
 class Hunt {
@@ -106,7 +102,7 @@ class Hunt {
     this.#placesOf = changedPlaces(original);
   }
 
-  async end(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all(this.#keepers.map((keeper) => keeper.close()));
   }
 

@@ -9,7 +9,7 @@ function currentValue(node: ts.Node, tools: Tools): Edit[] {
   if (copy === undefined || !hasWaitedSince(copy.declaration, node, tools)) return [];
   const texts = new Set(copy.origins.filter((one) => isState(one, tools)).map((one) => one.getText(source)));
   const name = ts.isShorthandPropertyAssignment(node.parent) ? `${node.getText(source)}: ` : '';
-  return replace(node, tools, ...[...texts].map((text) => `${name}(${text})`));
+  return replace(node, tools, ...texts.values().map((text) => `${name}(${text})`));
 }
 
 function isRead(node: ts.Node, { ts }: Tools): node is ts.Identifier | ts.PropertyAccessExpression {

@@ -168,9 +168,7 @@ const made = new Map<string, Promise<string>>();
  * packages.
  */
 function bundledSuite(path: string): Promise<string> {
-  const known = made.get(path) ?? bundle(path);
-  made.set(path, known);
-  return known;
+  return made.getOrInsertComputed(path, bundle);
 }
 
 async function bundle(path: string): Promise<string> {

@@ -175,9 +175,7 @@ class QueuedRuns {
     if (signal.aborted) return INTERRUPTED;
     const packed = await packJob(this.#store, job);
     // Many submissions may need the same reference runs.
-    const outcome = this.#outcomes.get(packed.id) ?? this.#ask(packed, job, signal);
-    this.#outcomes.set(packed.id, outcome);
-    return outcome;
+    return this.#outcomes.getOrInsertComputed(packed.id, () => this.#ask(packed, job, signal));
   }
 
   async close(): Promise<void> {
@@ -191,16 +189,15 @@ class QueuedRuns {
 
   async #ask(packed: Packed, job: Job, signal: AbortSignal): Promise<QueuedOutcome | undefined> {
     const { id } = packed;
-    let stop = (): void => undefined;
+    const { promise, resolve, reject } = Promise.withResolvers<QueuedOutcome | undefined>();
+    const stop = (): void => resolve(INTERRUPTED);
+    signal.addEventListener('abort', stop);
+    this.#awaited.set(id, { ...packed, job, settle: resolve });
     try {
-      return await new Promise((resolve, reject) => {
-        stop = () => resolve(INTERRUPTED);
-        signal.addEventListener('abort', stop);
-        this.#awaited.set(id, { ...packed, job, settle: resolve });
-        this.#send(id, job)
-          .then(() => this.#collect(id))
-          .catch(reject);
-      });
+      this.#send(id, job)
+        .then(() => this.#collect(id))
+        .catch(reject);
+      return await promise;
     } finally {
       signal.removeEventListener('abort', stop);
       this.#awaited.delete(id);

@@ -1,4 +1,5 @@
 import { Redis } from 'ioredis';
+import { messageOf } from '@lockstep/files';
 
 /** Thrown if the queue can't be used. The message explains how to fix it. */
 export class QueueProblem extends Error {
@@ -87,7 +88,7 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
   } catch (error) {
     redis.disconnect();
     if (error instanceof QueueProblem) throw error;
-    const message = reason ?? (error instanceof Error ? error.message : String(error));
+    const message = reason ?? messageOf(error);
     throw new QueueProblem(`The Redis at ${placeOf(url)} cannot be used: ${wordsFor(message)}.`, {
       cause: error,
     });
@@ -148,12 +149,9 @@ async function settingsOf(redis: Redis): Promise<Readonly<Record<string, string 
 
 /** Waits until the work finishes or the connection drops. Redis may never reconnect. */
 export async function untilDisconnect(redis: Redis, work: Promise<unknown>): Promise<void> {
-  let stop = (): void => undefined;
-  const lost = new Promise<void>((resolve) => {
-    stop = resolve;
-    redis.once('close', stop);
-    if (redis.status !== 'ready') stop();
-  });
+  const { promise: lost, resolve: stop } = Promise.withResolvers<void>();
+  redis.once('close', stop);
+  if (redis.status !== 'ready') stop();
   try {
     await Promise.race([work, lost]);
   } finally {

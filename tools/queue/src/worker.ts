@@ -1,5 +1,6 @@
+import { messageOf } from '@lockstep/files';
 import type { Engine } from '@lockstep/runs';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { osWalls, type LabInfo } from '@lockstep/test-harness/runner';
@@ -48,7 +49,7 @@ export interface WorkOptions {
  */
 export async function work(engine: Engine, options: WorkOptions): Promise<void> {
   const redis = await connect(options.url, options.onNote);
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-worker-'));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-worker-'));
   const identity = options.identity ?? (await identityHere(engine, options.labs));
   const slots = options.jobs;
   const self: Party = { role: 'worker', host: hostname(), slots, walls: [...osWalls()], identity };
@@ -70,14 +71,13 @@ export async function work(engine: Engine, options: WorkOptions): Promise<void> 
     }, stopIfRefused);
     onReconnect(redis, placeOf(options.url), options.onNote);
     const signal = AbortSignal.any([options.signal, refused.signal]);
-    await new QueueWorker(engine, redis, identity, folder, { ...options, signal }).run();
+    await new QueueWorker(engine, redis, identity, folder.path, { ...options, signal }).run();
     refused.signal.throwIfAborted();
   } catch (error) {
     throw refusalOf(error, options.url) ?? error;
   } finally {
     await presence.end();
     redis.disconnect();
-    rmSync(folder, { recursive: true, force: true });
   }
 }
 
@@ -138,10 +138,12 @@ class QueueWorker {
       if (this.#redis.status !== 'ready') throw new Error('Connection is closed.');
     } catch (cause) {
       await this.#worker.close(true);
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      throw new QueueProblem(`The Redis at ${placeOf(this.#options.url)} cannot be used: ${reason}`, {
-        cause,
-      });
+      throw new QueueProblem(
+        `The Redis at ${placeOf(this.#options.url)} cannot be used: ${messageOf(cause)}`,
+        {
+          cause,
+        },
+      );
     }
   }
 

@@ -8,7 +8,7 @@
  * - `replicas`: every replica repeats the work of each write.
  * - `reads`: a log read needs an entry, a batch of index reads one round trip, and a lease read no message.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -25,7 +25,7 @@ const SPAN_MS = 2_500;
 /** Long enough for a killed server to restart. */
 const OUTAGE_MS = 6_000;
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-chain-'));
+using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-chain-'));
 let clusters = 0;
 
 const FIGURES: Readonly<Record<string, () => Promise<void>>> = {
@@ -76,12 +76,8 @@ async function withCluster(
   use: (cluster: RunningLockstep) => Promise<void>,
   reads: Reads = 'log',
 ): Promise<void> {
-  const cluster = await startLockstep(join(folder, String(clusters++)), size, { reads });
-  try {
-    await use(cluster);
-  } finally {
-    await cluster.stop();
-  }
+  await using cluster = await startLockstep(join(folder.path, String(clusters++)), size, { reads });
+  await use(cluster);
 }
 
 async function show(what: string, cluster: RunningLockstep, op: Op, inFlight = IN_FLIGHT): Promise<void> {
@@ -100,10 +96,6 @@ if (asked !== undefined && !Object.hasOwn(FIGURES, asked)) {
   process.stderr.write(`There is no figure "${asked}": choose from ${Object.keys(FIGURES).join(', ')}.\n`);
   process.exit(2);
 }
-try {
-  print('this disk', `${syncMs(folder).toFixed(2)} ms to sync 4 KiB`);
-  for (const [name, figure] of Object.entries(FIGURES))
-    if (asked === undefined || asked === name) await figure();
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+print('this disk', `${syncMs(folder.path).toFixed(2)} ms to sync 4 KiB`);
+for (const [name, figure] of Object.entries(FIGURES))
+  if (asked === undefined || asked === name) await figure();

@@ -4,7 +4,7 @@
  * and `--store` takes `kv`, `shardkv` or `dynamo`.
  */
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -87,23 +87,19 @@ async function storedBytes(data: string, id: string): Promise<number> {
   return usedBytes;
 }
 
-const data = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+using data = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
+const size = system === 'shardkv' ? { system, servers, groups: 2 } : { system, servers };
+const store = await startLockstep(data.path, size, { maxBytes: Number(options.mib) * MIB });
+let bytes = 0;
 try {
-  const size = system === 'shardkv' ? { system, servers, groups: 2 } : { system, servers };
-  const store = await startLockstep(data, size, { maxBytes: Number(options.mib) * MIB });
-  let bytes = 0;
-  try {
-    await churn(store.port);
-    // Dynamo keeps a tombstone this long, and the last transaction of `shardkv` needs a moment to reach all groups.
-    await sleep(system === 'dynamo' ? FORGET_MS : 1_000);
-    if (system !== 'dynamo') bytes = await usedMemory(store.port);
-  } finally {
-    await store.stop();
-  }
-  for (let n = 1; system === 'dynamo' && n <= servers; n++)
-    bytes = Math.max(bytes, await storedBytes(data, `n${n}`));
-  print(`The store ends with ${bytes.toLocaleString('en')} bytes.`);
-  assert(bytes < NEARLY_EMPTY_BYTES, 'the store is not nearly empty');
+  await churn(store.port);
+  // Dynamo keeps a tombstone this long, and the last transaction of `shardkv` needs a moment to reach all groups.
+  await sleep(system === 'dynamo' ? FORGET_MS : 1_000);
+  if (system !== 'dynamo') bytes = await usedMemory(store.port);
 } finally {
-  rmSync(data, { recursive: true, force: true });
+  await store.stop();
 }
+for (let n = 1; system === 'dynamo' && n <= servers; n++)
+  bytes = Math.max(bytes, await storedBytes(data.path, `n${n}`));
+print(`The store ends with ${bytes.toLocaleString('en')} bytes.`);
+assert(bytes < NEARLY_EMPTY_BYTES, 'the store is not nearly empty');

@@ -4,7 +4,7 @@
  * machine's load affects them alike.
  */
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -40,28 +40,19 @@ function describe(name: string, [theirs = NaN, ours = NaN]: readonly number[]): 
 }
 
 async function compare(log: string, folder: string): Promise<void> {
+  await using running = new AsyncDisposableStack();
   const clusters: RunningLockstep[] = [];
-  try {
-    for (const [i, root] of roots.entries())
-      clusters.push(await start(root, log, join(folder, `${log}-${i}`)));
-    const rounds: number[][] = [];
-    for (let round = 0; round < Number(kills); round++) {
-      await sleep(SETTLE_MS);
-      rounds.push(await Promise.all(clusters.map(replaceLeader)));
-    }
-    const times = roots.map((_, i) => rounds.map((round) => round[i] ?? NaN));
-    const slowest = times.map((all) => Math.max(...all));
-    print(
-      `${log}, ${kills} kills: ${describe('median', times.map(median))}, ${describe('slowest', slowest)}`,
-    );
-  } finally {
-    await Promise.all(clusters.map((running) => running.stop()));
+  for (const [i, root] of roots.entries())
+    clusters.push(running.use(await start(root, log, join(folder, `${log}-${i}`))));
+  const rounds: number[][] = [];
+  for (let round = 0; round < Number(kills); round++) {
+    await sleep(SETTLE_MS);
+    rounds.push(await Promise.all(clusters.map(replaceLeader)));
   }
+  const times = roots.map((_, i) => rounds.map((round) => round[i] ?? NaN));
+  const slowest = times.map((all) => Math.max(...all));
+  print(`${log}, ${kills} kills: ${describe('median', times.map(median))}, ${describe('slowest', slowest)}`);
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-try {
-  for (const log of asked.length > 0 ? asked : ['raft', 'paxos', 'zab']) await compare(log, folder);
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
+for (const log of asked.length > 0 ? asked : ['raft', 'paxos', 'zab']) await compare(log, folder.path);

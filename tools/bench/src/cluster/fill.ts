@@ -3,7 +3,7 @@
  * deletes and writes again. `--mib N` sets the limit, and `--bytes A,B` the sizes of the values. It needs Linux.
  */
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -31,7 +31,7 @@ function highest({ pids }: RunningLockstep, file: string, field: RegExp): number
 /** Prints a row whenever the number of keys has doubled, and returns the acknowledged keys. */
 async function fill(store: RunningLockstep, redis: Redis, bytes: number): Promise<number[]> {
   const term = async (): Promise<number> =>
-    Math.max(...[...(await redis.info()).matchAll(/term=(\d+)/g)].map(([, found]) => Number(found)));
+    Math.max(...(await redis.info()).matchAll(/term=(\d+)/g).map(([, found]) => Number(found)));
   await redis.get('0');
   const firstTerm = await term();
   const keys: number[] = [];
@@ -79,25 +79,21 @@ async function withStore<T>(
 }
 
 for (const bytes of options.bytes.split(',').map(Number)) {
-  const data = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-  try {
-    show(`\nValues of ${bytes} bytes, up to ${options.mib} MiB. Disk and memory are those of one server.`);
-    const keys = await withStore(data, (store, redis) => fill(store, redis, bytes));
-    const killedAt = performance.now();
-    await withStore(data, async ({ port }, redis) => {
-      await untilItAnswers(() => redis.get('0'));
-      show(`Killed all; the first read returned after ${Math.round(performance.now() - killedAt)} ms.`);
-      await inBatches(keys, batchSize(bytes), async (key) =>
-        assert((await redis.get(String(key))) === valueOf(key, bytes), `key ${key} is lost`),
-      );
-      await assert.rejects(redis.set('more', 'x'), /OOM/);
-      await takeBackup({ host: HOST, port }, join(data, 'backup'));
-      await checkBackup(join(data, 'backup'));
-      await inBatches(keys.slice(0, 2 + keys.length / 50), batchSize(bytes), (key) => redis.del(String(key)));
-      await redis.set('more', 'x');
-      show('Read every key, backed up, deleted and wrote again.');
-    });
-  } finally {
-    rmSync(data, { recursive: true, force: true });
-  }
+  using data = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
+  show(`\nValues of ${bytes} bytes, up to ${options.mib} MiB. Disk and memory are those of one server.`);
+  const keys = await withStore(data.path, (store, redis) => fill(store, redis, bytes));
+  const killedAt = performance.now();
+  await withStore(data.path, async ({ port }, redis) => {
+    await untilItAnswers(() => redis.get('0'));
+    show(`Killed all; the first read returned after ${Math.round(performance.now() - killedAt)} ms.`);
+    await inBatches(keys, batchSize(bytes), async (key) =>
+      assert((await redis.get(String(key))) === valueOf(key, bytes), `key ${key} is lost`),
+    );
+    await assert.rejects(redis.set('more', 'x'), /OOM/);
+    await takeBackup({ host: HOST, port }, join(data.path, 'backup'));
+    await checkBackup(join(data.path, 'backup'));
+    await inBatches(keys.slice(0, 2 + keys.length / 50), batchSize(bytes), (key) => redis.del(String(key)));
+    await redis.set('more', 'x');
+    show('Read every key, backed up, deleted and wrote again.');
+  });
 }

@@ -4,7 +4,7 @@ import { RedisClients } from './redis.ts';
 import type { RunningStore } from './store.ts';
 
 /** A running Lockstep cluster. */
-export interface RunningLockstep extends RunningStore {
+export interface RunningLockstep extends RunningStore, AsyncDisposable {
   readonly port: number;
   /** The process of each server and of the front end. */
   readonly pids: ReadonlyMap<string, number>;
@@ -74,6 +74,11 @@ export async function startLockstep(
   };
   await until(() => port !== undefined && (leaders.size > 0 || size.system === 'dynamo'));
   const clients = new RedisClients(port ?? 0);
+  const stop = async (): Promise<void> => {
+    clients.close();
+    controller.abort();
+    await outcome;
+  };
   return {
     port: port ?? 0,
     pids,
@@ -90,11 +95,8 @@ export async function startLockstep(
         restarted: () => until(() => pid === undefined || up.has(id)),
       };
     },
-    stop: async () => {
-      clients.close();
-      controller.abort();
-      await outcome;
-    },
+    stop,
+    [Symbol.asyncDispose]: stop,
   };
 }
 

@@ -5,7 +5,7 @@
 import type { Size } from '@lockstep/cluster';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { Redis } from 'ioredis';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -56,29 +56,20 @@ async function measure(port: number, command: (n: number) => string[]): Promise<
 async function compare(system: string, folder: string): Promise<void> {
   const size = SIZES[system];
   if (size === undefined) throw new Error(`There is no store "${system}": choose kv, shardkv or dynamo.`);
+  await using running = new AsyncDisposableStack();
   const clusters: RunningLockstep[] = [];
-  try {
-    for (const [i, root] of roots.entries()) {
-      const index = pathToFileURL(join(root, 'tools/cluster/src/index.ts'));
-      const cluster = (await import(index.href)) as ClusterModule;
-      clusters.push(await startLockstep(join(folder, `${system}-${i}`), size, { cluster }));
-    }
-    for (const [name, command] of Object.entries(WORKLOADS)) {
-      const [theirs = NaN, ours = NaN] = await Promise.all(
-        clusters.map(({ port }) => measure(port, command)),
-      );
-      print(
-        `${system}, ${name}: ${theirs.toFixed(0)} → ${ours.toFixed(0)} a second (${(ours / theirs).toFixed(2)})`,
-      );
-    }
-  } finally {
-    await Promise.all(clusters.map((running) => running.stop()));
+  for (const [i, root] of roots.entries()) {
+    const index = pathToFileURL(join(root, 'tools/cluster/src/index.ts'));
+    const cluster = (await import(index.href)) as ClusterModule;
+    clusters.push(running.use(await startLockstep(join(folder, `${system}-${i}`), size, { cluster })));
+  }
+  for (const [name, command] of Object.entries(WORKLOADS)) {
+    const [theirs = NaN, ours = NaN] = await Promise.all(clusters.map(({ port }) => measure(port, command)));
+    print(
+      `${system}, ${name}: ${theirs.toFixed(0)} → ${ours.toFixed(0)} a second (${(ours / theirs).toFixed(2)})`,
+    );
   }
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-try {
-  for (const system of asked.length > 0 ? asked : Object.keys(SIZES)) await compare(system, folder);
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
+for (const system of asked.length > 0 ? asked : Object.keys(SIZES)) await compare(system, folder.path);

@@ -4,7 +4,7 @@
  * figure (default 2), and `--only WORD` selects the stores whose names contain WORD. `--against PATH` compares
  * Lockstep with the checkout at that absolute path instead.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -44,7 +44,7 @@ const { values: options } = parseArgs({
 });
 const ms = Number(options.seconds) * 1000;
 if (!(ms > 0)) throw new RangeError('--seconds takes a number above 0');
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
 const compared = new Map<string, number>();
 
 function show(name: string, op: string, cells: readonly string[]): void {
@@ -59,7 +59,7 @@ function cellOf({ perSecond, median, processorUs }: Figure): string {
 }
 
 async function compareStores(): Promise<void> {
-  process.stdout.write(`This disk takes ${syncMs(folder).toFixed(2)} ms to sync 4 KiB.\n`);
+  process.stdout.write(`This disk takes ${syncMs(folder.path).toFixed(2)} ms to sync 4 KiB.\n`);
   process.stdout.write(
     'Operations per second (median latency and CPU time per operation), by number of requests in ' +
       'flight:\n',
@@ -72,7 +72,7 @@ async function compareStores(): Promise<void> {
       );
       continue;
     }
-    const store = await start(join(folder, name.slice(0, 5)));
+    const store = await start(join(folder.path, name.slice(0, 5)));
     try {
       for (const op of OPS) {
         const figures: Figure[] = [];
@@ -93,9 +93,5 @@ async function compareStores(): Promise<void> {
   }
 }
 
-try {
-  if (options.against === undefined) await compareStores();
-  else await compareCheckouts({ other: options.against, folder, inFlight: COMPARED, ms });
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+if (options.against === undefined) await compareStores();
+else await compareCheckouts({ other: options.against, folder: folder.path, inFlight: COMPARED, ms });

@@ -22,28 +22,20 @@ export async function compareCheckouts({ other, folder, inFlight, ms }: Comparis
   const cluster = (await import(
     pathToFileURL(join(other, 'tools/cluster/src/index.ts')).href
   )) as ClusterModule;
-  const theirs = await startLockstep(join(folder, 'theirs'), SIZE, { cluster });
-  try {
-    const ours = await startLockstep(join(folder, 'ours'), SIZE);
-    try {
-      for (const op of ['put', 'get'] satisfies Op[]) {
-        const ratios: number[] = [];
-        // Round 0 warms up the servers.
-        for (let round = 0; round <= ROUNDS; round++) {
-          const [before, after] = await Promise.all([
-            measure(theirs, op, inFlight, ms),
-            measure(ours, op, inFlight, ms),
-          ]);
-          if (round === 0) continue;
-          print(`${op}s/s: ${Math.round(before.perSecond)} → ${Math.round(after.perSecond)}`);
-          ratios.push(after.perSecond / before.perSecond);
-        }
-        print(`${op}s at ${inFlight}: ${median(ratios).toFixed(2)} times the other checkout's`);
-      }
-    } finally {
-      await ours.stop();
+  await using theirs = await startLockstep(join(folder, 'theirs'), SIZE, { cluster });
+  await using ours = await startLockstep(join(folder, 'ours'), SIZE);
+  for (const op of ['put', 'get'] satisfies Op[]) {
+    const ratios: number[] = [];
+    // Round 0 warms up the servers.
+    for (let round = 0; round <= ROUNDS; round++) {
+      const [before, after] = await Promise.all([
+        measure(theirs, op, inFlight, ms),
+        measure(ours, op, inFlight, ms),
+      ]);
+      if (round === 0) continue;
+      print(`${op}s/s: ${Math.round(before.perSecond)} → ${Math.round(after.perSecond)}`);
+      ratios.push(after.perSecond / before.perSecond);
     }
-  } finally {
-    await theirs.stop();
+    print(`${op}s at ${inFlight}: ${median(ratios).toFixed(2)} times the other checkout's`);
   }
 }

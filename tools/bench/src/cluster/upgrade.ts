@@ -7,7 +7,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { Redis } from 'ioredis';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -144,10 +144,6 @@ async function upgrade(oldRoot: string, log: string, folder: string): Promise<vo
 
 const [other, ...asked] = process.argv.slice(2);
 if (other === undefined) throw new Error('Name another checkout, with its dependencies installed.');
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-try {
-  for (const log of asked.length > 0 ? asked : ['raft', 'paxos', 'zab'])
-    await upgrade(resolve(other), log, folder);
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-bench-'));
+for (const log of asked.length > 0 ? asked : ['raft', 'paxos', 'zab'])
+  await upgrade(resolve(other), log, folder.path);
