@@ -24,7 +24,7 @@ export const idleBuilders = new WaitingChildren(50, 2);
 export async function builderOptions(): Promise<ChildOptions> {
   return {
     script: await bundleOf(BUILD_PROGRAM),
-    nodeFlags: [`--max-old-space-size=${BUILD_HEAP_MB}`, '--no-warnings'],
+    nodeFlags: [`--max-old-space-size=${BUILD_HEAP_MB}`],
     ...BUNDLER_NEEDS,
     dataMb: BUILD_DATA_MB,
     cpuSeconds: BUILD_CPU_SECONDS,

@@ -81,7 +81,6 @@ export function nodeFlags(
     // between the two, one node's use of a pattern could change its result on another node.
     '--no-regexp-tier-up',
     '--no-addons',
-    '--no-warnings',
     // The permission model disables the inspector.
     ...(isDebugged === true ? [] : permissionFlags(reads)),
   ];

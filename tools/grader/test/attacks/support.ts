@@ -92,7 +92,7 @@ export async function runNaively(bundle: Bundle, patienceMs = 600_000): Promise<
   const patience = new AbortController();
   await runChild({
     script,
-    nodeFlags: ['--no-warnings'],
+    nodeFlags: [],
     input: JSON.stringify({ js: bundle.js, test: 'relay/A/handover', seed: '1' }),
     onLine: (line) => {
       const message = JSON.parse(line) as { started?: true; verdict?: { status?: unknown } };

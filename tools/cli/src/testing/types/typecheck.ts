@@ -91,7 +91,7 @@ async function check(
   let errors: TypeCheckError[] | undefined;
   const options = {
     script,
-    nodeFlags: [...speed, '--no-warnings', ...permissions],
+    nodeFlags: [...speed, ...permissions],
     reads: [compiler],
     dataMb: DATA_MB,
     maxLineBytes: MAX_OUTPUT,
