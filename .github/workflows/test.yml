@@ -27,7 +27,7 @@ jobs:
           cache: npm
       - id: go
         run: echo "version=$(cat .ci/go-version)" >> "$GITHUB_OUTPUT"
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: ${{ steps.go.outputs.version }}
           cache: false
@@ -68,7 +68,7 @@ jobs:
           cache: npm
       - id: go
         run: echo "version=$(cat .ci/go-version)" >> "$GITHUB_OUTPUT"
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: ${{ steps.go.outputs.version }}
           cache: false

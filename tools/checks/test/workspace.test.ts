@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { filesIn } from '../src/files.ts';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
@@ -35,10 +36,8 @@ const manifests = [...folders, 'test-harness', 'test-harness/simulator', 'test-h
 );
 
 test('packages are private modules without a version', () => {
-  for (const manifest of manifests) expect(manifest).toMatchObject({ version: '0.0.0', private: true });
-  // Nx loads its plugins with `require`.
-  const others = manifests.filter(({ type }) => type !== 'module');
-  expect(others.map(({ name }) => name)).toEqual(['@lockstep/nx-plugin']);
+  for (const manifest of manifests)
+    expect(manifest).toMatchObject({ version: '0.0.0', private: true, type: 'module' });
 });
 
 test("packages list their import paths, so that a new file isn't promised by accident", () => {
@@ -53,6 +52,19 @@ test('packages pin their dependencies', () => {
       expect(range, `${name} needs ${needed}`).toMatch(exact);
     }
   }
+});
+
+test("no setting or script silences Node's warnings", () => {
+  const silencer =
+    /--(no-warnings|no-deprecation|disable-warning|redirect-warnings)\b|NODE_(NO|REDIRECT)_WARNINGS/;
+  const files = filesIn(root).filter((path) =>
+    /^[^.]*$|\.(env|npmrc|json|ya?ml|sh|py|[cm]?[jt]sx?|template)$/.test(basename(path)),
+  );
+  expect(files).toContain(join(root, '.env'));
+  const silencing = files.filter(
+    (path) => path !== import.meta.filename && silencer.test(readFileSync(path, 'utf8')),
+  );
+  expect(silencing.map((path) => relative(root, path))).toEqual([]);
 });
 
 describe('installing', () => {

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { createColors } from 'picocolors';
 import { afterAll, describe, expect, test } from 'vitest';
 import { checkHistory, type CheckOptions } from '../src/histories/check.ts';
 import { entriesOf } from '../src/histories/jepsen/entries.ts';
+import { createColors } from '../src/terminal/colors.ts';
 import { processIo } from '../src/terminal/io.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-jepsen-'));

@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createColors } from 'picocolors';
 import { afterAll, describe, expect, test } from 'vitest';
 import { checkSchema } from '../src/commands/check/report.ts';
+import { createColors } from '../src/terminal/colors.ts';
 import type { Io } from '../src/terminal/io.ts';
 import { run } from '../src/run.ts';
 

@@ -1,6 +1,6 @@
-import { createColors } from 'picocolors';
 import { expect, test } from 'vitest';
 import { ClusterView } from '../src/commands/run/cluster-view.ts';
+import { createColors } from '../src/terminal/colors.ts';
 import type { Io } from '../src/terminal/io.ts';
 
 function printedBy(act: (view: ClusterView) => void): string {

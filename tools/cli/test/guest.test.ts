@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createColors } from 'picocolors';
 import { describe, expect, test } from 'vitest';
+import { createColors } from '../src/terminal/colors.ts';
 import type { Io } from '../src/terminal/io.ts';
 import { run } from '../src/run.ts';
 import { ROOT } from './run-cli.ts';

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readRoster } from '../src/config/roster.ts';
 import type { GradingConfig } from '../src/index.ts';
 import { fromLocal, toLocal } from '../src/time/zones.ts';
@@ -26,6 +26,12 @@ test.each(['BST', 'IST', 'CST', '+25:00'])(
     await expect(lateDays('id\nann\n', { late })).rejects.toThrow(`"${zone}" isn't a known time zone`);
   },
 );
+
+test("a Node without Temporal says so, and doesn't blame the due date", async () => {
+  vi.stubGlobal('Temporal', undefined);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  await expect(lateDays('id\nann\n')).rejects.toThrow('This Node was built without Temporal');
+});
 
 describe('when the clocks change', () => {
   const zone = 'America/Los_Angeles';

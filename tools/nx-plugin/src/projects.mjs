@@ -28,6 +28,8 @@ export const createNodesV2 = [
  */
 export const preTasksExecution = (_options, { argv }) => {
   if (targetArguments(argv.slice(2)).length > 0) process.env['LOCKSTEP_NX_RUN'] = randomUUID();
+  // Nx would set FORCE_COLOR for every task. That overrides NO_COLOR, and each Node process then warns about it.
+  if (process.env['NO_COLOR']) process.env['FORCE_COLOR'] ??= '0';
 };
 
 /**

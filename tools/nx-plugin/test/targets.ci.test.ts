@@ -14,9 +14,10 @@ beforeAll(() => {
 
 afterAll(() => workspace.delete());
 
-/** Returns the exit status and the output. */
+/** Returns the exit status and the output. No command may print a warning of Node's. */
 async function nx(line: string): Promise<[number, string]> {
   const { status, stdout, stderr } = await workspace.run('nx', ...line.split(' '));
+  expect(stdout + stderr).not.toMatch(/\(node:\d+\)/);
   return [status, stdout + stderr];
 }
 
@@ -31,6 +32,13 @@ test('nx test names the command that gives the points of a lab', async () => {
   expect(await nx('test primary-backup output-rule')).toEqual([
     0,
     expect.stringContaining('npx nx lab primary-backup'),
+  ]);
+});
+
+test('nx generate prints no warning', async () => {
+  expect(await nx('generate @lockstep/nx-plugin:lab spare --dry-run')).toEqual([
+    0,
+    expect.stringContaining('labs/spare/lab.ts'),
   ]);
 });
 

@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { ROOT } from '../../../cli/test/run-cli.ts';
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { create, TSError } from 'ts-node';
+import { expect, test } from 'vitest';
 import { documentsIn } from '../../src/documents.ts';
+import { ROOT } from '../../src/files.ts';
 
 /** The names that samples may use without declaring them. */
 const NAMES = `
@@ -19,35 +19,44 @@ declare global {
 }
 `;
 
-const folder = join(ROOT, 'tmp/samples');
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+/** ts-node compiles a text that is in no file, and checks only that text, not the packages that it imports. */
+const compiler = create({
+  project: join(ROOT, 'tsconfig.json'),
+  compilerOptions: { rootDir: ROOT, noUnusedLocals: false, noImplicitReturns: false },
+  pretty: false,
+});
+compiler.compile(NAMES, join(ROOT, 'names.ts'));
+
+/** Returns a sample's type errors. Its imports are resolved as if it were in the file `path`. */
+function errorsIn(sample: string, path: string): string {
+  try {
+    compiler.compile(sample, path);
+    return '';
+  } catch (error) {
+    if (error instanceof TSError) return error.diagnosticText;
+    throw error;
+  }
+}
 
 test('the samples of packages compile', () => {
   const documents = documentsIn(ROOT).filter((path) => /^(libs|test-harness)\//.test(relative(ROOT, path)));
-  const samples = documents.flatMap((path) =>
-    [...readFileSync(path, 'utf8').matchAll(/```ts\n([^]*?)```/g)].map(([, text = ''], i) => ({
-      file: join(folder, relative(ROOT, dirname(path)), `${i}.ts`),
-      text,
-    })),
+  const errors = documents.flatMap((path) =>
+    [...readFileSync(path, 'utf8').matchAll(/```ts\n([^]*?)```/g)].map(([, sample = ''], i) =>
+      errorsIn(sample, `${path}.${i}.ts`),
+    ),
   );
   // Each library's first sample is JavaScript, which the tests of tools/editions run.
-  expect(samples.length).toBeGreaterThan(3);
-  for (const { file, text } of [...samples, { file: join(folder, 'names.ts'), text: NAMES }]) {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text);
-  }
-  const paths = {
-    'lockstep/*': ['*.ts', 'systems/*.ts'].map((path) => `../../tools/editions/src/exports/${path}`),
-  };
-  const project = {
-    extends: '../../tsconfig.base.json',
-    compilerOptions: { lib: ['es2023', 'dom'], noUnusedLocals: false, noImplicitReturns: false, paths },
-    include: ['**/*.ts'],
-  };
-  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(project));
-  const compiler = join(ROOT, 'node_modules/typescript-native/bin/tsc');
-  const { stdout } = spawnSync(process.execPath, [compiler, '--noEmit', '--pretty', 'false', '-p', folder], {
-    encoding: 'utf8',
-  });
-  expect(stdout).toBe('');
+  expect(errors.length).toBeGreaterThan(3);
+  expect(errors.join('')).toBe('');
+});
+
+test.each([
+  ['passes a wrong argument to the host', "await host.clock.sleep('long');", /TS2345/],
+  [
+    "imports a name that a library doesn't export",
+    "import { startRuft } from 'lockstep/raft';",
+    /TS(2305|2724)/,
+  ],
+])('ts-node refuses a sample that %s', (_, sample, error) => {
+  expect(errorsIn(sample, join(ROOT, 'wrong.ts'))).toMatch(error);
 });

@@ -1,9 +1,7 @@
 import { worded, type Sentence } from '@lockstep/sentences';
 import type { Told } from '@lockstep/test-harness/trace';
 import type { PageLanguage } from '@lockstep/viewer';
-import { createColors } from 'picocolors';
-
-type Colors = ReturnType<typeof createColors>;
+import { createColors, type Colors } from './colors.ts';
 
 /** A command's output streams, and how to format text for them. */
 export interface Io {

@@ -1,4 +1,4 @@
-import { Temporal } from 'temporal-polyfill';
+import { BadGrading } from '../formats/bad-grading.ts';
 
 /*
  * A zone is either a fixed offset (`+02:00`, `Z`) or an IANA name (`Europe/Berlin`). A "local time" is what a clock
@@ -18,6 +18,11 @@ function timeZoneOf(zone: string): string {
 }
 
 function zoned(ms: number, zone: string): Temporal.ZonedDateTime {
+  // Builds that use the system's ICU library may lack it.
+  if (typeof Temporal === 'undefined')
+    throw new BadGrading(
+      'This Node was built without Temporal, which dates need. Install Node from nodejs.org.',
+    );
   // A fraction of a day may not be a whole number of milliseconds.
   return new Temporal.ZonedDateTime(BigInt(Math.round(ms)) * 1_000_000n, timeZoneOf(zone));
 }
@@ -27,8 +32,9 @@ export function isZone(zone: string): boolean {
   try {
     zoned(0, zone);
     return true;
-  } catch {
-    return false;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
   }
 }
 
@@ -75,11 +81,10 @@ const zonesByOffset = new Map<string, string[]>();
  */
 export function zonesWithAnyChange(zone: string, fromMs: number, toMs: number): string[] {
   if (OFFSET.exec(zone)?.[1] === undefined) return [];
-  const [key, before] = [`${zone} ${fromMs}`, offsetAt(fromMs, zone)];
-  const names =
-    zonesByOffset.get(key) ??
-    Intl.supportedValuesOf('timeZone').filter((name) => offsetAt(fromMs, name) === before);
-  zonesByOffset.set(key, names);
+  const before = offsetAt(fromMs, zone);
+  const names = zonesByOffset.getOrInsertComputed(`${zone} ${fromMs}`, () =>
+    Intl.supportedValuesOf('timeZone').filter((name) => offsetAt(fromMs, name) === before),
+  );
   const byOffset = new Map(names.map((name) => [offsetAt(toMs, name), name]));
   byOffset.delete(before);
   return [...byOffset.values()];

@@ -118,7 +118,7 @@ ${isInGo ? SETUP_GO : ''}      - run: npm install
 }
 
 /** MIT's go.mod names a Go that is too old for Lockstep, so the workflow asks for the version that we test with. */
-const SETUP_GO = `      - uses: actions/setup-go@v6
+const SETUP_GO = `      - uses: actions/setup-go@v7
         with:
           go-version: '1.26'
           cache: false

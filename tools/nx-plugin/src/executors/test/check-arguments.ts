@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { parseCLI } from 'vitest/node';
 
 /** The executor chooses the folder and the projects itself, and ends after one run. */
@@ -15,10 +14,7 @@ export function refusalOf(args: readonly string[], project: string, root: string
     return `nx test can't use --${fixed}. Run "npx vitest --project ${project}" with it instead.`;
 
   // `parseCLI` accepts any option. Only vitest's program checks them, and `list` does that without running a test.
-  const vitest = join(
-    dirname(createRequire(join(root, 'package.json')).resolve('vitest/package.json')),
-    'vitest.mjs',
-  );
+  const vitest = fileURLToPath(new URL('vitest.mjs', import.meta.resolve('vitest/package.json')));
   const { status, stderr } = spawnSync(
     process.execPath,
     [vitest, 'list', '--filesOnly', '--mode=together', ...args],

@@ -1,5 +1,5 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { writeWhole } from '@lockstep/files';
+import { join, relative } from 'node:path';
 import type { Reporter } from 'vitest/node';
 import { PROGRESS_FILE } from './counts.ts';
 
@@ -10,9 +10,7 @@ export function progressReporter(root: string): Reporter {
   let [done, all] = [0, 0];
   const write = (): void => {
     const lines = [...running].map((path) => `\n    ${relative(root, path)}`);
-    mkdirSync(dirname(file), { recursive: true });
-    // oxlint-disable-next-line house/whole-writes -- Nx loads this as CommonJS, which can't load @lockstep/files.
-    writeFileSync(file, `${done} of ${all} test files are done.${lines.join('')}`);
+    writeWhole(file, `${done} of ${all} test files are done.${lines.join('')}`, { isScratch: true });
   };
   return {
     onTestRunStart(files) {

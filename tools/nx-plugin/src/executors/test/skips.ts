@@ -5,9 +5,10 @@ import type { TestModule } from 'vitest/node';
 export function skipsIn(modules: readonly TestModule[], root: string): string[] {
   return modules.flatMap(({ project, children, moduleId }) => {
     const higher = new Set(project.config.tags.filter(({ skip }) => skip === true).map(({ name }) => name));
-    const skipped = [...children.allTests('skipped')].filter(
-      ({ tags }) => !tags.some((tag) => higher.has(tag)),
-    );
+    const skipped = children
+      .allTests('skipped')
+      .filter(({ tags }) => !tags.some((tag) => higher.has(tag)))
+      .toArray();
     const [first] = skipped;
     if (first === undefined) return [];
     const { note = first.fullName } = first.result() as { readonly note?: string };

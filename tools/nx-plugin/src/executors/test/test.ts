@@ -1,5 +1,5 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { writeWhole } from '@lockstep/files';
+import { join, relative, resolve, sep } from 'node:path';
 import type { ExecutorContext, TaskGraph } from '@nx/devkit';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
 import type { PassedOptions } from '../arguments.ts';
@@ -86,10 +86,7 @@ async function runVitest(
         isOk: module.ok() && !unsound.includes(module) && !(mustRunAll && skipsIn([module], root).length > 0),
       })),
     };
-    const file = join(root, countsFile(name));
-    mkdirSync(dirname(file), { recursive: true });
-    // oxlint-disable-next-line house/whole-writes -- Nx loads this as CommonJS, which can't load @lockstep/files.
-    writeFileSync(file, JSON.stringify(counts));
+    writeWhole(join(root, countsFile(name)), JSON.stringify(counts), { isScratch: true });
     const notes = isEmpty ? [...skipped, 'No test ran.'] : skipped;
     const isLab = projectsConfigurations.projects[name]?.targets?.['lab'] !== undefined;
     const pointer = isLab

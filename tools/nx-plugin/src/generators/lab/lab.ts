@@ -1,11 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { workspaceRoot, type Tree } from '@nx/devkit';
+import type { Tree } from '@nx/devkit';
 import { format, type FormatConfig } from 'oxfmt';
 import { namesOf, render, type Names } from './names.ts';
 
-// Nx may load this file as CommonJS or as an ES module. No way of getting the file's own path works in both formats.
-const TEMPLATES = join(workspaceRoot, 'tools/nx-plugin/src/generators/lab/files');
+const TEMPLATES = join(import.meta.dirname, 'files');
 const CONTRACTS = 'libs/api/src/index.ts';
 
 /**
@@ -15,7 +14,7 @@ const CONTRACTS = 'libs/api/src/index.ts';
 export async function lab(tree: Tree, options: { readonly name: string }): Promise<() => void> {
   const names = namesOf(options.name);
   refuseTaken(tree, names);
-  for (const template of templateFiles('')) {
+  for (const template of templateFiles()) {
     const path = render(template.replace(/\.template$/, ''), names);
     await write(tree, path, render(readFileSync(join(TEMPLATES, template), 'utf8'), names));
   }
@@ -29,7 +28,7 @@ function refuseTaken(tree: Tree, { name, Name }: Names): void {
   for (const taken of [...folders, `libs/api/src/${name}.ts`]) {
     if (tree.exists(taken)) throw new Error(`${taken} already exists. Choose another name.`);
   }
-  const code = templateFiles('')
+  const code = templateFiles()
     .filter((path) => path.endsWith('.ts.template'))
     .map((path) => readFileSync(join(TEMPLATES, path), 'utf8'));
   const word = new RegExp(`\\b${Name}\\b`);
@@ -38,12 +37,9 @@ function refuseTaken(tree: Tree, { name, Name }: Names): void {
   }
 }
 
-/** Lists the templates below a folder, relative to the templates' root. */
-function templateFiles(folder: string): string[] {
-  return readdirSync(join(TEMPLATES, folder), { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    return entry.isDirectory() ? templateFiles(path) : [path];
-  });
+/** Lists the templates, relative to their folder. */
+function templateFiles(): string[] {
+  return globSync('**/*.template', { cwd: TEMPLATES }).sort();
 }
 
 async function write(tree: Tree, path: string, text: string): Promise<void> {
