@@ -11,6 +11,9 @@ import { writeSync } from 'node:fs';
 
 const ALLOCATION_FAILED = 'Array buffer allocation failed';
 
+/** Some methods report the same failure after their own name. */
+const OUT_OF_MEMORY = /^[\w.]+: Out of memory$/;
+
 /** Node's own code for the same error. */
 const NODE_ALLOCATION_FAILED = 'ERR_MEMORY_ALLOCATION_FAILED';
 
@@ -29,8 +32,12 @@ const CONSTRUCTORS = [
   'BigUint64Array',
 ] as const;
 
-/** These typed array methods allocate their result directly, without calling a constructor. */
-const METHODS = ['toReversed', 'toSorted', 'with'] as const;
+/** These methods can allocate without calling a constructor, for example if an object has no `constructor`. */
+const METHODS: readonly (readonly [holder: object, names: readonly string[]])[] = [
+  [Object.getPrototypeOf(Uint8Array.prototype), ['filter', 'map', 'slice', 'toReversed', 'toSorted', 'with']],
+  [ArrayBuffer.prototype, ['resize', 'slice', 'transfer', 'transferToFixedLength']],
+  [Uint8Array, ['fromBase64', 'fromHex']],
+];
 
 interface Constructor {
   readonly prototype: object;
@@ -39,9 +46,12 @@ interface Constructor {
 
 const abort = process.abort.bind(process);
 
+// Without this method, SES would add its own immutable buffers, and wrap every buffer's methods. The list removes it.
+define(ArrayBuffer.prototype, 'sliceToImmutable', undefined);
+
+// A guarded constructor copies the static methods, so guard those first.
+for (const [holder, names] of METHODS) for (const name of names) guardMethod(holder, name);
 for (const name of CONSTRUCTORS) guardConstructor(name);
-const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as Record<string, unknown>;
-for (const name of METHODS) guardMethod(typedArray, name);
 
 function guardConstructor(name: (typeof CONSTRUCTORS)[number]): void {
   const native = Reflect.get(globalThis, name) as Constructor;
@@ -51,10 +61,6 @@ function guardConstructor(name: (typeof CONSTRUCTORS)[number]): void {
       'use strict';
       const made: unknown = new.target;
       if (made === undefined) throw new TypeError(`Constructor ${name} requires 'new'`);
-      // Reject resizable buffers. When one runs out of memory, its error looks the same as other errors.
-      if (name === 'ArrayBuffer' && second !== undefined) {
-        throw new RangeError('buffers that change their size are not available here');
-      }
       // Hashes and snapshots create thousands of buffers, so call the native constructor directly.
       try {
         if (made === guarded) return new native(first, second, third);
@@ -71,14 +77,14 @@ function guardConstructor(name: (typeof CONSTRUCTORS)[number]): void {
   define(native.prototype, 'constructor', guarded);
 }
 
-function guardMethod(prototype: Record<string, unknown>, name: string): void {
-  const native = prototype[name] as (...given: unknown[]) => unknown;
+function guardMethod(holder: object, name: string): void {
+  const native = Reflect.get(holder, name) as (...given: unknown[]) => unknown;
   const { [name]: guarded } = {
     [name](this: unknown, ...given: unknown[]): unknown {
       return orDie(() => Reflect.apply(native, this, given) as unknown);
     },
   };
-  define(prototype, name, guarded);
+  define(holder, name, guarded);
 }
 
 function define(holder: object, name: string, value: unknown): void {
@@ -98,7 +104,10 @@ function dieOf(error: unknown): never {
   const { message, code } = Object.getOwnPropertyDescriptors(
     Object(error) as { message?: unknown; code?: unknown },
   );
-  if (message?.value !== ALLOCATION_FAILED && code?.value !== NODE_ALLOCATION_FAILED) throw error;
+  const text: string = typeof message?.value === 'string' ? message.value : '';
+  const hasFailed =
+    text === ALLOCATION_FAILED || OUT_OF_MEMORY.test(text) || code?.value === NODE_ALLOCATION_FAILED;
+  if (!hasFailed) throw error;
   writeSync(2, `${ALLOCATION_FAILED}: out of memory\n`);
   return abort();
 }

@@ -22,10 +22,27 @@ const WAYS: Record<string, string> = {
   'a changed array': 'some.with(0, 1n)',
   'a reversed array': 'some.toReversed()',
   'a sorted array': 'some.toSorted()',
+  'a slice without a species': 'bare(some).slice()',
+  'a mapped array without a species': 'bare(some).map((x) => x)',
+  'a filtered array without a species': 'bare(few).filter(() => true)',
+  'a slice of a buffer without a species': 'bare(some.buffer).slice(0)',
+  'a transferred buffer': 'new ArrayBuffer(8).transfer(some.byteLength)',
+  'a fixed copy of a buffer': 'new ArrayBuffer(8).transferToFixedLength(some.byteLength)',
+  'a resizable buffer': 'new ArrayBuffer(some.byteLength, { maxByteLength: some.byteLength })',
+  'a resized buffer': 'grown(some.byteLength)',
+  'a clone': 'structuredClone(some)',
+  'decoded hex': `Uint8Array.fromHex(text ??= 'ab'.repeat(some.byteLength / 8))`,
+  'decoded base64': `Uint8Array.fromBase64(text ??= 'abcd'.repeat(some.byteLength / 16))`,
 };
 
 /** One case for each kind of guard. The full run tries all of them. */
-const USUAL = new Set(['a buffer', 'a slice', 'an encoded text', 'a changed array']);
+const USUAL = new Set([
+  'a buffer',
+  'a slice',
+  'an encoded text',
+  'a slice without a species',
+  'a resized buffer',
+]);
 const isFull = process.env['LOCKSTEP_FULL'] === '1';
 
 describe('a failed allocation', () => {
@@ -34,9 +51,17 @@ describe('a failed allocation', () => {
     async (_what, make) => {
       const code = `export default () => {
       const some = new BigInt64Array(5_000_000);
-      const held: unknown[] = [];
+      const few = new BigInt64Array(500_000);
+      const bare = (value: any) => Object.defineProperty(value, 'constructor', { value: undefined });
+      const grown = (size: number) => {
+        const buffer = new ArrayBuffer(0, { maxByteLength: size });
+        buffer.resize(size);
+        return buffer;
+      };
+      let text: string | undefined;
+      const held: any[] = [];
       while (held.length < 9) held.push(new Uint8Array(some.byteLength));
-      try { while (held.length < 25) held.push(${make}); } catch {}
+      try { for (let bytes = 0; bytes < 16 * some.byteLength; bytes += held.at(-1).byteLength) held.push(${make}); } catch {}
       return {};
     };`;
       const row = await runOne(code, {
@@ -47,13 +72,6 @@ describe('a failed allocation', () => {
       expect(row.verdict).toMatchObject(isBounded ? death : { status: 'pass' });
     },
   );
-
-  it("can't be caused by a resizable buffer", async () => {
-    const [message] = await logsOfBody(`
-      const make = () => new ArrayBuffer(8, { maxByteLength: 16 });
-      try { make(); } catch (error) { console.log((error as Error).message); }`);
-    expect(message).toBe('buffers that change their size are not available here');
-  });
 
   it("isn't confused with other errors", async () => {
     const logs = await logsOfBody(`
