@@ -1,5 +1,5 @@
 /*
- * Browser replacements for the parts of `node:util` and `node:buffer` that the runner uses. Code can fool these type
+ * Browser replacements for the parts of `node:util` that the runner uses. Code can fool these type
  * checks with a `Symbol.toStringTag`, but in a browser tab that affects only its own run.
  */
 
@@ -17,7 +17,6 @@ export const types = {
   isDate: tagged('Date'),
   isGeneratorObject: tagged('Generator', 'AsyncGenerator'),
   isMap: tagged('Map'),
-  isNativeError: tagged('Error'),
   isPromise: tagged('Promise'),
   isProxy: (): boolean => false,
   isRegExp: tagged('RegExp'),
@@ -30,13 +29,3 @@ export const types = {
 
 /** The browser's own classes replace those of `compartment/globals/text.ts`. */
 export const { TextDecoder, TextEncoder } = globalThis;
-
-/** Replaces `buffer.isUtf8`. */
-export function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
-}

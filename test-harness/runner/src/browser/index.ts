@@ -9,8 +9,9 @@ export { chooseLayers, type Layers } from '../child/layer-choice.ts';
 export { overrunViolation, STEP_BUDGET, StepCounter } from '../child/step-counter.ts';
 export { positionWithout } from '../compartment/inserted-text.ts';
 export { makeGlobals } from '../compartment/globals/index.ts';
-export { localeCompare } from '../compartment/locale-compare.ts';
-export { describeMissing } from '../compartment/missing-name.ts';
+export { describeMissing, missingTimerMethod } from '../compartment/missing-name.ts';
+export { restrictMembers } from '../compartment/restrict.ts';
+export { LANGUAGE } from '../solution/list.ts';
 export { failedRow } from '../run/failed-row.ts';
 export { broken } from '../run/words.ts';
 export {

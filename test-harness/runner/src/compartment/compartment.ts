@@ -1,9 +1,8 @@
 import { enableMethods } from './lockdown.ts';
 import { API_GLOBAL, EXPORTS_NAME, type Bundle } from '../bundle/build-request.ts';
 import type { Implementation } from '@lockstep/simulator/suite';
-import { makeGlobals, type OwnGlobal, type SharedIntrinsics } from './globals/index.ts';
-import { AbortController, AbortSignal } from './globals/abort.ts';
-import { TextDecoder, TextEncoder } from './globals/text.ts';
+import { CLASSES, makeGlobals, type OwnGlobal, type SharedIntrinsics } from './globals/index.ts';
+import { LANGUAGE } from '../solution/list.ts';
 import { HARDEN_NAME } from './inserted-text.ts';
 import { describeMissing, missingName } from './missing-name.ts';
 import { StackReader } from './stack.ts';
@@ -54,19 +53,18 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
   const intrinsics = sharedIntrinsics();
   const api = hardenApi(options.api, intrinsics.Error);
   const globals = makeGlobals(intrinsics, (error) => stacks.place(error));
-  const compartment = new Compartment({
-    __options__: true,
-    globals: { ...hardenGlobals(globals.shared), [API_GLOBAL]: api },
+  const compartment = compartmentWith({
+    ...hardenGlobals(globals.shared, intrinsics.Error),
+    [API_GLOBAL]: api,
   });
-  // SES offers these, but Node's getters lead to objects that it doesn't freeze, so servers could share memory.
-  for (const name of ['URL', 'URLSearchParams']) Reflect.deleteProperty(compartment.globalThis, name);
   // Frozen globals are bound once as constants. Other globals are looked up through a proxy, which is much slower.
   Object.freeze(compartment.globalThis);
   const makeGlobalThis = globalThisMaker(compartment.globalThis);
   // Code that mentions `globalThis` can reach all globals.
   const seesAll = bundle.js.includes('globalThis');
-  const ownNames = seesAll ? globals.ownNames : neededOf(globals.ownNames, bundle.js, intrinsics.Math);
-  const isOneForAll = options.isOneForAll === true && ownNames.length === 0;
+  const needed = seesAll ? globals.ownNames : neededOf(globals.ownNames, bundle.js, intrinsics.Math);
+  const isOneForAll = options.isOneForAll === true && needed.every((name) => name in globals.shared);
+  const ownNames = isOneForAll ? [] : needed;
   const names = ['globalThis', ...ownNames, ...Object.keys(inserted)];
   let evaluate: Evaluate | undefined;
   let forAll: Readonly<Record<string, unknown>> | undefined;
@@ -90,6 +88,18 @@ export function makeImplementation(bundle: Bundle, options: LoadOptions): Implem
     describeStack: (error) => stacks.describe(error),
     explain: (error) => describeMissing(missingName(error, bundle.js, stacks.position(error))),
   };
+}
+
+/** Creates a compartment whose globals are the listed language and `provided`, whatever else SES offers. */
+function compartmentWith(provided: Readonly<Record<string, unknown>>): Compartment {
+  const compartment = new Compartment({ __options__: true, globals: provided });
+  const { globalThis: own } = compartment;
+  const isListed = (name: string): boolean =>
+    name === 'globalThis' || Object.hasOwn(LANGUAGE, name) || Object.hasOwn(provided, name);
+  for (const name of Object.getOwnPropertyNames(own)) if (!isListed(name)) Reflect.deleteProperty(own, name);
+  for (const name of Object.keys(LANGUAGE))
+    if (!(name in own)) Object.defineProperty(own, name, { value: harden(Reflect.get(globalThis, name)) });
+  return compartment;
 }
 
 /**
@@ -137,28 +147,29 @@ function readExports(exports: unknown): Readonly<Record<string, unknown>> {
   return Object.freeze(copy);
 }
 
-/**
- * Hardens the exports of `@lockstep/api`. The harness's `Error` controls all stack traces, and untrusted code could
- * reach it through a subclass's prototype. So subclasses inherit from the compartment's `Error` instead.
- */
+/** Hardens the exports of `@lockstep/api`. */
 function hardenApi(namespace: object, sharedError: object): object {
   // Copy the namespace, because it has getters and hardening doesn't call them.
   const api: Record<string, unknown> = { ...namespace };
-  for (const value of Object.values(api)) {
-    if (typeof value !== 'function') continue;
-    if (Object.getPrototypeOf(value) === Error) Object.setPrototypeOf(value, sharedError);
-    const prototype = value.prototype as object | undefined;
-    if (prototype !== undefined) enableMethods(prototype);
-  }
+  for (const value of Object.values(api)) prepareClass(value, sharedError);
   return harden(api);
 }
 
-function hardenGlobals(shared: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  for (const { prototype } of [AbortController, AbortSignal, TextEncoder, TextDecoder])
-    enableMethods(prototype);
-  // `AbortSignal` is reachable only through a getter, and hardening doesn't call getters.
-  harden(AbortSignal);
+function hardenGlobals<T>(shared: T, sharedError: object): T {
+  for (const value of Object.values(CLASSES)) prepareClass(value, sharedError);
+  harden(CLASSES);
   return harden(shared);
+}
+
+/**
+ * The harness's `Error` controls all stack traces, and untrusted code could reach it through a subclass's prototype.
+ * So subclasses inherit from the compartment's `Error` instead.
+ */
+function prepareClass(value: unknown, sharedError: object): void {
+  if (typeof value !== 'function') return;
+  if (Object.getPrototypeOf(value) === Error) Object.setPrototypeOf(value, sharedError);
+  const prototype = value.prototype as object | undefined;
+  if (prototype !== undefined) enableMethods(prototype);
 }
 
 function sharedIntrinsics(): SharedIntrinsics & { readonly Error: object } {

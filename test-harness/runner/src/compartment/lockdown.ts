@@ -3,13 +3,18 @@
  * first, so that all later modules see the hardened objects.
  */
 import './allocation.ts';
-import './language.ts';
+import { ignoreLocales } from './language.ts';
 import { restoreFreeze } from './freeze.ts';
-import { localeCompare } from './locale-compare.ts';
+import { restrictMembers, saveMembers } from './restrict.ts';
 import 'ses';
 
 /** Changing these properties disables V8's fast paths, and `map` and `filter` become twenty times slower. */
 const WATCHED = new Set(['constructor', 'exec']);
+
+const AsyncGenerator = Object.getPrototypeOf(async function* () {}) as { readonly prototype: object };
+const AsyncIterator = { prototype: Object.getPrototypeOf(AsyncGenerator.prototype) as object };
+const ownRealm = Object.assign(Object.create(globalThis) as object, { AsyncGenerator, AsyncIterator });
+const members = saveMembers(ownRealm);
 
 restoreFreeze();
 repairIntrinsics({
@@ -21,9 +26,15 @@ repairIntrinsics({
   reporting: 'none',
   stackFiltering: 'verbose',
 });
-Object.defineProperty(String.prototype, 'localeCompare', { value: localeCompare });
+ignoreLocales();
+// SES gives compartments their own `Date`, `Error`, `Math`, `RegExp` and `Symbol`.
+const compartmentRealm = new Compartment({ __options__: true, globals: {} }).globalThis;
+for (const realm of [ownRealm, compartmentRealm]) restrictMembers(realm, members);
+// SES doesn't know this class. It would lead to the engine's own `Error`, which controls all stack traces.
+Object.setPrototypeOf(SuppressedError, compartmentRealm['Error'] as object);
 enableOverrides();
 hardenIntrinsics();
+harden([SuppressedError, DisposableStack, AsyncDisposableStack]);
 restoreFastProperties();
 // Keep enough frames to reach the submission's code, below the frames of built-ins and the harness.
 Error.stackTraceLimit = 30;
@@ -33,7 +44,19 @@ Error.stackTraceLimit = 30;
  * call such as `Math.min` or `Array.isArray`. V8 undoes that for the prototypes of an object that a loop enumerates.
  */
 function restoreFastProperties(): void {
-  const constructors = [Object, Array, Number, String, Symbol, Map, Promise, Error, ArrayBuffer, Uint8Array];
+  const constructors = [
+    Object,
+    Array,
+    RegExp,
+    Number,
+    String,
+    Symbol,
+    Map,
+    Promise,
+    Error,
+    ArrayBuffer,
+    Uint8Array,
+  ];
   for (const builtIn of [...constructors, Math, JSON, Reflect]) for (const _ in Object.create(builtIn)) break;
 }
 
@@ -60,17 +83,19 @@ function enableOverrides(): void {
   ]);
   enable(Function.prototype, ['apply', 'bind', 'call', 'constructor']);
   enable(Error.prototype, ['constructor', 'message', 'toString']);
-  for (const native of natives) enable(native.prototype, ['message', 'name']);
+  for (const native of [...natives, SuppressedError]) enable(native.prototype, ['message', 'name']);
   const generators = [function* () {}, async function* () {}].map((make): unknown =>
     Object.getPrototypeOf(make.prototype),
   );
   const typedArray: unknown = Object.getPrototypeOf(Uint8Array.prototype);
-  const unwatched = [Map, Set, WeakMap, WeakSet, ArrayBuffer, DataView, Date].map(
+  const stacks = [DisposableStack, AsyncDisposableStack];
+  const unwatched = [Map, Set, WeakMap, WeakSet, ArrayBuffer, DataView, Date, ...stacks].map(
     ({ prototype }) => prototype,
   );
   for (const prototype of [...unwatched, typedArray as object]) enable(prototype, ['constructor']);
   const watched = [Array, Iterator, Promise, RegExp, Uint8Array].map(({ prototype }): object => prototype);
-  for (const prototype of [...unwatched, ...watched, typedArray, ...generators])
+  const helper: unknown = Object.getPrototypeOf([].values().drop(0));
+  for (const prototype of [...unwatched, ...watched, typedArray, helper, ...generators])
     enableMethods(prototype as object);
 }
 

@@ -25,7 +25,6 @@ export const RUNNER = violations('runner', {
   'endless/death': 'this code crashed the process',
   'undeclared name':
     "`{name}` isn't declared in this file: check for a forgotten import, a missing `this.` or a typo",
-  'missing name': "`{name}` doesn't exist here: a node can use only standard JavaScript and its Host",
 });
 
 export const { broken, say } = RUNNER;

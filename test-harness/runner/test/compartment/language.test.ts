@@ -9,6 +9,13 @@ describe('the language of a submission', () => {
     expect(line).toBe('3');
   });
 
+  it('formats without a locale', async () => {
+    const [line] = await logsOfBody(
+      `console.log((1234.5).toLocaleString('de'), [1e4, 2n].toLocaleString('en'), 'I'.toLocaleLowerCase('tr'));`,
+    );
+    expect(line).toBe('1234.5 10000,2 i');
+  });
+
   it('computes a power with our own function, written as an operator or as a call', async () => {
     const [line] = await logsOfBody(
       `const x = 0.1;

@@ -5,16 +5,30 @@ import { WALK } from './walk.ts';
 const CODE = `import * as api from '@lockstep/api';
 ${WALK}
 const contexts: unknown[] = [];
+const abortEvent = (): unknown => {
+  const controller = new AbortController();
+  let seen: unknown;
+  controller.signal.onabort = (event) => (seen = event);
+  controller.abort();
+  return seen;
+};
 const instances = (host: any): unknown[] => [
   new AbortController(), new TextEncoder(), new TextDecoder(), new Date(), new Map(), new Proxy({}, {}), /a/,
   [].values(), new Map().entries(), 'a'.matchAll(/a/g), function* () {}, async function* () {}, async () => 1,
   host.clock.after(1, () => {}), host.clock.sleep(1), host.scope('below'), host.peer('n2'), host.peer('n2').ask,
   setTimeout(() => {}, 1), structuredClone({ a: [new Uint8Array(1)] }),
+  AbortSignal.timeout(1), AbortSignal.any([AbortSignal.abort()]), new EventTarget(), new CustomEvent('a'), abortEvent(),
+  [].values().map(String), Iterator.from({ next: () => ({}) } as any), Iterator.concat([]), new DisposableStack(),
+  new AsyncDisposableStack(), Promise.withResolvers(), Array.fromAsync([]), JSON.rawJSON('1'), Object.groupBy([1], String),
+  new ArrayBuffer(1, { maxByteLength: 2 }), (async function* () {})()[Symbol.asyncDispose](),
 ];
 const errors = (host: any): unknown[] => [
   () => host.serve(null), () => host.clock.after('x'), () => host.random.integer(2, 1), () => null!.x,
   () => api.decode(new Uint8Array([255])), () => api.encode(() => 1), () => structuredClone(() => 1),
   () => new TextDecoder('x'), () => eval('1'), () => new Function(''), () => new (globalThis as any).Float64Array(1),
+  () => atob('!'), () => (crypto as any).subtle, () => RegExp.$1, () => Uint8Array.fromHex('x'),
+  () => new TextDecoder('utf-16le', { fatal: true }).decode(new Uint8Array(1)),
+  () => { const stack = new DisposableStack(); stack.defer(() => null!.x); stack.defer(() => null!.y); stack.dispose(); },
   () => new Proxy({}, null as any), () => new Array(-1),
   () => { const c = new AbortController(); c.abort(); c.signal.throwIfAborted(); },
 ].map(caught);

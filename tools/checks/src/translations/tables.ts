@@ -22,6 +22,7 @@ const FILES = {
   kvsrv: 'tools/go/src/labs/kv/single/words.ts',
   'go-mapreduce': 'tools/go/src/labs/mapreduce/words.ts',
   picture: 'test-harness/simulator/src/picture/words.ts',
+  refused: 'test-harness/runner/src/solution/words.ts',
   runner: 'test-harness/runner/src/run/words.ts',
   trace: 'test-harness/simulator/src/trace/words.ts',
   world: 'test-harness/simulator/src/suite/words.ts',

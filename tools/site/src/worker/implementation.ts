@@ -1,11 +1,16 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import * as api from '@lockstep/api';
-import { describeMissing, makeGlobals, positionWithout } from '@lockstep/runner/browser';
+import {
+  describeMissing,
+  LANGUAGE,
+  makeGlobals,
+  missingTimerMethod,
+  positionWithout,
+} from '@lockstep/runner/browser';
 import type { Implementation } from '@lockstep/simulator/suite';
 import { CallStack } from '@lockstep/simulator/trace';
 import type { Code } from '../formats.ts';
 import { HELPERS } from './helpers.ts';
-import { LANGUAGE } from './platform.ts';
 import { evaluateAs, framesOf } from './scripts.ts';
 import type { Watchdog } from './watchdog.ts';
 
@@ -32,10 +37,12 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
       .map(({ name, place }) => (name === '' ? `at ${place}` : `at ${name} (${place})`))
       .join('\n');
   const globals = makeGlobals({ Date, Math }, (error) => frames(error)[0]?.place ?? '');
-  // Strict code can't have a parameter called `eval`.
-  const { eval: _, ...shared } = globals.shared;
-  const common = { ...shared, ...watchdog.buffers, atob: undefined };
-  const language = Object.fromEntries(LANGUAGE.map((name) => [name, Reflect.get(globalThis, name)]));
+  // Strict code can't have a parameter called `eval`. Each boot has its own `AbortController`.
+  const { eval: _, AbortController: __, ...shared } = globals.shared;
+  const common = { ...shared, ...watchdog.buffers };
+  const language = Object.fromEntries(
+    Object.keys(LANGUAGE).map((name) => [name, Reflect.get(globalThis, name)]),
+  );
   const names = ['exports', 'module', 'require', 'globalThis'];
   const parameters = [...names, ...Object.keys(common), ...globals.ownNames].join(',');
   const compiled = new Map<string, Evaluate>();
@@ -57,8 +64,7 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
     ...(calls === undefined ? {} : { calls }),
     name: code.name,
     describeStack,
-    explain: (error) =>
-      describeMissing(error instanceof ReferenceError ? UNDECLARED.exec(error.message)?.[0] : undefined),
+    explain: (error) => describeMissing(missingIn(error)),
     instantiate: (host) => {
       const own = globals.own(host, globals.ownNames);
       const named = Object.fromEntries(globals.ownNames.map((name, i) => [name, own[i]]));
@@ -79,6 +85,11 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
       return { ...load(code.entry) };
     },
   };
+}
+
+function missingIn(error: unknown): string | undefined {
+  if (error instanceof ReferenceError) return UNDECLARED.exec(error.message)?.[0];
+  return error instanceof TypeError ? missingTimerMethod(error.message) : undefined;
 }
 
 /** Leaves out what an engine has made up for a function without a name, such as the compiler's variable `_a`. */

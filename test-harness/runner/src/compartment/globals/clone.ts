@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import { hostWork, WORK_STEPS } from '@lockstep/simulator/world';
+import { DOMException } from './exception.ts';
 
 /** The built-in getters for a typed array's kind, buffer and offset, which an instance can't override. */
 const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object;
@@ -18,8 +19,17 @@ type Fields = Record<string, unknown>;
 type ViewConstructor = new (buffer: unknown, offset: unknown, length: unknown) => object;
 
 /** A `structuredClone` that supports collections, dates, errors and cycles. */
-export function structuredClone(value: unknown): unknown {
-  return new Cloner().clone(value);
+export function structuredClone(
+  value: unknown,
+  options?: { readonly transfer?: Iterable<unknown> },
+): unknown {
+  const copy = new Cloner().clone(value);
+  for (const buffer of options?.transfer ?? []) {
+    if (!types.isArrayBuffer(buffer))
+      throw new DOMException('only a buffer can be transferred', 'DataCloneError');
+    ArrayBuffer.prototype.transfer.call(buffer, 0);
+  }
+  return copy;
 }
 
 class Cloner {
@@ -47,11 +57,10 @@ class Cloner {
   #atom(value: object): object | undefined {
     if (types.isDate(value)) return this.#keep(value, new Date(Date.prototype.getTime.call(value)));
     if (types.isRegExp(value)) return this.#keep(value, new RegExp(value.source, value.flags));
-    if (types.isArrayBuffer(value)) return this.#keep(value, ArrayBuffer.prototype.slice.call(value, 0));
+    if (types.isArrayBuffer(value)) return this.#keep(value, copyOfBuffer(value));
     if (types.isArrayBufferView(value)) return this.#view(value);
     if (types.isBoxedPrimitive(value) && !types.isSymbolObject(value))
       return this.#keep(value, Object(value.valueOf()) as object);
-    if (types.isNativeError(value)) return this.#keep(value, copyOfError(value));
     const isBound = types.isPromise(value) || types.isWeakMap(value) || types.isWeakSet(value);
     if (isBound || types.isGeneratorObject(value) || types.isSymbolObject(value))
       throw cloneError(Object.prototype.toString.call(value));
@@ -78,7 +87,15 @@ class Cloner {
       for (const item of Array.from(Set.prototype.values.call(value))) copy.add(this.clone(item));
       return copy;
     }
-    return this.#fields(value, {});
+    return Error.isError(value) ? this.#error(value) : this.#fields(value, {});
+  }
+
+  #error(error: Error): Error {
+    const copy = this.#keep(error, copyOfError(error));
+    const cause = Object.getOwnPropertyDescriptor(error, 'cause');
+    if (cause === undefined) return copy;
+    const value = this.clone(cause.value);
+    return Object.defineProperty(copy, 'cause', { value, writable: true, configurable: true });
   }
 
   #fields(value: object, empty: object): object {
@@ -93,7 +110,15 @@ class Cloner {
   }
 }
 
+function copyOfBuffer(buffer: ArrayBuffer): ArrayBuffer {
+  const bytes = new Uint8Array(buffer);
+  const copy = new ArrayBuffer(bytes.length, buffer.resizable ? { maxByteLength: buffer.maxByteLength } : {});
+  new Uint8Array(copy).set(bytes);
+  return copy;
+}
+
 function copyOfError(error: Error): Error {
+  if (error instanceof DOMException) return new DOMException(error.message, error.name);
   const name: unknown = error.name;
   const Kind = ERRORS.find((one) => one.name === name) ?? Error;
   const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
@@ -101,12 +126,7 @@ function copyOfError(error: Error): Error {
 }
 
 function cloneError(what: string): Error {
-  const error = new Error(`${what} could not be cloned`);
-  return Object.defineProperty(error, 'name', {
-    value: 'DataCloneError',
-    writable: true,
-    configurable: true,
-  });
+  return new DOMException(`${what} could not be cloned`, 'DataCloneError');
 }
 
 function getterOf(holder: object, name: string | symbol): (value: object) => unknown {

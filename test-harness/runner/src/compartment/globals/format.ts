@@ -140,7 +140,7 @@ class Printer {
   }
 
   #error(value: object): string | undefined {
-    if (!types.isNativeError(value)) return undefined;
+    if (!Error.isError(value)) return undefined;
     const message = ownText(value, 'message');
     const name = ownText(value, 'name') ?? (className(value) || 'Error');
     const place = this.#locate(value);

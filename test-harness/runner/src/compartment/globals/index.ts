@@ -1,11 +1,17 @@
 import type { Host } from '@lockstep/api';
 import { wallClockMs } from '@lockstep/simulator/suite';
-import { AbortController } from './abort.ts';
+import type { PLATFORM } from '../../solution/list.ts';
+import { refusalOf } from '../../solution/refusals.ts';
+import { refuseMembers } from '../restrict.ts';
+import { AbortController, AbortSignal, setClock, timeoutSignal } from './abort.ts';
+import { atob, btoa } from './base64.ts';
 import { structuredClone } from './clone.ts';
 import { makeConsole } from './console.ts';
-import { makeDate, wallClockOffsetMs } from './date.ts';
+import { EPOCH_MS, makeDate, wallClockOffsetMs } from './date.ts';
+import { CustomEvent, Event, EventTarget, stateOf } from './events.ts';
+import { DOMException } from './exception.ts';
 import type { Locate } from './format.ts';
-import { makeUuid, mathMaker } from './random.ts';
+import { fillRandomly, makeUuid, mathMaker } from './random.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 import { makeTimers } from './timers.ts';
 
@@ -24,17 +30,26 @@ type Functions = Record<string, (...args: never[]) => unknown>;
 const OWN_GLOBALS = [
   'setTimeout',
   'setInterval',
+  'setImmediate',
   'clearTimeout',
   'clearInterval',
+  'clearImmediate',
   'console',
   'Date',
   'Math',
   'performance',
   'crypto',
-] as const;
+  'AbortController',
+  'AbortSignal',
+  'Event',
+  'CustomEvent',
+] as const satisfies readonly (keyof typeof PLATFORM | 'Date' | 'Math')[];
 
 /** The name of a per-node global. */
 export type OwnGlobal = (typeof OWN_GLOBALS)[number];
+
+/** The list's other globals. Each platform creates `globalThis` itself. */
+type SharedGlobal = Exclude<keyof typeof PLATFORM, OwnGlobal | 'globalThis'>;
 
 /**
  * The globals that code under test sees in addition to JavaScript's built-ins. `@lockstep/api/globals` declares them.
@@ -51,80 +66,132 @@ export interface Globals {
   own(host: Host, names: readonly OwnGlobal[]): unknown[];
 }
 
+/** The classes that code under test can reach through the globals. The caller hardens them. */
+export const CLASSES = {
+  AbortController,
+  AbortSignal,
+  CustomEvent,
+  DOMException,
+  Event,
+  EventTarget,
+  TextDecoder,
+  TextEncoder,
+};
+// Bundlers rename classes, and `console.log` prints these names.
+for (const [value, named] of Object.entries(CLASSES)) Object.defineProperty(named, 'name', { value });
+
 /** Creates the globals. `locate` finds where an error was created, for `console`. */
 export function makeGlobals(intrinsics: SharedIntrinsics, locate: Locate): Globals {
   const makeMath = mathMaker(intrinsics.Math);
-  const shared = {
-    ...REPLACED,
-    ...asNative({ queueMicrotask, structuredClone }),
+  const provided = {
+    ...asNative({ atob, btoa, queueMicrotask, structuredClone }),
+    // Code that is evaluated once for all boots gets this one. Its events have the time 0.
     AbortController,
+    DOMException,
+    EventTarget,
     TextEncoder,
     TextDecoder,
-  };
+  } satisfies Record<SharedGlobal, unknown> & { AbortController: unknown };
   const makers: Readonly<Record<OwnGlobal, (host: Host, timers: () => Readonly<Functions>) => unknown>> = {
     setTimeout: (_host, timers) => timers().setTimeout,
     setInterval: (_host, timers) => timers().setInterval,
+    setImmediate: (_host, timers) => timers().setImmediate,
     clearTimeout: (_host, timers) => timers().clearTimeout,
     clearInterval: (_host, timers) => timers().clearInterval,
-    console: (host) => asNative(makeConsole(host, locate)),
-    Date: ({ id, clock }) => {
-      const offsetMs = wallClockOffsetMs(id);
-      return makeDate(intrinsics.Date, () => wallClockMs(clock) + offsetMs);
-    },
+    clearImmediate: (_host, timers) => timers().clearImmediate,
+    console: (host) => namespace('console', asNative(makeConsole(host, locate))),
+    Date: (host) => makeDate(intrinsics.Date, wallClockOf(host)),
     Math: ({ random }) => makeMath(random),
-    performance: ({ clock }) => asNative({ now: () => clock.now() }),
-    crypto: ({ random }) => asNative({ randomUUID: makeUuid(random) }),
+    performance: (host) => {
+      const { clock } = host;
+      const timeOrigin = EPOCH_MS + wallClockOf(host)() - clock.now();
+      return namespace('performance', { ...asNative({ now: () => clock.now() }), timeOrigin });
+    },
+    crypto: ({ random }) => {
+      const getRandomValues = (array: unknown): unknown => fillRandomly(random, array);
+      return namespace('crypto', asNative({ randomUUID: makeUuid(random), getRandomValues }));
+    },
+    AbortController: ({ clock }) => forNode(AbortController, (made) => setClock(made, clock)),
+    AbortSignal: ({ clock }) =>
+      forNode(AbortSignal, undefined, asNative({ timeout: (ms: unknown) => timeoutSignal(clock, ms) })),
+    Event: ({ clock }) => forNode(Event, (made) => (stateOf(made).timeStamp = clock.now())),
+    CustomEvent: ({ clock }) => forNode(CustomEvent, (made) => (stateOf(made).timeStamp = clock.now())),
   };
   const own: Globals['own'] = (host, names) => {
     let made: Readonly<Functions> | undefined;
     const timers = (): Readonly<Functions> => (made ??= asNative(makeTimers(host.clock)));
     return names.map((name) => makers[name](host, timers));
   };
-  return { shared, ownNames: OWN_GLOBALS, own };
+  return { shared: { ...STAND_INS, ...provided }, ownNames: OWN_GLOBALS, own };
 }
 
-/** Names that a compartment has by default, but that code under test must not use. */
-const REPLACED = {
-  Compartment: undefined,
-  harden: undefined,
-  lockdown: undefined,
-  assert: undefined,
-  // Code evaluated from a string would run outside any node, without its clock, randomness or console.
-  eval: refuseText('eval'),
-  Function: Object.defineProperty(refuseText('Function'), 'prototype', { value: Function.prototype }),
-  // NaN has many bit patterns, and an operation can return a different one after it's optimized. SES normalizes what
-  // a DataView stores, but it can't do that for float arrays.
-  Float32Array: refuseFloats('Float32Array'),
-  Float64Array: refuseFloats('Float64Array'),
+function wallClockOf({ id, clock }: Host): () => number {
+  const offsetMs = wallClockOffsetMs(id);
+  return () => wallClockMs(clock) + offsetMs;
+}
+
+/** The refused functions that throw when they are called. They exist, so that `instanceof` works with them. */
+const STAND_INS = {
+  eval: standIn('eval', EvalError),
+  Function: Object.defineProperty(standIn('Function()', EvalError), 'prototype', {
+    value: Function.prototype,
+  }),
+  Float16Array: standIn('Float16Array', TypeError),
+  Float32Array: standIn('Float32Array', TypeError),
+  Float64Array: standIn('Float64Array', TypeError),
 };
 
-function refuseText(name: string): object {
-  return refuse(name, () => new EvalError(`${name}() is not available here: code can't be made of text`));
-}
-
-function refuseFloats(name: string): object {
-  const why = 'it shows the bits of NaN, which no seed repeats';
-  return refuse(
-    name,
-    () => new TypeError(`${name} is not available here: ${why}; take an array, or a DataView`),
-  );
-}
-
-function refuse(name: string, makeError: () => Error): object {
+function standIn(name: string, Kind: ErrorConstructor | EvalErrorConstructor | TypeErrorConstructor): object {
   function refused(): never {
-    throw makeError();
+    throw new Kind(String(refusalOf(name)));
   }
-  return Object.defineProperty(refused, 'name', { value: name });
+  return Object.defineProperty(refused, 'name', { value: name.replace('()', '') });
+}
+
+/** For `console` and its kind, an object with the getters that refuse Node's other members. */
+const REFUSING = new Map<string, object>();
+
+function namespace(name: string, members: object): object {
+  const refusing = REFUSING.getOrInsertComputed(name, () => Object.freeze(refuseMembers({}, name)));
+  return Object.freeze(Object.create(refusing, Object.getOwnPropertyDescriptors(members)) as object);
+}
+
+/**
+ * Returns one node's constructor for a shared class. Its instances have the shared prototype, so `instanceof` and
+ * subclasses work, and the engine's optimized code serves every boot.
+ *
+ * @param prepare gets each new instance.
+ */
+function forNode<T extends object>(
+  shared: new (...args: never[]) => T,
+  prepare?: (made: T) => void,
+  statics: object = {},
+): object {
+  function OwnClass(first: unknown, second: unknown): T {
+    // The bundle isn't in strict mode by default.
+    'use strict';
+    const target: unknown = new.target;
+    if (target === undefined) throw new TypeError(`Constructor ${shared.name} requires 'new'`);
+    const made = Reflect.construct(
+      shared,
+      [first, second],
+      target === OwnClass ? shared : (target as typeof shared),
+    ) as T;
+    prepare?.(made);
+    return made;
+  }
+  Object.defineProperties(OwnClass, { name: { value: shared.name }, prototype: { value: shared.prototype } });
+  return Object.freeze(Object.setPrototypeOf(Object.assign(OwnClass, statics), shared) as object);
 }
 
 /** Makes functions look native: they have the right names and no readable source. */
-function asNative(functions: Functions): Readonly<Functions> {
+function asNative<T extends Functions>(functions: T): Readonly<T> {
   const native: Functions = {};
   for (const name of Object.keys(functions)) {
     const bound: unknown = functions[name]?.bind(undefined);
     native[name] = Object.freeze(Object.defineProperty(bound as () => unknown, 'name', { value: name }));
   }
-  return Object.freeze(native);
+  return Object.freeze(native as T);
 }
 
 /** If the callback throws, the result is a rejected promise, which the simulator can attribute to the node. */

@@ -1,4 +1,9 @@
 import type { Random } from '@lockstep/api';
+import { types } from 'node:util';
+import { DOMException } from './exception.ts';
+
+/** The platform's limit for one call of `getRandomValues`. */
+const MAX_RANDOM_BYTES = 65_536;
 
 /** `crypto.randomUUID` of a node: a version 4 UUID drawn from the node's seeded randomness. */
 export function makeUuid(random: Random): () => string {
@@ -16,6 +21,17 @@ export function makeUuid(random: Random): () => string {
     ];
     return groups.join('-');
   };
+}
+
+/** `crypto.getRandomValues` of a node: fills a typed array from the node's seeded randomness. */
+export function fillRandomly(random: Random, array: unknown): unknown {
+  if (!types.isTypedArray(array))
+    throw new DOMException('getRandomValues() wants a typed array of integers', 'TypeMismatchError');
+  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
+  if (bytes.length > MAX_RANDOM_BYTES)
+    throw new DOMException(`getRandomValues() fills at most ${MAX_RANDOM_BYTES} bytes`, 'QuotaExceededError');
+  for (let i = 0; i < bytes.length; i++) bytes[i] = random.integer(0, 255);
+  return array;
 }
 
 /**

@@ -1,5 +1,5 @@
-import { Buffer, isUtf8 } from 'node:buffer';
-import { TextEncoder as NativeEncoder, types } from 'node:util';
+import { Buffer } from 'node:buffer';
+import { TextDecoder as NativeDecoder, TextEncoder as NativeEncoder, types } from 'node:util';
 import { orDie } from '../allocation.ts';
 
 /** Encodes strings as UTF-8. */
@@ -21,38 +21,48 @@ export class TextEncoder {
   }
 }
 
-/** Decodes UTF-8. Invalid bytes become U+FFFD, or cause an error if `fatal` is set. */
+/** Decodes text with Node's decoder, which code under test never gets hold of. */
 export class TextDecoder {
-  readonly fatal: boolean;
-  readonly ignoreBOM: boolean;
+  readonly #native: NativeDecoder;
 
   constructor(
     label: unknown = 'utf-8',
     options?: { readonly fatal?: unknown; readonly ignoreBOM?: unknown },
   ) {
-    if (!/^\s*utf-?8\s*$/i.test(String(label))) throw new RangeError('only UTF-8 can be decoded');
-    this.fatal = Boolean(options?.fatal);
-    this.ignoreBOM = Boolean(options?.ignoreBOM);
+    const [name, fatal, ignoreBOM] = [String(label), Boolean(options?.fatal), Boolean(options?.ignoreBOM)];
+    try {
+      this.#native = new NativeDecoder(name, { fatal, ignoreBOM });
+    } catch {
+      // Node's own errors have prototypes that aren't frozen.
+      throw new RangeError(`there is no encoding "${name}"`);
+    }
   }
 
   get encoding(): string {
-    return 'utf-8';
+    return this.#native.encoding;
   }
 
-  decode(given?: unknown, options?: { readonly stream?: unknown }): string {
-    if (options?.stream === true) throw new TypeError('decode() takes whole texts here, and no stream');
-    if (given === undefined) return '';
-    // Copy the bytes, because the argument may lie about its length, and Buffers share a memory pool.
-    const bytes = copyOf(given);
-    if (this.fatal && !isUtf8(bytes)) throw new TypeError('the bytes are not valid UTF-8');
-    const text = orDie(() => Buffer.from(bytes.buffer).toString('utf8'));
-    return text.startsWith('\ufeff') && !this.ignoreBOM ? text.slice(1) : text;
+  get fatal(): boolean {
+    return this.#native.fatal;
+  }
+
+  get ignoreBOM(): boolean {
+    return this.#native.ignoreBOM;
+  }
+
+  decode(given: unknown = new Uint8Array(), options?: { readonly stream?: unknown }): string {
+    // Copy the bytes, because the argument may lie about its length.
+    const [native, bytes, stream] = [this.#native, copyOf(given), Boolean(options?.stream)];
+    try {
+      return orDie(() => native.decode(bytes, { stream }));
+    } catch {
+      throw new TypeError(`the bytes are not valid ${native.encoding.toUpperCase()}`);
+    }
   }
 }
 
 function copyOf(given: unknown): Uint8Array {
   if (types.isUint8Array(given) || types.isArrayBuffer(given)) return new Uint8Array(new Uint8Array(given));
-  if (types.isDataView(given))
-    return new Uint8Array(given.buffer.slice(given.byteOffset, given.byteOffset + given.byteLength));
-  throw new TypeError('decode() wants a Uint8Array, an ArrayBuffer or a DataView');
+  if (!types.isArrayBufferView(given)) throw new TypeError('decode() wants an ArrayBuffer, or a view of one');
+  return new Uint8Array(new Uint8Array(given.buffer, given.byteOffset, given.byteLength));
 }

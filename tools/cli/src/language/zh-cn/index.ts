@@ -52,6 +52,7 @@ import { RAFT } from './raft.ts';
 import { RAFT_EXPLAIN } from './raft-explain.ts';
 import { RAFT_PICTURE } from './raft-picture.ts';
 import report from './report.json';
+import { REFUSALS } from './refused.ts';
 import { RUNNER } from './runner.ts';
 import sentences from './sentences.json';
 import { SHARDKV } from './shardkv.ts';
@@ -87,6 +88,7 @@ const TABLES = {
   'primary-backup': PRIMARY_BACKUP,
   raft: RAFT,
   'raft-explain': RAFT_EXPLAIN,
+  refused: REFUSALS,
   runner: RUNNER,
   shardkv: SHARDKV,
   store: STORE,

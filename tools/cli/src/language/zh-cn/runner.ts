@@ -21,5 +21,4 @@ export const RUNNER: Translation<typeof ENGLISH> = {
   'endless/somewhere': '这段代码陷入了死循环，或者运行太慢',
   'endless/death': '这段代码导致进程崩溃',
   'undeclared name': '这个文件没有声明 `{name}`：请检查是否忘了 import、漏了 `this.`，或者拼错了',
-  'missing name': '`{name}` 不存在：节点只能使用标准 JavaScript 和 Host 提供的功能',
 };
