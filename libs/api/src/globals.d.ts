@@ -1,13 +1,9 @@
+/// <reference lib="esnext" />
+
 /**
- * The only globals that a submission has besides JavaScript's built-ins. They are all simulated for each node.
- * `Date`, `performance` and the timers use the node's clock. `Math.random` and `crypto.randomUUID` use its seeded
- * random numbers. `console` writes to the run's timeline.
- *
- * Some built-ins are missing because they evaluate strings as code, aren't deterministic, or could leak state between
- * nodes: `eval`, `Function`, `WeakRef`, `FinalizationRegistry`, `SharedArrayBuffer`, `Atomics`, `WebAssembly`,
- * `Intl`, `Float32Array` and `Float64Array` (these two expose the bits of NaN). Locales vary between machines, so
- * `localeCompare` ignores them and compares code units. It still supports the `numeric` option. Overflowing the stack
- * or running out of memory ends the run, and can't be caught.
+ * The globals that a solution has besides JavaScript's built-ins. They are all simulated for each node. `Date`,
+ * `performance`, `AbortSignal.timeout` and the timers use the node's clock. `Math.random` and `crypto` use its seeded
+ * random numbers. `console` writes to the run's timeline. Lockstep's docs/language.md lists what stays out, and why.
  */
 declare interface Console {
   log(...data: unknown[]): void;
@@ -49,34 +45,187 @@ declare function setInterval<A extends unknown[]>(
   ...args: A
 ): number;
 declare function clearInterval(id: number | undefined): void;
+/** Runs `handler` once, after 0.1 ms on the node's clock. */
+declare function setImmediate<A extends unknown[]>(handler: (...args: A) => void, ...args: A): number;
+declare function clearImmediate(id: number | undefined): void;
+/** A timer is a number, as in browsers. */
+declare namespace NodeJS {
+  type Timeout = number;
+  type Immediate = number;
+}
 declare function queueMicrotask(callback: () => void): void;
 /** Returns a deep copy. Unlike a message, the value may contain collections, dates, errors and cycles. */
-declare function structuredClone<T>(value: T): T;
+declare function structuredClone<T>(value: T, options?: { transfer?: ArrayBuffer[] }): T;
+declare function atob(encoded: string): string;
+declare function btoa(bytes: string): string;
 
-declare const performance: { now(): number };
-declare const crypto: { randomUUID(): string };
+declare const performance: { now(): number; readonly timeOrigin: number };
+declare const crypto: { randomUUID(): string; getRandomValues<T extends ArrayBufferView>(array: T): T };
 
-declare interface AbortSignal {
+declare interface EventInit {
+  bubbles?: boolean;
+  cancelable?: boolean;
+  composed?: boolean;
+}
+declare interface Event {
+  readonly type: string;
+  readonly target: EventTarget | null;
+  readonly currentTarget: EventTarget | null;
+  readonly srcElement: EventTarget | null;
+  readonly timeStamp: number;
+  readonly eventPhase: number;
+  readonly isTrusted: boolean;
+  readonly bubbles: boolean;
+  readonly cancelable: boolean;
+  readonly composed: boolean;
+  readonly defaultPrevented: boolean;
+  readonly returnValue: boolean;
+  cancelBubble: boolean;
+  composedPath(): EventTarget[];
+  initEvent(type: string, bubbles?: boolean, cancelable?: boolean): void;
+  preventDefault(): void;
+  stopImmediatePropagation(): void;
+  stopPropagation(): void;
+}
+declare const Event: {
+  readonly prototype: Event;
+  new (type: string, init?: EventInit): Event;
+  readonly NONE: 0;
+  readonly CAPTURING_PHASE: 1;
+  readonly AT_TARGET: 2;
+  readonly BUBBLING_PHASE: 3;
+};
+declare interface CustomEvent<T = unknown> extends Event {
+  readonly detail: T;
+}
+declare const CustomEvent: {
+  readonly prototype: CustomEvent;
+  new <T>(type: string, init?: EventInit & { detail?: T }): CustomEvent<T>;
+};
+
+declare interface EventListener {
+  (event: Event): void;
+}
+declare interface EventListenerObject {
+  handleEvent(event: Event): void;
+}
+declare interface EventListenerOptions {
+  capture?: boolean;
+}
+declare interface AddEventListenerOptions extends EventListenerOptions {
+  once?: boolean;
+  passive?: boolean;
+  signal?: AbortSignal;
+}
+declare interface EventTarget {
+  addEventListener(
+    type: string,
+    listener: EventListener | EventListenerObject | null,
+    options?: AddEventListenerOptions | boolean,
+  ): void;
+  removeEventListener(
+    type: string,
+    listener: EventListener | EventListenerObject | null,
+    options?: EventListenerOptions | boolean,
+  ): void;
+  dispatchEvent(event: Event): boolean;
+}
+declare const EventTarget: { readonly prototype: EventTarget; new (): EventTarget };
+
+declare interface AbortSignal extends EventTarget {
   readonly aborted: boolean;
   readonly reason: unknown;
-  addEventListener(type: 'abort', listener: () => void): void;
-  removeEventListener(type: 'abort', listener: () => void): void;
+  onabort: ((this: AbortSignal, event: Event) => unknown) | null;
   throwIfAborted(): void;
 }
+declare const AbortSignal: {
+  readonly prototype: AbortSignal;
+  new (secret: never): AbortSignal;
+  abort(reason?: unknown): AbortSignal;
+  any(signals: Iterable<AbortSignal>): AbortSignal;
+  /** Returns a signal that aborts after `timeoutMs` milliseconds on the node's clock. */
+  timeout(timeoutMs: number): AbortSignal;
+};
 declare class AbortController {
   readonly signal: AbortSignal;
   abort(reason?: unknown): void;
 }
 
+declare type DOMExceptionCodes = Readonly<
+  Record<
+    `${
+      | 'ABORT'
+      | 'DATA_CLONE'
+      | 'DOMSTRING_SIZE'
+      | 'HIERARCHY_REQUEST'
+      | 'INDEX_SIZE'
+      | 'INUSE_ATTRIBUTE'
+      | `INVALID_${'ACCESS' | 'CHARACTER' | 'MODIFICATION' | 'NODE_TYPE' | 'STATE'}`
+      | 'NAMESPACE'
+      | 'NETWORK'
+      | `NO_${'DATA' | 'MODIFICATION'}_ALLOWED`
+      | `NOT_${'FOUND' | 'SUPPORTED'}`
+      | 'QUOTA_EXCEEDED'
+      | 'SECURITY'
+      | 'SYNTAX'
+      | 'TIMEOUT'
+      | 'TYPE_MISMATCH'
+      | 'URL_MISMATCH'
+      | 'VALIDATION'
+      | 'WRONG_DOCUMENT'}_ERR`,
+    number
+  >
+>;
+declare interface DOMException extends Error, DOMExceptionCodes {
+  readonly code: number;
+}
+declare const DOMException: DOMExceptionCodes & {
+  readonly prototype: DOMException;
+  new (message?: string, name?: string | { name?: string; cause?: unknown }): DOMException;
+};
+
 declare class TextEncoder {
-  encode(text?: string): Uint8Array;
+  readonly encoding: string;
+  encode(text?: string): Uint8Array<ArrayBuffer>;
   encodeInto(text: string, into: Uint8Array): { read: number; written: number };
 }
 declare class TextDecoder {
-  /** `label` must be a name for UTF-8. */
   constructor(label?: string, options?: { fatal?: boolean; ignoreBOM?: boolean });
+  readonly encoding: string;
   readonly fatal: boolean;
   readonly ignoreBOM: boolean;
-  /** Decodes a complete text. The `stream` option isn't supported. */
-  decode(bytes?: Uint8Array | ArrayBuffer | DataView): string;
+  decode(bytes?: ArrayBufferView | ArrayBuffer, options?: { stream?: boolean }): string;
+}
+
+// TypeScript's own library lacks the following built-ins of Node 26.
+
+declare interface IteratorConstructor {
+  concat<T extends Iterable<unknown>[]>(
+    ...iterables: T
+  ): IteratorObject<T[number] extends Iterable<infer Item> ? Item : never, undefined>;
+}
+declare interface JSON {
+  rawJSON(text: string | number | bigint | boolean | null): { readonly rawJSON: string };
+  isRawJSON(value: unknown): value is { readonly rawJSON: string };
+  parse(
+    text: string,
+    reviver: (key: string, value: unknown, context: { source?: string }) => unknown,
+  ): unknown;
+}
+/** A solution can't read stacks, so these members have no effect. Reports still show where an error was thrown. */
+declare interface ErrorConstructor {
+  captureStackTrace(error: object, above?: unknown): void;
+  prepareStackTrace: unknown;
+  stackTraceLimit: number;
+}
+declare interface Date {
+  getYear(): number;
+  setYear(year: number): number;
+  toGMTString(): string;
+}
+declare interface Object {
+  __defineGetter__(key: PropertyKey, get: () => unknown): void;
+  __defineSetter__(key: PropertyKey, set: (value: never) => void): void;
+  __lookupGetter__(key: PropertyKey): (() => unknown) | undefined;
+  __lookupSetter__(key: PropertyKey): ((value: unknown) => void) | undefined;
 }

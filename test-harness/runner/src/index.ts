@@ -65,3 +65,4 @@ export {
 } from './language-files.ts';
 export { MissingCompiler, RACE_VARIABLE } from './language.ts';
 export type { CourseTest, Dialect, ExtraPart, Language } from './language.ts';
+export { languageDeclarations } from './solution/declarations.ts';

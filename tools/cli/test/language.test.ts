@@ -1,217 +1,187 @@
-import { UnreadableText } from '@lockstep/test-harness/decode';
-import { worded, type Phrase } from '@lockstep/sentences';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
-import { languageIn, languageOf } from '../src/language/language.ts';
-import { speech, translate } from '../src/language/translate.ts';
-import { makeProgram } from '../src/program.ts';
-import { replayCommand } from '../src/failures/failure-view.ts';
-import { RAFT } from '../../../labs/raft/src/words.ts';
-import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
+/* Node 26, the sandbox and a solution's types must agree with the one list of what a solution has. */
+import { execFileSync } from 'node:child_process';
+import { runInNewContext } from 'node:vm';
+import ts from 'typescript';
+import { describe, expect, it } from 'vitest';
+import { restrictMembers } from '../../../test-harness/runner/src/compartment/restrict.ts';
+import { LANGUAGE, namesIn, PLATFORM, UNNAMED } from '../../../test-harness/runner/src/solution/list.ts';
+import { REASONS, refusalOf } from '../../../test-harness/runner/src/solution/refusals.ts';
+import { logsOf, runOne } from '../../../test-harness/runner/test/run/echo.ts';
+import { solutionTypes, submissionCompilerOptions } from '../src/labs/submission-types.ts';
 
-const inChinese = (text: string): string => translate(text, 'zh-CN');
+/** Defines `names()`, which lists a realm's globals and their members, such as `Map` and `Map.prototype.get`. */
+const WALK = String.raw`
+const unnamed = {
+  TypedArray: Object.getPrototypeOf(Uint8Array),
+  Generator: Object.getPrototypeOf(function* () {}),
+  AsyncGenerator: Object.getPrototypeOf(async function* () {}),
+};
+const membersOf = (object, except) => Object.getOwnPropertyNames(object).filter((key) => !except.test(key));
+function names(skips) {
+  const found = [];
+  for (const name of [...Object.getOwnPropertyNames(globalThis), ...Object.keys(unnamed)]) {
+    if (!(name in unnamed)) found.push(name);
+    if (name === 'globalThis' || skips.includes(name)) continue;
+    const value = unnamed[name] ?? globalThis[name];
+    if (Object(value) !== value) continue;
+    const isNamespace = typeof value === 'object' && !(name in unnamed);
+    for (let at = value; at !== Object.prototype; at = isNamespace ? Object.getPrototypeOf(at) : Object.prototype)
+      found.push(...membersOf(at, /^(constructor|length|name|prototype|_[a-z]\w+)$/).map((key) => name + '.' + key));
+    if (value.prototype)
+      found.push(...membersOf(value.prototype, /^constructor$/).map((key) => name + '.prototype.' + key));
+  }
+  return found;
+}`;
 
-/** The TypeScript of a folder, without the translations themselves. */
-function sourcesIn(folder: string): string[] {
-  return readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.tsx?$/.test(path) && !/language|node_modules|test\/|starter|words\.ts/.test(path))
-    .map((path) => readFileSync(join(ROOT, folder, path), 'utf8'));
+const REFUSED_GLOBALS = [...REASONS.keys()].filter((name) => /^\w+$/.test(name));
+const SKIPS = JSON.stringify([...REFUSED_GLOBALS, '__lockstepApi']);
+
+/** What a plain Node has. A script from standard input would also see Node's modules as globals. */
+const IN_NODE = JSON.parse(
+  execFileSync(process.execPath, ['--input-type=module'], {
+    input: `${WALK}\nprocess.stdout.write(JSON.stringify(names(${SKIPS})));`,
+    encoding: 'utf8',
+  }),
+) as string[];
+
+const ALLOWED = Object.entries({ ...LANGUAGE, ...UNNAMED, ...PLATFORM }).flatMap(([name, members]) => [
+  ...(name in UNNAMED ? [] : [name]),
+  ...namesIn('own' in members ? members.own : '').map((key) => `${name}.${key}`),
+  ...namesIn('prototype' in members ? members.prototype : '').map((key) => `${name}.prototype.${key}`),
+]);
+
+/** V8 puts `stack` on each error, and we do so with an exception's name and message. */
+const OF_INSTANCES = [
+  'Error.prototype.stack',
+  'DOMException.prototype.message',
+  'DOMException.prototype.name',
+];
+
+/** Runs code in the sandbox that logs each item of a list. */
+async function listed(code: string): Promise<string[]> {
+  const row = await runOne(
+    `${WALK}
+    export default (host: any) => { for (const line of ${code}) host.log.info(line); return {}; };`,
+    {
+      runs: [{ test: 'echo/A/single', seed: '1' }],
+    },
+  );
+  expect(row.verdict).toMatchObject({ status: 'pass' });
+  return logsOf(row);
 }
 
-describe('the language of the terminal', () => {
-  test.each([
-    ['zh_CN.UTF-8', 'zh-CN'],
-    ['zh', 'zh-CN'],
-    ['zh_Hans_CN.UTF-8', 'zh-CN'],
-    ['zh_TW.UTF-8', 'en'],
-    ['de_DE', 'en'],
-    ['C', 'en'],
-  ])('LANG=%s gives %s', (LANG, language) => expect(languageOf({ LANG })).toBe(language));
+function programOf(source: string): ts.Program {
+  const files = new Map(Object.entries(solutionTypes()).map(([name, text]) => [`/api/${name}`, text]));
+  files.set('/own.ts', source);
+  const settings = { ...submissionCompilerOptions('/api'), skipLibCheck: false, noErrorTruncation: false };
+  const { options } = ts.convertCompilerOptionsFromJson(settings, '/');
+  const host = { ...ts.createCompilerHost(options), fileExists: (path: string) => files.has(path) };
+  host.directoryExists = () => true;
+  host.getSourceFile = (path, version) => ts.createSourceFile(path, files.get(path) ?? '', version);
+  return ts.createProgram(['/api/globals.d.ts', '/own.ts'], options, host);
+}
 
-  test('is that of the system on Windows, unless a variable is set', () => {
-    expect(languageOf({}, 'win32', () => 'zh-Hans-CN')).toBe('zh-CN');
-    expect(languageOf({}, 'win32', () => 'zh-TW')).toBe('en');
-    expect(languageOf({ LANG: 'en_US.UTF-8' }, 'win32', () => 'zh-CN')).toBe('en');
-    expect(languageOf({}, 'linux', () => 'zh-CN')).toBe('en');
+function errorsOf(program: ts.Program): string[] {
+  return ts.getPreEmitDiagnostics(program).map(({ file, start = 0, messageText }) => {
+    const line = file?.text.split('\n')[file.getLineAndCharacterOfPosition(start).line];
+    return `${line}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`;
+  });
+}
+
+describe("Node's globals and their members", () => {
+  it('are each allowed or refused by name', () => {
+    expect(IN_NODE.length).toBeGreaterThan(700);
+    expect(IN_NODE.filter((name) => !ALLOWED.includes(name) && !REASONS.has(name))).toEqual([]);
+    expect(ALLOWED.filter((name) => REASONS.has(name))).toEqual([]);
   });
 
-  test('LC_ALL comes first, and an empty variable counts as unset', () => {
-    expect(languageOf({ LC_ALL: '', LC_MESSAGES: 'zh_CN', LANG: 'en_US' })).toBe('zh-CN');
-    expect(languageOf({ LC_ALL: 'C', LANG: 'zh_CN' })).toBe('en');
-  });
-});
-
-test.each(['zh', 'zh_CN', 'zh-cn', 'zh-Hans'])('--lang %s is Chinese', (tag) => {
-  expect(languageIn(['labs', '--lang', tag])).toBe('zh-CN');
-  expect(languageIn([`--lang=${tag}`, 'labs'])).toBe('zh-CN');
-});
-
-test('the command that replays a failure keeps the chosen language', () => {
-  const { io } = quietIo();
-  expect(replayCommand({ ...io, languageOption: ' --lang zh-CN' }, 'a b.json')).toMatch(
-    / replay 'a b\.json' --lang zh-CN$/,
-  );
-});
-
-test('--lang rejects an unsupported language, and lists the supported ones', async () => {
-  const { status, err } = await lockstep(['labs', '--lang', 'zh-TW'], { cwd: makeFolder() });
-  expect([status, err]).toEqual([2, expect.stringMatching(/'zh-TW' is invalid.*en, zh-CN/)]);
-});
-
-test('a new folder has starter and types with Chinese comments, and keeps its name', async () => {
-  const cwd = makeFolder();
-  const { out } = await lockstep(['new', 'raft', 'crash', '--lang', 'zh'], { cwd });
-  expect(out).toMatch(/\bcrash\b/);
-  expect(out).toMatch(/ --watch --advance --lang zh-CN$/m);
-  expect(readFileSync(join(cwd, 'crash/raft.ts'), 'utf8')).toMatch(/\/\/ .*\p{Script=Han}/u);
-  expect(readFileSync(join(cwd, 'crash/.lockstep-api/raft.ts'), 'utf8')).toContain('向复制日志提出一条命令');
-  expect(existsSync(join(cwd, 'crash/zh-CN'))).toBe(false);
-});
-
-test("a class is graded in Chinese with the same results, and a student called “crash” isn't translated", async () => {
-  const cwd = makeFolder({
-    'class/crash/raft.ts': '(',
-    'class/tests/raft.ts': '(',
-    'grading.yaml': 'version: lockstep-grading/1\n',
-  });
-  const args = ['grade', 'class', '--config', 'grading.yaml', '--lab', 'raft', '--seeds', '1', '--out'];
-  await lockstep([...args, 'en'], { cwd });
-  const { out } = await lockstep([...args, 'zh', '--lang', 'zh'], { cwd });
-  expect(out).toMatch(/^提交 +分数 +测试 +原因\ncrash /);
-  const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
-  expect(read('zh/results.json')).toBe(read('en/results.json'));
-  expect(read('zh/report.html')).toMatch(/<html lang="zh-CN">.*<h2>怎样读这份报告<\/h2>.*>crash</s);
-});
-
-test.each([
-  [['tets'], '未知命令“tets”\n（是不是要用 test？）'],
-  [['test', 'raft', '--seeds', 'x'], '选项“--seeds <n>”的值“x”无效。必须是正整数。'],
-])('the error for "%s" is in Chinese', async (args, complaint) => {
-  const { err } = await lockstep([...args, '--lang', 'zh'], { cwd: makeFolder() });
-  expect(err).toContain(complaint);
-});
-
-describe('in Chinese', () => {
-  test('titles, properties and sentences with values are translated', () => {
-    expect(inChinese('Part A: Leader election')).toBe('A 部分：领导者选举');
-    expect(inChinese('election safety')).toBe('选举安全性（election safety）');
-    expect(inChinese('1 of 2 tests passed, 0.5 of 1.5 points, with 5 seeds (1 to 5).')).toBe(
-      '2 个测试中通过了 1 个，得 0.5 分，满分 1.5 分，5 个种子（1 到 5）。',
-    );
+  it('are in the sandbox exactly if they are allowed', async () => {
+    const found = (await listed(`Map.groupBy(names(${SKIPS}), (_, i) => i >> 3).values().map(String)`))
+      .flatMap((line) => line.split(','))
+      .filter((name) => !REASONS.has(name) && name !== '__lockstepApi');
+    // A node's own constructor inherits these from the class that all nodes share.
+    const inherited =
+      await listed(`['AbortSignal.abort', 'AbortSignal.any', 'Event.NONE', 'Event.CAPTURING_PHASE',
+      'Event.AT_TARGET', 'Event.BUBBLING_PHASE']
+      .filter((name) => name.split('.')[1] in globalThis[name.split('.')[0]])`);
+    expect([...found, ...inherited, ...OF_INSTANCES].toSorted()).toEqual(ALLOWED.toSorted());
   });
 
-  test('violations are translated, including their values and nested phrases', () => {
-    const { message, phrase } = RAFT.broken('state machine safety/different', {
-      term: 2,
-      first: 1,
-      cause: '',
-      node: 'n1',
-      command: '"a"',
-      index: 3,
-      other: 'n4',
-      before: '"b"',
-      since: 2107.7,
-      restarted: RAFT.say('restarted', {}),
+  it('keep their symbols in the sandbox', async () => {
+    const kinds = await listed(`[
+      [].values()[Symbol.dispose], (async function* () {})()[Symbol.asyncDispose], Map[Symbol.species],
+      new DisposableStack()[Symbol.dispose], Object[Symbol.for('harden')],
+    ].map((value) => typeof value)`);
+    expect(kinds).toEqual(['function', 'function', 'function', 'function', 'undefined']);
+  });
+
+  it('have types if they are allowed, and the types have no error of their own', () => {
+    const uses = ALLOWED.map((name) => {
+      const [, global = '', prototype, member] = /^(\w+)(\.prototype)?(?:\.(.*))?$/.exec(name) ?? [];
+      if (member === undefined) return `void ${global};`;
+      if (global.endsWith('Generator')) return `void ({} as ${global}).${member};`;
+      if (global === 'Iterator' && prototype !== undefined) return `void [].values().${member};`;
+      return `void ${name.replace(/^TypedArray/, 'Int8Array')};`;
     });
-    // This is how a file stores it.
-    const read = worded(message, JSON.parse(JSON.stringify(phrase)) as Phrase);
-    expect(translate(read, 'zh-CN')).toMatch(/^n1 在索引 3 应用了 "a".*n4.*2107\.7 ms.*重启/);
+    expect(errorsOf(programOf(uses.join('\n')))).toEqual([]);
   });
 
-  test.each([
-    [
-      'late.csv, line 3: "80%" is not a number of points. Write the number itself, not a percentage or a fraction.',
-      'late.csv，第 3 行：“80%”不是有效的分数。请直接写数值，不要写百分比或分数式。',
-    ],
-    ['late.csv, line 2: "x" isn\'t a number of extra days.', 'late.csv，第 2 行：“x”不是有效的延期天数。'],
-    ['fix.csv, line 2: an override needs a reason.', 'fix.csv，第 2 行：人工改分必须写明原因。'],
-    [
-      'The existing results are for other tests. They will be moved to earlier/1.',
-      '现有结果对应另一组测试，将移到 earlier/1。',
-    ],
-    ['3 days late: 70 % of 100 points remain.', '迟交 3 天：原得 100 分，按 70 % 计。'],
-  ])("the grader's message is translated as a whole: %s", (english, chinese) => {
-    expect(inChinese(english)).toBe(chinese);
-  });
-
-  test('a count of a noun with three words is translated', () => {
-    expect(translate('3 free late days', 'zh-CN')).toBe('3 天免罚迟交额度');
-  });
-
-  test('there is no space between Chinese characters', () => {
-    const version = { id: 'kv/version', values: { version: 3 } };
-    const read = worded('', { id: 'trace/gives', values: { operation: 'get "k"', answer: version } });
-    expect(translate(read, 'zh-CN')).toBe('get "k" 返回版本 3');
-  });
-
-  test('a sentence from another version stays English', () => {
-    const unknown = worded('n1 hums', { id: 'raft/constructor', values: {} });
-    expect(translate(unknown, 'zh-CN')).toBe('n1 hums');
-  });
-
-  test('a sentence stays English if its translation needs a value that no longer exists', () => {
-    const changed = worded('version unknown', { id: 'kv/version', values: {} });
-    expect(translate(changed, 'zh-CN')).toBe('version unknown');
-  });
-
-  test.each(['constructor', 'toString', '__proto__'])(
-    "the word %s isn't mistaken for one of our sentences",
-    (word) => expect(inChinese(word)).toBe(word),
-  );
-
-  test('a text without a translation stays unchanged, however long it is', () => {
-    const hostile = 'Waited for , in vain. '.repeat(20_000);
-    expect(inChinese(`x${hostile}x`)).toBe(`x${hostile}x`);
-  });
-
-  test('every judge can be translated, because none builds its own sentences', () => {
-    const judges = sourcesIn('labs').concat(sourcesIn('test-harness/simulator/src/judges'));
-    const own = judges
-      .filter((text) => /\bJudge</.test(text))
-      .map((text) => text.replaceAll(/\/\*\*.*?\*\//gs, ''));
-    expect(own.filter((text) => /\bmessage(:|,| =| \})/.test(text))).toEqual([]);
-  });
-
-  test("the help is translated, but the option names aren't", async () => {
-    const { out } = await lockstep(['test', '--help', '--lang', 'zh-CN'], { cwd: makeFolder() });
-    expect(out).toContain('用法： lockstep test');
-    expect(out).toMatch(/--[a-z]+ <\w+> +\p{Script=Han}/u);
-    expect(out).toMatch(/130 +已中断/);
-  });
-
-  test("no command's help keeps Commander's English notes", () => {
-    const program = makeProgram({ ...quietIo().io, ...speech('zh-CN') }, () => undefined);
-    const all = [program, ...program.commands.flatMap((command) => [command, ...command.commands])];
-    const help = all.map((command) => command.helpInformation()).join('\n');
-    expect(help).not.toMatch(/default:|choices:|\[options\]/);
-    expect(help).toContain('（默认：1000）');
-  });
-
-  test('a run is shown in the chosen language, and has the same hash', async () => {
-    const cwd = makeFolder();
-    const args = ['test', 'raft', '--test', 'raft/A/initial-election', '--seed', '1', '--json'];
-    const english = await lockstep([...args, 'en.json'], { cwd });
-    const chinese = await lockstep([...args, 'zh.json', '--lang', 'zh-CN'], { cwd });
-    expect(english.out).toContain('Part A: Leader election');
-    expect(chinese.out).toContain('A 部分：领导者选举');
-    expect(readFileSync(join(cwd, 'zh.json'), 'utf8')).toBe(readFileSync(join(cwd, 'en.json'), 'utf8'));
+  it('have no types unless they are allowed', () => {
+    const program = programOf('');
+    const checker = program.getTypeChecker();
+    const file = program.getSourceFile('/own.ts') as ts.SourceFile;
+    const membersOf = (type: ts.Type): string[] => checker.getPropertiesOfType(type).map(({ name }) => name);
+    const typed = checker.getSymbolsInScope(file, ts.SymbolFlags.Value).flatMap((symbol) => {
+      const type = checker.getTypeOfSymbol(symbol);
+      if (REASONS.has(symbol.name) || symbol.name === 'globalThis' || symbol.name.startsWith('"')) return [];
+      const prototype = type.getProperty('prototype');
+      const members = prototype === undefined ? [] : membersOf(checker.getTypeOfSymbol(prototype));
+      const statics = type.flags & ts.TypeFlags.Object ? membersOf(type) : [];
+      return [symbol.name, ...[...statics, ...members].map((member) => `${symbol.name} ${member}`)];
+    });
+    // A type also has the members that an instance inherits, or has of its own.
+    const known = new Set([...ALLOWED.map((name) => name.split('.').at(-1)), 'prototype', 'constructor']);
+    const ofInstances =
+      /^(RegExp lastIndex|\w+ cause|AggregateError errors|SuppressedError (error|suppressed))$/;
+    const unknown = typed.filter((name) => !known.has(name.split(' ').at(-1)) && !name.includes('@'));
+    expect(typed.length).toBeGreaterThan(700);
+    expect(unknown.filter((name) => !ofInstances.test(name))).toEqual([]);
   });
 });
 
-test('a stored sentence that no table has any more is shown in its English', () => {
-  const stored = worded('<v> was never written to a disk.', {
-    id: 'evidence/never written',
-    values: { value: '<v>' },
+describe('a refused name', () => {
+  it('shows its reason in a type error', () => {
+    const errors = errorsOf(programOf(REFUSED_GLOBALS.map((name) => `${name}.member;`).join('\n')));
+    expect(errors).toEqual(REFUSED_GLOBALS.map((name) => expect.stringContaining(String(refusalOf(name)))));
   });
-  expect(translate(stored, 'zh-CN')).toBe('<v> was never written to a disk.');
+
+  it('throws its reason, if it is a member or a function that exists for `instanceof`', async () => {
+    const members = [...REASONS.keys()].filter(
+      (name) => /\./.test(name) && !/^(Timeout|Object)\./.test(name),
+    );
+    const functions = ['eval', 'Function()', 'Float16Array', 'Float32Array', 'Float64Array'];
+    const thrown = await listed(`${JSON.stringify([...members, ...functions])}.map((name) => {
+      try { name.replace('()', '').split('.').reduce((holder, key) => holder[key], globalThis)(); }
+      catch (error) { return error.message; }
+    })`);
+    expect(thrown).toEqual([...members, ...functions].map((name) => String(refusalOf(name))));
+  });
+
+  it.each([
+    ['Buffer.from("a")', 'Buffer'],
+    ['new WeakRef({})', 'WeakRef'],
+    ['Temporal.Now.instant()', 'Temporal'],
+    ['class Log extends ReadableStream {} new Log()', 'ReadableStream'],
+    ['setTimeout(() => {}, 1).unref()', 'Timeout.prototype.unref'],
+  ])('is explained in the report of %s', async (code, name) => {
+    const { verdict } = await runOne(`export default () => { ${code}; return {}; };`);
+    expect(JSON.stringify(verdict)).toContain(JSON.stringify(String(refusalOf(name))).slice(1, -1));
+  });
 });
 
-test('the name of a fault is translated', () => {
-  expect(inChinese('backup falls behind')).toBe('备节点落后');
-});
-
-test('the refusal of a file in a code page is wholly in Chinese', () => {
-  const message = new UnreadableText('invalid', 3, 'utf-8').describe('a.csv', '--encoding');
-  expect(translate(message, 'zh-CN')).toMatch(/^a\.csv 第 3 行不是有效的 UTF-8。.*"--encoding" 指明/);
+it('a member that a later engine adds is removed', () => {
+  const realm = runInNewContext('Math.later = Map.prototype.later = Map[Symbol("later")] = 1; globalThis');
+  restrictMembers({ Math: realm.Math, Map: realm.Map, TypedArray: 0, Generator: 0 });
+  expect([realm.Math.later, realm.Map.prototype.later]).toEqual([undefined, undefined]);
+  expect(Object.getOwnPropertySymbols(realm.Map)).toEqual([Symbol.species]);
 });

@@ -1,7 +1,8 @@
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
-import { cpSync, readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { extract } from 'tar';
 import { describe, expect, test } from 'vitest';
@@ -46,10 +47,9 @@ describe('a work folder of 0692f385e', () => {
     expect([passed.steps, next]).toEqual([['0.1', '0.2', '1'], '2']);
   });
 
-  test('needs no new settings', async () => {
+  test('needs no new settings but its tsconfig.json', async () => {
     const { out } = await lockstep(['new', 'raft'], { cwd: await unpack('0692f385e') });
-    expect(out).toContain('Kept existing files');
-    expect(out).not.toMatch(/Added|Updated/);
+    expect(out).toMatch(/^Updated for this version of Lockstep: tsconfig.json\nKept existing files/);
   });
 });
 
@@ -95,6 +95,23 @@ describe('a work folder of 2.0.0', () => {
     });
     expect(status, out + err).toBe(0);
     expect(out).toMatch(/seed 1\b.*That pass may be luck/s);
+  });
+
+  test.each([
+    ['as it was generated', (text: string) => text, /^Updated .*: tsconfig.json$/m],
+    ['with an edit', (text: string) => `// Mine.\n${text}`, /^Kept existing files: .*tsconfig.json/m],
+  ])("gets today's language from `new`, with its tsconfig.json %s", async (_, edit, message) => {
+    const { cwd, path } = await restore();
+    const settings = join(path, 'tsconfig.json');
+    writeFileSync(settings, edit(readFileSync(settings, 'utf8')));
+    const today = `using stack = new DisposableStack();
+      export const found = new Map([[1, AbortSignal.timeout(1)]]).getOrInsert(2, AbortSignal.any([]));
+      export const wrong: string = new Set([stack]).values().toArray();`;
+    writeFileSync(join(path, 'today.ts'), today);
+    expect((await lockstep(['new', 'raft'], { cwd })).out).toMatch(message);
+    const compiler = join(ROOT, 'node_modules/typescript-native/bin/tsc');
+    const { stdout } = spawnSync(process.execPath, [compiler, '--pretty', 'false'], { cwd: path });
+    expect(String(stdout)).toMatch(/^today.ts\(3,\d+\): .* 'DisposableStack\[\]' is not assignable .*\n$/);
   });
 
   test("runs the student's own tests, with the same verdicts", async () => {

@@ -89,7 +89,9 @@ describe('the type check of a submission', () => {
 
   test("doesn't suggest installing packages that wouldn't help", async () => {
     expect(await errorsOf({ 'raft.ts': 'export default process.env;' })).toEqual([
-      "raft.ts:1:16: Cannot find name 'process': it isn’t available here.",
+      expect.stringMatching(
+        /^raft.ts:1:24: `process` isn't available in a solution, because .* Use a constant/,
+      ),
     ]);
   });
 });

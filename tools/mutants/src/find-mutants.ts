@@ -33,8 +33,8 @@ export async function findMutants(sources: MutableSources): Promise<Mutant[]> {
 
 function optionsFor(ts: TypeScript): ts.CompilerOptions {
   return {
-    target: ts.ScriptTarget.ES2022,
-    lib: ['lib.es2023.d.ts'],
+    target: ts.ScriptTarget.ESNext,
+    lib: ['lib.esnext.d.ts'],
     types: [],
     module: ts.ModuleKind.Preserve,
     moduleResolution: ts.ModuleResolutionKind.Bundler,

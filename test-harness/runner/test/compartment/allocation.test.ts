@@ -61,7 +61,9 @@ describe('a failed allocation', () => {
       let text: string | undefined;
       const held: any[] = [];
       while (held.length < 9) held.push(new Uint8Array(some.byteLength));
-      try { for (let bytes = 0; bytes < 16 * some.byteLength; bytes += held.at(-1).byteLength) held.push(${make}); } catch {}
+      try {
+        for (let bytes = 0; bytes < 16 * some.byteLength; bytes += held.at(-1).byteLength) held.push(${make});
+      } catch {}
       return {};
     };`;
       const row = await runOne(code, {

@@ -19,8 +19,9 @@ const instances = (host: any): unknown[] => [
   setTimeout(() => {}, 1), structuredClone({ a: [new Uint8Array(1)] }),
   AbortSignal.timeout(1), AbortSignal.any([AbortSignal.abort()]), new EventTarget(), new CustomEvent('a'), abortEvent(),
   [].values().map(String), Iterator.from({ next: () => ({}) } as any), Iterator.concat([]), new DisposableStack(),
-  new AsyncDisposableStack(), Promise.withResolvers(), Array.fromAsync([]), JSON.rawJSON('1'), Object.groupBy([1], String),
-  new ArrayBuffer(1, { maxByteLength: 2 }), (async function* () {})()[Symbol.asyncDispose](),
+  new AsyncDisposableStack(), Promise.withResolvers(), Array.fromAsync([]), JSON.rawJSON('1'),
+  Object.groupBy([1], String), new ArrayBuffer(1, { maxByteLength: 2 }),
+  (async function* () {})()[Symbol.asyncDispose](),
 ];
 const errors = (host: any): unknown[] => [
   () => host.serve(null), () => host.clock.after('x'), () => host.random.integer(2, 1), () => null!.x,
@@ -28,7 +29,7 @@ const errors = (host: any): unknown[] => [
   () => new TextDecoder('x'), () => eval('1'), () => new Function(''), () => new (globalThis as any).Float64Array(1),
   () => atob('!'), () => (crypto as any).subtle, () => RegExp.$1, () => Uint8Array.fromHex('x'),
   () => new TextDecoder('utf-16le', { fatal: true }).decode(new Uint8Array(1)),
-  () => { const stack = new DisposableStack(); stack.defer(() => null!.x); stack.defer(() => null!.y); stack.dispose(); },
+  () => { const all = new DisposableStack(); all.defer(() => null!.x); all.defer(() => null!.y); all.dispose(); },
   () => new Proxy({}, null as any), () => new Array(-1),
   () => { const c = new AbortController(); c.abort(); c.signal.throwIfAborted(); },
 ].map(caught);

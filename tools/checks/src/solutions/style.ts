@@ -1,5 +1,5 @@
 import { copyWhole, writeWhole } from '@lockstep/files';
-import { submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
+import { solutionTypes, submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
@@ -52,7 +52,9 @@ export function checkStyle(labFolders: readonly string[]): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-steps-'));
   try {
     for (const lab of labFolders) unpack(lab, join(folder, basename(lab)));
-    const api = join(REPO_ROOT, 'libs/api/src');
+    const api = join(folder, '.types');
+    for (const [name, text] of Object.entries(solutionTypes()))
+      writeWhole(join(api, name), text, { isScratch: true });
     const settings = {
       compilerOptions: submissionCompilerOptions(api),
       include: ['**/*.ts', join(api, 'globals.d.ts')],

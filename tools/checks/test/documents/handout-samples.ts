@@ -2,10 +2,10 @@
  * Type-checks the samples in a handout's steps. A sample is a fragment, so it's compiled as one more method of a class
  * in that step's worked solution. It passes if it fits one of those classes without an error.
  */
-import { submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
+import { solutionTypes, submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
 import type { Files } from '@lockstep/handouts/files';
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { makeFolder, ROOT } from '../../../cli/test/run-cli.ts';
@@ -123,7 +123,9 @@ function withLocalImports(text: string): string {
 }
 
 function typeErrorsIn(cwd: string): { file: string; line: number; message: string }[] {
-  const api = join(ROOT, 'libs/api/src');
+  const api = join(cwd, '.types');
+  mkdirSync(api, { recursive: true });
+  for (const [name, text] of Object.entries(solutionTypes())) writeFileSync(join(api, name), text);
   const include = ['**/*.ts', join(api, 'globals.d.ts')];
   writeFileSync(
     join(cwd, 'tsconfig.json'),

@@ -6,9 +6,9 @@ const COLUMNS = 110;
 
 /**
  * Matches a comment and the spaces before it. A regular expression is enough, because no string in a starter or
- * contract looks like a comment.
+ * contract looks like a comment. A line with three slashes is a directive for the compiler.
  */
-const COMMENT = /( *)(?:\/\/.*|\/\*[^]*?\*\/)/g;
+const COMMENT = /( *)(?:(?<!\/)\/\/(?!\/).*|\/\*[^]*?\*\/)/g;
 
 /** Removes the comments from a starter's code. */
 export function withoutComments(source: string): string {

@@ -5,7 +5,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import type { Io, Speech } from '../terminal/io.ts';
 import { translatedFiles } from './starter.ts';
-import { submissionCompilerOptions } from './submission-types.ts';
+import { solutionTypes, submissionCompilerOptions } from './submission-types.ts';
 
 /** Adds the settings for editors to the code of a work folder. */
 export function withSettings(code: Files): Files {
@@ -17,10 +17,10 @@ export function contractFiles(io: Speech): Files {
   return translatedFiles(io, join(REPO_ROOT, 'libs/api/src'));
 }
 
-/** Copies the sources of `@lockstep/api` into a work folder, so that an editor finds them wherever the folder is. */
+/** Copies a solution's types into a work folder, so that an editor finds them wherever the folder is. */
 export function refreshTypes(io: Io, work: string): void {
   const fill = (folder: string): void => {
-    for (const [path, text] of Object.entries(contractFiles(io)))
+    for (const [path, text] of Object.entries(solutionTypes(contractFiles(io))))
       writeWhole(join(folder, path), text, { isScratch: true });
   };
   writeFolder(join(work, API_FOLDER), fill, { replaces: true, isScratch: true });

@@ -88,7 +88,7 @@ export class LanguageService {
         return text === undefined ? undefined : ts.ScriptSnapshot.fromString(text);
       },
       getCurrentDirectory: () => '/',
-      getDefaultLibFileName: () => '/lib/lib.es2023.d.ts',
+      getDefaultLibFileName: () => `/${API_FOLDER}/lib/language.d.ts`,
       useCaseSensitiveFileNames: () => true,
       fileExists: (path) => read(path) !== undefined,
       readFile: read,

@@ -22,6 +22,7 @@ import { isLabInGo } from '../../labs/go-course.ts';
 import { importedLabs } from '../../labs/imported-labs.ts';
 import { COURSE_MISTAKES, readMistakes } from '../../labs/mistakes.ts';
 import { chooseParts, releasedDiffs, releasedIn, type ReleasedParts } from '../../labs/solutions.ts';
+import { isOutdatedSettings } from '../../labs/migrations/work-folder.ts';
 import { starterFiles } from '../../labs/starter.ts';
 import { vitestFiles } from '../../labs/vitest-files.ts';
 import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
@@ -131,13 +132,9 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   if (IS_CHECKOUT) makePrograms(io);
   const tarball = await packEdition(REPO_ROOT, { ...edition, texts }, join(target, 'lockstep'));
   const writes = new Map(update.writes);
-  for (const lab of labs.filter((one) => !previous.labs.includes(one) && !isLabInGo(one.id, terms.values())))
-    for (const [name, text] of Object.entries({
-      ...withSettings(starterFiles(io, lab)),
-      ...vitestFiles(lab),
-    }))
-      if (!existsSync(join(target, 'work', lab.id, name)))
-        writes.set(`work/${lab.id}/${name}`, Buffer.from(text));
+  for (const lab of labs.filter(({ id }) => !isLabInGo(id, terms.values())))
+    for (const [name, text] of workFilesToWrite(io, target, lab, !previous.labs.includes(lab)))
+      writes.set(`work/${lab.id}/${name}`, Buffer.from(text));
   writeTogether(
     target,
     writes.set('package.json', Buffer.from(newManifest(target, tarball, given, solutions))),
@@ -153,6 +150,15 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
   else reportCourse(io, target, edition, labs, options.config, read?.assignments?.[0]?.name);
   return EXIT.ok;
+}
+
+/** Returns the files that a new lab's work folder lacks, and the settings that are outdated and unedited. */
+function workFilesToWrite(io: Io, course: string, lab: LabInfo, isNew: boolean): [string, string][] {
+  const work = join(course, 'work', lab.id);
+  const files = { ...withSettings(isNew ? starterFiles(io, lab) : {}), ...vitestFiles(lab) };
+  return Object.entries(files).filter(([name]) =>
+    existsSync(join(work, name)) ? isOutdatedSettings(work, name) : isNew,
+  );
 }
 
 /** Applies the settings, if there are any. A lab that they don't list keeps its terms. */

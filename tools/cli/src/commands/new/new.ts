@@ -12,6 +12,7 @@ import { findLab, usableLabs } from '../../labs/choose.ts';
 import { withComments } from '../../labs/comments.ts';
 import { findStop } from '../../labs/documents.ts';
 import { handoutToPrint, readSteps } from '../../labs/handout-order.ts';
+import { isOutdatedSettings } from '../../labs/migrations/work-folder.ts';
 import { isOnPath } from '../../labs/question-path.ts';
 import { filesToEdit } from '../../labs/step-files.ts';
 import { printSteps } from '../../labs/step-text.ts';
@@ -22,7 +23,6 @@ import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io, type Speech } from '../../terminal/io.ts';
 import { isInside, nextCommand, ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
-import { isOutdatedSettings } from './migrations/work-folder.ts';
 import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
 
 /** Creates a work folder for a lab. */

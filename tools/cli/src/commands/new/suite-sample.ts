@@ -3,7 +3,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { importedLabs } from '../../labs/imported-labs.ts';
-import { submissionCompilerOptions } from '../../labs/submission-types.ts';
+import { STRICT_OPTIONS } from '../../labs/submission-types.ts';
 
 /** Returns the source of a lab's sample test. A lab without one may share another lab's, as Paxos shares Raft's. */
 export function sampleTest(lab: LabInfo, root: string): string {
@@ -39,10 +39,6 @@ export function asHiddenTest(sample: string): string {
 /** Returns a tsconfig.json that points an editor to the suite types in this installation. */
 export function suiteSettings(lab: LabInfo, folder: string, root: string): string {
   const base = relative(folder, root).split(sep).join('/');
-  const { paths: _, ...options } = submissionCompilerOptions(`${base}/libs/api/src`) as Record<
-    string,
-    unknown
-  >;
   const paths = {
     '@lockstep/api': [`${base}/libs/api/src/index.ts`],
     '@lockstep/sentences': [`${base}/libs/sentences/src/index.ts`],
@@ -55,7 +51,7 @@ export function suiteSettings(lab: LabInfo, folder: string, root: string): strin
     ),
   };
   return toJson({
-    compilerOptions: { ...options, paths },
+    compilerOptions: { ...STRICT_OPTIONS, lib: ['esnext'], paths },
     include: ['*.ts', `${base}/libs/api/src/globals.d.ts`],
   });
 }

@@ -13,10 +13,9 @@ import {
   type LabSummary,
   type Types,
 } from '@lockstep/site/formats';
-import { dependencyFolder, type LabInfo } from '@lockstep/test-harness/runner';
+import { type LabInfo } from '@lockstep/test-harness/runner';
 import type { PhraseOfText } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { summarize } from '../../labs/assignments.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
 import { findDocument } from '../../labs/documents.ts';
@@ -24,7 +23,8 @@ import { findHandout } from '../../labs/handout-order.ts';
 import { explainedMistakes } from '../../labs/mistakes.ts';
 import { starterFiles } from '../../labs/starter.ts';
 import { readSolution, storedSteps } from '../../labs/stored.ts';
-import { submissionCompilerOptions } from '../../labs/submission-types.ts';
+import type { Speech } from '../../terminal/io.ts';
+import { solutionTypes, submissionCompilerOptions } from '../../labs/submission-types.ts';
 import { contractFiles } from '../../labs/work-settings.ts';
 import { translatedWork } from '../../labs/worked-comments.ts';
 import type { Language } from '../../language/language.ts';
@@ -99,17 +99,20 @@ export function textsIn(
     stops: stops.flatMap(([, { stop }]) => stop ?? []),
     words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...io.page?.words, ...siteWords(language) },
   };
-  const contracts = Object.entries(contractFiles(io)).map(([path, text]) => [`${API_FOLDER}/${path}`, text]);
-  const types: Types = {
-    options: submissionCompilerOptions(`/${API_FOLDER}`),
-    files: { ...declarationsOf('es2023'), ...Object.fromEntries(contracts) },
-  };
   return new Map<string, object>([
     ['catalogue.json', catalogue],
-    ['types.json', types],
+    ['types.json', editorTypes(io)],
     ...documents.map(({ name, path }) => [`${name}.json`, renderPage(name, path, settingOf(name))] as const),
     ...[...contents, ...stops].map(([id, content]) => [`${id}.json`, content] as const),
   ]);
+}
+
+function editorTypes(io: Speech): Types {
+  const files = Object.entries(solutionTypes(contractFiles(io)));
+  return {
+    options: submissionCompilerOptions(`/${API_FOLDER}`),
+    files: Object.fromEntries(files.map(([path, text]) => [`${API_FOLDER}/${path}`, text])),
+  };
 }
 
 function workedOf({ folder }: LabInfo): ReturnType<typeof workedSteps> {
@@ -183,16 +186,4 @@ function renderPage(name: string, path: string, setting: Setting): Document {
 
 function textOf(path: string | undefined): string {
   return path === undefined ? '' : readFileSync(path, 'utf8');
-}
-
-/** Returns one of TypeScript's built-in declaration files, along with the files that it references. */
-function declarationsOf(library: string): Record<string, string> {
-  const files: Record<string, string> = {};
-  const names = new Set([library]);
-  for (const name of names) {
-    const path = `lib/lib.${name}.d.ts`;
-    files[path] = readFileSync(join(dependencyFolder('typescript'), path), 'utf8');
-    for (const [, other = ''] of files[path].matchAll(/^\/\/\/ <reference lib="(.*)"/gm)) names.add(other);
-  }
-  return files;
 }

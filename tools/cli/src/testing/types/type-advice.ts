@@ -30,7 +30,7 @@ export function startTypeCheck(
     const index = new LineIndex({ files, steps: [], events: [] });
     const folder = shortPath(resolve(impl));
     const missing = errors.filter(namesWhatIsMissing);
-    list(io, `${folder} uses names that don't exist, which will fail at run time:`, missing, index, folder);
+    list(io, "Your code uses names that don't exist here:", missing, index, folder);
     const others = errors.filter((error) => !namesWhatIsMissing(error));
     const found = `${count(others.length, 'type error')} in ${folder}`;
     list(io, hasFailed ? `Check ${found} first:` : `${found} (the tests run anyway):`, others, index, folder);

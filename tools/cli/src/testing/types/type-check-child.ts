@@ -1,11 +1,10 @@
 /*
- * The child process that type-checks submissions, one at a time. Each request contains the submission's files and the
- * API's. The child opens only the compiler's own files on disk, whatever a submission imports. It caches them, so
+ * The child process that type-checks submissions, one at a time. Each request contains the submission's files and all
+ * types. The child opens only the compiler on disk, whatever a submission imports. It keeps the parsed types, so
  * later checks are about 20 times faster than the first.
  */
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type ts from 'typescript';
@@ -70,17 +69,13 @@ async function errorsOf(request: TypeCheckRequest): Promise<TypeCheckError[]> {
   }
 }
 
-/** Creates a compiler host that sees only the request's files and the compiler's own. */
+/** Creates a compiler host that sees only the request's files. */
 function hostOf(
   compiler: typeof ts,
   own: ReadonlyMap<string, string>,
   others: ReadonlyMap<string, string>,
 ): ts.CompilerHost {
-  const library = dirname(compiler.sys.getExecutingFilePath()).replaceAll('\\', '/');
-  const isLibrary = (path: string): boolean =>
-    path.startsWith(library) && /^\/lib\.[\w.]+\.d\.ts$/.test(path.slice(library.length));
-  const readFile = (path: string): string | undefined =>
-    own.get(path) ?? others.get(path) ?? (isLibrary(path) ? compiler.sys.readFile(path) : undefined);
+  const readFile = (path: string): string | undefined => own.get(path) ?? others.get(path);
   return {
     fileExists: (path) => readFile(path) !== undefined,
     readFile,
@@ -94,8 +89,7 @@ function hostOf(
       return file;
     },
     jsDocParsingMode: compiler.JSDocParsingMode.ParseForTypeErrors,
-    getDefaultLibLocation: () => library,
-    getDefaultLibFileName: (options) => `${library}/${compiler.getDefaultLibFileName(options)}`,
+    getDefaultLibFileName: () => '',
     getCurrentDirectory: () => '/',
     getCanonicalFileName: (path) => path,
     useCaseSensitiveFileNames: () => true,

@@ -5,15 +5,14 @@ import {
   ChildKeeper,
   dependencyFolder,
   permissionFlags,
-  REPO_ROOT,
   WaitingChildren,
   type LabInfo,
 } from '@lockstep/test-harness/runner';
-import { readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readWork } from '../../code/build-work.ts';
-import { submissionCompilerOptions } from '../../labs/submission-types.ts';
+import { solutionTypes, submissionCompilerOptions } from '../../labs/submission-types.ts';
 import type { TypeCheckError, TypeCheckRequest } from './type-check-child.ts';
 
 const HEAP_MB = 512;
@@ -60,20 +59,18 @@ export async function typeErrors(
   return errors ?? [];
 }
 
-const API_SOURCES = join(REPO_ROOT, 'libs/api/src');
 /** The virtual folders in which the compiler sees the submission and the API, laid out as in a work folder. */
 const OWN = '/submission/';
 const API = `${OWN}${API_FOLDER}`;
 
 function requestFor(compiler: string, files: ReadonlyMap<string, string>, entry: string): TypeCheckRequest {
   const decorators = hasOldDecorators(files) ? { experimentalDecorators: true } : {};
-  const api = readdirSync(API_SOURCES).filter((name) => name.endsWith('.ts'));
   return {
     compiler: pathToFileURL(join(compiler, 'lib/typescript.js')).href,
     compilerOptions: { ...submissionCompilerOptions(API), ...decorators },
     roots: [`${API}/globals.d.ts`, `${OWN}${entry}`],
     own: [...files].map(([path, text]) => [`${OWN}${path}`, text]),
-    others: api.map((name) => [`${API}/${name}`, readFileSync(join(API_SOURCES, name), 'utf8')]),
+    others: Object.entries(solutionTypes()).map(([name, text]) => [`${API}/${name}`, text]),
   };
 }
 
@@ -106,17 +103,18 @@ async function check(
 }
 
 function sentenceOf({ path, line, column, message }: TypeCheckError): string {
-  return `${path.slice(OWN.length)}:${line}:${column}: ${withoutInstallAdvice(message)}`;
+  return `${path.slice(OWN.length)}:${line}:${column}: ${forStudents(message)}`;
 }
 
-/** True if a type error is about a name, or a member of a global, that won't exist at run time. */
+/** True if a type error is about a name, or a member of a global, that a solution doesn't have. */
 export function namesWhatIsMissing(error: string): boolean {
-  return /: Cannot find name '|: Property '.*' does not exist on type '(?:\w+Constructor|Console|Math|typeof .*)'/.test(
-    error,
-  );
+  const ofGlobal = /: Property '.*' does not exist on type '(?:\w+Constructor|Console|Math|typeof .*)'/;
+  // A refusal starts with the name, in backticks.
+  return ofGlobal.test(error) || /:\d+: (?:Cannot find name '|`)/.test(error);
 }
 
-/** Removes the compiler's advice to install or configure something, which students can't follow. */
-function withoutInstallAdvice(message: string): string {
-  return message.replace(/^(Cannot find name '[^']*')\. Do you need to .*$/, '$1: it isn’t available here.');
+/** Returns the reason that a refused global's type carries. Otherwise it drops advice that students can't follow. */
+function forStudents(message: string): string {
+  const refusal = /\bRefused<"(.*?)">/.exec(message)?.[1];
+  return refusal ?? message.replace(/ Do you need to (?:install|change) .*$/, '');
 }

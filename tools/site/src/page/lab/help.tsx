@@ -170,7 +170,10 @@ function Api(): VNode {
       {value === undefined ? (
         <Waiting error={error} />
       ) : (
-        <FileList paths={Object.keys(value.files)} folder={API_FOLDER} />
+        <FileList
+          paths={Object.keys(value.files).filter((path) => !path.includes('/lib/'))}
+          folder={API_FOLDER}
+        />
       )}
       <h2>{say('Keys')}</h2>
       <table>
