@@ -59,8 +59,7 @@ export class StagedCluster {
     const groups = new Map(topologyOf(cluster).groups.map(({ name, servers }) => [name, servers]));
     const frontEnds = new Map<NodeId, RedisAddress>();
     let stage: Stage | undefined;
-    let begin: (stage: Stage) => void = () => undefined;
-    const isReady = new Promise<Stage>((resolve) => (begin = resolve));
+    const { promise: isReady, resolve: begin } = Promise.withResolvers<Stage>();
     const look = (): void => {
       if (stage?.isWhole === true && frontEnds.size === FRONT_ENDS) begin(stage);
     };
@@ -81,7 +80,7 @@ export class StagedCluster {
           look();
         },
         listening: (port, id) => {
-          if (!frontEnds.has(id)) frontEnds.set(id, { host: HOST, port });
+          frontEnds.getOrInsert(id, { host: HOST, port });
           look();
         },
         leader: (group, leader) => {

@@ -114,7 +114,7 @@ export class DataFolder {
   }
 
   /** Unlocks the folder. All of the cluster's processes must have exited. */
-  async close(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     this.#sockets.clean();
     await this.#lock.release();
   }

@@ -38,7 +38,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'end
       const opened = (close: () => unknown): void => {
         resolve();
         if (this.#isClosed || hasEnded) void close();
-        else this.#open.set(id, [...(this.#open.get(id) ?? []), close]);
+        else this.#open.getOrInsert(id, []).push(close);
       };
       const send = (news: News): void => {
         if (!this.#isOver) this.#options.received(id, news);

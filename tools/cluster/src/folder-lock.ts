@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { DiskError } from '@lockstep/api';
-import { closeToOthers, isTemporaryName } from '@lockstep/files';
+import { closeToOthers, isTemporaryName, messageOf } from '@lockstep/files';
 import { lockDirectory, type DirectoryLock } from '@lockstep/host';
 import { ClusterRefused } from './messages.ts';
 import { markUnfinishedRestore } from './migrations/unfinished-first-part.ts';
@@ -39,8 +39,6 @@ async function takeLock(folder: string): Promise<DirectoryLock> {
   } catch (error) {
     if (error instanceof DiskError)
       throw new ClusterRefused(`Another command is running the cluster in ${folder}: ${error.message}.`);
-    throw new ClusterRefused(
-      `${folder} can't be created: ${error instanceof Error ? error.message : String(error)}.`,
-    );
+    throw new ClusterRefused(`${folder} can't be created: ${messageOf(error)}.`);
   }
 }

@@ -72,13 +72,11 @@ class LogMachine implements StateMachine<AppendInSession, Appended> {
 
   apply(entry: AppendInSession): Appended {
     const { client, sequence, settledBelow, key, lines } = entry;
-    const session = this.#sessions.get(client) ?? new Session<number>();
-    this.#sessions.set(client, session);
+    const session = this.#sessions.getOrInsertComputed(client, () => new Session());
     session.acknowledge(settledBelow);
     const known = this.look(entry);
     if (known !== undefined) return known;
-    const list = this.#lists.get(key) ?? [];
-    this.#lists.set(key, list);
+    const list = this.#lists.getOrInsert(key, []);
     for (const line of lines) list.push(line);
     session.record(sequence, list.length);
     return { kind: 'appended', length: list.length };

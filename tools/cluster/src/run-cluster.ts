@@ -171,20 +171,20 @@ export async function runCluster(options: RunClusterOptions): Promise<ClusterOut
     return { system, code: sources, ...names };
   };
   const size = { servers, ...(groups === undefined ? {} : { groups }) };
-  const folder = await DataFolder.open(options.data, { system, ...size, code: sources, ...part }, kindOf);
-  try {
-    const placed: Record<string, string> = {};
-    for (const [name, { bundle }] of Object.entries(code))
-      placed[name] = folder.placeCode(name, toNodeModule(bundle));
-    if (system === 'raft') placed['log'] = await logProgram();
-    const { founded, highest } = folder.membership;
-    const spare = machines === undefined ? SPARE_GROUPS : 0;
-    const topology = topologyOf({ ...options, groups: highest + spare }, part.nodes);
-    const settings = settingsOf(options, { topology, kind: kindOf(founded), maxBytes }, folder, placed);
-    return await new ClusterRun(options, topology, settings, program).run(runningGroups(folder.membership));
-  } finally {
-    await folder.close();
-  }
+  await using folder = await DataFolder.open(
+    options.data,
+    { system, ...size, code: sources, ...part },
+    kindOf,
+  );
+  const placed: Record<string, string> = {};
+  for (const [name, { bundle }] of Object.entries(code))
+    placed[name] = folder.placeCode(name, toNodeModule(bundle));
+  if (system === 'raft') placed['log'] = await logProgram();
+  const { founded, highest } = folder.membership;
+  const spare = machines === undefined ? SPARE_GROUPS : 0;
+  const topology = topologyOf({ ...options, groups: highest + spare }, part.nodes);
+  const settings = settingsOf(options, { topology, kind: kindOf(founded), maxBytes }, folder, placed);
+  return await new ClusterRun(options, topology, settings, program).run(runningGroups(folder.membership));
 }
 
 function settingsOf(
@@ -276,8 +276,7 @@ class ClusterRun {
   readonly #lostDisks: LostDisks;
   readonly #topology: Topology;
   readonly #leaders = new Map<string, Leader>();
-  #settle: (outcome: ClusterOutcome) => void = () => undefined;
-  #fail: (error: Error) => void = () => undefined;
+  readonly #outcome = Promise.withResolvers<ClusterOutcome>();
 
   /** @param program the program for the processes. Without it, everything runs in this process. */
   constructor(
@@ -299,7 +298,7 @@ class ClusterRun {
     const whole = options.machines === undefined ? topology.groups : [];
     this.#lostDisks = new LostDisks(options.data, whole, options.system === 'dynamo');
     if (program === undefined) {
-      this.#processes = new Embedded(processOptions, (error) => this.#fail(error));
+      this.#processes = new Embedded(processOptions, this.#outcome.reject);
       return;
     }
     const processes = new Supervisor<Settings, News>({ program, ...processOptions });
@@ -313,16 +312,12 @@ class ClusterRun {
   async run(groups: readonly number[]): Promise<ClusterOutcome> {
     this.#groups = this.#select(groups);
     const { signal } = this.#options;
-    const ended = new Promise<ClusterOutcome>((settle, fail) => {
-      this.#settle = settle;
-      this.#fail = fail;
-    });
-    const stop = (): void => this.#settle({ end: 'stopped' });
+    const stop = (): void => this.#outcome.resolve({ end: 'stopped' });
     signal.addEventListener('abort', stop);
     try {
       if (signal.aborted) stop();
       else for (const each of this.#settings) this.#start(each);
-      return await ended;
+      return await this.#outcome.promise;
     } finally {
       signal.removeEventListener('abort', stop);
       await this.#processes.end();
@@ -381,7 +376,7 @@ class ClusterRun {
     this.#failedStarts.set(id, (this.#failedStarts.get(id) ?? 0) + 1);
     const settings = this.#settings.find((each) => each.id === id);
     if (settings === undefined || (this.#keepsCrashing(id) && !this.#canSpare(settings))) {
-      this.#settle({ end: 'failed', id, ending });
+      this.#outcome.resolve({ end: 'failed', id, ending });
       return false;
     }
     this.#statuses.delete(id);
@@ -415,7 +410,7 @@ class ClusterRun {
     try {
       return action();
     } catch (error) {
-      this.#fail(error as Error);
+      this.#outcome.reject(error);
       return undefined;
     }
   }
@@ -443,7 +438,7 @@ class ClusterRun {
       case 'shard':
         return events?.shard?.(news);
       case 'refused':
-        return this.#fail(new ClusterRefused(news.reason));
+        return this.#outcome.reject(new ClusterRefused(news.reason));
     }
   }
 
@@ -454,7 +449,7 @@ class ClusterRun {
   }
 
   #sumOf(what: 'commands' | 'clients'): number {
-    return [...this.#answered.values()].reduce((sum, answered) => sum + answered[what], 0);
+    return this.#answered.values().reduce((sum, answered) => sum + answered[what], 0);
   }
 
   #lookForLeaders(): void {

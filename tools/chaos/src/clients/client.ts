@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/files';
 import type { KvInput, KvOutput } from '@lockstep/linearizability';
 import { Redis } from 'ioredis';
 import type { History } from './history.ts';
@@ -48,7 +49,7 @@ export class Client {
       }
       return true;
     } catch (error) {
-      this.lastError = error instanceof Error ? error.message : String(error);
+      this.lastError = messageOf(error);
       this.close();
       return false;
     }
@@ -79,7 +80,7 @@ export class Client {
       this.#number = ++connections;
       return redis;
     } catch (error) {
-      this.lastError = error instanceof Error ? error.message : String(error);
+      this.lastError = messageOf(error);
       redis.disconnect();
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
       return undefined;

@@ -153,5 +153,5 @@ export class Cuts {
  * the others don't have yet.
  */
 function areSame(before: Sightings, now: Sightings): boolean {
-  return [...before].every(([id, { boot }]) => now.get(id)?.boot === boot);
+  return before.entries().every(([id, { boot }]) => now.get(id)?.boot === boot);
 }

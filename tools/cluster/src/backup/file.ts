@@ -92,18 +92,17 @@ async function readVerified(
 }
 
 async function reading<T>(file: string, read: (input: FileHandle, size: number) => Promise<T>): Promise<T> {
-  let input: FileHandle;
+  await using input = await openRegular(file);
+  return await read(input, (await input.stat()).size);
+}
+
+async function openRegular(file: string): Promise<FileHandle> {
   try {
     // Opening a pipe would wait for its writer.
     if (!(await stat(file)).isFile()) throw new Error('it is not a regular file');
-    input = await open(file, 'r');
+    return await open(file, 'r');
   } catch (error) {
     throw new ClusterRefused(`${file} can't be read: ${(error as Error).message}.`);
-  }
-  try {
-    return await read(input, (await input.stat()).size);
-  } finally {
-    await input.close();
   }
 }
 

@@ -36,7 +36,7 @@ const MAX_PARTS = 1_000;
  */
 export async function followCluster(options: FollowOptions): Promise<void> {
   const { at, data, signal, followed, lost } = options;
-  const lock = await lockFolder(data);
+  await using _lock = await lockFolder(data);
   let source: BackupSource | undefined;
   try {
     if (existsSync(join(data, MANIFEST)))
@@ -61,7 +61,6 @@ export async function followCluster(options: FollowOptions): Promise<void> {
     }
   } finally {
     source?.close();
-    await lock.release();
   }
 }
 

@@ -29,8 +29,7 @@ export class Recorder {
   #base: Position = START;
   #last: Position = START;
   readonly #log = new EntryLog();
-  #held: Promise<void> | undefined;
-  #release: () => void = () => undefined;
+  #held: PromiseWithResolvers<void> | undefined;
   readonly #meter: UsageMeter;
 
   constructor(meter = new UsageMeter(DEFAULT_MAX_BYTES)) {
@@ -74,16 +73,16 @@ export class Recorder {
 
   /** Stops delivering messages to the service until {@link release}. */
   hold(): void {
-    this.#held ??= new Promise((resolve) => (this.#release = resolve));
+    this.#held ??= Promise.withResolvers();
   }
 
   release(): void {
+    this.#held?.resolve();
     this.#held = undefined;
-    this.#release();
   }
 
   #take(apply: Apply, message: ApplyMessage): void | Promise<void> {
-    if (this.#held !== undefined) return this.#held.then(() => this.#take(apply, message));
+    if (this.#held !== undefined) return this.#held.promise.then(() => this.#take(apply, message));
     const { kind, index, term } = message;
     // Record before applying, so that every later recording includes what the service acknowledges.
     const entry = encodeMessage(message);

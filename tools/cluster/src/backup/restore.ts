@@ -21,15 +21,11 @@ export async function restoreBackup(file: string, data: string): Promise<BackupH
     throw new ClusterRefused(`${file} is an incremental backup: use the folder that it came from.`);
   // Check first, so that a folder with other files gets no lock and keeps its permissions.
   if (existsSync(data)) await demandNoData(data);
-  const lock = await lockFolder(data);
-  try {
-    await demandNoData(data);
-    grantFounding(data);
-    await removeUnfinished(data);
-    return await copyBackup(file, data);
-  } finally {
-    await lock.release();
-  }
+  await using _lock = await lockFolder(data);
+  await demandNoData(data);
+  grantFounding(data);
+  await removeUnfinished(data);
+  return await copyBackup(file, data);
 }
 
 /** Accepts an empty folder, and what an interrupted restore has left. */

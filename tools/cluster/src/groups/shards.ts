@@ -120,13 +120,15 @@ export class Shards {
   }
 
   #quotaOf(group: number): Quota {
-    const known = this.#quotas.get(group);
-    if (known !== undefined) return known;
+    return this.#quotas.getOrInsertComputed(group, () => this.#newQuota(group));
+  }
+
+  #newQuota(group: number): Quota {
     // Prefer a shard that the group already serves.
     const owned = [...KEYS.keys()].filter((shard) => this.#latest.shards[shard] === group);
     const served = (): number[] => owned.filter((one) => !this.#moving.has(one));
     const shard = (): number => served()[0] ?? owned[0] ?? 0;
-    const quota = this.#makeQuota(
+    return this.#makeQuota(
       {
         settle: async () => {
           // Another front end may have changed the groups. Don't wait, since writes must work without the controller.
@@ -139,7 +141,5 @@ export class Shards {
       },
       served,
     );
-    this.#quotas.set(group, quota);
-    return quota;
   }
 }

@@ -60,7 +60,7 @@ export class GarbageCollector {
     // A body that looks empty here may have increments or members on another server.
     await this.#store.compareWithAll(peers);
     const heads = new Map<string, Value>();
-    for (const [name, keys] of groupByName(this.#store.storedKeys())) {
+    for (const [name, keys] of Map.groupBy(this.#store.storedKeys(), nameOf)) {
       await nextTurn();
       const context = await this.#queues.run(name, () => this.#sweepKey(name, keys));
       if (context !== undefined) heads.set(name, context);
@@ -103,14 +103,4 @@ export class GarbageCollector {
   async #remove(key: string): Promise<void> {
     await this.#store.remove(key, (await this.#store.get(key)).context);
   }
-}
-
-function groupByName(keys: readonly string[]): Map<string, string[]> {
-  const groups = new Map<string, string[]>();
-  for (const key of keys) {
-    const group = groups.get(nameOf(key)) ?? [];
-    groups.set(nameOf(key), group);
-    group.push(key);
-  }
-  return groups;
 }

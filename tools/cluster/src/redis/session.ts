@@ -262,15 +262,9 @@ export class Session {
 
   /** This has a longer timeout, because a backup retries for a while before it reports why it failed. */
   async #lockstep(args: Request): Promise<Reply> {
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new NotExecuted('nothing was read')), BACKUP_WITHIN_MS);
-    });
-    try {
-      return await Promise.race([this.#parts.lockstep?.(args) ?? null, late]);
-    } finally {
-      clearTimeout(timer);
-    }
+    const late = Promise.withResolvers<never>();
+    using _timer = setTimeout(() => late.reject(new NotExecuted('nothing was read')), BACKUP_WITHIN_MS);
+    return await Promise.race([this.#parts.lockstep?.(args) ?? null, late.promise]);
   }
 }
 

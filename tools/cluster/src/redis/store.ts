@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/files';
 import { Unanswered } from './clerks.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
@@ -95,5 +96,5 @@ export function toError(error: unknown, isWrite: boolean): RedisError {
   if (error instanceof RedisError) return error;
   if (error instanceof Unanswered)
     return isWrite ? new OutcomeUnknown() : new NotExecuted('nothing was read');
-  return new RedisError(`ERR ${error instanceof Error ? error.message : String(error)}`);
+  return new RedisError(`ERR ${messageOf(error)}`);
 }
