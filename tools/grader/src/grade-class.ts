@@ -92,6 +92,5 @@ export async function gradeClass(
 function checkClass(everybody: MatchedClass, grading: Grading, { hasUnknownOthers }: GradeOptions): void {
   const { identities, absent } = everybody;
   checkLists([...identities.values(), ...absent.map(({ identity }) => identity)], grading, hasUnknownOthers);
-  if ([...identities.keys()].some(({ isNamedAlone }) => isNamedAlone !== true))
-    refuseUnknownStudents(everybody);
+  if (identities.keys().some(({ isNamedAlone }) => isNamedAlone !== true)) refuseUnknownStudents(everybody);
 }

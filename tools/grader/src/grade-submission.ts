@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/files';
 import {
   findCeiling,
   inDialect,
@@ -175,7 +176,7 @@ export class SubmissionGrader {
       ];
       return this.#besideGo(lab, read.sources, { ...result, holds });
     } catch (error) {
-      return unfinished(lab, error instanceof Error ? error.message : String(error), hash);
+      return unfinished(lab, messageOf(error), hash);
     }
   }
 

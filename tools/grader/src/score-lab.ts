@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/files';
 import type { Credit, Deduction, Engine, Loaded, ReferenceShelf, TestScore } from '@lockstep/runs';
 import type { Limits, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
@@ -79,7 +80,7 @@ export async function scoreLab(engine: Engine, loaded: Loaded, options: ScoringO
       spentMs,
     };
   } catch (error) {
-    const internalError = error instanceof Error ? error.message : String(error);
+    const internalError = messageOf(error);
     const partial = { scores: [], rows: seen, failures: [], spentMs: performance.now() - started };
     return signal?.aborted === true ? partial : { ...partial, internalError };
   }

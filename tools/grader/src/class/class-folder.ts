@@ -70,7 +70,7 @@ export class ClassFolder {
       const [own, path] = [loose.get(item.name), join(this.#folder, item.name)];
       if (own !== undefined) this.#takeLoose(item.name, own);
       else if (known?.attempt === undefined) this.#sort(item, path, known);
-      else attempts.set(known.id, [...(attempts.get(known.id) ?? []), { item, path, known }]);
+      else attempts.getOrInsert(known.id, []).push({ item, path, known });
     }
     for (const uploads of attempts.values()) this.#takeAttempts(uploads);
     return [...this.#piles.values()].map((pile) => this.#submission(pile));
@@ -90,10 +90,8 @@ export class ClassFolder {
   }
 
   #takeLoose(name: string, { owner, file }: LooseFile): void {
-    const key = `files of ${owner}`;
-    const pile = this.#piles.get(key) ?? emptyPile(owner);
-    this.#piles.set(key, pile);
-    pile.files.set(file, [...(pile.files.get(file) ?? []), join(this.#folder, name)]);
+    const pile = this.#piles.getOrInsert(`files of ${owner}`, emptyPile(owner));
+    pile.files.getOrInsert(file, []).push(join(this.#folder, name));
   }
 
   #sort(item: Dirent, path: string, known: ExportName | undefined, attempt?: Chosen): void {
@@ -106,8 +104,7 @@ export class ClassFolder {
     // A folder and an archive with the same name count as separate submissions, unless the platform says that they
     // belong to the same student.
     const key = known === undefined ? item.name : `${known.id} of ${known.platform}`;
-    const pile = this.#piles.get(key) ?? emptyPile(name);
-    this.#piles.set(key, pile);
+    const pile = this.#piles.getOrInsert(key, emptyPile(name));
     if (known !== undefined) pile.exports.push(known);
     if (attempt !== undefined) pile.attempt = attempt;
     const file = withLowerExtension(known?.file ?? '');
@@ -115,8 +112,7 @@ export class ClassFolder {
     if (known?.typed !== undefined) pile.typed.push(path);
     else if (item.isDirectory()) pile.folders.push(path);
     else if (isArchive) pile.archives.push(path);
-    else if (item.isFile() && SOURCE.test(file))
-      pile.files.set(file, [...(pile.files.get(file) ?? []), path]);
+    else if (item.isFile() && SOURCE.test(file)) pile.files.getOrInsert(file, []).push(path);
     else pile.others.push(path);
   }
 
@@ -193,14 +189,14 @@ function problemOf({ exports, folders, archives, files, typed, others }: Pile): 
       `These files have the same id but different names: ${all}. Remove those that aren't this student's.`,
     );
   }
-  const twice = [...files].find(([, paths]) => paths.length > 1);
+  const twice = files.entries().find(([, paths]) => paths.length > 1);
   if (twice !== undefined) {
     const [file, paths] = twice;
     return several(
       `This student has more than one ${show(file)}: ${list(paths)}. Delete all but the right one.`,
     );
   }
-  const hasCode = [...files.keys()].some((file) => /\.(m?ts|go)$/.test(file));
+  const hasCode = files.keys().some((file) => /\.(m?ts|go)$/.test(file));
   if (folders.length + archives.length > (hasCode ? 0 : 1)) {
     return several(
       `This student has more than one submission: ${list(everything)}. Delete all but the right one.`,
@@ -230,7 +226,7 @@ function remarksOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): R
   const notes = [...(pile.attempt?.notes ?? [])];
   for (const [name, paths] of files) {
     const [path = ''] = paths;
-    const before = [...pile.files].find(([, all]) => all.includes(path))?.[0] ?? name;
+    const before = pile.files.entries().find(([, all]) => all.includes(path))?.[0] ?? name;
     if (before !== name && paths.length === 1) notes.push(ROUTINE_NOTES.renamed(name, before));
   }
   const hasFiles = pile.folders.length + pile.archives.length + pile.files.size > 0;

@@ -13,7 +13,7 @@ export class Groups {
     this.#titles = new Set(submissions.map(titleOf));
     for (const entry of roster) {
       const title = squeeze(entry.group ?? '');
-      if (title !== '') this.#members.set(title, [...(this.#members.get(title) ?? []), entry]);
+      if (title !== '') this.#members.getOrInsert(title, []).push(entry);
     }
   }
 

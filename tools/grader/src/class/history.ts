@@ -135,7 +135,7 @@ export function doubtsOnLostCorrections(
   const added = [...identities].filter(([{ name }]) => !hadWork(name));
   for (const { name, labs, folder: own } of readRecords(folder.replacements)) {
     const row = rows.find((one) => one.name === name);
-    const isFound = [...identities.keys()].some((one) => one.name === name);
+    const isFound = identities.keys().some((one) => one.name === name);
     if (row === undefined || isFound || !plans.some(({ lab }) => labs.includes(lab.id))) continue;
     const authors = row.students ?? [{ id: name }];
     const find = (answer: true | undefined): string | undefined =>

@@ -1,6 +1,6 @@
 import { writeWhole } from '@lockstep/files';
 import { spawnSync } from 'node:child_process';
-import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { lstatSync, mkdirSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -11,21 +11,21 @@ export function lastCommitMs(folder: string): number | undefined {
   const commit = headOf(join(folder, '.git'));
   if (commit === undefined) return undefined;
   // A repository's configuration can run programs, so Git gets only its objects, in an empty repository of ours.
-  const empty = mkdtempSync(join(tmpdir(), 'lockstep-git-'));
-  try {
-    mkdirSync(join(empty, 'refs'));
-    writeWhole(join(empty, 'HEAD'), 'ref: refs/heads/main\n', { isScratch: true });
-    const { stdout } = spawnSync('git', ['cat-file', 'commit', commit], {
-      cwd: empty,
-      env: { PATH: process.env['PATH'], GIT_DIR: empty, GIT_OBJECT_DIRECTORY: join(folder, '.git/objects') },
-      encoding: 'utf8',
-      timeout: GIT_TIMEOUT_MS,
-    });
-    const [, seconds] = /^committer .*> (\d{1,11}) [+-]\d{4}$/m.exec(String(stdout)) ?? [];
-    return seconds === undefined ? undefined : Number(seconds) * 1000;
-  } finally {
-    rmSync(empty, { recursive: true, force: true });
-  }
+  using empty = mkdtempDisposableSync(join(tmpdir(), 'lockstep-git-'));
+  mkdirSync(join(empty.path, 'refs'));
+  writeWhole(join(empty.path, 'HEAD'), 'ref: refs/heads/main\n', { isScratch: true });
+  const { stdout } = spawnSync('git', ['cat-file', 'commit', commit], {
+    cwd: empty.path,
+    env: {
+      PATH: process.env['PATH'],
+      GIT_DIR: empty.path,
+      GIT_OBJECT_DIRECTORY: join(folder, '.git/objects'),
+    },
+    encoding: 'utf8',
+    timeout: GIT_TIMEOUT_MS,
+  });
+  const [, seconds] = /^committer .*> (\d{1,11}) [+-]\d{4}$/m.exec(String(stdout)) ?? [];
+  return seconds === undefined ? undefined : Number(seconds) * 1000;
 }
 
 function headOf(repository: string): string | undefined {

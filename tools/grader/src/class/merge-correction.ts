@@ -50,7 +50,7 @@ function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readon
     (path) => path === LANGUAGE_FILES.manifest || (path.includes('/') && correction.wasFlat !== true),
   );
   if (isWhole || earlier === undefined || !isInOtherLanguage(earlier)) return { sources: correction };
-  const known = new Set([...earlier.files.keys()].map((path) => posix.basename(path)));
+  const known = new Set(earlier.files.keys().map((path) => posix.basename(path)));
   const later = { ...correction, others: othersAfter(earlier, correction) };
   if (!paths.some((path) => known.has(posix.basename(path)))) return replaceHelpers(earlier, later, labs);
   try {

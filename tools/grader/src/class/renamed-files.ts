@@ -34,7 +34,7 @@ export function ownNames(
   entries: ReadonlySet<string>,
 ): Map<string, string[]> {
   const names = new Map<string, string[]>();
-  const isRenamed = [...files.keys()].some((name) => earlierName(name) !== undefined);
+  const isRenamed = files.keys().some((name) => earlierName(name) !== undefined);
   const wanted = isRenamed ? importedNames([...files.values()].flat()) : new Set<string>();
   for (const [name, paths] of files) {
     const before = earlierName(name);
@@ -44,7 +44,7 @@ export function ownNames(
       (entries.has(before.toLowerCase()) || wanted.has(before) || LANGUAGE_FILES.skeleton.test(before));
     const isOwn = before === undefined || wanted.has(name) || !isKnown;
     const own = isOwn ? name : before;
-    names.set(own, [...(names.get(own) ?? []), ...paths]);
+    names.getOrInsert(own, []).push(...paths);
   }
   return names;
 }

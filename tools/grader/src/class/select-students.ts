@@ -32,7 +32,7 @@ export function selectStudents(
   }
   return {
     ...rest,
-    identities: new Map([...identities].filter(([, identity]) => chosen.has(identity))),
+    identities: new Map(identities.entries().filter(([, identity]) => chosen.has(identity))),
     absent: absent.filter(({ identity }) => chosen.has(identity)),
   };
 }

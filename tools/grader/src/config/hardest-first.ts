@@ -19,8 +19,7 @@ export function hardestFirst(plan: LabPlan, earlier: Results): LabPlan {
   return {
     ...plan,
     seedAt: (test, index) => {
-      const order = orders.get(test) ?? orderOf(test);
-      orders.set(test, order);
+      const order = orders.getOrInsertComputed(test, orderOf);
       return order[index] ?? plan.seedAt(test, index);
     },
   };

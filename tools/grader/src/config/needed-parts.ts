@@ -30,8 +30,8 @@ export function movedTests(lab: LabInfo, patterns: readonly string[]): MovedTest
 
 /** Says where the moved tests count. */
 export function noteOnMoved({ lab, moved = [] }: { lab: LabInfo; moved?: readonly MovedTest[] }): string[] {
-  return [...new Set(moved.map(({ part }) => part))].map((part) => {
-    const ids = moved.flatMap((test) => (test.part === part ? test.id : []));
+  return [...Map.groupBy(moved, ({ part }) => part)].map(([part, own]) => {
+    const ids = own.map(({ id }) => id);
     return `${lab.title}: these tests count with part ${part}, because they need its steps: ${ids.join(', ')}.`;
   });
 }

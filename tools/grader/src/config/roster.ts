@@ -399,7 +399,7 @@ function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntr
     ...(pushedAt === undefined ? {} : { pushedAt }),
     ...(extraDays === undefined ? {} : { extraDays }),
     ...(extendedTo === undefined ? {} : { extendedTo }),
-    keys: new Set([...one.keys, ...other.keys]),
+    keys: one.keys.union(other.keys),
     rows: [...one.rows, ...other.rows],
   };
 }
@@ -450,7 +450,7 @@ export function withList(roster: Roster, list: Roster, isClass: boolean): Roster
         further.handedIn === undefined
           ? entry
           : { ...decided, ...(replacedTimes.length > 0 && { replacedTimes }) };
-      all.set(own, { ...person, ...before, ...details, keys: new Set([...entry.keys, ...keys]) });
+      all.set(own, { ...person, ...before, ...details, keys: entry.keys.union(keys) });
     } else if (isClass) all.set(further, further);
   }
   return [...all.values()];
@@ -481,7 +481,7 @@ export function findInRoster(roster: Roster, names: readonly string[]): RosterEn
   // Spreadsheets drop leading zeros.
   const plain = (key: string): string => (/^0*\d+$/.test(key) ? key.replace(/^0+(?=\d)/, '') : '');
   for (const number of names.map(plain).filter((one) => one !== '')) {
-    const [only, ...others] = roster.filter(({ keys }) => [...keys].some((key) => plain(key) === number));
+    const [only, ...others] = roster.filter(({ keys }) => keys.values().some((key) => plain(key) === number));
     if (only !== undefined && others.length === 0) return only;
   }
   return undefined;

@@ -230,13 +230,12 @@ function notesOnRepeats(folders: readonly string[]): string[] {
     const tests = testIdsOf(results);
     for (const { student, row } of studentsOf(results).filter((one) => one.row.late !== undefined)) {
       const work = JSON.stringify([results.assignment, tests, student.id, row.handedInAt, row.late?.days]);
-      const first = seen.get(work) ?? folder;
+      const first = seen.getOrInsert(work, folder);
       if (first !== folder)
         return [
           `${shown(first)} and ${shown(folder)} have the same late work, so it uses late days twice. Grade each ` +
             'assignment into its own folder.',
         ];
-      seen.set(work, folder);
     }
   }
   return [];

@@ -42,7 +42,7 @@ export async function copySources(
   for (const lab of labs) {
     const starter = await filesOf(engine, lab, { name: 'starter', path: join(lab.folder, 'starter') });
     for (const [file, text] of starter) writeWhole(join(folder, lab.id, 'starter', file), text, PRIVATE);
-    const given = new Set([...starter.values()].map(plainCode));
+    const given = new Set(starter.values().map(plainCode));
     const copy = (name: string, files: ReadonlyMap<string, string>, who: string, time = NO_TIME): boolean => {
       const own = [...files].filter(([, text]) => !given.has(plainCode(text)));
       for (const [file, text] of own) {

@@ -109,9 +109,9 @@ export class ColumnHistory {
 
   /** True if this download was already filled in a while ago. It then lacks whatever people have typed since. */
   get isStale(): boolean {
-    return [...this.#cells.values()].some(
-      ({ download, atMs }) => download === this.#now.download && this.#nowMs - atMs > ATTEMPTS_MS,
-    );
+    return this.#cells
+      .values()
+      .some(({ download, atMs }) => download === this.#now.download && this.#nowMs - atMs > ATTEMPTS_MS);
   }
 
   /** The history, with the cells that {@link record} has added. */

@@ -102,7 +102,7 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     } else if (verdict === 'same') changes.push({ ...change, after: before });
     else {
       const label = `${student} (${entry.id}: ${before || '–'}, Lockstep: ${points})`;
-      left.set(verdict, [...(left.get(verdict) ?? []), label]);
+      left.getOrInsert(verdict, []).push(label);
       changes.push(change);
     }
   }
@@ -111,7 +111,7 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     `The points go into the column "${target.header}".`,
     ...notesOnScale([...byEntry.values()], target),
     ...notesOnUnmatched(book, unknown, without),
-    ...[...left].map(([verdict, students]) => LEFT_ALONE[verdict](students.join(', '))),
+    ...left.entries().map(([verdict, students]) => LEFT_ALONE[verdict](students.join(', '))),
     ...(left.has('changed') || left.has('foreign') || left.has('unclear') ? [TO_OVERWRITE] : []),
     ...(left.has('newer-work') || left.has('has-work') ? [TO_DOWNLOAD] : []),
     ...notesOnHeld(results, input.speech),
@@ -247,7 +247,7 @@ function match(
   // If none of the listed students has any work, we probably failed to match their names. Refuse to give everyone 0.
   const hasNoWork = (row: SubmissionResult): boolean =>
     isAbsent(row) || row.labs.every(({ status, hash }) => status === 'not-graded' && hash === undefined);
-  if ([...byEntry.values()].every(hasNoWork))
+  if (byEntry.values().every(hasNoWork))
     throw new BadGrading(
       `No submission belongs to a student in ${file}, so there is nothing to export. Check that it's ` +
         'the gradebook of this class.',

@@ -36,7 +36,7 @@ export function forStudents(results: Results): Results {
       if (typeof value === 'string') return names.get(value)?.id ?? value;
       if (key === 'override') return { ...(value as object), reason: '' };
       const { id, hidden } = Object(value) as { id?: string; hidden?: true };
-      const name = hidden && [...names.values()].find((one) => one.id === id);
+      const name = hidden && names.values().find((one) => one.id === id);
       return name ? { ...(value as object), title: name.title, about: '' } : value;
     },
   ) as Results;

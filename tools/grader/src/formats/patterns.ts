@@ -2,7 +2,7 @@ import type { LabConfig } from './schema.ts';
 
 /** True if a test id matches a pattern, in which `*` matches anything. */
 export function fitsPattern(id: string, pattern: string): boolean {
-  const escaped = pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replace(/\*/g, '.*');
+  const escaped = pattern.split('*').map(RegExp.escape).join('.*');
   return new RegExp(`^${escaped}$`).test(id);
 }
 

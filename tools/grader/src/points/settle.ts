@@ -96,7 +96,7 @@ export function settle(
   const group = settleWith(shared, people);
   const isApart = ([student, overrides]: readonly [Person, readonly Override[]]): boolean =>
     overrides.some(applies) || (group.late !== undefined && leftTo(student) !== least);
-  if (![...own].some(isApart)) return group;
+  if (!own.entries().some(isApart)) return group;
   const members = [...own].map(([student, overrides]) => {
     const { notes: _, ...row } = settleWith([...overrides, ...besides(overrides, shared)], [student]);
     return { ...row, students: [student] };

@@ -52,7 +52,7 @@ function compareRows(before: Results, after: Results): PointsChange[] {
   const changes: PointsChange[] = [];
   for (const row of after.submissions) {
     const same = before.submissions.find(({ name }) => name === row.name);
-    const old = same ?? [...left].find((one) => isSameRow(one, row));
+    const old = same ?? left.values().find((one) => isSameRow(one, row));
     const now = {
       name: row.name,
       after: row.points,
@@ -96,7 +96,7 @@ export function groupChanges(changes: readonly PointsChange[]): {
 } {
   const byCause = new Map<string, PointsChange[]>();
   for (const change of changes)
-    for (const cause of change.causes) byCause.set(cause, [...(byCause.get(cause) ?? []), change]);
+    for (const cause of change.causes) byCause.getOrInsert(cause, []).push(change);
   const common = [...byCause].filter(([, all]) => all.length >= MANY);
   const isCommon = new Set(common.map(([cause]) => cause));
   return {

@@ -200,12 +200,9 @@ function NotRun({ tests }: { readonly tests: readonly TestResult[] }): VNode | n
 
 /** Tests that failed for the same reason probably share one bug. */
 function grouped(failed: readonly TestResult[]): TestResult[][] {
-  const groups = new Map<string, TestResult[]>();
-  for (const test of failed) {
-    const { failure } = test;
-    const key = failure === undefined ? '' : `${failure.kind} ${failure.property} ${causeOf(failure)}`;
-    groups.set(key, [...(groups.get(key) ?? []), test]);
-  }
+  const groups = Map.groupBy(failed, ({ failure }) =>
+    failure === undefined ? '' : `${failure.kind} ${failure.property} ${causeOf(failure)}`,
+  );
   return [...groups.values()];
 }
 

@@ -31,8 +31,9 @@ export function classEditions(
   return async (lab, language) => {
     const { setting } = sources;
     if (setting !== undefined) return setting === ANY_EDITION ? undefined : { name: setting, isSet: true };
-    if (!found.has(lab.id)) found.set(lab.id, editionsIn(sources, lab, language).then(commonest));
-    const name = await found.get(lab.id);
+    const name = await found.getOrInsertComputed(lab.id, () =>
+      editionsIn(sources, lab, language).then(commonest),
+    );
     return name === undefined ? undefined : { name, isSet: false };
   };
 }

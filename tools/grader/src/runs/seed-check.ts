@@ -83,8 +83,7 @@ export class SeedCheck {
   async verdicts(plan: LabPlan, runs: readonly AskedRun[]): Promise<(Row['verdict'] | undefined)[]> {
     if (runs.length === 0) return [];
     const name = JSON.stringify([plan.lab.id, plan.lab.dialect]);
-    const solution = this.#solutions.get(name) ?? this.#build(this.#engine, plan);
-    this.#solutions.set(name, solution);
+    const solution = this.#solutions.getOrInsertComputed(name, () => this.#build(this.#engine, plan));
     const idOf = (run: AskedRun): string => name + JSON.stringify(run);
     const missing = runs.filter((run) => !this.#jobs.has(idOf(run)));
     if (missing.length > 0) {

@@ -81,7 +81,7 @@ function compareLab(
       },
       passages: () => {
         const only = (files: Files = new Map()): Files =>
-          new Map([...files].filter(([path]) => (rest.file ?? path) === path));
+          new Map(files.entries().filter(([path]) => (rest.file ?? path) === path));
         const counted = new Set(
           rest.isKnown || 'file' in rest ? students[student]?.prints : uncommon[student],
         );
@@ -120,7 +120,7 @@ function identicalFiles(
     rings.join(student, isKnown ? students.length + other : other);
   const owners = new Map<string, number[]>();
   for (const [i, { digests }] of [...students, ...known].entries())
-    for (const digest of digests.keys()) owners.set(digest, [...(owners.get(digest) ?? []), i]);
+    for (const digest of digests.keys()) owners.getOrInsert(digest, []).push(i);
   return students.flatMap(({ digests }, student) =>
     [...digests].flatMap(([digest, file]) => {
       const other = owners.get(digest)?.find((i) => !areTeammates(students[student], students[i]));

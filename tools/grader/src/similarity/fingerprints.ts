@@ -52,13 +52,11 @@ const parsed = new Map<string, FilePrints>();
 /** Returns a file's fingerprints. Equal files are parsed once. */
 export function printsOfFile(path: string, text: string, window: number = WINDOW): FilePrints {
   const key = `${window} ${path} ${createHash('sha256').update(text).digest('hex')}`;
-  const known = parsed.get(key);
-  if (known !== undefined) return known;
-  const files = scan(new Map([[path, text]]));
-  const all = Uint32Array.from(fingerprintsOf(files, window));
-  const prints = { all, isUnread: files.some(({ isUnread }) => isUnread) };
-  parsed.set(key, prints);
-  return prints;
+  return parsed.getOrInsertComputed(key, () => {
+    const files = scan(new Map([[path, text]]));
+    const all = Uint32Array.from(fingerprintsOf(files, window));
+    return { all, isUnread: files.some(({ isUnread }) => isUnread) };
+  });
 }
 
 /** Returns every fingerprint that this code can have, whatever a student writes around it. */

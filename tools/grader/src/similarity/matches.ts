@@ -83,10 +83,7 @@ class Index {
   constructor(works: readonly Prints[]) {
     this.#works = works;
     for (const [work, prints] of works.entries()) {
-      for (const hash of prints) {
-        const owners = this.#owners.get(hash) ?? [];
-        if (owners.push(work) === 1) this.#owners.set(hash, owners);
-      }
+      for (const hash of prints) this.#owners.getOrInsert(hash, []).push(work);
     }
   }
 

@@ -29,7 +29,7 @@ export async function ownCode(lab: LabInfo, labs: readonly LabInfo[], sources: S
   // A file counts even if we find no import of it, because an import is easy to disguise.
   const isOwn = (path: string): boolean =>
     own.has(path) || !(ofOthers.has(path) || /\.(d|test|config)\.\w+$/.test(path));
-  return new Map([...files].filter(([path]) => SCRIPT.test(path) && isOwn(path)));
+  return new Map(files.entries().filter(([path]) => SCRIPT.test(path) && isOwn(path)));
 }
 
 /** Reads a submission, including the JavaScript that the grader doesn't build. Returns nothing if that fails. */
@@ -55,5 +55,5 @@ function misplacedFiles(lab: LabInfo, labs: readonly LabInfo[], sources: Sources
   const folders = labs.flatMap((other) => locateEntry(other, sources).folder ?? []);
   const isElsewhere = (path: string): boolean =>
     COURSE.test(path) || folders.some((one) => path.startsWith(`${one}/`));
-  return new Map([...sources.files].filter(([path]) => !isElsewhere(path)));
+  return new Map(sources.files.entries().filter(([path]) => !isElsewhere(path)));
 }

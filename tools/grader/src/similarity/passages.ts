@@ -46,8 +46,7 @@ export function passagesOf(
 ): Passage[] {
   const places = new Map<number, Place>();
   for (const file of scan(other))
-    for (const { hash, start } of fingerprintsIn(file))
-      if (!places.has(hash)) places.set(hash, { file, start });
+    for (const { hash, start } of fingerprintsIn(file)) places.getOrInsert(hash, { file, start });
   const runs: Run[] = [];
   for (const file of scan(one)) {
     // A file with a syntax error has its tokens twice, so this is a position in the text.

@@ -6,8 +6,7 @@ export class Rings<T> {
 
   /** Returns the members of a set. The members of one set get the same array. */
   of(member: T): T[] {
-    if (!this.#rings.has(member)) this.#rings.set(member, [member]);
-    return this.#rings.get(member) ?? [];
+    return this.#rings.getOrInsert(member, [member]);
   }
 
   /** Unites two members' sets. Returns false if they were already one. */

@@ -113,9 +113,9 @@ export class Shelf {
     this.#isReadOnly = isReadOnly;
     this.#salts = [this.#salt, ...others.map(({ salt }) => salt)];
     for (const run of [...others.flatMap(({ lines }) => lines), ...readLines(this.#file, storedRunSchema)]) {
-      addTo(this.#runs, run.key, run);
+      this.#runs.getOrInsert(run.key, []).push(run);
       if (run.version !== maker.version && run.verdict.status === 'pass')
-        addTo(this.#passes, groupOf(run), run);
+        this.#passes.getOrInsert(groupOf(run), []).push(run);
     }
   }
 
@@ -175,7 +175,7 @@ export class Shelf {
 
   #keep(name: string, seed: string, fields: Omit<StoredRun, 'key' | keyof Maker>): void {
     const run = { key: keyOf(this.#salt, name, seed), ...this.#maker, ...fields };
-    addTo(this.#runs, run.key, run);
+    this.#runs.getOrInsert(run.key, []).push(run);
     if (!this.#isReadOnly) appendLine(this.#file, run);
   }
 
@@ -214,12 +214,6 @@ function situationsOf(test: Situations | undefined): string[] {
 
 function groupOf({ version, programs, test }: StoredRun): string {
   return `${version} ${programs} ${test}`;
-}
-
-function addTo(groups: Map<string, StoredRun[]>, key: string, run: StoredRun): void {
-  const group = groups.get(key) ?? [];
-  group.push(run);
-  groups.set(key, group);
 }
 
 function keyOf(salt: string, name: string, seed: string): string {

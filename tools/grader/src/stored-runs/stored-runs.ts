@@ -144,9 +144,7 @@ class StoredRuns {
         belowOf(job),
         suites,
       ]);
-      const shelf = own.get(key) ?? this.#of(key, job, suites);
-      own.set(key, shelf);
-      return shelf;
+      return own.getOrInsertComputed(key, () => this.#of(key, job, suites));
     };
   }
 
@@ -179,10 +177,7 @@ class StoredRuns {
   }
 
   #digestOf(suites: readonly string[]): Promise<string> {
-    const key = JSON.stringify(suites);
-    const made = this.#suites.get(key) ?? digestSuites(suites);
-    this.#suites.set(key, made);
-    return made;
+    return this.#suites.getOrInsertComputed(JSON.stringify(suites), () => digestSuites(suites));
   }
 }
 
