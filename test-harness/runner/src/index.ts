@@ -36,6 +36,7 @@ export type {
   RunRepeat,
   Searched,
 } from './protocol/job.ts';
+export { moduleDeclarations, moduleNotices, MODULES, moduleSources } from './solution/modules/index.ts';
 export { isStarterFile } from './submission/starters.ts';
 export {
   COURSE_TERMS,

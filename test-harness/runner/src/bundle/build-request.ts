@@ -10,6 +10,8 @@ export interface BuildRequest {
   readonly unread: readonly (readonly [path: string, reason: string])[];
   /** Libraries that can be imported by name, each with its entry file. */
   readonly libraries: readonly (readonly [name: string, path: string])[];
+  /** The files of the importable modules; see `moduleSources`. */
+  readonly modules: Readonly<Record<string, string>>;
   readonly entry: string;
   /** Keeps unused code in the bundle. */
   readonly isWhole: boolean;
@@ -24,7 +26,7 @@ export type BuildReply =
       readonly js: string;
       /** The source map as JSON. Its sources are the paths in the request. */
       readonly map: string;
-      /** The entry file and the files it imports, directly or indirectly. */
+      /** The entry file and the submission's files that it imports, directly or indirectly. */
       readonly reached: readonly string[];
     }
   | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };

@@ -12,9 +12,12 @@ import { findForbiddenCall } from './forbidden-calls.ts';
 import { hasOldDecorators, SETTINGS } from '../submission/sources.ts';
 import { withoutSourceMap } from './own-map.ts';
 import { resolveImport } from './resolve-import.ts';
+import { MODULES, MODULES_FOLDER } from '../solution/modules/names.ts';
+import { SOLUTION_SYNTAX } from './syntax.ts';
 
 const SUBMISSION = 'submission';
 const API = 'lockstep-api';
+const MODULE = 'lockstep-module';
 
 /** Bundles the request's entry file and its imports in this process. Call it from a child for untrusted sources. */
 export async function bundleRequest(request: BuildRequest): Promise<BuildReply> {
@@ -32,7 +35,7 @@ export async function bundleRequest(request: BuildRequest): Promise<BuildReply> 
     }
     const prefix = `${SUBMISSION}:`;
     const map = JSON.parse(text('.map')) as { sources: string[] };
-    map.sources = map.sources.map((source) => withoutPrefix(source, prefix));
+    map.sources = map.sources.map((source) => withoutPrefix(withoutPrefix(source, `${MODULE}:`), prefix));
     const inputs = Object.keys(result.metafile.inputs).filter((input) => input.startsWith(prefix));
     const reached = inputs.map((input) => withoutPrefix(input, prefix));
     if (hasOldDecorators(new Map(request.files))) reached.push(SETTINGS);
@@ -61,9 +64,7 @@ function optionsFor(request: BuildRequest): BuildOptions & { write: false; metaf
     ...bundlerFolders(),
     format: 'iife',
     globalName: EXPORTS_NAME,
-    target: 'es2022',
-    // This turns `**` into Math.pow, which we replace so that every version of Node gives the same result.
-    supported: { 'exponent-operator': false },
+    ...SOLUTION_SYNTAX,
     platform: 'neutral',
     charset: 'ascii',
     sourcemap: 'external',
@@ -109,6 +110,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
           return refusal("uses require(), which isn't allowed in a submission");
         const found = resolveImport(path, importer, names);
         if (found.to === 'file') return { path: found.path, namespace: SUBMISSION };
+        if (found.to === 'module') return { path: found.path, namespace: MODULE };
         if (found.to === 'refusal') return refusal(found.why, found.code);
         return { path: found.to, namespace: API, sideEffects: false };
       });
@@ -132,6 +134,10 @@ function memoryPlugin(request: BuildRequest): Plugin {
           place,
         );
       });
+      build.onLoad({ filter: /.*/, namespace: MODULE }, ({ path }) => ({
+        contents: request.modules[path] ?? '',
+        loader: path.endsWith('.ts') ? 'ts' : 'js',
+      }));
       // Never read a file that esbuild found by expanding a pattern.
       build.onLoad({ filter: /.*/, namespace: 'file' }, () =>
         refusal("uses import() or require() with a pattern, which isn't allowed in a submission"),
@@ -200,8 +206,14 @@ function wordsFor(message: Message): string {
     return "uses import(), which isn't allowed in a submission";
   if (/-require(-call)?$/.test(message.id)) return "uses require(), which isn't allowed in a submission";
   if (message.text.startsWith('Top-level await')) return TOP_LEVEL_AWAIT;
-  const missing = /^No matching export in "[^"]*api" for import "(.*)"$/.exec(message.text);
-  if (missing) return `imports "${missing[1]}", which @lockstep/api does not export`;
+  const [, file, name = ''] = /^No matching export in "([^"]*)" for import "(.*)"$/.exec(message.text) ?? [];
+  if (file === `${API}:api`) return `imports "${name}", which @lockstep/api does not export`;
+  for (const [module, { entry, lacks = {} }] of Object.entries(MODULES)) {
+    if (file !== `${MODULE}:${MODULES_FOLDER}/${entry}`) continue;
+    return Object.hasOwn(lacks, name)
+      ? `imports "${name}", which ${module} doesn't have here. ${lacks[name]}`
+      : `imports "${name}", which ${module} does not export`;
+  }
   return message.text.replaceAll(`${SUBMISSION}:`, '').replace(/\.$/, '');
 }
 
@@ -222,7 +234,7 @@ function withoutPrefix(text: string, prefix: string): string {
  */
 function escapeForSes(js: string): string {
   return js
-    .replace(/<!--/g, '\\x3c!--')
+    .replace(/<!--/g, '<!-\\x2d')
     .replace(/-->/g, '--\\x3e')
     .replace(/(^|[^.]|\.\.\.)\bimport(?=\s*(?:[(.]|\/[/*]))/g, '$1\\u0069mport');
 }

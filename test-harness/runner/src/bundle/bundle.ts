@@ -16,6 +16,8 @@ import {
   type BuildRequest,
 } from './build-request.ts';
 import { show, digestSources, type BuildFailureCode, type Sources } from '../submission/sources.ts';
+import { isModuleFile } from '../solution/modules/names.ts';
+import { moduleSources } from '../solution/modules/sources.ts';
 import { mapWithSources } from './map-sources.ts';
 
 /** The time limit of one build in ms, not counting waits for a processor. A typical build takes 100 ms. */
@@ -144,6 +146,7 @@ function requestFor(sources: Sources, entry: string, { isWhole = false }: Bundle
     files: [...sources.files],
     unread: [...sources.unread],
     libraries: [...(sources.libraries?.entries ?? [])],
+    modules: moduleSources(),
     entry,
     isWhole,
     apiNames: Object.keys(api),
@@ -192,8 +195,12 @@ function died(end: ChildEnd): BuildOutcome {
 function mapForDebugger(map: string, all: Sources): string {
   const parsed = JSON.parse(map) as { sources: string[] };
   const sources = parsed.sources.map((source) => pathToFileURL(absolutePath(source, all)).href);
-  const sourcesContent = parsed.sources.map((source) => all.files.get(source) ?? null);
-  return JSON.stringify({ ...parsed, sources, sourcesContent });
+  const sourcesContent = parsed.sources.map(
+    (source) => all.files.get(source) ?? moduleSources()[source] ?? null,
+  );
+  // A debugger steps over the sources in this list.
+  const ignoreList = parsed.sources.flatMap((source, index) => (isModuleFile(source) ? index : []));
+  return JSON.stringify({ ...parsed, sources, sourcesContent, ignoreList });
 }
 
 function absolutePath(path: string, { root, libraries }: Sources): string {

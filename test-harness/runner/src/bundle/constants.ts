@@ -34,7 +34,7 @@ export function constantsOf(js: string): number[] {
   };
   try {
     // The walk visits a node's children first, so their values are known.
-    full(parse(js, { ecmaVersion: 2025, sourceType: 'script' }), (node) => {
+    full(parse(js, { ecmaVersion: 'latest', sourceType: 'script' }), (node) => {
       const value = node.type === 'VariableDeclarator' ? values.get(node.init) : evaluate(node);
       if (value === undefined) return;
       values.set(node, value);

@@ -4,6 +4,7 @@ import { parse } from 'acorn';
 import { simple } from 'acorn-walk';
 import type { Location, transform as Transform, TransformFailure } from 'esbuild';
 import { withoutSourceMap } from './own-map.ts';
+import { SOLUTION_SYNTAX } from './syntax.ts';
 
 /** A call that submissions may not contain, and its position. */
 export interface ForbiddenCall {
@@ -64,7 +65,7 @@ function plainScript(transform: typeof Transform, text: string): Promise<{ code:
   return transform(withoutSourceMap(text), {
     loader: 'ts',
     format: 'esm',
-    target: 'es2022',
+    ...SOLUTION_SYNTAX,
     sourcemap: 'external',
     define: { require: REQUIRE },
     logLevel: 'silent',
@@ -83,7 +84,7 @@ function firstCall(code: string): Found | Fault | 'unreadable' | undefined {
     first = { name, start, line: loc?.start.line ?? 1, column: loc?.start.column ?? 0 };
   };
   try {
-    const tree = parse(code, { ecmaVersion: 2025, sourceType: 'module', locations: true });
+    const tree = parse(code, { ecmaVersion: 'latest', sourceType: 'module', locations: true });
     simple(tree, {
       ImportExpression: (node) => take('import()', node),
       CallExpression: (node) => {

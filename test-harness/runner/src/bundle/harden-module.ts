@@ -28,7 +28,7 @@ export function hardenModule(js: string): string {
 
 /** Returns the top-level statements of all bundled files. The bundler puts them into one arrow function. */
 export function topLevelOf(js: string): readonly Statement[] {
-  const [first] = parse(js, { ecmaVersion: 2025, sourceType: 'script' }).body;
+  const [first] = parse(js, { ecmaVersion: 'latest', sourceType: 'script' }).body;
   const call = first?.type === 'VariableDeclaration' ? first.declarations[0]?.init : undefined;
   const wrapper = call?.type === 'CallExpression' ? call.callee : undefined;
   if (wrapper?.type !== 'ArrowFunctionExpression' || wrapper.body.type !== 'BlockStatement')

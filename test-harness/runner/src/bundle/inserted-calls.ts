@@ -1,4 +1,4 @@
-import { parse, type AnyNode } from 'acorn';
+import { parse, type AnyNode, type VariableDeclaration } from 'acorn';
 import { simple } from 'acorn-walk';
 import {
   BRACKETS,
@@ -60,6 +60,9 @@ export function instrumentSteps(js: string, sourceType: SourceType = 'script'): 
       Function: ({ body }: { readonly body: Part }) => before(body, 'call'),
       CatchClause: ({ body }: { readonly body: Part }) => before(body, 'catch'),
       AwaitExpression: ({ argument }: { readonly argument: Part }) => before(argument, 'await'),
+      VariableDeclaration: ({ kind, declarations }: VariableDeclaration): void => {
+        if (kind === 'await using') for (const { init } of declarations) if (init) before(init, 'await');
+      },
       // The root is visited last, so these calls end up inside any other insertion at the same position.
       // `void` keeps a statement from continuing the line before it.
       Program: (tree: AnyNode): void => {
@@ -149,7 +152,7 @@ function around({ start, end }: Part, call: string, kind: keyof typeof BRACKETS)
 function withInserted(js: string, visitors: Visitors, sourceType: SourceType = 'script'): string {
   const insertions: Insertion[] = [];
   try {
-    const tree = parse(js, { ecmaVersion: 2025, sourceType });
+    const tree = parse(js, { ecmaVersion: 'latest', sourceType });
     simple(
       tree,
       visitors((...more) => void insertions.push(...more)),

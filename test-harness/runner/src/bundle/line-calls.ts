@@ -30,7 +30,7 @@ export function instrumentLines(
   const enterName = unusedName(ENTER_NAME, js);
   const walker = new Walker(js, enterName, lineAt, statements);
   try {
-    const tree = parse(js, { ecmaVersion: 2025, sourceType, locations: true, preserveParens: true });
+    const tree = parse(js, { ecmaVersion: 'latest', sourceType, locations: true, preserveParens: true });
     walker.visit(tree, tree, false);
   } catch {
     return { js, enterName };
@@ -155,7 +155,7 @@ class Walker {
     this.#add(parent, { declares: nameOf(target) });
     // The bundler uses `var` for everything at a module's top level, including constants and its own tables.
     const kind = this.#kinds.get(parent);
-    const isState = kind === 'const' ? makesCollection(value) : kind !== 'var';
+    const isState = kind === undefined || kind === 'let' || (kind !== 'var' && makesCollection(value));
     const owner = parent.type === 'VariableDeclarator' ? '' : ',this';
     return [[`${this.#enter}.declare(`, `,[${JSON.stringify(nameOf(target))},${line},${isState}${owner}])`]];
   }
@@ -177,6 +177,7 @@ class Walker {
   #pauses(node: AnyNode, parent: AnyNode): Wrapping[] {
     const pause = `${this.#frame}.pause(`;
     const isInLoop = parent.type === 'ForOfStatement' && parent.await;
+    const awaitsAfterBody = isInLoop || (parent.type === 'ForOfStatement' && isAwaitUsing(parent.left));
     const wrappings: Wrapping[] = [];
     if (
       parent.type === 'AwaitExpression' ||
@@ -184,7 +185,10 @@ class Walker {
       (isInLoop && node === parent.right)
     )
       wrappings.push([pause, ')']);
-    if (isInLoop && node === parent.body) wrappings.push(['try{', `}finally{${pause})}`]);
+    if (awaitsAfterBody && node === parent.body) wrappings.push(['try{', `}finally{${pause})}`]);
+    // The block awaits at its end. Resources are disposed of in reverse order, so ours comes just before that.
+    if (isAwaitUsing(node) && LISTS.has(parent.type))
+      wrappings.push(['', `;using ${this.#frame}${node.start}={[Symbol.dispose]:()=>${pause})};`]);
     if (node.type === 'YieldExpression' && node.argument === null) wrappings.push(['', `${pause})`]);
     return wrappings;
   }
@@ -226,6 +230,10 @@ function isNode(value: unknown): value is AnyNode {
 
 function isDefinition(node: AnyNode): boolean {
   return node.type === 'ParenthesizedExpression' ? isDefinition(node.expression) : 'body' in node;
+}
+
+function isAwaitUsing(node: AnyNode): boolean {
+  return node.type === 'VariableDeclaration' && node.kind === 'await using';
 }
 
 function isJump({ type }: AnyNode): boolean {

@@ -39,7 +39,8 @@ export function noticesOf(metafile: Metafile, root: string): Notice[] {
   return sortedNotices([...new Set(folders)].filter(isLibrary).map(noticeIn));
 }
 
-function noticeIn(folder: string): Notice {
+/** Reads the notice of the library in a folder. */
+export function noticeIn(folder: string): Notice {
   const read = (name: string): string =>
     readFileSync(join(folder, name), 'utf8').replaceAll('\r\n', '\n').trim();
   const { name, version, license, author } = JSON.parse(read('package.json')) as {

@@ -1,9 +1,11 @@
 import { posix } from 'node:path';
+import { isModuleFile, moduleNamed, MODULES, MODULES_FOLDER } from '../solution/modules/names.ts';
+import { remedyFor } from '../solution/modules/remedies.ts';
 import type { BuildFailureCode } from '../submission/sources.ts';
 
 /** The target of an import, or the reason why it's rejected. */
 export type Resolution =
-  | { readonly to: 'file'; readonly path: string }
+  | { readonly to: 'file' | 'module'; readonly path: string }
   | { readonly to: 'api' | 'nothing' }
   | { readonly to: 'refusal'; readonly code: BuildFailureCode; readonly why: string };
 
@@ -31,8 +33,8 @@ const OTHER_SCRIPT = /\.(?:js|mjs|cjs|jsx|tsx|cts)$/;
 const EDITORS_COPY = /(?:^|\/)\.lockstep-api(?:$|\/([^./]*))/;
 
 /**
- * Resolves `specifier` in the file `importer`. A submission can import only its own files and `@lockstep/api`. A
- * reference can also import its libraries.
+ * Resolves `specifier` in the file `importer`. A submission can import only its own files, `@lockstep/api` and the
+ * {@link MODULES}. A reference can also import its libraries.
  */
 export function resolveImport(specifier: string, importer: string, files: FileNames): Resolution {
   if (specifier === '@lockstep/api') return { to: 'api' };
@@ -40,12 +42,18 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
   if (specifier === '@lockstep/api/globals') return { to: 'nothing' };
   const library = files.library(specifier);
   if (library !== undefined) return { to: 'file', path: library };
+  const module = moduleNamed(specifier);
+  if (module !== undefined) return { to: 'module', path: `${MODULES_FOLDER}/${module.entry}` };
   const quoted = JSON.stringify(specifier);
   if (!/^\.\.?(\/|$)/.test(specifier)) {
-    const allowed = '"@lockstep/api" and its own files by a relative path';
-    return refuse(`imports ${quoted}; a submission may import ${allowed}, and nothing else`);
+    const names = ['@lockstep/api', ...Object.keys(MODULES)].map((name) => JSON.stringify(name)).join(', ');
+    const remedy = remedyFor(specifier);
+    return refuse(
+      `imports ${quoted}; a submission may import ${names} and its own files by a relative path. ${remedy}`,
+    );
   }
   const base = posix.join(posix.dirname(importer), specifier).replace(/\/$/, '').normalize('NFC');
+  if (isModuleFile(importer)) return { to: 'module', path: base };
   const inCopy = EDITORS_COPY.exec(base);
   if (inCopy !== null) return { to: inCopy[1] === 'globals' ? 'nothing' : 'api' };
   if (base === '..' || base.startsWith('../'))

@@ -3,6 +3,7 @@ import type { SourceMapPayload } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { types } from 'node:util';
 import { cutFront } from '@lockstep/simulator/trace';
+import { isModuleFile } from '../solution/modules/names.ts';
 import { positionWithout } from './inserted-text.ts';
 import type { TextPosition } from './inserted-text.ts';
 
@@ -32,7 +33,7 @@ export class StackReader {
     this.#frame = new RegExp(`^\\s+at (?:(.*) \\()?${quoted}:(\\d+):(\\d+)\\)?$`);
   }
 
-  /** Returns the frames that belong to this bundle, one per line. The result is empty if there are none. */
+  /** Returns the frames of this bundle's own files, one per line. The result is empty if there are none. */
   describe(error: unknown): string {
     return this.#places(error, MAX_FRAMES)
       .map(({ name, place }) => (name === '' ? `at ${place}` : `at ${name} (${place})`))
@@ -73,7 +74,8 @@ export class StackReader {
     const { line, column } = this.#js === '' ? position : positionWithout(position, this.#js);
     this.#map ??= new SourceMap(JSON.parse(this.#mapText) as SourceMapPayload);
     const entry = this.#map.findEntry(line - 1, column - 1);
-    if (!('originalSource' in entry)) return undefined;
+    // A failed assertion is the fault of the line that made it.
+    if (!('originalSource' in entry) || isModuleFile(entry.originalSource)) return undefined;
     const source = entry.originalSource;
     const path = source.startsWith('file:') ? fileURLToPath(source) : source;
     return `${cutFront(path, MAX_PATH)}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
