@@ -23,7 +23,7 @@ export interface Module {
     /** Set if the module reports its lines; see `instrumentLines`. */
     readonly enterName?: string;
   };
-  /** Maps each relative import to the path of its module. */
+  /** Maps each import to the path of its module, except for the API. */
   readonly imports?: Readonly<Record<string, string>>;
 }
 
@@ -279,6 +279,9 @@ export const LINKED_FOLDER = '.handout';
 
 /** The folder in which the editor shows the reference. */
 export const SOLUTION_FOLDER = '.solution';
+
+/** The name of the asset with the sources of the modules that a solution may import. */
+export const MODULES_ASSET = 'modules.json';
 
 /** An anchor of the page with a lab's limits, whatever its title. */
 export const LIMITS_ANCHOR = 'limits-page';

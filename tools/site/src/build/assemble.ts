@@ -1,5 +1,7 @@
 import {
   bundleOf,
+  moduleNotices,
+  moduleSources,
   noticesInBundle,
   REPO_ROOT,
   sortedNotices,
@@ -11,6 +13,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DOWNLOAD_LOCK } from '../download-lock.ts';
+import { MODULES_ASSET } from '../formats.ts';
 import { FRAME_SCRIPT } from '../frame.ts';
 import { checkLowered } from './lower.ts';
 import { SITE_STYLE } from './style.ts';
@@ -45,6 +48,7 @@ export async function assembleSite(
   const bundles = new Map(await Promise.all(bundling));
   for (const [name, js] of bundles) add(name, js);
   add('licenses.json', JSON.stringify(noticesFor([...bundles.values()])));
+  add(MODULES_ASSET, JSON.stringify(moduleSources()));
   for (const [name, value] of data) add(name, JSON.stringify(value));
   const page = indexPage(paths);
   files.set('service-worker.js', serviceWorker(hashOf(page).slice(0, 12), Object.values(paths)));
@@ -54,7 +58,7 @@ export async function assembleSite(
 /** A teacher who publishes the site also passes on our own code, so our license comes first. */
 function noticesFor(bundles: readonly string[]): Notice[] {
   const own = { library: 'Lockstep', text: readFileSync(join(REPO_ROOT, 'LICENSE'), 'utf8') };
-  return [own, ...sortedNotices(bundles.flatMap(noticesInBundle))];
+  return [own, ...sortedNotices([...bundles.flatMap(noticesInBundle), ...moduleNotices()])];
 }
 
 function hashOf(text: string, encoding: 'hex' | 'base64' = 'hex'): string {

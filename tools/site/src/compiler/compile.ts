@@ -5,6 +5,7 @@ import { LINES_PER_FILE, type SourceFile, type Statement } from '@lockstep/simul
 import ts from 'typescript';
 import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import type { Code, Module } from '../formats.ts';
+import { importedModule } from './imported-modules.ts';
 
 /** Thrown if the code can't be compiled. The message begins with the file and the line. */
 export class CompileError extends Error {
@@ -49,7 +50,7 @@ export function compile(name: string, files: Files, entry: string, hasLines = fa
   for (const path of paths) {
     const module = path.endsWith('.json')
       ? compileJson(path, sources)
-      : compileModule(path, sources, lines, library);
+      : (importedModule(path, compileModule) ?? compileModule(path, sources, lines, library));
     modules.set(path, module);
     for (const target of Object.values(module.imports ?? {})) paths.add(target);
   }
@@ -121,7 +122,7 @@ function compileModule(
     const found = resolveImport(specifier, path, names);
     if (found.to === 'refusal')
       refuse(text.search(new RegExp(`['"]${specifier.replace(/\W/g, '\\$&')}['"]`)), found.why);
-    if (found.to === 'file') imports[specifier] = found.path;
+    if (found.to === 'file' || found.to === 'module') imports[specifier] = found.path;
   };
   const plain = ts.transpileModule(text, {
     fileName: FILE_NAME,

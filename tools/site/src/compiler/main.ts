@@ -3,6 +3,7 @@ import '../polyfills.ts';
 import { serve } from '../channel.ts';
 import type { Types } from '../formats.ts';
 import { compile, compileTests } from './compile.ts';
+import { useModules } from './imported-modules.ts';
 import { LanguageService } from './language-service.ts';
 
 /** The methods of the compiler's worker. */
@@ -12,6 +13,7 @@ export interface Compiler extends Pick<
 > {
   compile: typeof compile;
   compileTests: typeof compileTests;
+  useModules: typeof useModules;
   /** Call this before any request that needs types. */
   useTypes(types: Types): void;
 }
@@ -22,6 +24,7 @@ addEventListener('message', ({ ports: [port] }: MessageEvent) => {
   serve<Compiler>(port, {
     compile,
     compileTests,
+    useModules,
     useTypes: (types) => void (service = new LanguageService(types)),
     problems: (place) => service?.problems(place) ?? [],
     completions: (place) => service?.completions(place) ?? [],

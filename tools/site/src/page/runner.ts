@@ -1,7 +1,9 @@
 import { messageOf, remote, type Remote } from '../channel.ts';
 import type { Compiler } from '../compiler/main.ts';
 import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
+import { mayImportModule } from '@lockstep/runner/modules';
 import {
+  MODULES_ASSET,
   referenceAsset,
   type AskedRun,
   type Code,
@@ -48,6 +50,13 @@ export function loadCompiler(): Promise<Remote<Compiler>> {
   return (compiler ??= start());
 }
 
+/** Most code imports no module, and then doesn't wait for their sources. */
+async function loadModulesFor({ files = {}, layers = {} }: Subject): Promise<void> {
+  if (![files, ...Object.values(layers)].flatMap((own) => Object.values(own)).some(mayImportModule)) return;
+  const [loaded, sources] = await Promise.all([loadCompiler(), loadJson<Files>(MODULES_ASSET)]);
+  await loaded.useModules(sources);
+}
+
 /** Compiles or loads the subject's code and its lower layers. Rejects with a message for the user. */
 export async function stackOf(subject: Subject, labs: readonly LabSummary[], name: string): Promise<Stack> {
   const labOf = (id: string): LabSummary => {
@@ -59,6 +68,7 @@ export async function stackOf(subject: Subject, labs: readonly LabSummary[], nam
     files === undefined
       ? loadJson(referenceAsset(id))
       : (await loadCompiler()).compile(name, files, labOf(labOf(subject.lab).standIns?.[id] ?? id).entry);
+  await loadModulesFor(subject);
   const layers: Record<string, Code> = {};
   const references: Record<string, Code> = {};
   const brokenLayers: Record<string, string> = {};
