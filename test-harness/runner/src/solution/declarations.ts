@@ -9,6 +9,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dependencyFolder } from '../repo.ts';
 import { LANGUAGE } from './list.ts';
+import { moduleDeclarations } from './modules/declarations.ts';
 import { REASONS, refusalOf, refusedMembersOf } from './refusals.ts';
 
 const COMMENT = String.raw`(?:^ */\*\*(?:(?!\*/)[^])*\*/\n)?`;
@@ -19,7 +20,7 @@ const NAMESPACE = new RegExp(String.raw`${COMMENT}^declare namespace (\w+) \{\n[
 const INTERFACE = /^interface (\w+) \{\n[^]*?^\}\n/gm;
 const MEMBER = new RegExp(String.raw`${COMMENT}^ {4}(?:readonly )?(?:"(.+)"|([\w$]+))[(:].*;\n`, 'gm');
 
-/** Returns the declarations of the language, by file name. Together they replace TypeScript's library. */
+/** Returns the declarations of the language and the importable modules, by file. They replace TypeScript's library. */
 export function languageDeclarations(): Record<string, string> {
   // Node has no `Symbol.metadata`.
   const library = readLibrary('esnext', new Set(['esnext.decorators']));
@@ -35,6 +36,7 @@ export function languageDeclarations(): Record<string, string> {
     'lib/language.d.ts': notice + globals + namespaceTypesFor(globals),
     ...Object.fromEntries(modules.map((text, i) => [`lib/language-${i + 2}.d.ts`, notice + text])),
     'lib/refused.d.ts': refusedDeclarations(),
+    'modules.d.ts': moduleDeclarations(),
   };
 }
 

@@ -1,6 +1,7 @@
 /*
  * What a solution has. The sandbox, the site's worker, the types and docs/language.md all come from this list, and a
  * name that isn't allowed here doesn't exist in a run. So a later Node or browser adds nothing unseen.
+ * modules/names.ts lists what a solution may import.
  */
 import type { Reason } from './words.ts';
 

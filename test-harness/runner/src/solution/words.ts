@@ -11,7 +11,7 @@ export const REFUSALS = sentences('refused', {
     "Use a constant for a setting, and the node's `host` for everything else.",
   ],
   commonjs:
-    "`{name}` isn't available in a solution, because its files are ES modules. Use `import` and `export`.",
+    "`{name}` isn't available in a solution, because all source files are ES modules. Use `import` and `export`.",
   global: "`{name}` isn't available in a solution, because browsers lack it. Use `globalThis`.",
   network: [
     "`{name}` isn't available in a solution, because nodes communicate only over the simulated network. ",
@@ -52,7 +52,7 @@ export const REFUSALS = sentences('refused', {
     'Use `toFixed`, `padStart` or `localeCompare`, which ignores the locale.',
   ],
   collector: [
-    "`{name}` isn't available in a solution, because no seed repeats when garbage is collected. ",
+    "`{name}` isn't available in a solution, because the garbage collector's timing varies. ",
     'Hold the value itself, or use a `WeakMap`.',
   ],
   threads: [

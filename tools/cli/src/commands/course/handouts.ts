@@ -36,7 +36,7 @@ export function isLimitsPage(name: string): boolean {
 }
 
 /** The pages of `docs` that a course has. */
-export const STUDENT_PAGES = ['own-tests.md', 'vitest.md'].flatMap((name) => [
+export const STUDENT_PAGES = ['language.md', 'own-tests.md', 'vitest.md'].flatMap((name) => [
   `docs/${name}`,
   `docs/zh-CN/${name}`,
 ]);
