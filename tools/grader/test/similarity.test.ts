@@ -1,4 +1,4 @@
-import { REPO_ROOT } from '@lockstep/test-harness/runner';
+import { MODULES, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { strFromU8, unzipSync } from 'fflate';
 import { transformSync } from 'esbuild';
 import * as fc from 'fast-check';
@@ -169,6 +169,17 @@ describe('a graded class', () => {
         .map((page) => strFromU8(page))
         .join(),
     ).not.toMatch(/similar|worked solution/i);
+  });
+
+  test("counts neither the modules that students import nor the imports as anyone's code", async () => {
+    const imports = Object.keys(MODULES).map((name, i) => `export * as module${i} from '${name}';\n`);
+    const toy = new ToyClass();
+    toy.write('class/ann/toy.ts', imports.join('') + FIRST);
+    toy.write('class/bob/toy.ts', imports.join('') + SECOND);
+    expect(await pairsOf(toy, { baselines: new Map([['toy', { known: [], given: [] }]]) })).toEqual([]);
+    expect(printsOf(new Map([['toy.ts', imports.join('') + FIRST]]))).toEqual(
+      printsOf(new Map([['toy.ts', FIRST]])),
+    );
   });
 
   test('keeps them when one student is regraded, and compares the correction', async () => {

@@ -10,6 +10,7 @@ import {
 } from './build-request.ts';
 import { findForbiddenCall } from './forbidden-calls.ts';
 import { hasOldDecorators, SETTINGS } from '../submission/sources.ts';
+import { MODULE_NAMESPACE } from './module-code.ts';
 import { withoutSourceMap } from './own-map.ts';
 import { resolveImport } from './resolve-import.ts';
 import { MODULES, MODULES_FOLDER } from '../solution/modules/names.ts';
@@ -17,7 +18,6 @@ import { SOLUTION_SYNTAX } from './syntax.ts';
 
 const SUBMISSION = 'submission';
 const API = 'lockstep-api';
-const MODULE = 'lockstep-module';
 
 /** Bundles the request's entry file and its imports in this process. Call it from a child for untrusted sources. */
 export async function bundleRequest(request: BuildRequest): Promise<BuildReply> {
@@ -35,7 +35,9 @@ export async function bundleRequest(request: BuildRequest): Promise<BuildReply> 
     }
     const prefix = `${SUBMISSION}:`;
     const map = JSON.parse(text('.map')) as { sources: string[] };
-    map.sources = map.sources.map((source) => withoutPrefix(withoutPrefix(source, `${MODULE}:`), prefix));
+    map.sources = map.sources.map((source) =>
+      withoutPrefix(withoutPrefix(source, `${MODULE_NAMESPACE}:`), prefix),
+    );
     const inputs = Object.keys(result.metafile.inputs).filter((input) => input.startsWith(prefix));
     const reached = inputs.map((input) => withoutPrefix(input, prefix));
     if (hasOldDecorators(new Map(request.files))) reached.push(SETTINGS);
@@ -110,7 +112,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
           return refusal("uses require(), which isn't allowed in a submission");
         const found = resolveImport(path, importer, names);
         if (found.to === 'file') return { path: found.path, namespace: SUBMISSION };
-        if (found.to === 'module') return { path: found.path, namespace: MODULE };
+        if (found.to === 'module') return { path: found.path, namespace: MODULE_NAMESPACE };
         if (found.to === 'refusal') return refusal(found.why, found.code);
         return { path: found.to, namespace: API, sideEffects: false };
       });
@@ -134,7 +136,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
           place,
         );
       });
-      build.onLoad({ filter: /.*/, namespace: MODULE }, ({ path }) => ({
+      build.onLoad({ filter: /.*/, namespace: MODULE_NAMESPACE }, ({ path }) => ({
         contents: request.modules[path] ?? '',
         loader: path.endsWith('.ts') ? 'ts' : 'js',
       }));
@@ -209,7 +211,7 @@ function wordsFor(message: Message): string {
   const [, file, name = ''] = /^No matching export in "([^"]*)" for import "(.*)"$/.exec(message.text) ?? [];
   if (file === `${API}:api`) return `imports "${name}", which @lockstep/api does not export`;
   for (const [module, { entry, lacks = {} }] of Object.entries(MODULES)) {
-    if (file !== `${MODULE}:${MODULES_FOLDER}/${entry}`) continue;
+    if (file !== `${MODULE_NAMESPACE}:${MODULES_FOLDER}/${entry}`) continue;
     return Object.hasOwn(lacks, name)
       ? `imports "${name}", which ${module} doesn't have here. ${lacks[name]}`
       : `imports "${name}", which ${module} does not export`;

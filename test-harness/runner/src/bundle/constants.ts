@@ -1,6 +1,7 @@
 import { parse } from 'acorn';
 import type { AnyNode, CallExpression } from 'acorn';
 import { full } from 'acorn-walk';
+import { moduleCodeIn } from './module-code.ts';
 
 /** Smaller numbers appear everywhere in code, and ordinary runs already exceed them. */
 const SMALLEST = 4;
@@ -18,7 +19,7 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
 /**
  * Collects the integers at which a bundle's behavior may change, in ascending order. They come from its literals and
  * from constant expressions such as `64 * KIB`. A call like `padStart(3)` adds 1000, which is the first number with
- * more than three digits. The result is empty if the code can't be parsed.
+ * more than three digits. Imported modules don't count. The result is empty if the code can't be parsed.
  */
 export function constantsOf(js: string): number[] {
   const values = new Map<AnyNode | null | undefined, number>();
@@ -32,11 +33,12 @@ export function constantsOf(js: string): number[] {
     const [left, right] = [values.get(node.left), values.get(node.right)];
     return left === undefined || right === undefined ? undefined : OPERATORS[node.operator]?.(left, right);
   };
+  const isInModule = moduleCodeIn(js);
   try {
     // The walk visits a node's children first, so their values are known.
     full(parse(js, { ecmaVersion: 'latest', sourceType: 'script' }), (node) => {
       const value = node.type === 'VariableDeclarator' ? values.get(node.init) : evaluate(node);
-      if (value === undefined) return;
+      if (value === undefined || isInModule(node.start)) return;
       values.set(node, value);
       if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier')
         variables.set(node.id.name, value);

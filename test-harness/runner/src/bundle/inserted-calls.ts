@@ -10,6 +10,7 @@ import {
   unusedName,
 } from '../compartment/inserted-text.ts';
 import { allocationsIn } from './allocations.ts';
+import { moduleCodeIn } from './module-code.ts';
 
 export { instrumentLines, type LineAt } from './line-calls.ts';
 
@@ -82,14 +83,15 @@ function placeOf({ start }: Part, kind: keyof typeof STEP_KIND): number {
 }
 
 /**
- * Inserts a conditional breakpoint at the start of every function. We need one in every function, because the harness
- * knows when to stop but not which function will run next. Line numbers don't change, so the user's breakpoints still
- * work.
+ * Inserts a conditional breakpoint at the start of every function, except in imported modules. We need one in each,
+ * because the harness knows when to stop but not which function will run next. Line numbers don't change, so the
+ * user's breakpoints still work.
  */
 export function instrumentStops(js: string): string {
+  const isInModule = moduleCodeIn(js);
   return withInserted(js, (insert) => ({
     Function: ({ body }: { readonly body: FunctionBody | { readonly type: 'an expression' } }): void => {
-      if (body.type !== 'BlockStatement') return;
+      if (body.type !== 'BlockStatement' || isInModule(body.start)) return;
       const first = body.body.find(({ directive }) => directive === undefined);
       if (first !== undefined) insert([first.start, STOP]);
     },

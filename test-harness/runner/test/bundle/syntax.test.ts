@@ -85,9 +85,9 @@ describe("a solution in Node 26's syntax", () => {
   ])('is off the stack while it waits at the end of %s with await using', async (_, statement) => {
     const code = `export default function make(host: any) {
       const slow = () => ({ [Symbol.asyncDispose]: () => host.clock.sleep(5) });
-      const resume = async () => { await host.clock.sleep(20); await null; host.log.info('later'); };
+      const resume = async () => { await null; await null; host.log.info('later'); };
       void resume();
-      void (async () => { await host.clock.sleep(18); ${statement} })();
+      void (async () => { await null; ${statement} })();
     }`;
     const row = await runOne(code, { recordLines: true, runs: [{ test: 'echo/A/single', seed: '1' }] });
     const index = new LineIndex(row.lines);

@@ -3,7 +3,9 @@
 const NO_FILES = 'A server has no files. Keep its state on host.disk';
 const NO_SOCKETS = 'A server has no sockets. Use host.serve() and host.peer()';
 const NO_MACHINE = 'A server reaches the world only through its host';
-const COPY_LIBRARY = 'If a library needs nothing from Node, copy its source into your folder as .ts files';
+const COPY_LIBRARY =
+  'If a library needs nothing from Node, copy its source into your folder. ' +
+  'Rename a .js file to .ts, and start it with // @ts-nocheck';
 
 /** By the names of Node's modules, without the prefix. */
 const NODE_REMEDIES: Readonly<Record<string, string>> = {

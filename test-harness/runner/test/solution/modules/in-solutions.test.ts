@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { describe, expect, it } from 'vitest';
+import { constantsOf } from '../../../src/bundle/constants.ts';
+import { instrumentStops } from '../../../src/bundle/inserted-calls.ts';
 import { buildFolder, MODULES, runJob, toNodeModule, unexecutedLines } from '../../../src/index.ts';
 import { dependencyFolder } from '../../../src/repo.ts';
 import { digestSources } from '../../../src/submission/sources.ts';
@@ -149,6 +151,19 @@ describe('a bundle', () => {
     expect((await bundle(ALL)).js.match(/.*(?:globalThis|console\.).*/g)).toBeNull();
   });
 
+  it('makes no boot create a clock or a signal for assert or events', async () => {
+    const { js } = await bundle(`export * as assert from 'assert'; export * as events from 'events';`);
+    expect(js.match(/\b(?:Date|AbortSignal|setTimeout)\b/g)).toBeNull();
+  });
+
+  it("has breakpoints only in the student's functions, and gives a search only the student's numbers", async () => {
+    const { js } = await bundle(`${ALL}\nexport function limit() { return 77; }`);
+    const [, inModules = '', own] = instrumentStops(js).split(/\/\/ lockstep-module:(.*)\/\/ submission:/s);
+    expect(inModules.match(/.*debugger.*/g)).toBeNull();
+    expect(own).toContain('debugger');
+    expect(constantsOf(js)).toEqual([77]);
+  });
+
   it('is the same with and without the prefix node:', async () => {
     expect((await bundle(ALL.replaceAll('node:', ''))).js).toBe((await bundle(ALL)).js);
   });
@@ -186,7 +201,8 @@ describe('any other import', () => {
     expect(await refusalOf('lodash')).toBe(
       'echo.ts:1: imports "lodash"; a submission may import "@lockstep/api", "node:assert", "node:assert/strict", ' +
         '"node:events", "node:timers/promises", "p-queue" and its own files by a relative path. If a library needs ' +
-        'nothing from Node, copy its source into your folder as .ts files.',
+        'nothing from Node, copy its source into your folder. Rename a .js file to .ts, and start it with ' +
+        '// @ts-nocheck.',
     );
   });
 
@@ -209,7 +225,7 @@ describe('any other import', () => {
   it('works once the library is copied into the folder', async () => {
     const copy = readFileSync(join(dependencyFolder('p-queue'), 'dist/lower-bound.js'), 'utf8');
     const row = await runOne({
-      'vendor/lower-bound.ts': copy,
+      'vendor/lower-bound.ts': `// @ts-nocheck\n${copy}`,
       'echo.ts': `import lowerBound from './vendor/lower-bound.js';
         export default (host: any) => host.log.info('' + lowerBound([1, 3, 5], 4, (a, b) => a - b));`,
     });

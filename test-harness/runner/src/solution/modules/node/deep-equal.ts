@@ -69,9 +69,9 @@ class DeepComparison {
         expected instanceof RegExp && `${actual}` === `${expected}` && actual.lastIndex === expected.lastIndex
       );
     const tag = builtInTagOf(actual);
-    if (ArrayBuffer.isView(actual) || tag === 'ArrayBuffer')
+    if (ArrayBuffer.isView(actual) || tag === 'arraybuffer')
       return this.#sameElements(bytesInside(actual), bytesInside(expected));
-    if (/^(?:Date|Number|String|Boolean|BigInt|Symbol)$/.test(tag))
+    if (/^(?:date|number|string|boolean|bigint|symbol)$/.test(tag))
       return Object.is(actual.valueOf(), expected.valueOf());
     // What these hold can't be seen.
     return !(actual instanceof Promise || actual instanceof WeakMap || actual instanceof WeakSet);

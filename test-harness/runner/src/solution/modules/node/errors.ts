@@ -44,7 +44,7 @@ export function checkOptionsArgument(options: unknown): void {
 /** Throws unless an argument is a signal. */
 export function checkSignalArgument(name: string, signal: unknown): void {
   if (typeof signal !== 'object' || signal === null || !('aborted' in signal))
-    throw argumentTypeError(name, 'an instance of AbortSignal', signal);
+    throw argumentTypeError(name, 'an abort signal', signal);
 }
 
 /** Returns the signal among the options. Throws if it has already aborted. */

@@ -37,7 +37,7 @@ function countEventListeners(source: EventSource, name: EventName): number {
 /** Returns how many listeners an event may have without a warning. */
 function getMaxListeners(source: EventSource): number {
   if (!(source instanceof EventTarget)) return checkedEmitter(source).getMaxListeners();
-  return eventTargetLimits.get(source) ?? (source instanceof AbortSignal ? 0 : emitterDefaults.maxListeners);
+  return eventTargetLimits.get(source) ?? ('aborted' in source ? 0 : emitterDefaults.maxListeners);
 }
 
 /** Sets the limit of these sources, or the default if there are none. */

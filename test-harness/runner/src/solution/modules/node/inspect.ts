@@ -3,9 +3,9 @@
 const SHOWN_ITEMS = 20;
 const SHOWN_DEPTH = 4;
 
-/** Returns the kind of a built-in object, such as `Date`. Naming that class would make every boot create its own. */
+/** Returns the kind of a built-in object, in lower case: if a bundle names `Date`, each boot creates that class. */
 export function builtInTagOf(value: unknown): string {
-  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+  return Object.prototype.toString.call(value).slice('[object '.length, -1).toLowerCase();
 }
 
 /** Lists the enumerable properties of an object, with its symbols. */
@@ -24,7 +24,7 @@ export function inspectValue(value: unknown, isFull = false, above: readonly obj
   if (above.includes(value)) return '[Circular]';
   if (value instanceof RegExp) return String(value);
   if (value instanceof Error) return `[${value.name}: ${value.message}]`;
-  if (builtInTagOf(value) === 'Date') return JSON.stringify(value).replaceAll('"', '');
+  if (builtInTagOf(value) === 'date') return JSON.stringify(value).replaceAll('"', '');
   if (value instanceof Promise) return 'Promise {}';
   const name = (Object.getPrototypeOf(value) as object | null)?.constructor?.name ?? '[null prototype]';
   if (above.length >= SHOWN_DEPTH && !isFull) return `[${name}]`;
