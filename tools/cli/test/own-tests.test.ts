@@ -48,6 +48,21 @@ describe('tests in a work folder', () => {
     expect(out, err).toMatch(/Part H[^]*The test failed here: kv.mine\.lockstep\.ts:5\n/i);
   });
 
+  test('may import code that imports p-queue, with nothing to install', async () => {
+    const cwd = await storeWith({
+      'one-by-one.ts': `import PQueue from 'p-queue'; export const queue = new PQueue({ concurrency: 1 });`,
+      'a.lockstep.ts': `import { expect, test } from '@lockstep/lab-kv/test';
+        import { queue } from './one-by-one.ts';
+        test('queued', async (cluster) => {
+          const clerk = cluster.clerk();
+          void queue.add(() => clerk.put('x', '2'));
+          expect((await queue.add(() => clerk.get('x'))).value).toBe('2');
+        });`,
+    });
+    const { status, out, err } = await lockstep([...TEST, '--part', 'T'], { cwd });
+    expect([status, out + err]).toEqual([0, expect.stringContaining('✓ kv/T/queued')]);
+  });
+
   test('are refused if their default export is a function, whose tests would never run', async () => {
     const cwd = await storeWith({ 'mine.lockstep.ts': `${MINE}\nexport default () => [];` });
     const { out, err } = await lockstep([...TEST, '--test', 'T/wrong'], { cwd });

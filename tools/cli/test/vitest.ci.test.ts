@@ -223,6 +223,18 @@ describe('vitest --changed and vitest related', () => {
   });
 });
 
+test('a unit test can import code that imports p-queue, with nothing to install', async () => {
+  const cwd = await workAt('raft', '2');
+  writeFiles(cwd, {
+    'writes.ts': `import PQueue from 'p-queue'; export const writes = new PQueue({ concurrency: 1 });`,
+    'writes.test.ts': `import { expect, test } from 'vitest';
+      import { writes } from './writes.ts';
+      test('a write returns its result', async () => expect(await writes.add(() => 7)).toBe(7));`,
+  });
+  const { results, output } = await runVitest(cwd, ['writes.test.ts']);
+  expect(results, output).toMatchObject([{ title: 'a write returns its result', status: 'passed' }]);
+});
+
 test("an editor finds the types in a unit test, and they don't change those of the solution", async () => {
   const cwd = await workAt('raft', '2');
   const timer = 'export const timer: number = setTimeout(() => {}, 1);';

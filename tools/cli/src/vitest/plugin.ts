@@ -1,4 +1,4 @@
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { dependencyFolder, type LabInfo } from '@lockstep/test-harness/runner';
 import type { EventEmitter } from 'node:events';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -45,6 +45,7 @@ export interface Plugin {
   config(): object;
   configResolved(config: { readonly root: string }): Promise<void>;
   configureVitest(context: { readonly vitest: Vitest }): void;
+  resolveId(name: string): string | undefined;
   transform(this: PluginContext, code: string, path: string): Promise<string | undefined>;
 }
 
@@ -84,6 +85,9 @@ export function labTestsPlugin(program: string, lab: string, layers: readonly st
       );
       if (config.watch) restartOnSave(vitest, folder, roots);
     },
+    // A unit test may import code that imports p-queue, and a work folder has no node_modules.
+    resolveId: (name) =>
+      name === 'p-queue' ? slashed(join(dependencyFolder(name), 'dist/index.js')) : undefined,
     async transform(_code, path) {
       if (basename(path) !== LAB_TEST_FILE) return undefined;
       const target = targetIn(dirname(path));
