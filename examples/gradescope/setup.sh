@@ -8,12 +8,12 @@ architecture=$(dpkg --print-architecture)
 export DEBIAN_FRONTEND=noninteractive
 
 # Ubuntu 22.04 has Node 12, and its npm runs on no other Node. So that npm only fetches a newer pair. It would refuse
-# to install a newer npm globally.
+# to install a newer npm globally. Node 26's binary links libatomic, which a minimal image lacks.
 apt-get update
-apt-get install -y --no-install-recommends ca-certificates curl npm
+apt-get install -y --no-install-recommends ca-certificates curl libatomic1 npm
 mkdir -p "$root/node"
 npm install --prefix "$root/node" --ignore-scripts --no-audit --no-fund \
-  "node-linux-${architecture/amd64/x64}@26.15.1" npm@11.21.3
+  "node-linux-${architecture/amd64/x64}@26.15.1" npm@12.2.3
 export PATH=$root/node/node_modules/.bin:$root/go/bin:$PATH
 
 if [ -n "$go_release" ]; then

@@ -74,6 +74,15 @@ describe('setup.sh', () => {
     expect(statSync(join(root, 'source')).mode & 0o077).toBe(0);
   });
 
+  test('installs the library that Node 26 links, and the npm that this repository names', () => {
+    const { calls } = setUp('');
+    expect(calls).toContainEqual(expect.stringMatching(/^bin\/apt-get install .* libatomic1\b/));
+    const { packageManager } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
+      packageManager: string;
+    };
+    expect(calls.flatMap((call) => call.split(' '))).toContain(packageManager);
+  });
+
   test('fails if the grader refuses the settings', () => {
     expect(setUp('exit 2').status).toBe(2);
   });

@@ -141,9 +141,9 @@ describe('the package, installed in an empty folder', () => {
   it('builds and type-checks a solution when pnpm has linked its dependencies', async () => {
     const project = emptyFolder();
     writeFileSync(join(project, 'package.json'), '{ "private": true }');
-    expect(await run(project, 'npx', ['--yes', 'pnpm@10.34.11', 'add', tarball])).toMatchObject({
-      status: 0,
-    });
+    // pnpm fails on esbuild's install script, unless it's told to run or skip it.
+    const add = ['pnpm@12.32.0', 'add', '--ignore-scripts', tarball];
+    expect(await run(project, 'npx', ['--yes', ...add])).toMatchObject({ status: 0 });
     const entry = join(copyExample('raft/async-loops', join(project, 'mine')), 'raft.ts');
     // Type errors are cached by the source's text.
     writeFileSync(entry, `export const wrong: number = ${JSON.stringify(project)};\n`, { flag: 'a' });
@@ -189,7 +189,7 @@ describe('the package, installed in an empty folder', () => {
 
 describe('the checker', () => {
   it('installs alone, with its types', async () => {
-    const project = await projectWith(packLinearizability(REPO_ROOT, emptyFolder()), 'typescript@6.0.3');
+    const project = await projectWith(packLinearizability(REPO_ROOT, emptyFolder()), 'typescript@7.1.2');
     writeFileSync(
       join(project, 'try.ts'),
       `import { check, kv } from '@lockstep/linearizability';
@@ -203,7 +203,9 @@ const wrong: number = verdict;
 console.log(verdict, typeof wrong);`,
     );
     const compiler = ['tsc', '--strict', '--target', 'es2022', '--module', 'nodenext', 'try.ts'];
-    const compiled = await run(project, 'npx', ['--no-install', ...compiler, '--lib', 'es2022,dom']);
+    // npm 12 would print the command that it runs.
+    const npx = ['--no-install', '--loglevel=warn'];
+    const compiled = await run(project, 'npx', [...npx, ...compiler, '--lib', 'es2022,dom']);
     expect(compiled).toEqual({ status: 0, output: '' });
     expect((await run(project, 'node', ['try.js'])).output).toBe('violated string\n');
   });
