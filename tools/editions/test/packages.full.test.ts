@@ -203,9 +203,7 @@ const wrong: number = verdict;
 console.log(verdict, typeof wrong);`,
     );
     const compiler = ['tsc', '--strict', '--target', 'es2022', '--module', 'nodenext', 'try.ts'];
-    // npm 12 would print the command that it runs.
-    const npx = ['--no-install', '--loglevel=warn'];
-    const compiled = await run(project, 'npx', [...npx, ...compiler, '--lib', 'es2022,dom']);
+    const compiled = await run(project, 'npx', ['--no-install', ...compiler, '--lib', 'es2022,dom']);
     expect(compiled).toEqual({ status: 0, output: '' });
     expect((await run(project, 'node', ['try.js'])).output).toBe('violated string\n');
   });
