@@ -1,4 +1,5 @@
 import * as api from '@lockstep/api';
+import { CLASSES, makeGlobals } from '@lockstep/runner/compartment/globals';
 import { OWN_PART, takeDeclaredParts, type Part, type RunOptions } from '@lockstep/simulator/suite';
 import type { Code } from '../formats.ts';
 import { HELPERS } from './helpers.ts';
@@ -10,6 +11,21 @@ const LABEL = 'tests';
 
 /** A test runs on no node, so its output has no place in a timeline. */
 const SILENT = { log: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+
+/** The worker has deleted the browser's globals. A test gets those that need no node, and p-queue needs them all. */
+function globalsOfTests(): Record<string, unknown> {
+  const { queueMicrotask, structuredClone } = makeGlobals({ Date, Math }, () => '').shared;
+  // A test can't start a timer, so there is none to clear.
+  const clear = (): void => undefined;
+  return {
+    ...CLASSES,
+    console: SILENT,
+    queueMicrotask,
+    structuredClone,
+    clearTimeout: clear,
+    clearInterval: clear,
+  };
+}
 
 /** A student's own tests, and the option that lets a report show their lines. */
 export interface OwnTests extends Required<Pick<RunOptions, 'testFrames'>> {
@@ -27,6 +43,7 @@ export function loadOwnTests(code: Code, kit: object, watchdog: Watchdog): OwnTe
     frames(error)
       .map(({ place }) => `at ${place}`)
       .join('\n');
+  const globals = globalsOfTests();
   const loaded = new Map<string, { exports: object }>();
   const load = (path: string): object => {
     const known = loaded.get(path);
@@ -38,9 +55,18 @@ export function loadOwnTests(code: Code, kit: object, watchdog: Watchdog): OwnTe
       const target = imports[specifier];
       return target === undefined ? (specifier === '@lockstep/api' ? api : kit) : load(target);
     };
-    const text = `(function(exports,module,require,console,${counted?.stepName ?? '_'}){"use strict";${js}\n})`;
+    const names = ['exports', 'module', 'require', counted?.stepName ?? '_', ...Object.keys(globals)];
+    // The inner function lets a test declare a variable with a global's name.
+    const text = `(function(${names.join()}){(function(){"use strict";${js}\n}).call(this)})`;
     const evaluate = evaluateAs(urlOf(LABEL, path), text) as (...given: unknown[]) => void;
-    evaluate.call(HELPERS, module.exports, module, require, SILENT, watchdog.counter.hook(stackOf));
+    evaluate.call(
+      HELPERS,
+      module.exports,
+      module,
+      require,
+      watchdog.counter.hook(stackOf),
+      ...Object.values(globals),
+    );
     return module.exports;
   };
   try {
