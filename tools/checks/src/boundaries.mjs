@@ -42,7 +42,11 @@ const LAYERS = [
     inTests: [HARNESS],
   },
   { from: 'test-harness/simulator', to: ['libs/api', 'libs/sentences', 'libs/linearizability'], inTests: [] },
-  { from: 'test-harness/runner', to: ['libs/api', 'libs/files', 'test-harness/simulator'], inTests: [] },
+  {
+    from: 'test-harness/runner',
+    to: ['libs/api', 'libs/files', 'libs/sentences', 'test-harness/simulator'],
+    inTests: [],
+  },
   { from: HARNESS, to: ['test-harness/simulator', 'test-harness/runner'], inTests: [] },
   {
     from: 'labs/(?:consensus|paxos|zab)',

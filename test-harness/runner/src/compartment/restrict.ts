@@ -54,7 +54,8 @@ export function refuseMembers<T extends object>(object: T, path: string): T {
     const get = Object.freeze((): never => {
       throw new TypeError(String(refusalOf(`${path}.${member}`)));
     });
-    Object.defineProperty(object, member, { get, configurable: true });
+    // Firefox doesn't let us replace members such as `RegExp.input`.
+    Reflect.defineProperty(object, member, { get, configurable: true });
   }
   return object;
 }
