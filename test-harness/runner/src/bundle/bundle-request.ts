@@ -8,6 +8,7 @@ import {
   type BuildReply,
   type BuildRequest,
 } from './build-request.ts';
+import { withClassNames } from './class-names.ts';
 import { findForbiddenCall } from './forbidden-calls.ts';
 import { hasOldDecorators, SETTINGS } from '../submission/sources.ts';
 import { MODULE_NAMESPACE } from './module-code.ts';
@@ -28,7 +29,8 @@ export async function bundleRequest(request: BuildRequest): Promise<BuildReply> 
     const text = (ending: string): string => {
       return result.outputFiles.find((file) => file.path.endsWith(ending))?.text ?? '';
     };
-    const js = escapeForSes(text('.js'));
+    const sources = request.files.map(([, source]) => source);
+    const js = escapeForSes(withClassNames(text('.js'), sources));
     if (js.length > MAX_BUNDLE_CHARS) {
       const message = `${request.entry} and its imports are longer than ${MAX_BUNDLE_CHARS} characters when bundled.`;
       return { ok: false, code: 'refused-file', message };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { logsOfBody } from '../run/echo.ts';
+import { logsOf, logsOfBody, runOne } from '../run/echo.ts';
 
 describe('the language of a submission', () => {
   it("has Node 26's built-ins", async () => {
@@ -7,6 +7,22 @@ describe('the language of a submission', () => {
       const odd = new Set([1, 2, 3].values().filter((n) => n % 2 === 1));
       console.log(odd.union(new Set([5])).size);`);
     expect(line).toBe('3');
+  });
+
+  it("keeps a class's name, whatever else has that name", async () => {
+    const row = await runOne({
+      'other.ts': `export class Phase2 {}`,
+      'echo.ts': `import PQueue from 'p-queue';
+        import { Phase2 as Other } from './other.ts';
+        class PriorityQueue extends PQueue {}
+        class Phase2 {}
+        class Log { static open = () => new Log(); }
+        export default () => {
+          console.log(new PriorityQueue().constructor.name, Phase2.name, Other.name, Log.open());
+          return {};
+        };`,
+    });
+    expect(logsOf(row)[0]).toBe('PriorityQueue Phase2 Phase2 Log {}');
   });
 
   it('formats without a locale', async () => {
