@@ -29,6 +29,7 @@ test.each([
   ['dc8a5375', '1.7.0', true],
   ['758fe48d4', '1.8.0', true],
   ['0692f385e', '1.9.0', true],
+  ['2.0.0', '2.0.0', true],
 ])(
   'the course of %s has the tests of %s, and its settings give the same terms again',
   async (sample, version, deductions) => {
@@ -46,7 +47,7 @@ test.each([
   },
 );
 
-test.each(['dc8a5375', '758fe48d4', '0692f385e'])(
+test.each(['dc8a5375', '758fe48d4', '0692f385e', '2.0.0'])(
   'the lock file of %s agrees with its course',
   async (sample) => {
     const cwd = await unpack(sample);

@@ -11,6 +11,7 @@ import { RunningCluster } from './support/running-cluster.ts';
 /*
  * Each release's own `lockstep run` and `lockstep backup` wrote these samples. In the logs of 1.9.0, `deleted-early`
  * was deleted before a snapshot, and `deleted-late` after it. Its shardkv added group 3 and removed group 1 in between.
+ * The samples of 2.0.0 have the same history, and a README with their commands.
  */
 const SAMPLES = join(import.meta.dirname, 'samples');
 const CONTENTS = {
@@ -53,6 +54,11 @@ async function run(data: string, size: Size, log?: string): Promise<RunningClust
 }
 
 test.each([
+  ['2.0.0/kv', { system: 'kv', servers: 3 }, 'raft'],
+  ['2.0.0/shardkv', SHARDED, 'raft'],
+  ['2.0.0/kv-standby', ONE, 'raft'],
+  ['2.0.0/kv.backup', ONE, 'raft'],
+  ['2.0.0/shardkv.backup', SHARDED, 'raft'],
   ['1.9.0/kv', { system: 'kv', servers: 3 }, 'raft'],
   ['1.9.0/kv-paxos', ONE, 'paxos'],
   ['1.9.0/kv-zab', ONE, 'zab'],
@@ -74,17 +80,20 @@ test.each([
   }
 });
 
-test('1.9.0/dynamo keeps its keys, and deletes what only one of its servers had deleted', async () => {
-  // n2 was cut off before n1 deleted `deleted-late`, `deleted-set` and the member `b`, so its disk still has them.
-  const cluster = await run(await unpack('1.9.0/dynamo'), { system: 'dynamo', servers: 2 });
-  await cluster.until(() => cluster.ports.size === 2 || undefined);
-  for (const redis of [...cluster.ports.values()].map((port) => clusters.connect(port)))
-    await vi.waitFor(async () => {
-      expect(await contentsOf(redis)).toEqual(CONTENTS);
-      expect((await redis.smembers('set')).toSorted()).toEqual(['a', 'c']);
-      expect(await redis.exists('deleted-count', 'deleted-set')).toBe(0);
-    }, UNLESS_STUCK);
-});
+test.each(['2.0.0/dynamo', '1.9.0/dynamo'])(
+  '%s keeps its keys, and deletes what only one of its servers had deleted',
+  async (sample) => {
+    // n2 was cut off before n1 deleted `deleted-late`, `deleted-set` and the member `b`, so its disk still has them.
+    const cluster = await run(await unpack(sample), { system: 'dynamo', servers: 2 });
+    await cluster.until(() => cluster.ports.size === 2 || undefined);
+    for (const redis of [...cluster.ports.values()].map((port) => clusters.connect(port)))
+      await vi.waitFor(async () => {
+        expect(await contentsOf(redis)).toEqual(CONTENTS);
+        expect((await redis.smembers('set')).toSorted()).toEqual(['a', 'c']);
+        expect(await redis.exists('deleted-count', 'deleted-set')).toBe(0);
+      }, UNLESS_STUCK);
+  },
+);
 
 test('1.9.0/dynamo removes the records of its deleted keys, and of keys that are deleted later', async () => {
   const data = await unpack('1.9.0/dynamo', 'collected');

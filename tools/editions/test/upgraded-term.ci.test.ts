@@ -2,6 +2,7 @@
  * Each sample is a term whose first week a release has graded. Ann's candidate doesn't record its own vote, which is
  * tested since 1.6.0, and Bob handed in the starter. The teacher has edited MapReduce's starter. To keep the samples
  * small, their editions have only the terms, starters and original texts. Never regenerate or edit them.
+ * tools/cli/test/released-term.test.ts lists the commands that wrote the sample of 2.0.0.
  */
 import { readResults } from '@lockstep/grader';
 import { graderSeed } from '@lockstep/runs';
@@ -28,6 +29,8 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
   const grade = (folder: string, name: string, more = '') =>
     teacher(`grade ${folder} --config grading.yaml --assignment ${name} --jobs 1${more}`);
   const graded = pointsOf('election');
+  // The grader refuses to replace a class's own secret unless it repeats every run.
+  const regrade = ` --confirm-changes${existsSync(join(cwd, '.lockstep-secrets')) ? ' --fresh' : ''}`;
 
   // The whole upgrade is this command. A changed term is printed as "then → now".
   expect(await teacher('course course --update --config grading.yaml')).not.toContain('→');
@@ -69,21 +72,20 @@ async function upgrade(sample: string, points: Record<string, number>): Promise<
     cpSync(join(cwd, 'class/bob'), join(cwd, name, 'bob'), { recursive: true });
     expect((await student(`submit ${name} --out ../${name}/ann.zip`)).status).toBe(0);
     // The first week's regrade withdraws the appeal.
-    expect(await grade(name, name, name === 'election' ? ' --confirm-changes' : '')).not.toContain(
-      '--update',
-    );
+    expect(await grade(name, name, name === 'election' ? regrade : '')).not.toContain('--update');
     expect(pointsOf(name)).toEqual([expected, 0]);
   }
 }
 
 test.each([
   ['36863eb7-f9bf7f42', { election: 20, log: 40 }],
-  ['758fe48d4', { election: 12, log: 24 }],
   ['0692f385e', { election: 12, log: 24 }],
+  ['2.0.0', { election: 12, log: 24 }],
 ])('after an upgrade from %s, a student earns the same as before, at home and from the grader', upgrade);
 
 test.each([
   ['36863eb7', { election: 20, log: 40 }],
   ['f9bf7f42', { election: 12, log: 24 }],
   ['dc8a5375', { election: 12, log: 24 }],
+  ['758fe48d4', { election: 12, log: 24 }],
 ])('so does a student whose course is from %s', { tags: 'full' }, upgrade);

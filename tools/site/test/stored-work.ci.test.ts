@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { textsOf } from '../../viewer/test/browser.ts';
 import { linkTo } from '../src/shared-run.ts';
+import DATABASE_OF_2_0_0 from './samples/database-2.0.0.json' with { type: 'json' };
 import SAVED_BY_1_9_0 from './samples/storage-1.9.0.json' with { type: 'json' };
 import RELEASED from './samples/storage-56dda278.json' with { type: 'json' };
 import SPLIT_STEP from './samples/storage-f9bf7f42.json' with { type: 'json' };
@@ -74,6 +75,59 @@ test('a student of 1.9.0 finds their code, own test, History, ticks, failure and
   expect(await tab.read(`Object.keys(localStorage).filter((key) => key.startsWith('lockstep/2/'))`)).toEqual(
     [],
   );
+  const playground = await open('#/playground/raft');
+  await playground.text('.playground [href*=two-leaders]', '✓');
+});
+
+/** A script that creates a dumped database. It uses none of today's code, so the layout is the release's too. */
+function restoring(dump: typeof DATABASE_OF_2_0_0): string {
+  return `new Promise((resolve, reject) => {
+    const { name, version, stores } = ${JSON.stringify(dump)};
+    const request = indexedDB.open(name, version);
+    request.onupgradeneeded = () => {
+      for (const { name, keyPath, indexes, records } of stores) {
+        const store = request.result.createObjectStore(name, { keyPath });
+        for (const [index, path] of Object.entries(indexes)) store.createIndex(index, path);
+        for (const [key, value] of records) store.add(value, keyPath === null ? key : undefined);
+      }
+    };
+    request.onsuccess = () => resolve(request.result.close());
+    request.onerror = () => reject(request.error);
+  })`;
+}
+
+/*
+ * The sample is a dump of Chromium's IndexedDB after a visit to the site from `lockstep site --labs raft`. The student
+ * solved a challenge, opened the files of step 1 and their own test, and ran part 0. Then they added a comment to
+ * their test, and ran part A. Never regenerate or edit it.
+ */
+test('a student of 2.0.0 finds their code, own test, History, ticks, failure and solved challenge', async ({
+  open,
+  openLab,
+}) => {
+  // This address has the site's origin, but runs no page that would create the database first.
+  await (await open('service-worker.js')).read(restoring(DATABASE_OF_2_0_0));
+  const tab = await openLab('#/lab/raft');
+  // The student had left the timeline open.
+  await tab.timeline('raft/A/re-election');
+  await tab.click('Handout');
+  expect(await tab.text('.cm-content')).toMatch(/a leader stays.*领导者不变/s);
+  expect(await textsOf(tab.page, '.file-tabs button')).toEqual(['mine.lockstep.ts', 'raft.ts', 'rpc.ts']);
+  expect(await ticksIn(tab)).toEqual(['0.1', '0.2', '1']);
+  expect(await tab.text('.results .failure')).toContain("n3 accepted n1's appendEntries of term 1");
+
+  await tab.click('History');
+  await tab.text('.history ul', 'The starter');
+  expect(await textsOf(tab.page, '.history li')).toEqual([
+    expect.stringMatching(/passed steps 0\.1, 0\.2, 1.*Your edit · 291 lines.*current/s),
+    expect.stringMatching(/passed steps 0\.1, 0\.2, 1.*Opened from a file · 291 lines/s),
+    expect.stringContaining('The starter'),
+  ]);
+  await tab.click('Restore', '//li[contains(., "Opened from a file")]');
+  await tab.until(`!document.querySelector('.cm-content').innerText.includes('领导者不变')`);
+  // The starter has no election, so this pass shows that the tests get the restored code.
+  expect(await tab.run('T')).toMatch(/1 passed, 0 failed.*a leader stays/s);
+
   const playground = await open('#/playground/raft');
   await playground.text('.playground [href*=two-leaders]', '✓');
 });
