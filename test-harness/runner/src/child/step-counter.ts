@@ -171,9 +171,9 @@ export class StepCounter {
    * shortest stack. If there are several, we prefer a loop, and then the first place, which is the outer loop.
    */
   #sample(place: number, describeStack: DescribeStack): void {
-    const places = this.#sampled.get(describeStack) ?? new Set();
+    const places = this.#sampled.getOrInsertComputed(describeStack, () => new Set());
     if (places.has(place)) return;
-    this.#sampled.set(describeStack, places.add(place));
+    places.add(place);
     // Only some engines list the functions that await this one.
     const frames = describeStack(new Error('a step'))
       .split('\n')

@@ -54,6 +54,6 @@ export async function startEarly(
 function likelyLanguage(labId: string | undefined, impl: string): string | undefined {
   const { id, siblings } = LANGUAGE_FILES;
   const isModule = (place: string): boolean => siblings.some((name) => existsSync(join(impl, place, name)));
-  const isAccepted = [...PACKAGE_LABS.values()].some((one) => one.id === labId);
+  const isAccepted = PACKAGE_LABS.values().some((one) => one.id === labId);
   return isAccepted && ['.', 'src', '..'].some(isModule) ? id : undefined;
 }

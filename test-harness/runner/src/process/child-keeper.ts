@@ -98,4 +98,8 @@ export class ChildKeeper {
     if (this.#waiting === undefined || this.#isAsking) await kept.child.stop();
     else await this.#waiting.add(kept);
   }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
 }

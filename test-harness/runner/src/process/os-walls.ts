@@ -244,12 +244,8 @@ const found = new Map<string, string | undefined>();
 
 /** Finds a program in the system's own folders, ignoring PATH. */
 function find(program: string): string | undefined {
-  if (!found.has(program)) {
-    const folders = ['/usr/bin', '/bin', '/usr/sbin', '/sbin'];
-    found.set(
-      program,
-      folders.map((folder) => join(folder, program)).find((path) => existsSync(path)),
-    );
-  }
-  return found.get(program);
+  const folders = ['/usr/bin', '/bin', '/usr/sbin', '/sbin'];
+  return found.getOrInsertComputed(program, () =>
+    folders.map((folder) => join(folder, program)).find((path) => existsSync(path)),
+  );
 }

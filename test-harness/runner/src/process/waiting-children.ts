@@ -29,7 +29,7 @@ export class WaitingChildren {
 
   /** Takes an idle child that was started with these options. */
   take(options: string): Kept | undefined {
-    const kept = [...this.#waiting.keys()].find((one) => one.options === options);
+    const kept = this.#waiting.keys().find((one) => one.options === options);
     if (kept !== undefined) this.#remove(kept);
     return kept;
   }

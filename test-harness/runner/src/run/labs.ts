@@ -32,9 +32,7 @@ export async function discoverLabs(
     .sort();
   const loading = new Map<string, Promise<LabInfo>>();
   const withLayers = async (id: string): Promise<LabInfo[]> => {
-    const own = loading.get(id) ?? labIn(join(folder, id));
-    loading.set(id, own);
-    const lab = await own;
+    const lab = await loading.getOrInsertComputed(id, () => labIn(join(folder, id)));
     const below = [...lab.layers, ...Object.values(lab.standIns ?? {})].filter(
       (layer) => ids.includes(layer) || (wanted !== undefined && lab.standIns?.[layer] === undefined),
     );

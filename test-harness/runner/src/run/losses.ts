@@ -36,7 +36,7 @@ export class Losses {
   }
 
   note(row: Row): void {
-    this.#rows.set(row.test, [...(this.#rows.get(row.test) ?? []), row]);
+    this.#rows.getOrInsert(row.test, []).push(row);
   }
 
   /** Records that one of this test's runs killed its child process a second time, when it was retried alone. */

@@ -35,8 +35,9 @@ function identityOf({ id, edition, compiler }: Dialect): string[] {
       .filter((path) => path.endsWith('.ts') || path.endsWith(`.${id}`))
       .map((path) => [path.replaceAll(sep, '/'), readFileSync(join(folder, path), 'utf8')]);
   };
-  const digest = ofLanguages.get(id) ?? digestSources(['guest', 'glue', 'src'].flatMap(read)).slice(0, 16);
-  ofLanguages.set(id, digest);
+  const digest = ofLanguages.getOrInsertComputed(id, () =>
+    digestSources(['guest', 'glue', 'src'].flatMap(read)).slice(0, 16),
+  );
   return [digest, edition, compiler];
 }
 

@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/files';
 import { attempt, budgetOf, type Attempt, type RunJobOptions } from './attempt.ts';
 import { failedRow, type RunFailure } from './failed-row.ts';
 import { describeExit, describeOverflow } from './lost-run.ts';
@@ -36,9 +37,7 @@ export async function runJob(
   try {
     return await driver.run();
   } catch (error) {
-    return await driver.outcome(
-      `the runner failed: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    return await driver.outcome(`the runner failed: ${messageOf(error)}`);
   }
 }
 

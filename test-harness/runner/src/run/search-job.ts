@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/files';
 import { search } from '@lockstep/simulator/explore';
 import type { SearchOptions, SearchReport, SearchRun } from '@lockstep/simulator/explore';
 import { createHash } from 'node:crypto';
@@ -111,7 +112,7 @@ export async function searchJob(
     };
     return { rows: [], search: result, cpuMs, ...(defects.length === 0 ? {} : { defects }) };
   } catch (error) {
-    return { rows: [], internalError: error instanceof Error ? error.message : String(error) };
+    return { rows: [], internalError: messageOf(error) };
   }
 }
 

@@ -267,7 +267,7 @@ function inPackages(sources: Sources): Sources {
   if (files === sources.files) return { ...sources, wasFlat: false };
   refuseUnread(sources);
   // Any of the packages may have had the other files beside it.
-  const folders = new Set([...files.keys()].map((path) => posix.dirname(path)));
+  const folders = new Set(files.keys().map((path) => posix.dirname(path)));
   const others = [...folders].flatMap((folder) =>
     [...(sources.others ?? [])].map(([path, file]) => [posix.join(folder, path), file] as const),
   );

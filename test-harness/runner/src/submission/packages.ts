@@ -14,7 +14,7 @@ export function sortedIntoPackages(files: Files): Files {
   const names = new Set(
     [...files.values()].map(packageOf).filter((name) => name !== undefined && name !== 'main'),
   );
-  if (names.size < 2 || [...files.keys()].some((path) => path.includes('/'))) return files;
+  if (names.size < 2 || files.keys().some((path) => path.includes('/'))) return files;
   // The first element of an import path is the module, or `..`.
   const imported = [...files.values()].flatMap((text) =>
     [...text.matchAll(/^[\w \t]{0,80}"(?!net\/)[\w.-]+\/([\w/-]+)"/gm)].map(([, path = '']) =>
@@ -27,7 +27,7 @@ export function sortedIntoPackages(files: Files): Files {
     return path?.slice(0, path.findLastIndex(isOwn) + 1).join('/') ?? name;
   };
   return new Map(
-    [...files].map(([name, text]) => [posix.join('.', folderOf(packageOf(text) ?? '.'), name), text]),
+    files.entries().map(([name, text]) => [posix.join('.', folderOf(packageOf(text) ?? '.'), name), text]),
   );
 }
 

@@ -250,7 +250,7 @@ export class SourceCollector {
    */
   finish(name: string, root: string): Sources {
     const paths = [...this.#files.keys(), ...this.#unread.keys()];
-    const entered = [...this.#links].find((link) => paths.some((path) => path.startsWith(`${link}/`)));
+    const entered = this.#links.values().find((link) => paths.some((path) => path.startsWith(`${link}/`)));
     if (entered !== undefined) {
       throw new Refusal('refused-file', `${show(entered)} is a link; hand in the folder itself.`);
     }

@@ -148,7 +148,7 @@ function filesInOrder(
   });
   test('has a row for every bug in its README, and for no other', async () => {
     const readme = readFileSync(join(folder, 'README.md'), 'utf8');
-    const rows = new Set([...readme.matchAll(/^\| `([a-z0-9-]+)` +\|/gm)].map(([, id]) => id));
+    const rows = new Set(readme.matchAll(/^\| `([a-z0-9-]+)` +\|/gm).map(([, id]) => id));
     const missing = bugs.filter(({ id }) => !rows.delete(id)).map(({ id }) => id);
     if (missing.length > 0) throw new Error(`without a row: ${missing.join(', ')}`);
     if (rows.size > 0) throw new Error(`rows without a bug: ${[...rows].join(', ')}`);
@@ -240,8 +240,7 @@ class Trials {
    */
   changedBy(bug: Bug): { readonly sources: ReferenceSources; readonly files: ReferenceSources['files'] } {
     const lab = bug.layer === undefined ? this.#lab : labById(this.#labs, bug.layer);
-    const sources = this.#sources.get(lab.id) ?? readReference(lab);
-    this.#sources.set(lab.id, sources);
+    const sources = this.#sources.getOrInsertComputed(lab.id, () => readReference(lab));
     return { sources, files: applyBug(bug, sources.files) };
   }
 }
