@@ -1,4 +1,4 @@
-import { PastLimit } from '@lockstep/files';
+import { firstError, messageOf, PastLimit } from '@lockstep/files';
 import { visibleText } from '@lockstep/test-harness/text';
 import { CommanderError } from 'commander';
 import { resolve, sep } from 'node:path';
@@ -45,7 +45,8 @@ async function runProgram(args: readonly string[], io: Io): Promise<number> {
     });
     await program.parseAsync(withGoFlags(args), { from: 'user' });
     return status;
-  } catch (error) {
+  } catch (thrown) {
+    const error = firstError(thrown);
     const failed = statusFor(unusablePath(error, args) ?? error, io);
     const hint = failed === EXIT.usage ? listHint(args) : undefined;
     if (hint !== undefined) io.err(said(io, `To name several, use commas without spaces: ${hint}`));
@@ -86,7 +87,7 @@ function statusFor(error: unknown, io: Io): number {
   }
   const [message, details] = describeFault(error);
   const file = writeErrorDetails(details);
-  const [lab] = [...brokenLabs].find(([, cause]) => cause === error) ?? [];
+  const [lab] = brokenLabs.entries().find(([, cause]) => cause === error) ?? [];
   if (lab !== undefined && file !== undefined) {
     // The lab may be the teacher's own, so don't ask for a report. `run` prints the mistake.
     io.err(`lockstep: ${said(io, `Fix the lab ${lab} first. The details are in ${file}.`)}`);
@@ -100,7 +101,7 @@ function statusFor(error: unknown, io: Io): number {
 function describeFault(error: unknown): [message: string, details: string] {
   if (error instanceof InternalError) return [error.message, error.details];
   const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  const [first = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+  const [first = ''] = messageOf(error).split('\n');
   return [
     `Something went wrong inside Lockstep itself: ${visibleText(first.slice(0, 300))}.`.replace(/\.\.$/, '.'),
     details,

@@ -1,4 +1,4 @@
-import { PastLimit, readLimited } from '@lockstep/files';
+import { messageOf, PastLimit, readLimited } from '@lockstep/files';
 import type { Bundle } from '@lockstep/test-harness/runner';
 import {
   NotAFailureFile,
@@ -32,7 +32,7 @@ export function readFailure(file: string): Failure {
       throw new UsageError(
         `${file} is a page, so open it in a browser. To repeat a run of simulate(), run its test with LOCKSTEP_SEED.`,
       );
-    const why: string = `${file} ${error instanceof Error ? error.message : ''}.`;
+    const why: string = `${file} ${messageOf(error)}.`;
     if (error instanceof NotAFailureFile) throw new UsageError(why);
     throw error;
   }

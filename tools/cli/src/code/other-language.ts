@@ -131,7 +131,7 @@ export async function loadOtherLanguage(
 /** Tests of `raft1` say nothing about the `raft` that a user has named or is in. */
 function refuseOldPackage(folder: string, tested: ReadonlyMap<string, string>): void {
   const isTested = (one: string): boolean =>
-    [...tested.keys()].some((path) => path.startsWith(`${one.replaceAll(sep, '/')}/`));
+    tested.keys().some((path) => path.startsWith(`${one.replaceAll(sep, '/')}/`));
   const newer = `${folder}1`;
   if (isTested(newer) && !isTested(folder))
     throw new UsageError(

@@ -23,7 +23,7 @@ const OURS = /^(?:libs|labs|test-harness|tools(?!\/go\/example))(?:\/|$)/;
 
 /** Returns the folder of the solution that the current folder is part of, if there is one for this lab. */
 export function workAround(lab: LabNames): string | undefined {
-  const isInGo = [...PACKAGE_LABS.values()].some(({ id }) => id === lab.id);
+  const isInGo = PACKAGE_LABS.values().some(({ id }) => id === lab.id);
   for (const folder of foldersAround()) {
     // In work/raft, the store is in work/kv.
     const beside = hasEntry(folder, `${basename(resolve(folder))}.ts`) ? [join(folder, '..', lab.id)] : [];

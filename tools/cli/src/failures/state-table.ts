@@ -85,8 +85,7 @@ function finalStates(io: Io, failure: Failure): States {
   const states = new Map<string, Map<string, string>>();
   for (const [, , node, name, value] of failure.states ?? []) {
     if (![STATUS, ...COLUMNS].some((pattern) => pattern.test(name))) continue;
-    const own = states.get(node) ?? new Map<string, string>();
-    states.set(node, own);
+    const own = states.getOrInsertComputed(node, () => new Map());
     const text = value === null ? undefined : phrases.of(value);
     if (text === undefined) own.delete(name);
     else

@@ -163,7 +163,7 @@ function codeIn(folder: string): Files {
 async function sourcesIn(path: string): Promise<Files> {
   const read = await engine.readSubmission({ name: basename(path), path });
   if (!read.ok) throw new BadGrading(`similarity: can't read ${path}. ${read.message}`);
-  return new Map([...read.sources.files].filter(([file]) => isCode(file)));
+  return new Map(read.sources.files.entries().filter(([file]) => isCode(file)));
 }
 
 function isCode(path: string): boolean {

@@ -68,7 +68,7 @@ export function chooseCatalogues(
 
 /** Returns the chosen catalogues by lab, as the grader takes them. */
 export function cataloguesIn(choices: ReadonlyMap<string, Choice>): Record<string, Catalogue> {
-  return Object.fromEntries([...choices].map(([lab, { catalogue }]) => [lab, catalogue]));
+  return Object.fromEntries(choices.entries().map(([lab, { catalogue }]) => [lab, catalogue]));
 }
 
 /** A renamed or added assignment follows its lab, because versions can divide a lab's tests in different ways. */

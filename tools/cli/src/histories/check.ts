@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/files';
+import { messageOf, writeWhole } from '@lockstep/files';
 import {
   check,
   describeOperation,
@@ -117,9 +117,7 @@ function draw(
   try {
     writeWhole(html, page);
   } catch (error) {
-    throw new UsageError(
-      `${html} cannot be written: ${error instanceof Error ? error.message : String(error)}.`,
-    );
+    throw new UsageError(`${html} cannot be written: ${messageOf(error)}.`);
   }
 }
 

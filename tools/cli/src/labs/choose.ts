@@ -155,6 +155,6 @@ function startsWith(id: string, pattern: string): boolean {
 /** A full id must match exactly. Any other pattern may match anywhere in the id. */
 function matches(id: string, pattern: string): boolean {
   if (pattern.split('/').length === 3 && !pattern.includes('*')) return id === pattern;
-  const escaped = pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replace(/\*/g, '.*');
+  const escaped = pattern.split('*').map(RegExp.escape).join('.*');
   return new RegExp(escaped, 'i').test(id);
 }

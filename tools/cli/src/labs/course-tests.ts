@@ -71,7 +71,7 @@ export function inOurNames(lab: LabInfo, { part, pattern, run, within }: TestCho
     return { choice: { pattern: [...idsInParts(lab, all, named, ourParts)].join() }, named };
   const inParts = parts.length === 0 ? undefined : idsInParts(lab, all, byPart, ourParts);
   const ids = byName.flatMap(({ tests }) => tests).filter((id) => inParts?.has(id) ?? true);
-  const letters = inParts && [...new Set([...inParts].map((id) => id.split('/')[1]))].join();
+  const letters = inParts && [...new Set(inParts.values().map((id) => id.split('/')[1]))].join();
   const choice = {
     ...(letters && { part: letters }),
     pattern: [...ourPatterns, ...ids].join() || (run ?? pattern ?? ''),

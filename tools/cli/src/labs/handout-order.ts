@@ -67,10 +67,7 @@ export function handoutToPrint(io: Io, lab: LabInfo): string | undefined {
  */
 export function inHandoutOrder<T extends Pick<TestInfo, 'id'>>(tests: readonly T[], handout: string): T[] {
   const partOf = ({ id }: T): string => id.slice(0, id.lastIndexOf('/'));
-  const parts = [...new Set(tests.map(partOf))].map((id) => ({
-    id,
-    tests: tests.filter((test) => partOf(test) === id),
-  }));
+  const parts = [...Map.groupBy(tests, partOf)].map(([id, own]) => ({ id, tests: own }));
   const listed = stepsOf(handout, parts).flatMap((step) => step.tests);
   const positionOf = ({ id }: T): number =>
     listed.includes(id) ? listed.indexOf(id) : listed.length + `${handout}\`${id}\``.indexOf(`\`${id}\``);

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { messageOf } from '@lockstep/files';
 import { UsageError } from './exit.ts';
 
 /** Reads a password or secret from a file. Command-line arguments would be visible to every user. */
@@ -7,7 +8,7 @@ export function readFirstLine(what: string, file: string): string {
   try {
     text = readFileSync(file, 'latin1');
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = messageOf(error);
     throw new UsageError(`The ${what} can't be read from ${file}: ${why}.`);
   }
   const [line = ''] = text.split(/\r?\n/, 1);

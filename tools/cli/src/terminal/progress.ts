@@ -91,6 +91,10 @@ export class Progress {
     this.#erase();
   }
 
+  [Symbol.dispose](): void {
+    this.end();
+  }
+
   /** The bar changes no mode of the terminal, so a process that is killed leaves nothing to restore. */
   #show(): void {
     if (this.#isHidden) return;
@@ -124,10 +128,6 @@ export class Progress {
 
 /** Waits for work that has nothing to count, and says what it is if it takes a while. */
 export async function whileSaying<T>(io: Io, what: string, work: Promise<T>): Promise<T> {
-  const progress = new Progress(io, said(io, what));
-  try {
-    return await work;
-  } finally {
-    progress.end();
-  }
+  using _progress = new Progress(io, said(io, what));
+  return await work;
 }

@@ -40,13 +40,10 @@ export async function test(
   const { step, watch, suite = [], impl } = chosen.options;
   const keepers = await early;
   // Someone who is working on the code will probably need a report.
-  const [recorder] =
+  const recorders =
     step !== undefined || watch ? await startEarly([chosen.lab.id], suite, 1, undefined, impl, true) : [];
-  try {
-    return await testWith(io, labs, chosen, keepers, recorder);
-  } finally {
-    await recorder?.close();
-  }
+  await using recorder = recorders[0];
+  return await testWith(io, labs, chosen, keepers, recorder);
 }
 
 async function testWith(
@@ -128,8 +125,8 @@ function startRuns(
   const { watch, step } = suite.options;
   const run = runsOf(watch ? withFailuresFirst(suite, last) : suite, keepers, signal);
   // A step's report takes less time than the check of its types, so the check must not compete with it.
-  let checkTypes = (): void => undefined;
-  const due = step === undefined ? undefined : new Promise<void>((resolve) => (checkTypes = resolve));
+  const { promise: reported, resolve: checkTypes } = Promise.withResolvers<void>();
+  const due = step === undefined ? undefined : reported;
   const awaitRuns: AwaitRuns = (listeners) =>
     run({
       ...listeners,

@@ -2,7 +2,7 @@ import { writeWhole } from '@lockstep/files';
 import { applyBug, PatchError, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { CataloguedBug } from '../../labs/catalogue.ts';
@@ -125,18 +125,14 @@ function git(folder: string, args: readonly string[]): string | undefined {
 
 /** Returns the merged text, or `undefined` on a conflict. */
 function mergeThree(ours: string, base: string, theirs: string): string | undefined {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-refresh-'));
-  try {
-    const files = [ours, base, theirs].map((text, i) => {
-      const path = join(folder, String(i));
-      writeWhole(path, text, { isScratch: true });
-      return path;
-    });
-    const { status, stdout } = spawnSync('git', ['merge-file', '-p', ...files], { encoding: 'utf8' });
-    return status === 0 ? stdout : undefined;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-refresh-'));
+  const files = [ours, base, theirs].map((text, i) => {
+    const path = join(folder.path, String(i));
+    writeWhole(path, text, { isScratch: true });
+    return path;
+  });
+  const { status, stdout } = spawnSync('git', ['merge-file', '-p', ...files], { encoding: 'utf8' });
+  return status === 0 ? stdout : undefined;
 }
 
 function readIfThere(path: string): string | undefined {

@@ -1,7 +1,7 @@
 import { writeWhole } from '@lockstep/files';
 import { prebuiltReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { create } from 'tar';
@@ -85,40 +85,36 @@ export function commandsLackingIn({ below }: Edition): string[] {
 
 /** Writes the students' edition as a tarball into a folder. Returns the file name, which includes a content hash. */
 export async function packEdition(root: string, edition: Edition, target: string): Promise<string> {
-  const stage = mkdtempSync(join(tmpdir(), 'lockstep-course-'));
-  try {
-    const manifest = manifestOf(root);
-    const shared = importedLabs(root, [...edition.own, ...edition.below]);
-    const files = packageFiles(root, manifest.files).filter((path) => isInEdition(path, edition, shared));
-    refuseSolutions(root, edition, files);
-    for (const path of files) place(join(stage, 'package', path), readFileSync(join(root, path)));
-    const { texts = new Map<string, string>() } = edition;
-    for (const [path, text] of texts) place(join(stage, 'package', path), text);
-    const exported = Object.entries(manifest.exports ?? {}).filter(([, file]) =>
-      isInEdition(file.slice(2), edition),
-    );
-    const { files: _, ...kept } = { ...tarballManifest(manifest), exports: Object.fromEntries(exported) };
-    place(join(stage, 'package', 'package.json'), `${JSON.stringify(kept, undefined, 2)}\n`);
-    const contents = [...new Set([...files, ...texts.keys(), 'package.json'])]
-      .sort()
-      .map((path) => `package/${path}`);
-    for (const path of contents.filter((one) => /^package\/(labs|libs|tools|docs)\/.*\.md$/.test(one)))
-      mendLinks(join(stage, path));
-    const hash = createHash('sha256');
-    for (const path of contents) hash.update(path).update(readFileSync(join(stage, path)));
-    const name = `lockstep-students-${kept.version}-${hash.digest('hex').slice(0, 8)}.tgz`;
-    place(join(stage, 'package', TARBALL_NAME), name);
-    contents.push(`package/${TARBALL_NAME}`);
-    await create(
-      { gzip: true, cwd: stage, file: join(stage, name), portable: true, noMtime: true },
-      contents,
-    );
-    // The name may be that of the course's current tarball, which an interruption mustn't damage.
-    writeWhole(join(target, name), readFileSync(join(stage, name)));
-    return name;
-  } finally {
-    rmSync(stage, { recursive: true, force: true });
-  }
+  using stage = mkdtempDisposableSync(join(tmpdir(), 'lockstep-course-'));
+  const manifest = manifestOf(root);
+  const shared = importedLabs(root, [...edition.own, ...edition.below]);
+  const files = packageFiles(root, manifest.files).filter((path) => isInEdition(path, edition, shared));
+  refuseSolutions(root, edition, files);
+  for (const path of files) place(join(stage.path, 'package', path), readFileSync(join(root, path)));
+  const { texts = new Map<string, string>() } = edition;
+  for (const [path, text] of texts) place(join(stage.path, 'package', path), text);
+  const exported = Object.entries(manifest.exports ?? {}).filter(([, file]) =>
+    isInEdition(file.slice(2), edition),
+  );
+  const { files: _, ...kept } = { ...tarballManifest(manifest), exports: Object.fromEntries(exported) };
+  place(join(stage.path, 'package', 'package.json'), `${JSON.stringify(kept, undefined, 2)}\n`);
+  const contents = [...new Set([...files, ...texts.keys(), 'package.json'])]
+    .sort()
+    .map((path) => `package/${path}`);
+  for (const path of contents.filter((one) => /^package\/(labs|libs|tools|docs)\/.*\.md$/.test(one)))
+    mendLinks(join(stage.path, path));
+  const hash = createHash('sha256');
+  for (const path of contents) hash.update(path).update(readFileSync(join(stage.path, path)));
+  const name = `lockstep-students-${kept.version}-${hash.digest('hex').slice(0, 8)}.tgz`;
+  place(join(stage.path, 'package', TARBALL_NAME), name);
+  contents.push(`package/${TARBALL_NAME}`);
+  await create(
+    { gzip: true, cwd: stage.path, file: join(stage.path, name), portable: true, noMtime: true },
+    contents,
+  );
+  // The name may be that of the course's current tarball, which an interruption mustn't damage.
+  writeWhole(join(target, name), readFileSync(join(stage.path, name)));
+  return name;
 }
 
 /** The package has the contracts in `libs`, and not in `work`. A link to a file that it lacks becomes plain text. */

@@ -54,9 +54,9 @@ export async function readPrevious(target: string, all: readonly LabInfo[]): Pro
     labs,
     removed,
     references: all.filter((lab) => files.has(referencePath(lab))),
-    terms: new Map([...terms].filter(([id]) => labs.some((lab) => lab.id === id))),
+    terms: new Map(terms.entries().filter(([id]) => labs.some((lab) => lab.id === id))),
     texts: new Map(
-      [...originals].filter(([path]) => !removed.some(({ id }) => path.startsWith(`labs/${id}/`))),
+      originals.entries().filter(([path]) => !removed.some(({ id }) => path.startsWith(`labs/${id}/`))),
     ),
     files,
   };

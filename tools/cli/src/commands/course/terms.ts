@@ -79,7 +79,7 @@ export function refuseNewCatalogues(
   today: ReadonlyMap<string, Catalogue>,
 ): void {
   // In a course with assignments, no other lab earns points.
-  if ([...terms.values()].some(({ assignments }) => assignments !== undefined)) return;
+  if (terms.values().some(({ assignments }) => assignments !== undefined)) return;
   const changed = previous.labs.filter(({ id }) => {
     const before = stockCatalogue(previous, id);
     return !terms.has(id) && before !== undefined && !isCurrent(before, today.get(id));

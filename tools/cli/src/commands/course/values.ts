@@ -25,7 +25,7 @@ export function withNewValues(file: string, base: string, next: string): [file: 
   for (const line of next.split('\n'))
     if (line !== unmarked(line)) replace(`\n${unmarked(line)}\n`, `\n${line}\n`);
   for (const [now, name] of next.matchAll(VALUE)) {
-    const [old] = [...base.matchAll(VALUE)].find((one) => one[1] === name) ?? [];
+    const [old] = base.matchAll(VALUE).find((one) => one[1] === name) ?? [];
     if (old !== undefined) replace(old, now);
   }
   return [file, base];

@@ -127,7 +127,7 @@ const SHOWN = { notes: 10, names: 3 };
 function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
   const names = new Map<string, string[]>();
   for (const row of submissions)
-    for (const note of row.notes ?? []) names.set(note, [...(names.get(note) ?? []), fullName(row)]);
+    for (const note of row.notes ?? []) names.getOrInsert(note, []).push(fullName(row));
   if (names.size > 0) io.out('');
   const show = (note: string): void =>
     io.out(visibleText(`${shortList(io, names.get(note) ?? [], SHOWN.names)}: ${said(io, note)}`));

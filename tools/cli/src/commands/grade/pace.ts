@@ -81,8 +81,6 @@ export class Pace implements GradeProgress {
   }
 
   #of(submission: string): UnderWay {
-    const known = this.#underWay.get(submission) ?? { planned: 0, ran: 0 };
-    this.#underWay.set(submission, known);
-    return known;
+    return this.#underWay.getOrInsert(submission, { planned: 0, ran: 0 });
   }
 }

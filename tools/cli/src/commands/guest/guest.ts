@@ -1,4 +1,4 @@
-import { readLimited } from '@lockstep/files';
+import { messageOf, readLimited } from '@lockstep/files';
 import {
   createMachine,
   MachineError,
@@ -47,7 +47,7 @@ function load(file: string, memory: number): Machine {
       diskSectors: DISK_SECTORS,
     });
   } catch (error) {
-    const why: string = `${file}: ${error instanceof Error ? error.message : ''}`;
+    const why: string = `${file}: ${messageOf(error)}`;
     if (error instanceof MachineError) throw new UsageError(why);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(`Can't read ${file} (${String(error.code)}).`);
@@ -67,7 +67,7 @@ async function answer(
       io.out(exit.text);
       return undefined;
     case 'output':
-      io.out(said(io, `packet of ${exit.packet.length} bytes: ${Buffer.from(exit.packet).toString('hex')}`));
+      io.out(said(io, `packet of ${exit.packet.length} bytes: ${exit.packet.toHex()}`));
       return undefined;
     case 'clock':
       return { kind: 'clock', microseconds: Date.now() * 1000 };

@@ -5,7 +5,7 @@ import type { Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, readSubmission, type Bundle, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
@@ -93,15 +93,11 @@ export async function submit(
 
 /** Reads a copy of the archive as the grader will, so that a refused archive never replaces the last good one. */
 async function checkArchive(name: string, archive: Uint8Array): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-submit-'));
-  try {
-    const path = join(folder, name);
-    writeOutput(path, archive, { isScratch: true });
-    const read = await readSubmission({ name, path });
-    if (!read.ok) throw new BrokenWork(read.message);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-submit-'));
+  const path = join(folder.path, name);
+  writeOutput(path, archive, { isScratch: true });
+  const read = await readSubmission({ name, path });
+  if (!read.ok) throw new BrokenWork(read.message);
 }
 
 async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
@@ -115,7 +111,7 @@ async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
   return {
     files: other.sources.files,
     others,
-    listed: [GO_FILES, ...[...others.keys()].map((name) => visibleText(name))].join(', '),
+    listed: [GO_FILES, ...others.keys().map((name) => visibleText(name))].join(', '),
     entries: [],
     notes: other.found,
     doubts,

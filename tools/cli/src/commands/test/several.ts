@@ -41,7 +41,7 @@ export async function testSeveral(
   const together = chosen.map(({ lab }) => lab);
   const own = new Map(chosen.map((one) => [one.lab, optionsFor(one.lab, together, one.options)]));
   // Go takes long to compile and shares no child between labs. So it goes lab by lab, for early results.
-  const isLabByLab = [...own].some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
+  const isLabByLab = own.entries().some(([lab, { impl }]) => impl !== undefined && isInGo(lab, impl));
   const keepers = await early;
   return interruptible(async (signal) => {
     const queues: LabQueue[] = [];

@@ -23,7 +23,7 @@ export class LastFailures {
   first(requests: readonly RunRequest[], tests: readonly TestInfo[]): RunRequest[] {
     const failed = [...this.#failed.values()];
     const keys = new Set([...shortestFailures(tests, failed), ...failed].map(keyOf));
-    const ranks = new Map([...keys].map((key, rank) => [key, rank]));
+    const ranks = new Map(keys.values().map((key, rank) => [key, rank]));
     const rankOf = (request: RunRequest): number => ranks.get(keyOf(request)) ?? ranks.size;
     return requests.toSorted((a, b) => rankOf(a) - rankOf(b));
   }

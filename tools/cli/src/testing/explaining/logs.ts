@@ -13,27 +13,23 @@ export async function showAllLogs(
   failing: readonly Row[],
   signal: AbortSignal,
 ): Promise<void> {
-  const keeper = new ChildKeeper();
+  await using keeper = new ChildKeeper();
   let isSilent = true;
-  try {
-    for (const { id } of tests) {
-      const first = rows.find((row) => keyOf(row) === keyOf({ test: id, seed: seeds[0] ?? '' }));
-      const { seed } = failing.find(({ test }) => test === id) ?? first ?? {};
-      if (seed === undefined || signal.aborted) continue;
-      const isOwn = own.requests.some(({ test }) => test === id);
-      const job = { ...jobBase(own.loaded), ...(isOwn ? {} : { suites: base.suites ?? [] }), record: true };
-      const recorded = await runMany(engine, job, [{ test: id, seed }], {
-        signal,
-        keepers: isOwn ? [] : [keeper],
-      });
-      for (const row of recorded.rows.filter(({ trace }) => trace?.some(({ kind }) => kind === 'log'))) {
-        io.out(io.colors.bold(`=== ${said(io, `${id}, seed ${visibleText(seed)}: `)}`.trimEnd()));
-        showLogs(io, row);
-        isSilent = false;
-      }
+  for (const { id } of tests) {
+    const first = rows.find((row) => keyOf(row) === keyOf({ test: id, seed: seeds[0] ?? '' }));
+    const { seed } = failing.find(({ test }) => test === id) ?? first ?? {};
+    if (seed === undefined || signal.aborted) continue;
+    const isOwn = own.requests.some(({ test }) => test === id);
+    const job = { ...jobBase(own.loaded), ...(isOwn ? {} : { suites: base.suites ?? [] }), record: true };
+    const recorded = await runMany(engine, job, [{ test: id, seed }], {
+      signal,
+      keepers: isOwn ? [] : [keeper],
+    });
+    for (const row of recorded.rows.filter(({ trace }) => trace?.some(({ kind }) => kind === 'log'))) {
+      io.out(io.colors.bold(`=== ${said(io, `${id}, seed ${visibleText(seed)}: `)}`.trimEnd()));
+      showLogs(io, row);
+      isSilent = false;
     }
-    if (isSilent && !signal.aborted) io.out(said(io, 'The code printed nothing.'));
-  } finally {
-    await keeper.close();
   }
+  if (isSilent && !signal.aborted) io.out(said(io, 'The code printed nothing.'));
 }

@@ -20,8 +20,7 @@ export function showUnexecuted(io: Io, bundle: Bundle, rows: readonly Row[]): vo
 
 /** Formats each file's line ranges, wrapped to the terminal's width. */
 export function listLines(lines: readonly LineRange[], columns: number): string[] {
-  return [...new Set(lines.map(({ file }) => file))].flatMap((file) => {
-    const ranges = lines.filter((range) => range.file === file);
+  return [...Map.groupBy(lines, ({ file }) => file)].flatMap(([file, ranges]) => {
     const rows = [`  ${visibleText(file)}:`];
     for (const [i, { from, to, isBegun }] of ranges.entries()) {
       const range = from === to ? `${from}${isBegun === true ? '*' : ''}` : `${from}-${to}`;

@@ -59,8 +59,7 @@ export class LabQueue {
   readonly #started: RunRequest[] = [];
   #listeners: RunListeners | undefined;
   /** Resolves when no more runs need a child. */
-  readonly #handedOut: Promise<void>;
-  #noteHandedOut: () => void = () => undefined;
+  readonly #handedOut = Promise.withResolvers<void>();
 
   /** @param bail stop at the first run that fails, in the order of the runs. */
   constructor(engine: Engine, { base, requests }: LabRuns, signal: AbortSignal, bail: boolean) {
@@ -69,8 +68,7 @@ export class LabQueue {
     this.#waiting = [...requests];
     this.#bail = bail;
     this.#signal = AbortSignal.any([signal, this.#stopped.signal]);
-    this.#handedOut = new Promise((resolve) => (this.#noteHandedOut = resolve));
-    this.#signal.addEventListener('abort', this.#noteHandedOut);
+    this.#signal.addEventListener('abort', () => this.#handedOut.resolve());
   }
 
   /** The number of runs that still need a child. */
@@ -98,7 +96,7 @@ export class LabQueue {
       onRow: (row) => this.#take(row, position),
     });
     this.#batches.push({ outcome: batch, dropped });
-    if (this.left === 0) this.#noteHandedOut();
+    if (this.left === 0) this.#handedOut.resolve();
     if ((await batch).internalError !== undefined) this.stop();
   }
 
@@ -112,7 +110,7 @@ export class LabQueue {
     for (const run of this.#started) listeners.onStart?.(run);
     for (const row of this.#rows) listeners.onRow(row);
     this.#listeners = listeners;
-    if (this.left > 0) await this.#handedOut;
+    if (this.left > 0) await this.#handedOut.promise;
     const all = await Promise.all(this.#batches.map(({ outcome }) => outcome));
     const batches = all.filter((_, i) => this.#batches[i]?.dropped.signal.aborted === false);
     const { internalError } = batches.find((batch) => batch.internalError !== undefined) ?? {};
@@ -128,7 +126,7 @@ export class LabQueue {
     this.#listeners?.onRow(row);
     if (!this.#bail || row.verdict.status === 'pass') return;
     this.#waiting.length = 0;
-    this.#noteHandedOut();
+    this.#handedOut.resolve();
     for (const { dropped } of this.#batches.slice(batch + 1)) dropped.abort();
   }
 }

@@ -68,14 +68,10 @@ export async function findRaces(
   const runs = race === undefined ? sample(rows) : rows;
   if (race === false || signal.aborted || runs.length === 0) return raceCheckOf([]);
   const build = async (): Promise<Bundle> => (await built) ?? buildForRaces(suite, options.announce);
-  const progress = new Progress(io, said(io, 'checking for data races'));
+  using progress = new Progress(io, said(io, 'checking for data races'));
   progress.planned(runs.length);
-  try {
-    const settings = { parallel: options.jobs, keepers, signal };
-    return await checkRaces(engine, loaded, build, runs, { ...settings, onRow: () => progress.tick() });
-  } finally {
-    progress.end();
-  }
+  const settings = { parallel: options.jobs, keepers, signal };
+  return await checkRaces(engine, loaded, build, runs, { ...settings, onRow: () => progress.tick() });
 }
 
 /** Lists the races, each with the command that replays it. */

@@ -104,7 +104,7 @@ async function look(
   { ms, signal, stop }: { readonly ms: number; readonly signal: AbortSignal; readonly stop: () => void },
 ): Promise<{ readonly found: Map<Row, WrittenFailure[]>; readonly guidedRuns: number }> {
   const { bail, firstSeed, namesSeeds, watch, jobs } = suite.options;
-  const progress = new Progress(io, said(io, 'trying new seeds'));
+  using progress = new Progress(io, said(io, 'trying new seeds'));
   const seen = new Set<string>();
   const saved: Promise<[Row, WrittenFailure[]]>[] = [];
   const onRow = (row: Row): void => {
@@ -128,14 +128,10 @@ async function look(
   for (const row of known) onRow(row);
   const search = (limited: AbortSignal): Promise<number> =>
     guidedSearch(suite.loaded, { seed: String(first), jobs, signal: limited }, onRow);
-  try {
-    const guidedRuns =
-      searchedBy(suite).length === 0 ? 0 : await withDeadline(ms * GUIDED_SHARE, signal, search);
-    await tryNewSeeds(probes, { firstSeed: first, jobs, signal, onRow });
-    return { found: new Map(await Promise.all(saved)), guidedRuns };
-  } finally {
-    progress.end();
-  }
+  const guidedRuns =
+    searchedBy(suite).length === 0 ? 0 : await withDeadline(ms * GUIDED_SHARE, signal, search);
+  await tryNewSeeds(probes, { firstSeed: first, jobs, signal, onRow });
+  return { found: new Map(await Promise.all(saved)), guidedRuns };
 }
 
 function showCoverage(io: Io, { lab, loaded }: SuiteRun, probes: readonly Probe[], seconds: number): void {

@@ -15,7 +15,7 @@ import { projectTexts, SITE_WORKFLOW_PATH } from '../texts.ts';
 export function upgradeEdition(course: string, stored: Texts, all: readonly LabInfo[]): Texts {
   if (stored.size === 0) return stored;
   const files = new Map(stored);
-  if (![...stored.keys()].some((path) => path.startsWith(ORIGINALS)))
+  if (!stored.keys().some((path) => path.startsWith(ORIGINALS)))
     for (const [path, text] of originalsOf(course, stored, all)) files.set(ORIGINALS + path, text);
   for (const { id } of all.filter((lab) => files.has(`${ORIGINALS}labs/${lab.id}/README.md`))) {
     const has = (name: string): boolean => stored.has(`labs/${id}/${name}`);
@@ -38,8 +38,7 @@ function originalsOf(course: string, files: Texts, all: readonly LabInfo[]): Tex
   );
   const texts = projectTexts(labs);
   // An edition has the code of the release that wrote the course. The very first wrote no such workflow.
-  if (![...files.values()].some((text) => text.includes(SITE_WORKFLOW_PATH)))
-    texts.delete(SITE_WORKFLOW_PATH);
+  if (!files.values().some((text) => text.includes(SITE_WORKFLOW_PATH))) texts.delete(SITE_WORKFLOW_PATH);
   // A lab belongs to the course if its handout has an original.
   for (const { id } of labs) texts.set(`labs/${id}/README.md`, '');
   for (const [path, text] of files) {
