@@ -4,7 +4,7 @@ import { digest } from '../../../test-harness/runner/src/bundle/kept-output.mjs'
 import { ownModule, REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { execFileSync } from 'node:child_process';
-import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { globSync, mkdtempDisposableSync, readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
@@ -83,14 +83,10 @@ async function compile(
   const notices = builds.flatMap(({ metafile }) => noticesOf(metafile, root));
   const bundled = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs));
   const inputs = [...typed, ...bundled.filter((input) => !input.startsWith('builtin:'))];
-  const emitted = mkdtempSync(join(tmpdir(), 'lockstep-types-'));
-  try {
-    emitTypes(root, emitted);
-    const types = neededTypes(root, emitted, [...common, ...systems]);
-    return { value: { files: [...code, ...types], notices }, inputs };
-  } finally {
-    rmSync(emitted, { recursive: true, force: true });
-  }
+  using emitted = mkdtempDisposableSync(join(tmpdir(), 'lockstep-types-'));
+  emitTypes(root, emitted.path);
+  const types = neededTypes(root, emitted.path, [...common, ...systems]);
+  return { value: { files: [...code, ...types], notices }, inputs };
 }
 
 function emitTypes(root: string, outDir: string): void {

@@ -1,7 +1,7 @@
 import { copyWhole, writeWhole } from '@lockstep/files';
 import { tarballManifest } from '@lockstep/cli/system/manifest';
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -11,33 +11,28 @@ export async function packLockstep(root: string, target: string): Promise<string
   // Build in a new process, because `root` may be another checkout.
   const script = join(root, 'tools/editions/src/prepare.ts');
   await promisify(execFile)(process.execPath, ['--import', 'tsx', script], { cwd: root });
-  const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));
-  try {
-    for (const { path } of npmPack(root, ['--dry-run']).files)
-      copyWhole(join(root, path), join(stage, path), { isScratch: true });
-    writeWhole(
-      join(stage, 'package.json'),
-      `${JSON.stringify(tarballManifest(readManifest(root)), undefined, 2)}\n`,
-      { isScratch: true },
-    );
-    return pack(stage, target);
-  } finally {
-    rmSync(stage, { recursive: true, force: true });
-  }
+  using stage = mkdtempDisposableSync(join(tmpdir(), 'lockstep-pack-'));
+  for (const { path } of npmPack(root, ['--dry-run']).files)
+    copyWhole(join(root, path), join(stage.path, path), { isScratch: true });
+  writeWhole(
+    join(stage.path, 'package.json'),
+    `${JSON.stringify(tarballManifest(readManifest(root)), undefined, 2)}\n`,
+    { isScratch: true },
+  );
+  return pack(stage.path, target);
 }
 
 /** Writes the `@lockstep/linearizability` tarball, with JavaScript and types, into a folder. Returns its path. */
 export function packLinearizability(root: string, target: string): string {
-  const stage = mkdtempSync(join(tmpdir(), 'lockstep-pack-'));
-  try {
-    // The dependency isn't published, so the tarball carries it.
-    compileLibrary(root, 'sentences', join(stage, 'node_modules/@lockstep/sentences'));
-    const { version } = readManifest(root);
-    compileLibrary(root, 'linearizability', stage, { version, bundleDependencies: ['@lockstep/sentences'] });
-    return pack(stage, target);
-  } finally {
-    rmSync(stage, { recursive: true, force: true });
-  }
+  using stage = mkdtempDisposableSync(join(tmpdir(), 'lockstep-pack-'));
+  // The dependency isn't published, so the tarball carries it.
+  compileLibrary(root, 'sentences', join(stage.path, 'node_modules/@lockstep/sentences'));
+  const { version } = readManifest(root);
+  compileLibrary(root, 'linearizability', stage.path, {
+    version,
+    bundleDependencies: ['@lockstep/sentences'],
+  });
+  return pack(stage.path, target);
 }
 
 /** Writes a library of `libs` into a folder, as a package with JavaScript and types. */

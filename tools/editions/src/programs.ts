@@ -2,7 +2,7 @@ import { copyWhole, isTemporaryName, writeWhole } from '@lockstep/files';
 import { sitePrograms } from '@lockstep/cli/labs/site-programs';
 import { TYPES_PROGRAM } from '@lockstep/cli/testing/typecheck';
 import { lessonAsset, recordedLessons } from '@lockstep/site';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { CLUSTER_PROGRAM, LOG_PROGRAM } from '@lockstep/cluster';
@@ -38,16 +38,12 @@ const TOOLS = [BUILD_PROGRAM, MR_PROGRAM, CLUSTER_PROGRAM, LOG_PROGRAM, PAGE_PRO
  * @param ids the labs to build. Default: all.
  */
 export async function makePrograms(root: string, ids?: readonly string[]): Promise<void> {
-  const made = mkdtempSync(join(tmpdir(), 'lockstep-programs-'));
-  try {
-    const inPrograms = await collect(made, ids);
-    const { files, notices } = await cachedPart('cli', makeCommandLine);
-    for (const [name, text] of files) writeWhole(join(made, 'cli', name), text, { isScratch: true });
-    writeNotices(made, [...inPrograms, ...notices]);
-    putInPlace(made, join(root, PROGRAMS));
-  } finally {
-    rmSync(made, { recursive: true, force: true });
-  }
+  using made = mkdtempDisposableSync(join(tmpdir(), 'lockstep-programs-'));
+  const inPrograms = await collect(made.path, ids);
+  const { files, notices } = await cachedPart('cli', makeCommandLine);
+  for (const [name, text] of files) writeWhole(join(made.path, 'cli', name), text, { isScratch: true });
+  writeNotices(made.path, [...inPrograms, ...notices]);
+  putInPlace(made.path, join(root, PROGRAMS));
 }
 
 async function makeCommandLine(): Promise<
@@ -62,13 +58,9 @@ async function makeCommandLine(): Promise<
 
 /** Builds the libraries that the package exports. */
 export async function makeLibraries(root: string): Promise<void> {
-  const made = mkdtempSync(join(tmpdir(), 'lockstep-libraries-'));
-  try {
-    await compileLibraries(made);
-    putInPlace(made, join(root, 'dist/lib'));
-  } finally {
-    rmSync(made, { recursive: true, force: true });
-  }
+  using made = mkdtempDisposableSync(join(tmpdir(), 'lockstep-libraries-'));
+  await compileLibraries(made.path);
+  putInPlace(made.path, join(root, 'dist/lib'));
 }
 
 /** Replaces the files one by one, because another process may be packing the folder. */

@@ -1,5 +1,5 @@
 /** `npm run reports` rewrites the labs' tables of reports; see this package's README. */
-import { writeWhole } from '@lockstep/files';
+import { messageOf, writeWhole } from '@lockstep/files';
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import { Command, Option } from 'commander';
 import { join } from 'node:path';
@@ -20,13 +20,9 @@ async function main(ids: readonly string[], options: Options): Promise<void> {
     if (lab === undefined) throw new Error(`There is no lab "${id}".`);
     return lab;
   });
-  const children = new Children();
+  await using children = new Children();
   let count = 0;
-  try {
-    for (const lab of asked.length > 0 ? asked : labs) count += await runLab(labs, lab, children, options);
-  } finally {
-    await children.close();
-  }
+  for (const lab of asked.length > 0 ? asked : labs) count += await runLab(labs, lab, children, options);
   if (count === 0) throw new Error('These arguments select no row.');
 }
 
@@ -74,6 +70,6 @@ await new Command('npm run reports --')
   .action(main)
   .parseAsync()
   .catch((error: unknown) => {
-    console.error(error instanceof Error ? error.message : error);
+    console.error(messageOf(error));
     process.exitCode = 2;
   });

@@ -28,6 +28,10 @@ export class Children {
   async close(): Promise<void> {
     await Promise.all([this.plain.close(), this.recording.close()]);
   }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
 }
 
 /**

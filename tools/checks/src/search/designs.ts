@@ -96,7 +96,7 @@ async function timingsOf(labs: readonly LabInfo[], lab: LabInfo): Promise<Design
 function stacksOf(designs: ReadonlyMap<LabInfo, readonly Design[]>, lab: LabInfo): Design[] {
   const stores = designs.get(lab)?.filter(({ kind }) => kind !== 'go' && kind !== 'variant') ?? [];
   return lab.layers.flatMap((layer) => {
-    const contract = [...designs.keys()].find(({ id }) => id === layer)?.contract;
+    const contract = designs.keys().find(({ id }) => id === layer)?.contract;
     const layers = [...designs]
       .flatMap(([other, own]) => (other.contract === contract ? own : []))
       .filter(

@@ -116,7 +116,7 @@ async function repeat([design, other]: readonly Design[], tests: RegExp, seed: s
 
 /** A pattern matches the start of an id, up to a slash. `*` stands for any text without a slash. */
 function matcher(patterns: readonly string[] = []): RegExp {
-  const sources = patterns.map((pattern) => pattern.replace(/[^\w*/-]/g, '\\$&').replaceAll('*', '[^/]*'));
+  const sources = patterns.map((pattern) => pattern.split('*').map(RegExp.escape).join('[^/]*'));
   return new RegExp(sources.length === 0 ? '' : `^(?:${sources.join('|')})(?:/|$)`);
 }
 

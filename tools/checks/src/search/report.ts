@@ -37,10 +37,9 @@ export function report(io: Io, designs: readonly Design[], all: readonly Tally[]
   }));
   const findings = findingsOf(tallies);
   const reached = new Set(tallies.map(({ design }) => design));
-  const kinds = [...new Set(designs.map(({ kind }) => kind))].map((kind) => {
-    const own = designs.filter((design) => design.kind === kind);
-    return `${kind} ${own.filter((design) => reached.has(design)).length} of ${own.length}`;
-  });
+  const kinds = [...Map.groupBy(designs, ({ kind }) => kind)].map(
+    ([kind, own]) => `${kind} ${own.filter((design) => reached.has(design)).length} of ${own.length}`,
+  );
   return [
     renderTable(io, [{ title: 'test' }, ...columns], counts),
     ...(smallest.length === 0 ? [] : [['The smallest headrooms:', ...smallest].join('\n')]),

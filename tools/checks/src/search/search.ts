@@ -27,13 +27,9 @@ const REQUESTS_PER_CHILD = 2_000;
 export async function search(designs: readonly Design[], options: SearchOptions): Promise<Tally[]> {
   const all = shuffled(designs, options.firstSeed).map((one) => new DesignSearch(one, options));
   const work = async (): Promise<void> => {
-    const keeper = new ChildKeeper(REQUESTS_PER_CHILD);
-    try {
-      for (let next = nextDesign(all); next && !options.signal.aborted; next = nextDesign(all))
-        await next.takeTurn(keeper);
-    } finally {
-      await keeper.close();
-    }
+    await using keeper = new ChildKeeper(REQUESTS_PER_CHILD);
+    for (let next = nextDesign(all); next && !options.signal.aborted; next = nextDesign(all))
+      await next.takeTurn(keeper);
   };
   await Promise.all(Array.from({ length: options.jobs }, work));
   return all.flatMap(({ tallies }) => tallies);

@@ -5,7 +5,7 @@ import { readFiles } from '@lockstep/cli/system/read-files';
 import { diffOf, workedSteps } from '@lockstep/handouts/worked-solution';
 import type { Files } from '@lockstep/handouts/files';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -90,14 +90,13 @@ function mergeFiles(own: Files, base: Files, fixed: Files): Files {
 
 function mergeText(own: string, base: string, fixed: string): string {
   if (base === fixed) return own;
-  const cwd = mkdtempSync(join(tmpdir(), 'lockstep-merge-'));
-  try {
-    writeSources(cwd, { own, base, fixed });
-    const git = spawnSync('git', ['merge-file', '-p', 'own', 'base', 'fixed'], { cwd, encoding: 'utf8' });
-    // A status up to 127 is the number of conflicts.
-    if (git.status === null || git.status > 127) throw git.error ?? new Error(git.stderr);
-    return git.stdout;
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-merge-'));
+  writeSources(folder.path, { own, base, fixed });
+  const git = spawnSync('git', ['merge-file', '-p', 'own', 'base', 'fixed'], {
+    cwd: folder.path,
+    encoding: 'utf8',
+  });
+  // A status up to 127 is the number of conflicts.
+  if (git.status === null || git.status > 127) throw git.error ?? new Error(git.stderr);
+  return git.stdout;
 }

@@ -1,5 +1,6 @@
 /** `npm run steps` edits and checks the labs' worked solutions; see labs/README.md. */
 import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
+import { messageOf } from '@lockstep/files';
 import { withStoredRuns } from '@lockstep/grader';
 import { engine } from '@lockstep/runs';
 import { discoverLabs, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
@@ -42,12 +43,8 @@ async function main(): Promise<void> {
   if (command !== 'check' && command !== 'points') return edit(command, labFolder, rest);
   const labs = await discoverLabs(id);
   for (const lab of labs.filter((one) => one.id === id)) {
-    const trials = new Trials(withStoredRuns(engine, join(REPO_ROOT, '.lockstep', 'steps')), labs, lab);
-    try {
-      await (command === 'check' ? check : points)(trials, lab, rest, values);
-    } finally {
-      await trials.close();
-    }
+    await using trials = new Trials(withStoredRuns(engine, join(REPO_ROOT, '.lockstep', 'steps')), labs, lab);
+    await (command === 'check' ? check : points)(trials, lab, rest, values);
   }
   if (process.exitCode === undefined) throw new Error('These arguments leave nothing to check.');
 }
@@ -108,6 +105,6 @@ function show(subject: string, claims: readonly Claim[]): void {
 }
 
 await main().catch((error: unknown) => {
-  console.error(error instanceof Error ? error.message : error);
+  console.error(messageOf(error));
   process.exitCode = 2;
 });

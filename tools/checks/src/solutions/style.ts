@@ -2,7 +2,7 @@ import { copyWhole, writeWhole } from '@lockstep/files';
 import { solutionTypes, submissionCompilerOptions } from '@lockstep/cli/labs/submission-types';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { mkdtempDisposableSync, readdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { unpack } from './folders.ts';
@@ -33,41 +33,33 @@ const LINT = [
 /** Formats an unpacked solution, and throws if it has a syntax error. */
 export function format(folder: string): void {
   // The formatter skips whatever Git or our settings ignore, such as tmp. So it works on a copy.
-  const copy = mkdtempSync(join(tmpdir(), 'lockstep-steps-'));
-  try {
-    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
-      statSync(join(folder, path)).isFile(),
-    );
-    for (const path of paths) copyWhole(join(folder, path), join(copy, path), { isScratch: true });
-    const [problem] = problemsOf(copy, 'oxfmt/bin/oxfmt', FORMAT);
-    if (problem !== undefined) throw new Error(problem);
-    for (const path of paths) copyWhole(join(copy, path), join(folder, path));
-  } finally {
-    rmSync(copy, { recursive: true });
-  }
+  using copy = mkdtempDisposableSync(join(tmpdir(), 'lockstep-steps-'));
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    statSync(join(folder, path)).isFile(),
+  );
+  for (const path of paths) copyWhole(join(folder, path), join(copy.path, path), { isScratch: true });
+  const [problem] = problemsOf(copy.path, 'oxfmt/bin/oxfmt', FORMAT);
+  if (problem !== undefined) throw new Error(problem);
+  for (const path of paths) copyWhole(join(copy.path, path), join(folder, path));
 }
 
 /** Type-checks every step of these labs as a student's editor would, lints it and checks its format. */
 export function checkStyle(labFolders: readonly string[]): string[] {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-steps-'));
-  try {
-    for (const lab of labFolders) unpack(lab, join(folder, basename(lab)));
-    const api = join(folder, '.types');
-    for (const [name, text] of Object.entries(solutionTypes()))
-      writeWhole(join(api, name), text, { isScratch: true });
-    const settings = {
-      compilerOptions: submissionCompilerOptions(api),
-      include: ['**/*.ts', join(api, 'globals.d.ts')],
-    };
-    writeWhole(join(folder, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
-    return [
-      ...problemsOf(folder, 'typescript-native/bin/tsc', ['--pretty', 'false', '--checkers', '1']),
-      ...problemsOf(folder, 'oxlint/bin/oxlint', LINT),
-      ...problemsOf(folder, 'oxfmt/bin/oxfmt', ['--check', ...FORMAT]),
-    ];
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-steps-'));
+  for (const lab of labFolders) unpack(lab, join(folder.path, basename(lab)));
+  const api = join(folder.path, '.types');
+  for (const [name, text] of Object.entries(solutionTypes()))
+    writeWhole(join(api, name), text, { isScratch: true });
+  const settings = {
+    compilerOptions: submissionCompilerOptions(api),
+    include: ['**/*.ts', join(api, 'globals.d.ts')],
+  };
+  writeWhole(join(folder.path, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
+  return [
+    ...problemsOf(folder.path, 'typescript-native/bin/tsc', ['--pretty', 'false', '--checkers', '1']),
+    ...problemsOf(folder.path, 'oxlint/bin/oxlint', LINT),
+    ...problemsOf(folder.path, 'oxfmt/bin/oxfmt', ['--check', ...FORMAT]),
+  ];
 }
 
 function problemsOf(cwd: string, program: string, args: readonly string[]): string[] {

@@ -75,6 +75,10 @@ export class Trials {
     await this.#keeper.close();
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   /** Returns the run of a test with the seed at this index. */
   async run(files: Files, test: TestInfo, index: number): Promise<Row> {
     const loaded = await this.load(files);

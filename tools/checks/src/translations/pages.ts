@@ -121,7 +121,7 @@ function sectionsOf(path: string, pair: readonly string[], language?: string): S
     if (features === undefined) continue;
     void walkTokens([token], (inner) => {
       for (const [kind, item] of featuresOf(inner, (href) => targetOf(href, path, pair, language)))
-        features.set(kind, [...(features.get(kind) ?? []), item]);
+        features.getOrInsert(kind, []).push(item);
     });
   }
   return sections;
