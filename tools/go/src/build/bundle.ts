@@ -144,7 +144,7 @@ function bundleOf(
   const sources = [...files.keys()].filter(
     (path) => path.endsWith('.go') && compiled.has(`solution/${path}`),
   );
-  const blanks = blanksIn(new Map([...files].filter(([path]) => sources.includes(path))));
+  const blanks = blanksIn(new Map(files.entries().filter(([path]) => sources.includes(path))));
   const data = JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }), files: supply });
   const js = `${header()}var __lockstepExports = ${data};`;
   const isUsed = inPackagesOf(compiled);

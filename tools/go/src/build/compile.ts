@@ -7,7 +7,7 @@ import {
 } from '@lockstep/test-harness/programs';
 import { MissingCompiler, osWalls } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FLAGS, Unbuildable, Unsupported } from '../source/workspace.ts';
@@ -80,24 +80,20 @@ async function compileNow(
   go: Toolchain,
   limits: Limits,
 ): Promise<Buffer | string> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
-  try {
-    keepForChildren(folder);
-    const [code, out, cache] = [join(folder, 'code'), join(folder, 'out'), buildCache()];
-    writeFiles(code, workspace);
-    const program = join(go.root, 'bin', GO);
-    const target = join(out, 'solution.wasm');
-    const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', LINKER_FLAGS, '-o', target];
-    if (workspace.has(OVERLAY)) flags.push('-overlay', OVERLAY);
-    flags.push(...(workspace.get(FLAGS)?.match(/.+/g) ?? []));
-    const env = environment(go, out, cache);
-    const needs = { ...limits, script: program, reads: [go.root, code], writes: [out, cache], env };
-    const { command, args } = sandboxedCompiler([program, 'build', '-C', code, ...flags, '.'], needs);
-    const { isOk, output } = await run(command, args, env);
-    return isOk ? readFileSync(target) : output;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-go-'));
+  keepForChildren(folder.path);
+  const [code, out, cache] = [join(folder.path, 'code'), join(folder.path, 'out'), buildCache()];
+  writeFiles(code, workspace);
+  const program = join(go.root, 'bin', GO);
+  const target = join(out, 'solution.wasm');
+  const flags = ['-buildmode=c-shared', '-trimpath', '-buildvcs=false', LINKER_FLAGS, '-o', target];
+  if (workspace.has(OVERLAY)) flags.push('-overlay', OVERLAY);
+  flags.push(...(workspace.get(FLAGS)?.match(/.+/g) ?? []));
+  const env = environment(go, out, cache);
+  const needs = { ...limits, script: program, reads: [go.root, code], writes: [out, cache], env };
+  const { command, args } = sandboxedCompiler([program, 'build', '-C', code, ...flags, '.'], needs);
+  const { isOk, output } = await run(command, args, env);
+  return isOk ? readFileSync(target) : output;
 }
 
 /** Returns the folder of Go's cache. In bubblewrap, root can't write to a cache that the other user has filled. */

@@ -1,7 +1,14 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import { isUtf8 } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, posix, sep } from 'node:path';
 import { COURSE_PACKAGE } from '../source/course-files.ts';
@@ -30,43 +37,39 @@ export function withCachedModules(sources: Sources, go: Toolchain): Sources {
   const hasReplacements = manifests.some(([, text]) => replacementsIn(text).length > 0);
   if (!(isNeeded || hasReplacements) || manifests.length === 0) return sources;
   const [all, unread] = [new Map(files), new Map(sources.unread)];
-  const temporary = mkdtempSync(join(tmpdir(), 'lockstep-go-'));
-  try {
-    const [copy, empty] = [join(temporary, 'copy'), join(temporary, 'empty')];
-    writeFiles(copy, files);
-    writeFiles(empty, [['go.mod', '']]);
-    for (const [manifest, text] of manifests) {
-      const folder = posix.dirname(manifest);
-      const moved = new Map<string, string>();
-      const confined = text.replace(REPLACEMENT, (target) => {
-        const path = target.replaceAll('"', '');
-        if (!path.startsWith('.')) return JSON.stringify(empty);
-        if (files.has(posix.join(folder, path, 'go.mod'))) return target;
-        const place = inRepository(sources.root, posix.join(folder, path));
-        if (place !== undefined) moved.set(place, path);
-        return JSON.stringify(place ?? empty);
-      });
-      // The build doesn't insist on a newer Go either.
-      const usable = confined.replace(/^go 1\.(\d+)\S*/m, (line, minor) =>
-        Number(minor) < go.minor ? line : `go 1.${go.minor}.0`,
-      );
-      writeFiles(copy, [[manifest, usable]]);
-      const binaries: string[] = [];
-      const texts = vendor(join(copy, folder), go, temporary, binaries);
-      for (const [name, contents] of texts) {
-        const path = posix.join(folder, 'vendor', name);
-        const isOwn = files.has(path) || (isCompiled(path) && filesIn(files, posix.dirname(path)).length > 0);
-        // Go copies all files beside a package, and a student's own may be private.
-        if (isOwn || (moved.size > 0 && !isCompiled(name) && name !== 'modules.txt')) continue;
-        all.set(path, name === 'modules.txt' ? withOwnPaths(contents, moved) : contents);
-        const reason = whyRefused(name, texts, binaries);
-        if (reason !== undefined) unread.set(path, reason);
-      }
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'lockstep-go-'));
+  const [copy, empty] = [join(temporary.path, 'copy'), join(temporary.path, 'empty')];
+  writeFiles(copy, files);
+  writeFiles(empty, [['go.mod', '']]);
+  for (const [manifest, text] of manifests) {
+    const folder = posix.dirname(manifest);
+    const moved = new Map<string, string>();
+    const confined = text.replace(REPLACEMENT, (target) => {
+      const path = target.replaceAll('"', '');
+      if (!path.startsWith('.')) return JSON.stringify(empty);
+      if (files.has(posix.join(folder, path, 'go.mod'))) return target;
+      const place = inRepository(sources.root, posix.join(folder, path));
+      if (place !== undefined) moved.set(place, path);
+      return JSON.stringify(place ?? empty);
+    });
+    // The build doesn't insist on a newer Go either.
+    const usable = confined.replace(/^go 1\.(\d+)\S*/m, (line, minor) =>
+      Number(minor) < go.minor ? line : `go 1.${go.minor}.0`,
+    );
+    writeFiles(copy, [[manifest, usable]]);
+    const binaries: string[] = [];
+    const texts = vendor(join(copy, folder), go, temporary.path, binaries);
+    for (const [name, contents] of texts) {
+      const path = posix.join(folder, 'vendor', name);
+      const isOwn = files.has(path) || (isCompiled(path) && filesIn(files, posix.dirname(path)).length > 0);
+      // Go copies all files beside a package, and a student's own may be private.
+      if (isOwn || (moved.size > 0 && !isCompiled(name) && name !== 'modules.txt')) continue;
+      all.set(path, name === 'modules.txt' ? withOwnPaths(contents, moved) : contents);
+      const reason = whyRefused(name, texts, binaries);
+      if (reason !== undefined) unread.set(path, reason);
     }
-    return { ...sources, files: all, unread };
-  } finally {
-    rmSync(temporary, { recursive: true, force: true });
   }
+  return { ...sources, files: all, unread };
 }
 
 /**

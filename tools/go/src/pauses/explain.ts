@@ -45,11 +45,7 @@ export function namingPauses<Driver, Script, Seen extends Observation>(
 /** Both we and the simulator ask the lab's explainers, and they can be slow. */
 function oncePerRun(explainer: Explainer<never>): Explainer<never> {
   const cache = new WeakMap<object, Finding[]>();
-  return (run) => {
-    const findings = cache.get(run) ?? [...explainer(run)];
-    cache.set(run, findings);
-    return findings;
-  };
+  return (run) => cache.getOrInsertComputed(run, () => [...explainer(run)]);
 }
 
 function explainPauses(
@@ -94,7 +90,7 @@ function suspectsAmong({ violation, lines, endMs }: FailedRun, pauses: readonly 
   // Many pauses share a stack, so we read the source once for each.
   const sections = new Sections(lines?.files ?? []);
   const stacks = new Set(overtaken.map(({ stack }) => stack));
-  const midWork = new Set([...stacks].filter((stack) => sections.locksAgain(stack)));
+  const midWork = new Set(stacks.values().filter((stack) => sections.locksAgain(stack)));
   return overtaken.filter(({ stack }) => midWork.has(stack));
 }
 

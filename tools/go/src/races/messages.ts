@@ -70,10 +70,9 @@ export class MessageOrder {
   }
 
   sending(id: number, key: string): void {
-    const exchange = this.#run.exchanges.get(key) ?? { key, callers: 0, request: START, reply: START };
+    const exchange = this.#run.exchanges.getOrInsert(key, { key, callers: 0, request: START, reply: START });
     exchange.callers++;
     exchange.request = join(exchange.request, taken(this.#unsent, id) ?? this.#run.times.releaseAll());
-    this.#run.exchanges.set(key, exchange);
     this.#calls.set(id, exchange);
   }
 

@@ -32,8 +32,7 @@ export class GlobalMaps {
   meets(access: MapAccess, mayPause: boolean): boolean {
     if (this.#overlapped(access) !== undefined) return true;
     if (!access.isWrite) return false;
-    const writers = (this.#writers.get(access.map) ?? new Set()).add(access.boot);
-    this.#writers.set(access.map, writers);
+    const writers = this.#writers.getOrInsertComputed(access.map, () => new Set()).add(access.boot);
     return mayPause && writers.size > 1;
   }
 

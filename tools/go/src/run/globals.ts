@@ -134,9 +134,7 @@ class BootGlobals implements GlobalHooks {
     else {
       const initial = Buffer.from(memory().subarray(at, at + size));
       if (kind === 'lock pointer') this.#lockPointers.push(at);
-      const parts = this.#watched.get(name) ?? [];
-      parts.push({ at, initial });
-      this.#watched.set(name, parts);
+      this.#watched.getOrInsert(name, []).push({ at, initial });
     }
   }
 
@@ -229,8 +227,7 @@ class BootGlobals implements GlobalHooks {
     const index = this.#counts.get(name) ?? 0;
     this.#counts.set(name, index + 1);
     const key = `${name} ${index}`;
-    const cell = this.#cells.get(key) ?? { value: memory.readInt32LE(at) };
-    this.#cells.set(key, cell);
+    const cell = this.#cells.getOrInsert(key, { value: memory.readInt32LE(at) });
     this.#words.push({ at, cell });
     memory.writeInt32LE(cell.value, at);
   }

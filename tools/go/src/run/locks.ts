@@ -61,7 +61,7 @@ export class Locks {
         this.#writers.set(lock, here());
         break;
       case EVENT.rLocked:
-        this.#readers.set(lock, [...(this.#readers.get(lock) ?? []), here()]);
+        this.#readers.getOrInsert(lock, []).push(here());
         break;
       case EVENT.unlocks:
         this.#writers.delete(lock);

@@ -52,8 +52,7 @@ export class Polls {
     const isPoll = (on === 'sleep' ? !isPause : hasTimer) && this.#step.nowMs - fromMs < SHORT_MS;
     if (!isPoll && on !== 'loop') return;
     const place = `${stack[0]?.file}:${stack[0]?.line}`;
-    const tally = this.#tallies.get(place) ?? { count: 0, fromMs };
-    this.#tallies.set(place, tally);
+    const tally = this.#tallies.getOrInsert(place, { count: 0, fromMs });
     if (++tally.count !== POLLS) return;
     const values = { node: this.#node, place, count: POLLS, time: formatMs(this.#step.nowMs - tally.fromMs) };
     this.#report(say(isPoll ? 'polls' : 'spins', values), { subject: place, isAdvice: true });

@@ -87,9 +87,9 @@ export class GoServer {
   readonly openCalls = new Set<number>();
   /** When its Raft last sent an RPC, by the server's clock. */
   latestRaftCallMs = -Infinity;
-  #onBooted: (() => void) | undefined;
+  readonly #boot = Promise.withResolvers<void>();
   /** Resolves once the solution's constructor has returned. */
-  readonly booted = new Promise<void>((resolve) => (this.#onBooted = resolve));
+  readonly booted = this.#boot.promise;
   readonly #host: Host;
   readonly #servers: readonly NodeId[];
   readonly #listener: Listener;
@@ -233,7 +233,7 @@ export class GoServer {
       case 'booted':
         this.hasBooted = true;
         for (const [host, service] of this.#services) host.serve(service);
-        return this.#onBooted?.();
+        return this.#boot.resolve();
       default:
         if (output.kind === 'status') this.status = { term: output.term, isLeader: output.isLeader };
         return this.#listener.output?.(output);
@@ -277,8 +277,7 @@ export class GoServer {
     shared.handlers.set(method, signature);
     shared.handlersOn.set(id, new Map(shared.handlersOn.get(id)).set(method, signature));
     const host = this.#hostFor(method);
-    const service = this.#services.get(host) ?? {};
-    this.#services.set(host, service);
+    const service = this.#services.getOrInsert(host, {});
     service[withoutService(method)] = (args) =>
       new Promise((resolve) => {
         const returned = this.#listener.recording.code?.handler();

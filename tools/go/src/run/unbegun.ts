@@ -14,7 +14,7 @@ const NEED_SNAPSHOTS = ['bytes of Raft state on disk', 'log size', 'snapshot kep
  * @param test the lab's first test of snapshots.
  */
 export function withoutSnapshots(run: GoRun, { violation }: EndedRun, test: string): Unbegun | false {
-  const hasSaved = run.hasCompacted ?? [...run.servers.values()].some(({ saved }) => saved.snapshot !== '');
+  const hasSaved = run.hasCompacted ?? run.servers.values().some(({ saved }) => saved.snapshot !== '');
   return (
     NEED_SNAPSHOTS.includes(violation.property) && !hasSaved && { sentence: say('no snapshots', {}), test }
   );

@@ -169,7 +169,7 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promis
     await eventually(world, () => look.hasReturned() || !world.isUp(node) || run.failure, LOOK_MS);
   }
   // A restart ends any backlog of calls that the faults have caused. Code that saves nothing isn't ready for one.
-  const hasSaved = [...run.servers.values()].some(({ saved }) => saved.state !== '');
+  const hasSaved = run.servers.values().some(({ saved }) => saved.state !== '');
   for (const node of world.nodes) if (hasSaved && world.isUp(node)) world.crash(node);
   for (const node of world.nodes) world.restart(node);
 }

@@ -10,11 +10,10 @@ export function assignmentOf(lab: string, files: Files): Files | undefined {
   const parents = packagesWith(files, /^package (?:raft|mr)\b/m).map((folder) => posix.dirname(folder));
   // One copy may lie inside another, so a file belongs to the deepest.
   const roots = [...new Set(parents)].filter((root) => root !== '.').sort((a, b) => b.length - a.length);
-  const copies = new Map<string | undefined, Map<string, string>>();
-  for (const [path, text] of files) {
-    const root = roots.find((one) => path.startsWith(`${one}/`));
-    copies.set(root, (copies.get(root) ?? new Map<string, string>()).set(path, text));
-  }
-  const [only, ...others] = [...copies.values()].filter((copy) => hasBegun(lab, copy));
+  const copies = Map.groupBy(files, ([path]) => roots.find((root) => path.startsWith(`${root}/`)));
+  const [only, ...others] = copies
+    .values()
+    .map((copy) => new Map(copy))
+    .filter((copy) => hasBegun(lab, copy));
   return others.length === 0 ? only : undefined;
 }

@@ -40,7 +40,7 @@ export function doubtAbout(errors: string, files: Files): string | undefined {
     );
   if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors))
     return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
-  const isWhole = [...files.keys()].some((one) => posix.basename(one) === 'go.mod');
+  const isWhole = files.keys().some((one) => posix.basename(one) === 'go.mod');
   return !isWhole && (OF_SKELETON.test(errors) || errors.includes('-lang was set to'))
     ? "The code may need files of the course that weren't handed in."
     : undefined;

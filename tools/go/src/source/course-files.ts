@@ -48,7 +48,7 @@ export function describeChanges(files: Files, known = COURSE_DIGESTS): string[] 
 
 /** Returns the files that the student wrote for a lab: its package, and the packages that it imports. */
 export function ownFiles(files: Files, solution: Solution): Map<string, string> {
-  const all = [...new Set([...files.keys()].map((path) => posix.dirname(path)))];
+  const all = [...new Set(files.keys().map((path) => posix.dirname(path)))];
   const candidates = all.filter(
     (folder) => !COURSE_PACKAGE.test(folder) && !solution.packages.includes(folder),
   );

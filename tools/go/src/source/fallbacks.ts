@@ -35,7 +35,7 @@ export function excludedFile(errors: string, files: Files): string | undefined {
   const place = /(\S+): build constraints exclude all Go files/.exec(errors)?.[1];
   if (place === undefined) return undefined;
   const wanted = place.replace(/^solution\//, '');
-  return [...files.keys()].find(
-    (path) => path.endsWith('.go') && posix.dirname(placeOf(path)) === `solution/${wanted}`,
-  );
+  return files
+    .keys()
+    .find((path) => path.endsWith('.go') && posix.dirname(placeOf(path)) === `solution/${wanted}`);
 }

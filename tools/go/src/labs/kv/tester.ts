@@ -7,7 +7,7 @@ export function addTester(bench: Workbench, files: Files, folder: string, more =
   const texts = ownTexts(files, folder);
   const place = bench.placeOf(folder);
   const clause = /^package (?!main\b)\w+/m.exec(texts.join('\n'))?.[0];
-  if (clause === undefined || ![...bench.files.keys()].some((path) => posix.dirname(path) === place)) return;
+  if (clause === undefined || !bench.files.keys().some((path) => posix.dirname(path) === place)) return;
   const declared = declaredNames(
     filesIn(bench.files, place).flatMap(([path, text]) => (path.endsWith('/lockstep_tester.go') ? [] : text)),
   );

@@ -54,7 +54,7 @@ export function crashesInEveryTask(draw: Draw): Faults {
   return (worker, { kind, subject }) => {
     if ((kind === 'Map' || kind === 'Reduce') && !seen.has(subject)) {
       seen.add(subject);
-      if (!doomed.has(worker)) doomed.set(worker, draw.pick([kind, 'create', 'write', 'rename', 'call']));
+      doomed.getOrInsertComputed(worker, () => draw.pick([kind, 'create', 'write', 'rename', 'call']));
     }
     return doomed.has(worker) && (kind === 'call' || kind === doomed.get(worker)) ? CRASH : undefined;
   };

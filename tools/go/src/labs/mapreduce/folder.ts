@@ -44,7 +44,7 @@ export class Folder {
       this.inputs.set(input, text);
       this.files.write(this.files.create(posix.join(this.path, input), 'file'), 0, Buffer.from(text));
       for (const [key, value] of application.map(input, text))
-        this.groups.set(key, [...(this.groups.get(key) ?? []), { value, input }]);
+        this.groups.getOrInsert(key, []).push({ value, input });
     }
     addOwnFiles(this.files);
     for (const [key, group] of this.groups)

@@ -141,7 +141,7 @@ export class RaftPeer implements Raft {
     if (!this.#hasOpaqueSnapshot) return;
     this.#hasOpaqueSnapshot = false;
     const { snapshots } = this.#setup.run;
-    const text = snapshots.get(Math.max(...[...snapshots.keys()].filter((taken) => taken < index)));
+    const text = snapshots.get(Math.max(...snapshots.keys().filter((taken) => taken < index)));
     if (text !== undefined) this.#restore(undefined, text);
   }
 
@@ -177,7 +177,7 @@ export class RaftPeer implements Raft {
    */
   #applyCommand(message: ApplyMessage): void {
     const { run, host, hasSnapshots } = this.#setup;
-    const known = run.applied.get(host.id) ?? new Map<number, ApplyMessage>();
+    const known = run.applied.getOrInsertComputed(host.id, () => new Map());
     const mayResume = !this.#hasApplied && !(hasSnapshots && run.year.readsStoredSnapshot);
     for (let index = this.#lastApplied + 1; mayResume && index < message.index; index++) {
       const earlier = known.get(index);
@@ -185,7 +185,7 @@ export class RaftPeer implements Raft {
       this.#queue(earlier);
     }
     this.#hasApplied = true;
-    run.applied.set(host.id, known.set(message.index, message));
+    known.set(message.index, message);
     this.#queue(message);
   }
 

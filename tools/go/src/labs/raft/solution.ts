@@ -44,7 +44,7 @@ function raftsFor(files: Files, lab: keyof typeof STORES): readonly string[] {
   const stores = STORES[lab].flatMap((name) => packagesWith(files, new RegExp(`^package ${name}\\b`, 'm')));
   const imported = [...importedFolders(files, stores)].filter((folder) => all.includes(folder));
   const usual = usualFolders(imported.length > 0 ? imported : all, /^(?:raft1?|\.)$/);
-  const hasMovedOn = hasBegun(lab, new Map([...files].filter(([path]) => IN_NEW_FOLDER.test(path))));
+  const hasMovedOn = hasBegun(lab, new Map(files.entries().filter(([path]) => IN_NEW_FOLDER.test(path))));
   return usual.filter((folder) => !(hasMovedOn && usual.includes(`${folder}1`)));
 }
 

@@ -156,13 +156,13 @@ export class Cluster {
     const { world, run } = this;
     const { isBlank } = this.client(node);
     const groups = [...isBlank].filter(([gid]) => gid !== CONFIGURATIONS).map(([, blank]) => blank);
-    if (isBlank.get(CONFIGURATIONS) === true && [...run.configs.keys()].every((number) => number === 0))
+    if (isBlank.get(CONFIGURATIONS) === true && run.configs.keys().every((number) => number === 0))
       world.fail(
         broken('not implemented/handlers', { servers: this.servers(CONFIGURATIONS) }, NOT_IMPLEMENTED),
       );
     if (groups.length > 0 && !groups.includes(false) && run.answers === 0)
       world.fail(broken('not implemented/groups', {}, NOT_IMPLEMENTED));
-    const isSilent = [...run.started].every((one) => world.counters(one, 'raft').calls === 0);
+    const isSilent = run.started.values().every((one) => world.counters(one, 'raft').calls === 0);
     if (isSilent && world.now > SKELETON_MS && run.started.size > 1)
       world.fail(GO.broken('not implemented/silent', {}, NOT_IMPLEMENTED));
   }
