@@ -42,11 +42,7 @@ export function partitionsOf<Input, Output>(
     const names = touched[index] ?? '';
     const first = typeof names === 'string' ? names : (names[0] ?? '');
     const name = groups.get(first) ?? first;
-    let partition = partitions.get(name);
-    if (partition === undefined) {
-      partition = { name, operations: [], indexes: [] };
-      partitions.set(name, partition);
-    }
+    const partition = partitions.getOrInsertComputed(name, () => ({ name, operations: [], indexes: [] }));
     partition.operations.push(operation);
     partition.indexes.push(index);
   }
@@ -67,11 +63,7 @@ function joined(lists: readonly (readonly string[])[]): ReadonlyMap<string, stri
     }
   }
   const titles = new Map<string[], string>();
-  return new Map(
-    [...groups].map(([name, members]) => {
-      const title = titles.get(members) ?? members.join(', ');
-      titles.set(members, title);
-      return [name, title];
-    }),
-  );
+  const titleOf = (members: string[]): string =>
+    titles.getOrInsertComputed(members, () => members.join(', '));
+  return new Map(groups.entries().map(([name, members]) => [name, titleOf(members)]));
 }

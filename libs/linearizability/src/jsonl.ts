@@ -276,10 +276,7 @@ export class HistoryReader {
   }
 
   #share(text: string): string {
-    const known = this.#shared.get(text);
-    if (known !== undefined) return known;
-    this.#shared.set(text, text);
-    return text;
+    return this.#shared.getOrInsert(text, text);
   }
 
   #complaint(reason: string): MalformedLine {

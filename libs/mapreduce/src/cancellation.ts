@@ -2,13 +2,12 @@ import { Abandoned } from './errors.ts';
 
 /** Signals to an attempt that its result is no longer needed. */
 export class Cancellation {
+  readonly #outcome = Promise.withResolvers<never>();
   /** Rejects with `Abandoned` when the attempt is abandoned. It never resolves. */
-  readonly cancelled: Promise<never>;
+  readonly cancelled = this.#outcome.promise;
   #isCancelled = false;
-  #reject: (error: Error) => void = () => {};
 
   constructor() {
-    this.cancelled = new Promise((_, reject) => (this.#reject = reject));
     // It may reject while no code awaits it, and an unhandled rejection would crash the worker.
     this.cancelled.catch(() => {});
   }
@@ -19,7 +18,7 @@ export class Cancellation {
 
   cancel(): void {
     this.#isCancelled = true;
-    this.#reject(new Abandoned('the attempt is not wanted any more'));
+    this.#outcome.reject(new Abandoned('the attempt is not wanted any more'));
   }
 
   /** @throws {@link Abandoned} if the attempt has been abandoned. */

@@ -104,7 +104,7 @@ export class Worker implements MapReduceWorker {
   async #execute(assignment: MapAssignment | ReduceAssignment): Promise<Report> {
     const { kind: phase, task, attempt } = assignment;
     const cancellation = new Cancellation();
-    const stopHeartbeats = this.#startHeartbeats(assignment, cancellation);
+    using _heartbeats = this.#startHeartbeats(assignment, cancellation);
     try {
       // Don't let an application that hangs block this worker forever.
       return await Promise.race([this.#attempt(assignment, cancellation), cancellation.cancelled]);
@@ -125,8 +125,6 @@ export class Worker implements MapReduceWorker {
         await this.#host.clock.sleep(RETRY_MS);
       }
       return { kind: 'abandoned', phase, task, attempt };
-    } finally {
-      stopHeartbeats();
     }
   }
 
@@ -148,10 +146,10 @@ export class Worker implements MapReduceWorker {
   }
 
   /**
-   * Sends heartbeats during an attempt, and cancels the attempt if the coordinator says so (paper §3.3). Returns a
-   * function that stops the heartbeats.
+   * Sends heartbeats during an attempt, and cancels the attempt if the coordinator says so (paper §3.3). Disposing of
+   * the result stops the heartbeats.
    */
-  #startHeartbeats(assignment: MapAssignment | ReduceAssignment, cancellation: Cancellation): () => void {
+  #startHeartbeats(assignment: MapAssignment | ReduceAssignment, cancellation: Cancellation): Disposable {
     const { kind: phase, task, attempt } = assignment;
     let isOver = false;
     const beat = async (): Promise<void> => {
@@ -169,8 +167,10 @@ export class Worker implements MapReduceWorker {
       }
     };
     void beat();
-    return () => {
-      isOver = true;
+    return {
+      [Symbol.dispose]() {
+        isOver = true;
+      },
     };
   }
 }

@@ -79,7 +79,7 @@ export class Preparation implements Candidacy {
     }
     const found = new Map<number, Accepted[]>();
     for (const [instance, accepted] of promises.flatMap((promise) => promise.accepted)) {
-      found.set(instance, [...(found.get(instance) ?? []), accepted]);
+      found.getOrInsert(instance, []).push(accepted);
     }
     const last = lastOf(found.keys(), 0);
     for (let instance = this.#events.committedPlace.position + 1; instance <= last; instance++) {

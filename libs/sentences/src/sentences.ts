@@ -95,12 +95,9 @@ const known = new Map<Words, readonly string[]>();
 
 /** Splits a template into text, placeholder name, separator, text, and so on. */
 function partsOf(words: Words): readonly string[] {
-  let parts = known.get(words);
-  if (parts === undefined) {
-    parts = (typeof words === 'string' ? words : words.join('')).split(/\{(\w+)([^{}]*)\}/);
-    known.set(words, parts);
-  }
-  return parts;
+  return known.getOrInsertComputed(words, () =>
+    (typeof words === 'string' ? words : words.join('')).split(/\{(\w+)([^{}]*)\}/),
+  );
 }
 
 function isSeveral(value: Value): value is readonly Value[] {

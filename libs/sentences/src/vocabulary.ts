@@ -15,16 +15,20 @@ const patterns = new WeakMap<Replacements, RegExp>();
 
 /** Matches a key as a whole word, or else a placeholder, whose name must not change. */
 function patternOf(replacements: Replacements): RegExp {
-  let pattern = patterns.get(replacements);
-  if (pattern === undefined) {
+  return patterns.getOrInsertComputed(replacements, () => {
     const keys = Object.keys(replacements)
       .toSorted((a, b) => b.length - a.length)
       .flatMap((key) => [key, capitalized(key)])
-      .map((key) => key.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/^(?=\w)|(?<=\w)$/g, '\\b'));
-    pattern = new RegExp([...keys, '\\{[^{}]*\\}'].join('|'), 'g');
-    patterns.set(replacements, pattern);
-  }
-  return pattern;
+      .map(asWholeWord);
+    return new RegExp([...keys, '\\{[^{}]*\\}'].join('|'), 'g');
+  });
+}
+
+/** Only an end that is a letter or a digit has a word boundary. Chinese has none. */
+function asWholeWord(key: string): string {
+  const before = /^\w/.test(key) ? '\\b' : '';
+  const after = /\w$/.test(key) ? '\\b' : '';
+  return before + RegExp.escape(key) + after;
 }
 
 function capitalized(text: string): string {

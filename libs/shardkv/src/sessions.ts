@@ -35,10 +35,6 @@ export class Sessions<Result> {
   }
 
   #session(clerk: string): Session<Result> {
-    const found = this.#sessions.get(clerk);
-    if (found !== undefined) return found;
-    const session = new Session<Result>();
-    this.#sessions.set(clerk, session);
-    return session;
+    return this.#sessions.getOrInsertComputed(clerk, () => new Session<Result>());
   }
 }

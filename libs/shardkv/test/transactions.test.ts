@@ -171,8 +171,7 @@ class World {
   #deliver({ to, command }: Message): void {
     const outcome = this.groups.get(to)?.apply(structuredClone<Command>(command));
     if (command.kind !== 'prepare' || outcome?.kind !== 'votes') return;
-    const votes = this.votes.get(nameOf(command.id)) ?? new Map<number, Vote>();
-    this.votes.set(nameOf(command.id), votes);
+    const votes = this.votes.getOrInsertComputed(nameOf(command.id), () => new Map());
     for (const [i, vote] of outcome.votes.entries()) votes.set(command.parts[i]?.shard ?? -1, vote);
   }
 
@@ -244,7 +243,7 @@ function pick<Thing>(things: readonly Thing[], choice: number, use: (thing: Thin
  * Returns true if one must precede the other, because it read an older version or the one that the other replaced.
  */
 function precedes(one: Outcome, other: Outcome): boolean {
-  return [...one.versions].some(([key, version]) => {
+  return one.versions.entries().some(([key, version]) => {
     const later = other.versions.get(key);
     if (later === undefined) return false;
     return version < later || (version === later && other.isWrite && !one.isWrite);

@@ -1,8 +1,5 @@
 import { IMAGES } from './images.generated.ts';
 
-// Browsers and Node both provide `atob`, but a hidden suite's compiler settings don't load their types.
-declare function atob(text: string): string;
-
 /**
  * The built-in guest programs.
  *
@@ -23,12 +20,7 @@ const decoded = new Map<GuestName, Uint8Array>();
 
 /** Returns a guest's executable for {@link MachineOptions.image}. Every guest fits in the default memory size. */
 export function guestImage(name: GuestName): Uint8Array {
-  const known = decoded.get(name);
-  if (known !== undefined) return known.slice();
-  const text = atob(IMAGES[name]);
-  const image = Uint8Array.from({ length: text.length }, (_, i) => text.charCodeAt(i));
-  decoded.set(name, image);
-  return image.slice();
+  return decoded.getOrInsertComputed(name, () => Uint8Array.fromBase64(IMAGES[name])).slice();
 }
 
 /** Returns true if there is a guest with this name. */

@@ -53,9 +53,7 @@ class Growth<State, Input, Output> {
     for (const [index, operation] of operations.entries()) {
       if (isObserver(this.#model, operation)) continue;
       const kind = plainText(operation.input) ?? Symbol('equal to nothing else');
-      const indexes = this.#kinds.get(kind) ?? [];
-      indexes.push(index);
-      this.#kinds.set(kind, indexes);
+      this.#kinds.getOrInsert(kind, []).push(index);
     }
     const call = operations[seed]?.call ?? 0;
     this.#before = returnOrder(operations).filter((index) => {

@@ -51,7 +51,7 @@ export function firstSkew<State, Input, Output>(
   for (const write of operations) {
     if (typeof write.output !== 'number') continue;
     for (const [key, version] of model.versions?.(write.input, write.output).seen ?? [])
-      made.set(key, [...(made.get(key) ?? []), { version, write }]);
+      made.getOrInsert(key, []).push({ version, write });
   }
   /** Finds a write that created a later version of this key. It picks the earliest to return. */
   const successor = ([key, version]: Seen): Operation<Input, Output> | undefined =>

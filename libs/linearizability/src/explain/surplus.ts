@@ -80,9 +80,9 @@ export function firstSurplus<State, Input, Output>(
     if (witness?.ret === undefined) continue;
     for (let next = calls[called]; next !== undefined && next.call <= witness.ret; next = calls[++called]) {
       const { writes } = versions(next.input, next.ret === undefined ? undefined : next.output);
-      for (const key of writes) addTo(writesOf, key, next);
+      for (const key of writes) writesOf.getOrInsert(key, []).push(next);
       if (writes.length > 0) continue;
-      for (const key of versions(next.input, undefined).writes) addTo(refused, key, next);
+      for (const key of versions(next.input, undefined).writes) refused.getOrInsert(key, []).push(next);
     }
     for (const [key, version] of versions(witness.input, witness.output).seen) {
       const writes = writesOf.get(key) ?? [];
@@ -100,10 +100,4 @@ export function firstSurplus<State, Input, Output>(
     }
   }
   return undefined;
-}
-
-function addTo<Item>(lists: Map<string, Item[]>, key: string, item: Item): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
 }

@@ -81,9 +81,7 @@ class CounterRun {
       this.order.push(index);
       return;
     }
-    const waiting = this.#waiting.get(count) ?? [];
-    waiting.push(index);
-    this.#waiting.set(count, waiting);
+    this.#waiting.getOrInsert(count, []).push(index);
   }
 
   /** Makes an operation take effect by its return. Returns false if that is impossible. */

@@ -184,5 +184,5 @@ export class Decoder {
 }
 
 function lengthsOf(written: ReadonlyMap<string, number>): number[] {
-  return [...new Set([...written.keys()].map((value) => value.length))];
+  return [...new Set(written.keys().map((value) => value.length))];
 }

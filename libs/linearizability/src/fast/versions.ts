@@ -59,9 +59,7 @@ function emptyLevel(): Level {
 }
 
 function levelOf(levels: Map<number, Level>, version: number): Level {
-  const level = levels.get(version) ?? emptyLevel();
-  levels.set(version, level);
-  return level;
+  return levels.getOrInsertComputed(version, emptyLevel);
 }
 
 /** Records what one operation reveals about the versions. */

@@ -48,7 +48,7 @@ export function mutexConflict(
   const unmatched = new Map<Some['client'], number>();
   for (const { client } of unlocks) unmatched.set(client, (unmatched.get(client) ?? 0) + 1);
   const held = acquisitions.filter(({ client }) => !takeOne(unmatched, client));
-  const byOthers = [...unmatched.values()].reduce((sum, count) => sum + count, 0);
+  const byOthers = unmatched.values().reduce((sum, count) => sum + count, 0);
   return conflictWith('two holders', held.slice(byOthers).at(-1));
 }
 

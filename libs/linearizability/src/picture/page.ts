@@ -95,8 +95,7 @@ function lanesOf(bars: readonly Bar[]): { readonly name: string; readonly bars: 
   const clients = new Map<string, { until: number; readonly bars: Bar[] }[]>();
   for (const bar of bars) {
     const { client, call, ret } = bar.operation;
-    const lanes = clients.get(String(client)) ?? [];
-    clients.set(String(client), lanes);
+    const lanes = clients.getOrInsert(String(client), []);
     let lane = lanes.find(({ until }) => until <= call);
     if (lane === undefined) lanes.push((lane = { until: call, bars: [] }));
     // A client moves on after an operation that never returned, so its lane can be reused.

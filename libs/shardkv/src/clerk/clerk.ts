@@ -108,10 +108,6 @@ class Clerk implements ShardClerk {
   }
 
   #numbersOf(shard: number): SequenceWindow {
-    const known = this.#numbers.get(shard);
-    if (known !== undefined) return known;
-    const numbers = new SequenceWindow();
-    this.#numbers.set(shard, numbers);
-    return numbers;
+    return this.#numbers.getOrInsertComputed(shard, () => new SequenceWindow());
   }
 }

@@ -31,8 +31,7 @@ export class RetryLimiter {
   /** Returns true if a call about this shard may go out now. Otherwise the caller must wait for its {@link turn}. */
   admits(shard: number): boolean {
     const now = this.#clock.now();
-    const since = this.#since.get(shard) ?? now;
-    this.#since.set(shard, since);
+    const since = this.#since.getOrInsert(shard, now);
     if (now - since < STALLED_MS) return true;
     // The bucket holds `BURST` tokens, and regains one per interval. Calls that are already waiting go first.
     const msUntilFull = this.#fullAt - now;
@@ -45,9 +44,7 @@ export class RetryLimiter {
   /** Resolves when the caller may make one call about this shard. */
   turn(shard: number): Promise<void> {
     return new Promise((resolve) => {
-      const queue = this.#queues.get(shard) ?? [];
-      queue.push(resolve);
-      this.#queues.set(shard, queue);
+      this.#queues.getOrInsert(shard, []).push(resolve);
       if (!this.#isServing) void this.#serve();
     });
   }

@@ -107,11 +107,7 @@ export class Participant {
   }
 
   #filter(coordinator: number): AttemptFilter {
-    const known = this.#filters.get(coordinator);
-    if (known !== undefined) return known;
-    const filter = new AttemptFilter();
-    this.#filters.set(coordinator, filter);
-    return filter;
+    return this.#filters.getOrInsertComputed(coordinator, () => new AttemptFilter());
   }
 }
 

@@ -7,9 +7,7 @@ export function partsOf(reads: readonly string[], writes: readonly ShardWrite[])
   const parts = new Map<number, { shard: number; reads: string[]; writes: ShardWrite[] }>();
   const part = (key: string) => {
     const shard = shardOf(key);
-    const known = parts.get(shard) ?? { shard, reads: [], writes: [] };
-    parts.set(shard, known);
-    return known;
+    return parts.getOrInsertComputed(shard, () => ({ shard, reads: [], writes: [] }));
   };
   for (const key of reads) part(key).reads.push(key);
   for (const write of writes) part(write.key).writes.push(write);

@@ -230,9 +230,7 @@ export class TransactionRecovery {
       const isHere = ownership.isAssigned(item.shard) || ownership.held(item.shard) !== undefined;
       const client = isHere ? undefined : this.#clients.to(ownership.configuration, item.shard);
       if (!isHere && client === undefined) continue;
-      const known = groups.get(client);
-      if (known === undefined) groups.set(client, [item]);
-      else known.push(item);
+      groups.getOrInsert(client, []).push(item);
     }
     return [...groups];
   }
