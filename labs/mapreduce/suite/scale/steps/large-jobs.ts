@@ -157,7 +157,7 @@ export async function playEven(
   await cluster.sleep(workerTimeoutMs);
   if (isLastTask() && watch.mapCalls === inputs.length) {
     const { progress } = cluster;
-    const busy = new Set([...watch.unfinished.values()].map(({ of }) => of));
+    const busy = new Set(watch.unfinished.values().map(({ of }) => of));
     const done = inputs.filter(({ path }) => !busy.has(path));
     checkEqual(cluster, 'workers', progress?.workers, workers);
     checkEqual(cluster, 'running map tasks', progress?.map.running, running);
