@@ -140,7 +140,7 @@ function callsSince(run: Run, sinceMs: number): NonNullable<Finding['evidence']>
 /** Explains the first of the guest's disk requests whose completion was never injected. */
 function pendingDiskRequest(run: Run, live: MachineRecord): Finding | undefined {
   const completed = new Set(live.inputs.map(({ input }) => (input.kind === 'disk' ? input.id : 0)));
-  const pending = [...live.requests.values()].find(({ request }) => !completed.has(request.id));
+  const pending = live.requests.values().find(({ request }) => !completed.has(request.id));
   if (pending === undefined) return undefined;
   const { request, madeAtMs = 0 } = pending;
   if (madeAtMs > run.endMs - IN_PROGRESS_MS) return undefined;

@@ -1,7 +1,6 @@
 import { CLOCK_SKEW_MS, encode } from '@lockstep/api';
 import type { DiskCompletion, Input } from '@lockstep/api';
 import type { Sentence, Violation } from '@lockstep/test-harness/suite';
-import { toHex } from '../src/hex.ts';
 import { START_US } from '../src/numbers.ts';
 import { nameOfInput } from '../src/input-names.ts';
 import { broken, say } from '../src/words.ts';
@@ -34,7 +33,7 @@ export class GenuineInputs {
   completed(id: string, completion: DiskCompletion): void {
     this.#give(id, `disk ${digest(encode(completion))}`);
     const request = `${id} ${completion.id}`;
-    this.#results.set(request, [...(this.#results.get(request) ?? []), completion.ok]);
+    this.#results.getOrInsert(request, []).push(completion.ok);
   }
 
   /** Reports a request that the storage has completed more than once for a machine. */
@@ -63,7 +62,7 @@ export class GenuineInputs {
           broken('genuine inputs/foreign word', { node }),
         );
       case 'packet':
-        return this.#spend(machine, input, `packet ${toHex(input.packet)}`, () =>
+        return this.#spend(machine, input, `packet ${input.packet.toHex()}`, () =>
           broken('genuine inputs/foreign packet', { node }),
         );
       case 'disk':

@@ -1,7 +1,6 @@
 import { createMachine, guestImage } from '@lockstep/guest-machine';
 import type { Machine } from '@lockstep/guest-machine';
 import type { Sentence } from '@lockstep/sentences';
-import { toHex } from '../src/hex.ts';
 import { say } from '../src/words.ts';
 import { requestKey } from './record.ts';
 import type { MachineRecord, Requested } from './record.ts';
@@ -56,7 +55,7 @@ export class Lineage {
       const before = machine.instructionCount;
       const exit = machine.run(Math.max(wanted, before));
       const { instructionCount } = machine;
-      if (exit.kind === 'output') this.outputs.set(this.outputs.size + 1, toHex(exit.packet));
+      if (exit.kind === 'output') this.outputs.set(this.outputs.size + 1, exit.packet.toHex());
       if (exit.kind === 'disk') {
         this.requests.set(exit.request.id, { request: exit.request, key: requestKey(exit.request) });
       }

@@ -1,6 +1,5 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Mark, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
-import { toHex } from '../src/hex.ts';
 import type { EarlyOutput, Seen } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken, type Property } from '../src/words.ts';
@@ -75,11 +74,9 @@ export function outputRule({
       const boot = 'server' in seen ? seen.boot : moment.boot;
       if (node === undefined || node !== bound?.server || boot !== bound.boot) return undefined;
       if (seen.kind === 'delivered') {
-        const arrivals = delivered.get(seen.packet) ?? [];
-        arrivals.push({ mark: past.mark(node), atMs: moment.atMs });
-        delivered.set(seen.packet, arrivals);
+        delivered.getOrInsert(seen.packet, []).push({ mark: past.mark(node), atMs: moment.atMs });
       } else if (seen.kind === 'input' && seen.input.kind === 'packet') {
-        latest = delivered.get(toHex(seen.input.packet))?.shift() ?? latest;
+        latest = delivered.get(seen.input.packet.toHex())?.shift() ?? latest;
       } else if (seen.kind === 'output-made' && latest !== undefined) {
         causes.packet.set(seen.number, latest);
       } else if (seen.kind === 'request-made' && latest !== undefined) {

@@ -254,8 +254,7 @@ export class Witness implements Judge<Seen> {
     }
     if (machine.outputs.get(number) !== packet)
       return broken('genuine outputs/packet', { node, number, packet: shortHex(packet) });
-    const spoken = this.#spoken.get(number) ?? { packet, sentAtMs: new Map<string, number>() };
-    this.#spoken.set(number, spoken);
+    const spoken = this.#spoken.getOrInsertComputed(number, () => ({ packet, sentAtMs: new Map() }));
     const life = lifeOf(machine);
     const lead = { kind: 'packet', number };
     const firstMs = spoken.sentAtMs.get(life);

@@ -3,7 +3,6 @@ import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
 import type { Phrase } from '@lockstep/sentences';
 import { brief, findPart } from '@lockstep/test-harness/explain';
 import type { Fact, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
-import { toHex } from '../src/hex.ts';
 import type { ClientSeen, DeviceSeen, Seen } from '../src/seen.ts';
 import { say } from './words.ts';
 
@@ -51,7 +50,7 @@ const LONG_MS = 100;
 const ID_BYTES = 8;
 
 function requestIdOf(packet: Uint8Array): string {
-  return toHex(packet.subarray(0, ID_BYTES));
+  return packet.subarray(0, ID_BYTES).toHex();
 }
 
 /** Follows the machines through one log: the inputs and outputs of whichever server has won the latest epoch. */
@@ -93,7 +92,7 @@ export class Machines {
     else if (seen.kind === 'input') {
       const { input, count } = seen;
       const packet = input.kind === 'packet' && {
-        packet: toHex(input.packet),
+        packet: input.packet.toHex(),
         content: this.#contentOf(input.packet),
       };
       this.#run(node, server, { kind: input.kind, count, ...packet });
@@ -136,7 +135,7 @@ export class Machines {
   #replyIn(hex: string): Text | undefined {
     // Other guests' packets are no replies, and may be long.
     if (!this.#contents.has(hex.slice(0, 2 * ID_BYTES))) return undefined;
-    const reply = decodeKvReply(Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16)));
+    const reply = decodeKvReply(Uint8Array.fromHex(hex));
     if (reply === undefined) return undefined;
     const { status, value } = reply;
     // An entry has room for ten characters.

@@ -1,6 +1,6 @@
 import type { Input } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import { shortHex, toHex } from './hex.ts';
+import { shortHex } from './hex.ts';
 import { say } from './words.ts';
 
 /** Returns the name that an input has throughout a report. */
@@ -9,7 +9,7 @@ export function nameOfInput(input: Input): Sentence {
     case 'disk':
       return say('a completion', { id: input.id });
     case 'packet':
-      return say('an input: packet', { value: shortHex(toHex(input.packet)) });
+      return say('an input: packet', { value: shortHex(input.packet.toHex()) });
     case 'clock':
       return say('an input: clock', { value: input.microseconds });
     case 'entropy':

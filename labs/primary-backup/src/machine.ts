@@ -6,7 +6,7 @@ import type { Sentence } from '@lockstep/sentences';
 import { hostWork, WORK_STEPS } from '@lockstep/test-harness/services';
 import { asWork, type BootContext } from '@lockstep/test-harness/suite';
 import { CHECKPOINT, INSTRUCTIONS_PER_MS, SLICE, START_US } from './numbers.ts';
-import { shortHex, toHex } from './hex.ts';
+import { shortHex } from './hex.ts';
 import type { Seen, StateSeen } from './seen.ts';
 import type { Settings } from './settings.ts';
 import { say } from './words.ts';
@@ -183,7 +183,7 @@ export class MachineBoundary {
       case 'output': {
         const number = ++this.#outputs;
         this.outputBytes += exit.packet.length;
-        observe({ kind: 'output-made', count, number, packet: toHex(exit.packet) });
+        observe({ kind: 'output-made', count, number, packet: exit.packet.toHex() });
         show?.('guest/packets sent', number);
         return { kind: 'output', count, output: { number, packet: exit.packet } };
       }
@@ -294,7 +294,7 @@ function timeOf(microseconds: number): string {
 function describeInput(input: Input, count: number): Sentence {
   const what =
     input.kind === 'packet'
-      ? say('packet', { packet: shortHex(toHex(input.packet.subarray(0, SHOWN_BYTES))) })
+      ? say('packet', { packet: shortHex(input.packet.subarray(0, SHOWN_BYTES).toHex()) })
       : input.kind;
   return say('guest gets', { what, count });
 }

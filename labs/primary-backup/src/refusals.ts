@@ -18,8 +18,7 @@ export class Refusals {
 
   refuse(world: DeviceWorld | undefined, node: NodeId, boot: number, answer: DeferredAnswer): void {
     const caller = `${node}.${boot}`;
-    const error = this.#errors.get(caller) ?? new RpcError('unavailable', this.#message);
-    this.#errors.set(caller, error);
+    const error = this.#errors.getOrInsertComputed(caller, () => new RpcError('unavailable', this.#message));
     world?.after(this.afterMs, () => answer.refuse(error));
   }
 }

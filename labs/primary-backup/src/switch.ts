@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
-import { shortHex, toHex } from './hex.ts';
+import { shortHex } from './hex.ts';
 import { Refusals } from './refusals.ts';
 import type { ClientSeen } from './seen.ts';
 import { say } from './words.ts';
@@ -135,7 +135,7 @@ export class Switch implements Device {
   }
 
   #hand(to: NodeId, line: Line, packet: Uint8Array): void {
-    this.#world?.observe({ kind: 'delivered', server: to, boot: line.boot, packet: toHex(packet) });
+    this.#world?.observe({ kind: 'delivered', server: to, boot: line.boot, packet: packet.toHex() });
     line.waiting?.answer(packet);
     line.waiting = undefined;
     line.taken++;
@@ -161,7 +161,7 @@ export class Switch implements Device {
     const { from, boot } = context;
     if (this.#isCut(context, number === this.rejectedPacket)) return;
     context.passedOn?.();
-    const hex = toHex(packet);
+    const hex = packet.toHex();
     const text = TRACE.say('of a node', {
       node: from,
       what: say('sends', { number, packet: shortHex(hex) }),

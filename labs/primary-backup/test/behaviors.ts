@@ -68,7 +68,7 @@ const behaviors: Behaviors<Seen> = {
     const first = new Map<unknown, string>();
     return uses(run, 'storage.execute').filter(({ node, args }) => {
       const id = fieldOf(args, 'id');
-      return (first.get(id) ?? first.set(id, node).get(id)) !== node;
+      return first.getOrInsert(id, node) !== node;
     });
   },
   'A server crashes while it sends a copy.': (run) => crashesAfter(run, pieces(run, 'sent'), 5),

@@ -3,7 +3,6 @@ import type { GuestName } from '@lockstep/guest-machine';
 import type { Input } from '@lockstep/api';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { Witness } from '../judges/witness.ts';
-import { toHex } from '../src/hex.ts';
 import { START_US } from '../src/numbers.ts';
 import type { Seen } from '../src/seen.ts';
 
@@ -72,7 +71,7 @@ export class Server {
 
   /** The switch hands it a packet. */
   delivered(packet: Uint8Array): void {
-    this.#servers.see({ kind: 'delivered', server: this.#name, boot: this.#boot, packet: toHex(packet) });
+    this.#servers.see({ kind: 'delivered', server: this.#name, boot: this.#boot, packet: packet.toHex() });
   }
 
   /** The guest gets an input, and goes on until it waits again. */
@@ -94,9 +93,9 @@ export class Server {
       const exit = this.#machine.run(this.count + 1_000_000);
       this.see({ kind: 'ran', count: this.count });
       if (exit.kind !== 'output') return;
-      this.#outputs.push(toHex(exit.packet));
+      this.#outputs.push(exit.packet.toHex());
       const number = this.#outputs.length;
-      this.see({ kind: 'output-made', count: this.count, number, packet: toHex(exit.packet) });
+      this.see({ kind: 'output-made', count: this.count, number, packet: exit.packet.toHex() });
     }
   }
 
